@@ -26,9 +26,9 @@ STOP_SECONDS = 2  # for requests under way; live sockets reconnect by themselves
 # seconds: were ours the shorter, they would now and then ask on one that we have just closed.
 KEEP_ALIVE_SECONDS = 75
 GC_THRESHOLD = (
-    20_000  # new objects between two looks for garbage: most of a request's are gone by then
+    20_000  # new objects between garbage collections: most of a request's are gone by then
 )
-PING_SECONDS = 10.0  # a line that is silent this long twice is gone
+PING_SECONDS = 10.0  # a connection that is silent this long twice is dead
 
 
 class AppServer(ReloadingServer):
@@ -74,7 +74,7 @@ def run_app(config: Config) -> None:
     server = AppServer(uvicorn_config(app, config), app.state.services)
     # uvicorn, having stopped, raises the signal again; what our caller does at its end comes then.
     signal.signal(signal.SIGTERM, lambda *_: sys.exit(0))
-    gc.freeze()  # looking through all that was imported would stop every session for a while
+    gc.freeze()  # scanning all imported objects would stall every session for a while
     gc.set_threshold(GC_THRESHOLD)
     server.run()
     if not server.started:

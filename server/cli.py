@@ -38,9 +38,9 @@ def main(argv: Sequence[str] | None = None) -> int:
         from server.base.command_errors import explain_error
 
         ours = type(error).__module__.startswith(("server.", "signaling.", "recording."))
-        if not (said := explain_error(error) or (str(error) if ours else "")):
+        if not (message := explain_error(error) or (str(error) if ours else "")):
             raise
-        print(f"chibo: {said}", file=sys.stderr)
+        print(f"chibo: {message}", file=sys.stderr)
     return 1
 
 
@@ -256,11 +256,11 @@ def migrate(options: argparse.Namespace) -> int:
             require_idle(database)
             return 0
         changes = database.write_blocking(current) != head()
-        said = upgrade_database(config, database, at_once=options.now)
+        message = upgrade_database(config, database, at_once=options.now)
     finally:
         database.close()
-    word = "đã được nâng lên" if changes else "đã ở"
-    print(said or f"Cơ sở dữ liệu {word} phiên bản {head()}.")
+    verb = "đã được nâng lên" if changes else "đã ở"
+    print(message or f"Cơ sở dữ liệu {verb} phiên bản {head()}.")
     return 0
 
 

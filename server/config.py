@@ -161,7 +161,10 @@ class Config:
             tls_key=tls_key,
             metrics_token=Secret(read.secret("CHIBO_METRICS_TOKEN")),
             sessions_at_once=read.number(
-                "CHIBO_SESSIONS_AT_ONCE", _sessions_carried(), NOT_A_NUMBER, range(1_000_000)
+                "CHIBO_SESSIONS_AT_ONCE",
+                _default_session_capacity(),
+                NOT_A_NUMBER,
+                range(1_000_000),
             ),
             trusted_proxies=read.text("CHIBO_TRUSTED_PROXIES"),
             web_dist=read.path("CHIBO_WEB_DIST", Path(__file__).parent.parent / "web" / "dist"),
@@ -282,6 +285,6 @@ def _origin(read: SettingsReader, name: str, default: str) -> str:
     return f"{parts.scheme}://{host}" + (f":{port}" if port not in (None, implied) else "")
 
 
-def _sessions_carried() -> int:
+def _default_session_capacity() -> int:
     cores = len(os.sched_getaffinity(0))
     return max(SESSIONS_PER_CORE * cores, ON_TWO_CORES if cores > 1 else 0)

@@ -23,7 +23,7 @@ from server.documents.issuing import api as issuing
 from server.documents.issuing import models as v
 from server.documents.search.api import search
 from server.documents.search.models import SearchBody, SearchHits
-from server.documents.signatures.messages import MAX_SIGNED_BYTES as MOST_SIGNED
+from server.documents.signatures.messages import MAX_SIGNED_BYTES
 from server.federation.cell import dispatch_api
 from server.federation.committee import chunks, dispatches, holdings
 from server.federation.protocol import models as f
@@ -50,10 +50,10 @@ from server.meeting.followup import api as followup
 from server.meeting.followup.models import Calendars, CellCalendar, MyTasks
 from server.meeting.live import api as session
 from server.meeting.live import ballots
-from server.ops import api as operations
+from server.ops import api as ops
 from server.ops import models as o
 from server.oversight import access_alerts
-from server.oversight import peer_api as submission
+from server.oversight import peer_api as peers
 from server.oversight.desk import api as desk
 from server.oversight.desk.models import History
 from server.oversight.dispatches import sending, visits
@@ -62,13 +62,13 @@ from server.oversight.portal import api as portal
 from server.oversight.portal import attachments, documents, tally_sheets
 from server.recordings import api as recordings
 from server.recordings import models as r
-from server.recordings import retention_models as kept
+from server.recordings import retention_models as k
 from server.recordings.films import api as films
-from server.recordings.retention import api as vault
+from server.recordings.retention import api as retention
 from server.recordings.storage.committee_copies import MAX_FILE_BYTES
-from server.recordings.transcription import api as words
+from server.recordings.transcription import api as transcription
 from server.recordings.transcription import captions
-from server.recordings.transcription import jobs as scribe
+from server.recordings.transcription import jobs as recogniser
 from server.recordings.transcription import models as w
 from server.recordings.transcription import protocol as transcription_protocol
 from server.recordings.transcription.receive import MAX_TRANSCRIPT_BYTES, receive_transcript
@@ -79,7 +79,7 @@ from server.session.law.commands import LAWS
 from server.session.view import models as s
 from server.session.view import paper_models
 from server.session.view.agenda_models import Document
-from server.store.federation import dispatch_models as down
+from server.store.federation import dispatch_models as d
 
 
 def command_route(name: str, law: Law) -> Route:
@@ -186,32 +186,32 @@ ROUTES: list[Route] = [
     Route("POST", "/api/room-device", s.PairBody, s.RoomDevice, Who.ANYONE, session.join_as_room),
     Route("POST", "/api/room-device/screen", s.RoomKeyBody, s.RoomDevice, Who.ANYONE, session.show_room),
     *starmap(command_route, LAWS.items()),
-    # the session in words
-    Route("POST", "/api/scribe/jobs", transcription_protocol.ScribeTroubles, transcription_protocol.ScribeJobs, Who.WORKER, scribe.list_jobs),
-    Route("POST", "/api/scribe/{session_id}/sound", transcription_protocol.SegmentAsked, None, Who.WORKER, scribe.read_audio_segment),
-    Route("POST", "/api/scribe/{session_id}/text", transcription_protocol.TrackText, Done, Who.WORKER, scribe.receive_track_text, max_body=1024 * 1024),
+    # transcription
+    Route("POST", "/api/scribe/jobs", transcription_protocol.ScribeTroubles, transcription_protocol.ScribeJobs, Who.WORKER, recogniser.list_jobs),
+    Route("POST", "/api/scribe/{session_id}/sound", transcription_protocol.SegmentAsked, None, Who.WORKER, recogniser.read_audio_segment),
+    Route("POST", "/api/scribe/{session_id}/text", transcription_protocol.TrackText, Done, Who.WORKER, recogniser.receive_track_text, max_body=1024 * 1024),
     Route("POST", "/api/scribe/{session_id}/captions", transcription_protocol.HeardLines, Done, Who.WORKER, captions.receive_captions),
-    Route("POST", "/api/scribe/{session_id}/finished", None, Done, Who.WORKER, scribe.finish_transcription),
-    Route("GET", "/api/sessions/{session_id}/recognition", None, w.WordsOffered, Who.PARTICIPANT, words.show_transcription_status),
+    Route("POST", "/api/scribe/{session_id}/finished", None, Done, Who.WORKER, recogniser.finish_transcription),
+    Route("GET", "/api/sessions/{session_id}/recognition", None, w.WordsOffered, Who.PARTICIPANT, transcription.show_transcription_status),
     Route("WS", "/api/sessions/{session_id}/captions", None, None, Who.PARTICIPANT, captions.live_captions),
     Route("GET", "/api/sessions/{session_id}/missed", None, w.MissedWords, Who.PARTICIPANT, captions.show_missed_speech, rate=HEAVY_RATE),
-    Route("GET", "/api/sessions/{session_id}/heard", None, w.SessionWords, Who.PARTICIPANT, words.for_chair_or_secretary(words.show_transcript), rate=HEAVY_RATE),
-    Route("POST", "/api/sessions/{session_id}/heard/advice", w.AdviceBody, w.SessionWords, Who.PARTICIPANT, words.for_chair_or_secretary(words.ask_advice), rate=HEAVY_RATE),
-    Route("PUT", "/api/sessions/{session_id}/heard/lines/{line}", w.MendBody, w.SessionWords, Who.PARTICIPANT, words.for_chair_or_secretary(words.correct_utterance), rate=HEAVY_RATE),
-    Route("GET", "/api/sessions/{session_id}/heard/lines/{line}/sound", None, None, Who.PARTICIPANT, words.for_chair_or_secretary(words.play_utterance), rate=HEAVY_RATE),
-    Route("GET", "/api/sessions/{session_id}/words", None, w.SessionWords, Who.SESSION_LEADER_WATCHING, words.show_transcript, rate=HEAVY_RATE),
-    Route("POST", "/api/sessions/{session_id}/words/advice", w.AdviceBody, w.SessionWords, Who.SESSION_LEADER_WATCHING, words.ask_advice, rate=HEAVY_RATE),
-    Route("PUT", "/api/sessions/{session_id}/words/lines/{line}", w.MendBody, w.SessionWords, Who.SESSION_LEADER_WATCHING, words.correct_utterance, rate=HEAVY_RATE),
+    Route("GET", "/api/sessions/{session_id}/heard", None, w.SessionWords, Who.PARTICIPANT, transcription.for_chair_or_secretary(transcription.show_transcript), rate=HEAVY_RATE),
+    Route("POST", "/api/sessions/{session_id}/heard/advice", w.AdviceBody, w.SessionWords, Who.PARTICIPANT, transcription.for_chair_or_secretary(transcription.ask_advice), rate=HEAVY_RATE),
+    Route("PUT", "/api/sessions/{session_id}/heard/lines/{line}", w.MendBody, w.SessionWords, Who.PARTICIPANT, transcription.for_chair_or_secretary(transcription.correct_utterance), rate=HEAVY_RATE),
+    Route("GET", "/api/sessions/{session_id}/heard/lines/{line}/sound", None, None, Who.PARTICIPANT, transcription.for_chair_or_secretary(transcription.play_utterance), rate=HEAVY_RATE),
+    Route("GET", "/api/sessions/{session_id}/words", None, w.SessionWords, Who.SESSION_LEADER_WATCHING, transcription.show_transcript, rate=HEAVY_RATE),
+    Route("POST", "/api/sessions/{session_id}/words/advice", w.AdviceBody, w.SessionWords, Who.SESSION_LEADER_WATCHING, transcription.ask_advice, rate=HEAVY_RATE),
+    Route("PUT", "/api/sessions/{session_id}/words/lines/{line}", w.MendBody, w.SessionWords, Who.SESSION_LEADER_WATCHING, transcription.correct_utterance, rate=HEAVY_RATE),
     Route("POST", "/api/search/speech", w.SpeechSearch, w.SpeechHits, Who.WATCHING, search_speech, rate=HEAVY_RATE),
     Route("POST", "/api/peer/words/{session_id}", w.HandedTranscript, Done, Who.PEER, receive_transcript, max_body=MAX_TRANSCRIPT_BYTES, rate=PEER_RATE),
-    Route("GET", "/api/officer/sessions/{session_id}/words", None, w.SessionWords, Who.READER_WATCHING, words.show_received_transcript, rate=HEAVY_RATE),
+    Route("GET", "/api/officer/sessions/{session_id}/words", None, w.SessionWords, Who.READER_WATCHING, transcription.show_received_transcript, rate=HEAVY_RATE),
     # recordings
     Route("GET", "/api/recorder/jobs", None, r.RecorderJobs, Who.RECORDER, recordings.list_jobs),
     Route("POST", "/api/recorder/checkpoints", Checkpoint, Done, Who.RECORDER, recordings.receive_checkpoint, max_body=1024 * 1024),
     Route("POST", "/api/recorder/finished", r.RecordingFinished, Done, Who.RECORDER, recordings.finish_recording),
     Route("GET", "/api/sessions/{session_id}/recording", None, r.Recording, Who.SESSION_LEADER_STEPPED_UP, recordings.show_recording, rate=HEAVY_RATE),
     Route("GET", "/api/sessions/{session_id}/recording/{file}", None, None, Who.SESSION_LEADER_WATCHING, recordings.read_file, rate=PLAYBACK_RATE),
-    Route("GET", "/api/sessions/{session_id}/access", None, r.SessionAccess, Who.PARTICIPANT, submission.show_access, rate=HEAVY_RATE),
+    Route("GET", "/api/sessions/{session_id}/access", None, r.SessionAccess, Who.PARTICIPANT, peers.show_access, rate=HEAVY_RATE),
     Route("GET", "/api/sessions/{session_id}/verdict", None, r.Verdict, Who.SESSION_LEADER, recordings.show_verdict, rate=HEAVY_RATE),
     # the archive
     Route("GET", "/api/verifier", None, None, Who.ANYONE, archive.show_verifier, rate=HEAVY_RATE),
@@ -244,21 +244,21 @@ ROUTES: list[Route] = [
     Route("DELETE", "/api/officer/sessions/{session_id}/films/{kind}", None, films.Films, Who.READER, films.stop_film),
     Route("GET", "/api/officer/sessions/{session_id}/films/{kind}", None, None, Who.READER_WATCHING, films.read_film, rate=PLAYBACK_RATE),
     Route("GET", "/api/officer/sessions/{session_id}/films/{kind}/parentage", None, None, Who.READER, films.read_provenance),
-    # keeping of recordings
-    Route("GET", "/api/sessions/{session_id}/space", None, kept.RecordingSpace, Who.SESSION_LEADER, vault.show_disk_space),
-    Route("GET", "/api/sessions/{session_id}/keeping", None, kept.Keeping, Who.SESSION_LEADER, vault.show_retention),
-    Route("POST", "/api/sessions/{session_id}/keeping", kept.KeepingBody, kept.Keeping, Who.SESSION_LEADER_STEPPED_UP, vault.change_retention),
-    Route("GET", "/api/officer/sessions/{session_id}/keeping", None, kept.Keeping, Who.READER, vault.show_replica_retention),
-    Route("POST", "/api/officer/sessions/{session_id}/keeping", kept.KeepingBody, kept.Keeping, Who.READER_STEPPED_UP, vault.change_replica_retention),
-    Route("GET", "/api/admin/recordings", None, kept.Keepings, Who.ADMINISTRATOR, vault.list_retentions),
-    Route("POST", "/api/admin/recordings/{session_id}", kept.KeepingBody, kept.Keeping, Who.ADMINISTRATOR_STEPPED_UP, vault.decide_destruction),
-    Route("GET", "/api/peer/vault", None, kept.AuditKey, Who.PEER, vault.show_audit_key, rate=PEER_RATE),
-    Route("POST", "/api/peer/vault/{session_id}", kept.Deposit, kept.Deposited, Who.PEER, vault.receive_key_deposit, max_body=32 * 1024 * 1024, rate=PEER_RATE),
-    Route("POST", "/api/peer/vault/{session_id}/destruction", kept.DestructionCertificate, kept.DestructionCertificate, Who.PEER, vault.approve_cell_destruction, max_body=1024 * 1024, rate=PEER_RATE),
+    # retention of recordings
+    Route("GET", "/api/sessions/{session_id}/space", None, k.RecordingSpace, Who.SESSION_LEADER, retention.show_disk_space),
+    Route("GET", "/api/sessions/{session_id}/keeping", None, k.Keeping, Who.SESSION_LEADER, retention.show_retention),
+    Route("POST", "/api/sessions/{session_id}/keeping", k.KeepingBody, k.Keeping, Who.SESSION_LEADER_STEPPED_UP, retention.change_retention),
+    Route("GET", "/api/officer/sessions/{session_id}/keeping", None, k.Keeping, Who.READER, retention.show_replica_retention),
+    Route("POST", "/api/officer/sessions/{session_id}/keeping", k.KeepingBody, k.Keeping, Who.READER_STEPPED_UP, retention.change_replica_retention),
+    Route("GET", "/api/admin/recordings", None, k.Keepings, Who.ADMINISTRATOR, retention.list_retentions),
+    Route("POST", "/api/admin/recordings/{session_id}", k.KeepingBody, k.Keeping, Who.ADMINISTRATOR_STEPPED_UP, retention.decide_destruction),
+    Route("GET", "/api/peer/vault", None, k.AuditKey, Who.PEER, retention.show_audit_key, rate=PEER_RATE),
+    Route("POST", "/api/peer/vault/{session_id}", k.Deposit, k.Deposited, Who.PEER, retention.receive_key_deposit, max_body=32 * 1024 * 1024, rate=PEER_RATE),
+    Route("POST", "/api/peer/vault/{session_id}/destruction", k.DestructionCertificate, k.DestructionCertificate, Who.PEER, retention.approve_cell_destruction, max_body=1024 * 1024, rate=PEER_RATE),
     # reports
     Route("GET", "/api/sessions/{session_id}/reports/{kind}.{form}", None, None, Who.SESSION_LEADER, reports.read_report, rate=HEAVY_RATE),
     Route("GET", "/api/sessions/{session_id}/export", None, None, Who.SESSION_LEADER, reports.export_session, rate=HEAVY_RATE),
-    Route("POST", "/api/worker/notes", f.WorkerNote, Done, Who.WORKER, submission.receive_worker_event),
+    Route("POST", "/api/worker/notes", f.WorkerNote, Done, Who.WORKER, peers.receive_worker_event),
     # issued and signed documents
     Route("GET", "/api/sessions/{session_id}/issued", None, v.IssuedDocuments, Who.PARTICIPANT, issuing.list_issued, rate=HEAVY_RATE),
     Route("GET", "/api/sessions/{session_id}/issued/{name}", None, None, Who.PARTICIPANT, issuing.show_draft, rate=HEAVY_RATE),
@@ -266,59 +266,59 @@ ROUTES: list[Route] = [
     Route("POST", "/api/sessions/{session_id}/issued/{name}", v.IssueBody, v.IssuedDocuments, Who.PARTICIPANT, issuing.fix_version, rate=HEAVY_RATE),
     Route("GET", "/api/sessions/{session_id}/issued/{name}/{version}.{form}", None, None, Who.PARTICIPANT, issuing.read_issued, rate=HEAVY_RATE),
     Route("POST", "/api/sessions/{session_id}/issued/{name}/{version}/signature", v.SignBody, v.IssuedDocuments, Who.PARTICIPANT_STEPPED_UP, issuing.sign_here, rate=PREVIEW_RATE),
-    Route("POST", "/api/sessions/{session_id}/issued/{name}/{version}/signed", None, v.IssuedDocuments, Who.PARTICIPANT_STEPPED_UP, issuing.take_signed, max_body=MOST_SIGNED, rate=PREVIEW_RATE),
-    Route("POST", "/api/peer/issued", None, Done, Who.PEER, documents.take_issued, max_body=2 * MOST_SIGNED, rate=HEAVY_RATE),
+    Route("POST", "/api/sessions/{session_id}/issued/{name}/{version}/signed", None, v.IssuedDocuments, Who.PARTICIPANT_STEPPED_UP, issuing.take_signed, max_body=MAX_SIGNED_BYTES, rate=PREVIEW_RATE),
+    Route("POST", "/api/peer/issued", None, Done, Who.PEER, documents.take_issued, max_body=2 * MAX_SIGNED_BYTES, rate=HEAVY_RATE),
     Route("GET", "/api/officer/sessions/{session_id}/issued", None, v.IssuedDocuments, Who.READER, documents.list_received, rate=HEAVY_RATE),
     Route("GET", "/api/officer/sessions/{session_id}/issued/{name}/{version}.pdf", None, None, Who.READER, documents.read_received, rate=HEAVY_RATE),
     Route("POST", "/api/officer/sessions/{session_id}/issued/{name}/{version}/check", None, v.IssuedDocuments, Who.READER, documents.check_again, rate=PREVIEW_RATE),
     # between installations
-    Route("GET", "/api/admin/peers", None, f.Peers, Who.ADMINISTRATOR, submission.list_peers),
-    Route("POST", "/api/admin/peers/code", None, f.EnrolmentCode, Who.ADMINISTRATOR, submission.create_enrolment_code),
-    Route("POST", "/api/admin/peers", f.EnrolBody, f.Peer, Who.ADMINISTRATOR, submission.enrol),
-    Route("POST", "/api/admin/peers/{peer_id}/confirm", f.SeenKeyBody, f.Peer, Who.ADMINISTRATOR_STEPPED_UP, submission.confirm_peer_fingerprint),
-    Route("POST", "/api/admin/peers/{peer_id}/address", f.AddressBody, f.Peer, Who.ADMINISTRATOR_STEPPED_UP, submission.change_address),
-    Route("POST", "/api/admin/peers/{peer_id}/removal", f.RemovalBody, f.Peer, Who.ADMINISTRATOR_STEPPED_UP, submission.remove_peer),
-    Route("POST", "/api/admin/peers/{peer_id}/contact", f.ContactBody, f.Peer, Who.ADMINISTRATOR, submission.set_peer_contact),
-    Route("POST", "/api/admin/peers/{peer_id}/key", f.NewKeyBody, f.Peer, Who.ADMINISTRATOR_STEPPED_UP, submission.accept_key),
-    Route("POST", "/api/admin/peers/{peer_id}/key/refuse", None, f.Peer, Who.ADMINISTRATOR_STEPPED_UP, submission.refuse_key),
-    Route("POST", "/api/peer/key", f.KeyRotations, Done, Who.ANYONE, submission.receive_key_rotation),
-    Route("POST", "/api/peer/enrol", f.PeerHello, f.PeerCard, Who.ANYONE, submission.accept_enrolment),
-    Route("POST", "/api/peer/formats", Formats, Formats, Who.PEER, submission.exchange_formats, rate=PEER_RATE),
-    Route("POST", "/api/peer/schedule", f.ScheduleBody, Done, Who.PEER, submission.receive_schedule, rate=PEER_RATE),
-    Route("POST", "/api/peer/running", f.RunningBody, f.Countersignature, Who.PEER, submission.receive_live_status, max_body=1024 * 1024, rate=PEER_RATE),
+    Route("GET", "/api/admin/peers", None, f.Peers, Who.ADMINISTRATOR, peers.list_peers),
+    Route("POST", "/api/admin/peers/code", None, f.EnrolmentCode, Who.ADMINISTRATOR, peers.create_enrolment_code),
+    Route("POST", "/api/admin/peers", f.EnrolBody, f.Peer, Who.ADMINISTRATOR, peers.enrol),
+    Route("POST", "/api/admin/peers/{peer_id}/confirm", f.SeenKeyBody, f.Peer, Who.ADMINISTRATOR_STEPPED_UP, peers.confirm_peer_fingerprint),
+    Route("POST", "/api/admin/peers/{peer_id}/address", f.AddressBody, f.Peer, Who.ADMINISTRATOR_STEPPED_UP, peers.change_address),
+    Route("POST", "/api/admin/peers/{peer_id}/removal", f.RemovalBody, f.Peer, Who.ADMINISTRATOR_STEPPED_UP, peers.remove_peer),
+    Route("POST", "/api/admin/peers/{peer_id}/contact", f.ContactBody, f.Peer, Who.ADMINISTRATOR, peers.set_peer_contact),
+    Route("POST", "/api/admin/peers/{peer_id}/key", f.NewKeyBody, f.Peer, Who.ADMINISTRATOR_STEPPED_UP, peers.accept_key),
+    Route("POST", "/api/admin/peers/{peer_id}/key/refuse", None, f.Peer, Who.ADMINISTRATOR_STEPPED_UP, peers.refuse_key),
+    Route("POST", "/api/peer/key", f.KeyRotations, Done, Who.ANYONE, peers.receive_key_rotation),
+    Route("POST", "/api/peer/enrol", f.PeerHello, f.PeerCard, Who.ANYONE, peers.accept_enrolment),
+    Route("POST", "/api/peer/formats", Formats, Formats, Who.PEER, peers.exchange_formats, rate=PEER_RATE),
+    Route("POST", "/api/peer/schedule", f.ScheduleBody, Done, Who.PEER, peers.receive_schedule, rate=PEER_RATE),
+    Route("POST", "/api/peer/running", f.RunningBody, f.Countersignature, Who.PEER, peers.receive_live_status, max_body=1024 * 1024, rate=PEER_RATE),
     Route("GET", "/api/peer/parcels/{sha256}", None, f.PiecesHeld, Who.PEER, chunks.list_chunks, rate=PEER_RATE),
     Route("POST", "/api/peer/parcels/{sha256}/{place}", None, Done, Who.PEER, chunks.receive_chunk, max_body=CHUNK_BYTES, rate=PEER_RATE),
     Route("GET", "/api/peer/holdings", None, f.Holdings, Who.PEER, holdings.show_holdings, rate=HEAVY_RATE),
     Route("POST", "/api/peer/holdings", f.OwnWords, Done, Who.PEER, holdings.restore_signed_statements, max_body=256 * 1024, rate=PEER_RATE),
-    Route("POST", "/api/peer/reports", None, f.ReportReceipt, Who.PEER, submission.receive_report, max_body=32 * 1024 * 1024, rate=REPORT_RATE),
-    Route("GET", "/api/peer/reports/{session_id}", None, f.ReportStatus, Who.PEER, submission.show_report_status, rate=PEER_RATE),
-    Route("GET", "/api/peer/reports/{session_id}/access", None, AccessRecord, Who.PEER, submission.peer_access, rate=PEER_RATE),
-    Route("GET", "/api/peer/reports/{session_id}/readings", None, ReadingRecord, Who.PEER, submission.peer_access_log, rate=PEER_RATE),
+    Route("POST", "/api/peer/reports", None, f.ReportReceipt, Who.PEER, peers.receive_report, max_body=32 * 1024 * 1024, rate=REPORT_RATE),
+    Route("GET", "/api/peer/reports/{session_id}", None, f.ReportStatus, Who.PEER, peers.show_report_status, rate=PEER_RATE),
+    Route("GET", "/api/peer/reports/{session_id}/access", None, AccessRecord, Who.PEER, peers.peer_access, rate=PEER_RATE),
+    Route("GET", "/api/peer/reports/{session_id}/readings", None, ReadingRecord, Who.PEER, peers.peer_access_log, rate=PEER_RATE),
     Route("GET", "/api/peer/readings", None, UnusualReadings, Who.PEER, access_alerts.peer_unusual_access, rate=PEER_RATE),
     Route("GET", "/api/peer/recordings", None, f.RecordingsWanted, Who.PEER, portal.list_requested_recordings, rate=PEER_RATE),
     Route("POST", "/api/peer/recordings/{session_id}", None, f.WantedFiles, Who.PEER, portal.receive_recording_offer, rate=PEER_RATE),
     Route("POST", "/api/peer/recordings/{session_id}/{file}", None, Done, Who.PEER, portal.receive_recording_file, max_body=MAX_FILE_BYTES, rate=PEER_RATE),
-    Route("GET", "/api/peer/sessions/{session_id}/recording", None, r.Recording, Who.PEER, submission.peer_recording, rate=PEER_RATE),
-    Route("GET", "/api/peer/sessions/{session_id}/recording/{file}", None, None, Who.PEER, submission.peer_recording_file, rate=PEER_RATE),
-    Route("GET", "/api/peer/sessions/{session_id}/evidence/{file}", None, None, Who.PEER, submission.peer_evidence, rate=PEER_RATE),
+    Route("GET", "/api/peer/sessions/{session_id}/recording", None, r.Recording, Who.PEER, peers.peer_recording, rate=PEER_RATE),
+    Route("GET", "/api/peer/sessions/{session_id}/recording/{file}", None, None, Who.PEER, peers.peer_recording_file, rate=PEER_RATE),
+    Route("GET", "/api/peer/sessions/{session_id}/evidence/{file}", None, None, Who.PEER, peers.peer_evidence, rate=PEER_RATE),
     # dispatches
-    Route("GET", "/api/officer/tasks", None, down.DeskTasks, Who.OFFICER, sending.list_tasks),
-    Route("GET", "/api/officer/cells", None, down.Addressees, Who.OFFICER, sending.list_cells),
-    Route("POST", "/api/officer/dispatches", down.SendBody, Done, Who.OFFICER, sending.send, max_body=1024 * 1024, rate=HEAVY_RATE),
-    Route("POST", "/api/officer/enclosures", None, down.Enclosure, Who.OFFICER, sending.upload_enclosure, max_body=sending.MAX_ENCLOSURE_BYTES, rate=HEAVY_RATE),
-    Route("GET", "/api/officer/cells/{peer_id}/{cell_id}/dispatches", None, down.Threads, Who.FOLLOWER, sending.list_of_cell),
+    Route("GET", "/api/officer/tasks", None, d.DeskTasks, Who.OFFICER, sending.list_tasks),
+    Route("GET", "/api/officer/cells", None, d.Addressees, Who.OFFICER, sending.list_cells),
+    Route("POST", "/api/officer/dispatches", d.SendBody, Done, Who.OFFICER, sending.send, max_body=1024 * 1024, rate=HEAVY_RATE),
+    Route("POST", "/api/officer/enclosures", None, d.Enclosure, Who.OFFICER, sending.upload_enclosure, max_body=sending.MAX_ENCLOSURE_BYTES, rate=HEAVY_RATE),
+    Route("GET", "/api/officer/cells/{peer_id}/{cell_id}/dispatches", None, d.Threads, Who.FOLLOWER, sending.list_of_cell),
     Route("GET", "/api/officer/cells/{peer_id}/{cell_id}/dispatches/{dispatch_id}.{form}", None, None, Who.FOLLOWER, dispatches.download, rate=HEAVY_RATE),
-    Route("GET", "/api/officer/sessions/{session_id}/dispatches", None, down.Threads, Who.READER, sending.list_of_session),
-    Route("POST", "/api/officer/sessions/{session_id}/dispatches", down.RemarkBody, down.Threads, Who.READER, sending.send_remark, rate=HEAVY_RATE),
-    Route("POST", "/api/peer/dispatches", down.DispatchesHere, down.DispatchesThere, Who.PEER, dispatches.compare_dispatches, max_body=1024 * 1024, rate=PEER_RATE),
+    Route("GET", "/api/officer/sessions/{session_id}/dispatches", None, d.Threads, Who.READER, sending.list_of_session),
+    Route("POST", "/api/officer/sessions/{session_id}/dispatches", d.RemarkBody, d.Threads, Who.READER, sending.send_remark, rate=HEAVY_RATE),
+    Route("POST", "/api/peer/dispatches", d.DispatchesHere, d.DispatchesThere, Who.PEER, dispatches.compare_dispatches, max_body=1024 * 1024, rate=PEER_RATE),
     Route("GET", "/api/peer/dispatches/{dispatch_id}.{form}", None, None, Who.PEER, dispatches.download, rate=PEER_RATE),
-    Route("POST", "/api/peer/replies", down.Envelope, Done, Who.PEER, dispatches.receive_reply, rate=PEER_RATE),
-    Route("GET", "/api/cells/{cell_id}/dispatches", None, down.Threads, Who.CELL_LEADER, dispatch_api.list_dispatches),
+    Route("POST", "/api/peer/replies", d.Envelope, Done, Who.PEER, dispatches.receive_reply, rate=PEER_RATE),
+    Route("GET", "/api/cells/{cell_id}/dispatches", None, d.Threads, Who.CELL_LEADER, dispatch_api.list_dispatches),
     Route("GET", "/api/cells/{cell_id}/dispatches/{dispatch_id}.{form}", None, None, Who.CELL_LEADER, dispatches.download, rate=HEAVY_RATE),
-    Route("POST", "/api/cells/{cell_id}/dispatches/{dispatch_id}/answer", down.DispatchAnswerBody, down.Threads, Who.CELL_LEADER, dispatch_api.answer_finding, rate=HEAVY_RATE),
+    Route("POST", "/api/cells/{cell_id}/dispatches/{dispatch_id}/answer", d.DispatchAnswerBody, d.Threads, Who.CELL_LEADER, dispatch_api.answer_finding, rate=HEAVY_RATE),
     Route("POST", "/api/officer/visits", visits.VisitBody, visits.VisitLink, Who.OFFICER, visits.announce_visit, rate=HEAVY_RATE),
     Route("POST", "/api/guest", visits.GuestBody, visits.GuestScreen, Who.ANYONE, visits.attend),
-    # the desk and search
+    # oversight and search
     Route("GET", "/api/officer/cells/{peer_id}/{cell_id}/figures", None, History, Who.FOLLOWER, desk.show_cell),
     Route("GET", "/api/officer/cells/{peer_id}/{cell_id}/figures.{form}", None, None, Who.FOLLOWER, desk.export_cell, rate=HEAVY_RATE),
     Route("GET", "/api/officer/calendars", None, Calendars, Who.OFFICER, followup.list_calendars, rate=HEAVY_RATE),
@@ -352,10 +352,10 @@ ROUTES: list[Route] = [
     Route("PUT", "/api/admin/followers", n.FollowersBody, n.Followers, Who.ADMINISTRATOR_STEPPED_UP, assignments.assign_followers),
     Route("GET", "/api/admin/readings", None, UnusualReadings, Who.ADMINISTRATOR, access_alerts.list_unusual_access, rate=HEAVY_RATE),
     # operations
-    Route("GET", "/healthz", None, None, Who.ANYONE, operations.healthz),
-    Route("GET", "/readyz", None, None, Who.ANYONE, operations.readyz),
-    Route("GET", "/api/admin/alarms", None, o.Alarms, Who.ADMINISTRATOR, operations.list_alarms),
-    Route("GET", "/api/admin/jobs", None, o.BackgroundJobs, Who.ADMINISTRATOR, operations.list_jobs),
-    Route("GET", "/metrics", None, None, Who.METRICS, operations.metrics),
+    Route("GET", "/healthz", None, None, Who.ANYONE, ops.healthz),
+    Route("GET", "/readyz", None, None, Who.ANYONE, ops.readyz),
+    Route("GET", "/api/admin/alarms", None, o.Alarms, Who.ADMINISTRATOR, ops.list_alarms),
+    Route("GET", "/api/admin/jobs", None, o.BackgroundJobs, Who.ADMINISTRATOR, ops.list_jobs),
+    Route("GET", "/metrics", None, None, Who.METRICS, ops.metrics),
     Route("GET", "/api/openapi.json", None, None, Who.ANYONE, openapi),
 ]

@@ -88,7 +88,7 @@ async def show_verifier(call: Call) -> Response:
 
 async def download_dossier(call: Call) -> Response:
     """`?recording=1` puts the media in, which is opening the recording."""
-    row = await _received(call)
+    row = await _received_dossier(call)
     with_recording = await record_download(call)
     held = await load_dossier_source(call.services, call.path["session_id"], row, call.now)
     return zip_response(await write_dossier(held, with_recording), f"ho-so-{held.session}")
@@ -104,19 +104,19 @@ async def download_filing_package(call: Call) -> Response:
 async def show_archive_status(call: Call) -> Archived:
     """`?recording=1` asks beforehand whether a dossier with the recording would be given: a
     download cannot ask for the second factor."""
-    row, read = await _received(call), call.services.database.read
+    row, read = await _received_dossier(call), call.services.database.read
     await wants_recording(call)
-    kept = await read(store.get_session, call.path["session_id"])
-    if kept is None:
+    stored = await read(store.get_session, call.path["session_id"])
+    if stored is None:
         raise Conflict("archive_not_ended")
-    filings = await read(store.filings, kept.session_id)
-    owner = "officer" if row else f"cells/{kept.cell_id}"
+    filings = await read(store.filings, stored.session_id)
+    owner = "officer" if row else f"cells/{stored.cell_id}"
     return Archived(
-        retention=retention_schedule(await read(_rules, call.now), kept.starts_at),
-        disposals=await read(disposal.of_session, kept.session_id, call.actor),
+        retention=retention_schedule(await read(_rules, call.now), stored.starts_at),
+        disposals=await read(disposal.of_session, stored.session_id, call.actor),
         filings=[Filing.from_row(one) for one in filings],
-        checked_at=kept.checked_at,
-        faults=kept.faults or [],
+        checked_at=stored.checked_at,
+        faults=stored.faults or [],
         transfer_list=f"/api/{owner}/transfer-list",
     )
 
@@ -129,14 +129,14 @@ async def record_filing(call: Call[FilingBody]) -> Archived:
     if len(before.filings) >= MAX_FILINGS:
         raise Conflict("filings_too_many", most=MAX_FILINGS)
     by = await call.services.database.read(name_of, call.principal.account_id or "")
-    told = {"place": call.body.place, "reference": reference[:300], "by": by, "at": call.now}
-    await call.services.database.write(store.add_filing, call.path["session_id"], told)
+    values = {"place": call.body.place, "reference": reference[:300], "by": by, "at": call.now}
+    await call.services.database.write(store.add_filing, call.path["session_id"], values)
     return await show_archive_status(call)
 
 
 async def dispose(call: Call[disposal.DisposalBody]) -> disposal.Disposal:
     """Holds a kind or lets it go; asks for, approves or calls off its destruction."""
-    await _received(call)
+    await _received_dossier(call)
     asked = call.path["session_id"], call.body, call.actor, False
     return await call.services.database.write(disposal.apply_disposal_action, *asked)
 
@@ -151,15 +151,18 @@ async def download_transfer_list(call: Call) -> Response:
     """Of the cell in the path, or of all that the officer may see."""
 
     def rows(conn: Connection) -> list[list[Value]]:
-        kept = store.sessions(conn, call.path.get("cell_id"))
+        stored = store.sessions(conn, call.path.get("cell_id"))
         if "cell_id" not in call.path:
             today = call.now.astimezone(VIETNAM).date()
             sees = assignments.access_scope(
                 conn, call.principal.account_id or "", today
             ).covers_session
-            kept = [s for s in kept if s.peer_id and sees((s.peer_id, s.cell_id), s.session_id)]
+            stored = [s for s in stored if s.peer_id and sees((s.peer_id, s.cell_id), s.session_id)]
         rules, gone = _rules(conn, call.now), store.transferred(conn)
-        return [[n, *_listed(s, rules, gone.get(s.session_id))] for n, s in enumerate(kept, 1)]
+        return [
+            [n, *_transfer_list_row(s, rules, gone.get(s.session_id))]
+            for n, s in enumerate(stored, 1)
+        ]
 
     head = [
         say(f"archive.field.{name}") for name in ("order", "identifier", "creator", "title", "day")
@@ -171,7 +174,9 @@ async def download_transfer_list(call: Call) -> Response:
     return _download(data, "muc-luc-ho-so-nop-luu.xlsx", SHEET_FORMATS["xlsx"][0])
 
 
-def _listed(kept: ArchivedSession, rules: RuleSet, gone: FilingRow | None) -> list[Value]:
+def _transfer_list_row(
+    kept: ArchivedSession, rules: RuleSet, gone: FilingRow | None
+) -> list[Value]:
     found = "archive.damaged" if kept.faults else "archive.sound"
     return [
         *map(one_line, (kept.session_id, kept.cell_name, kept.title)),
@@ -212,7 +217,7 @@ def _rules(conn: Connection, now: datetime) -> RuleSet:
     return rules_on(conn, now.astimezone(VIETNAM).date())
 
 
-async def _received(call: Call) -> ReceivedReport | None:
+async def _received_dossier(call: Call) -> ReceivedReport | None:
     return None if is_cell(call.services) else await access_dossier(call)
 
 

@@ -91,13 +91,13 @@ def apply_disposal_action(
     now, row = load_disposal_state(conn, session_id, body.kind, actor.today)
     if now.destroyed:
         raise Conflict("disposal_done")
-    deed = retention_status.build_action_record(conn, actor, body)
-    role = retention_status.retention_role(conn, row, deed["account"], admin)
+    action = retention_status.build_action_record(conn, actor, body)
+    role = retention_status.retention_role(conn, row, action["account"], admin)
     store.change(
-        conn, session_id, body.kind, changes_for_action(now, body.act, role, deed, actor.today)
+        conn, session_id, body.kind, changes_for_action(now, body.act, role, action, actor.today)
     )
     retention_status.audit_and_notify(
-        conn, actor, row, f"disposal.{body.act}", subject_of(now, row), deed
+        conn, actor, row, f"disposal.{body.act}", subject_of(now, row), action
     )
     return describe_disposal(conn, session_id, body.kind, actor, admin)
 
@@ -110,9 +110,9 @@ def describe_disposal(
     conn: Connection, session_id: str, kind: DisposalKind, actor: Actor, admin: bool
 ) -> Disposal:
     now, row = load_disposal_state(conn, session_id, kind, actor.today)
-    said = _sentences(now, store.get_disposal(conn, session_id, kind), actor.today)
-    told = retention_status.build_retention_view(conn, now, row, actor, admin, said)
-    return Disposal(**dict(told) | {"ended_at": now.since}, kind=kind, label=now.kept.label)
+    sentences = _sentences(now, store.get_disposal(conn, session_id, kind), actor.today)
+    view = retention_status.build_retention_view(conn, now, row, actor, admin, sentences)
+    return Disposal(**dict(view) | {"ended_at": now.since}, kind=kind, label=now.kept.label)
 
 
 def of_session(conn: Connection, session_id: str, actor: Actor) -> list[Disposal]:

@@ -43,7 +43,7 @@ async def dispose_due(services: CoreServices, client: PeerClient) -> datetime | 
         of, done = (row.session_id, row.kind), row.destroyed
         try:
             if not done:
-                await _require_no_hold_above(services, client, row.session_id)
+                await _require_no_committee_hold(services, client, row.session_id)
                 done = await database.write(_mark_destroyed, *of, services.clock())
             await _wipe(services, row.session_id, done)
         except (Refused, PeerUnavailable) as error:
@@ -55,7 +55,7 @@ async def dispose_due(services: CoreServices, client: PeerClient) -> datetime | 
     return retry_at
 
 
-async def _require_no_hold_above(
+async def _require_no_committee_hold(
     services: CoreServices, client: PeerClient, session_id: str
 ) -> None:
     committee = await services.database.read(peers.committee)
@@ -124,14 +124,14 @@ async def _wipe(services: CoreServices, session_id: str, done: dict[str, Any]) -
 
     Those copies are recognised by starting with the unsigned document's bytes.
     """
-    blobs, doomed = services.blobs, set(done["blobs"])
+    blobs, to_delete = services.blobs, set(done["blobs"])
     for name in await blobs.list_folder("issued") if done["documents"] else ():
         if name.startswith(f"issued/{session_id}-"):
             with suppress(BlobMissing):
                 data = await blobs.get(name)
                 if any(sha256_of(data[:size]) == one for size, one in done["documents"].values()):
-                    doomed.add(name)
+                    to_delete.add(name)
     rows = await services.database.read(issuing.session_versions, session_id)
-    # What a sender said of one document's bytes must not take another document along.
-    for name in doomed - {Record.from_signed_json(row.sealed).blob_name() for row in rows}:
+    # What a sender claimed about one document's bytes must not delete another document.
+    for name in to_delete - {Record.from_signed_json(row.sealed).blob_name() for row in rows}:
         await blobs.delete(name)

@@ -82,21 +82,21 @@ class DossierSource:
         ):
             for name in done["documents"]:
                 yield parts.DOCUMENTS + name, _destroyed(done)
-        for name, paper in parts.attachments_of(self.log).items():
-            yield name, await self._attachment(paper)
+        for name, attachment in parts.attachments_of(self.log).items():
+            yield name, await self._attachment(attachment)
         if self.row:
             yield parts.RECEIPTS, canonical_bytes(await self._receipts(self.row))
         async for name, data in recording_files(self.services, self.session, with_recording):
             yield parts.EVIDENCE + name, data
 
     def _keys(self, conn: Connection) -> bytes:
-        """With the other side's changes of key: documents are sealed, and fingerprints read out,
+        """With the other side's changes of key: documents are signed, and fingerprints read out,
         long after the report."""
         keys = json.loads(self.export[KEYS])
         if self.row:
             had = keys["installation"]["rotations"]
-            heard = map(json.loads, peer_keys.rotations(conn, self.row.peer_id))
-            had += [one for one in heard if one not in had]
+            peer_rotations = map(json.loads, peer_keys.rotations(conn, self.row.peer_id))
+            had += [one for one in peer_rotations if one not in had]
         elif upper := peers.committee(conn):
             keys["committee_rotations"] = [*map(json.loads, peer_keys.rotations(conn, upper.id))]
         return canonical_bytes(keys)

@@ -96,12 +96,12 @@ class SessionFixityCheck:
         entries = await self.read(events.entries_after, self.session, 0)
         lines = (await in_long_task_pool(log_as_jsonl, entries)).split(b"\n")[:-1]
         self._log = await in_long_task_pool(read_log, lines, Findings())
-        whole = head in {(line.seq, line.hash) for line in self._log}
+        whole = head in {(entry.seq, entry.hash) for entry in self._log}
         self._found(whole and all(one.body for one in entries), say("archive.part.log"))
 
     async def _reports(self) -> None:
-        sealed = sealed_reports(self._log).items()
-        wanted = {package_blob(self.session, version): sha256 for version, sha256 in sealed}
+        report_hashes = sealed_reports(self._log).items()
+        wanted = {package_blob(self.session, version): sha256 for version, sha256 in report_hashes}
         if row := self._received:
             former = await self.read(peers.returned_reports, row.peer_id, self.session)
             wanted = {row.blob: row.sha256} | {one.blob: one.sha256 for one in former}
@@ -151,10 +151,11 @@ class SessionFixityCheck:
         theirs = map(PublicKey.from_text, await self.read(peer_keys.keys_of, self._sender))
         keys = {key.key_id: key for key in (*theirs, *self.services.keys.public_keys)}
         for row in await self.read(issuing.versions, self._sender, self.session):
-            told = Sealed.model_validate_json(row.sealed)
-            if key := keys.get(told.key_id):
+            signed_record = Sealed.model_validate_json(row.sealed)
+            if key := keys.get(signed_record.key_id):
                 self._found(
-                    key.verify(told.record, told.signature), say("archive.part.issued_document")
+                    key.verify(signed_record.record, signed_record.signature),
+                    say("archive.part.issued_document"),
                 )
 
     async def certificates(self) -> None:
@@ -168,7 +169,7 @@ class SessionFixityCheck:
             self.files += 1
 
     async def _recording(self) -> None:
-        """Each file is opened too: a sealed recording whose key is damaged is lost."""
+        """Each file is decrypted too: an encrypted recording whose key is damaged is lost."""
         if self._received:
             return await self._copies(self._received)
         if not (
@@ -188,11 +189,11 @@ class SessionFixityCheck:
     async def _copies(self, row: ReceivedReport) -> None:
         """One that is damaged is forgotten, and so asked of the cell again."""
         handed = await self.read(received_files.list_files, row.peer_id, self.session)
-        if not (kept := {one.name for one in handed if one.kept_at} - {"manifest.jsonl"}):
+        if not (handed_over := {one.name for one in handed if one.kept_at} - {"manifest.jsonl"}):
             return
         reader = await open_recording(self.services, self.session)
         for record in reader.records.values():
-            if segment_basename(record) in kept:
+            if segment_basename(record) in handed_over:
                 data = await committee_copies.read_replica(
                     self.services, row, segment_basename(record), record["sha256"]
                 )
@@ -207,7 +208,7 @@ class SessionFixityCheck:
                 await self._hashed(reading, json.loads(row.parentage)["record"]["sha256"], name)
 
 
-# Tables beside the log whose rows are sealed, signed or chained, each with its check. A test holds
+# Tables beside the log whose rows are signed or chained, each with its check. A test holds
 # this against the schema.
 TABLE_CHECKS: dict[str, Callable[[SessionFixityCheck], Awaitable[None]]] = {
     "access_line": SessionFixityCheck.accesses,

@@ -66,7 +66,7 @@ async def _fault(services: CoreServices, name: str, sha256: str) -> str:
 
 async def _dispatches_hold(services: CoreServices, peer_id: str) -> bool:
     try:
-        kept = await services.database.read(lambda conn: dispatches.find(conn, peer_id=peer_id))
+        stored = await services.database.read(lambda conn: dispatches.find(conn, peer_id=peer_id))
     except ValueError:
         return False
-    return await in_long_task_pool(lambda: all(map(has_valid_signature, kept)))
+    return await in_long_task_pool(lambda: all(map(has_valid_signature, stored)))

@@ -24,7 +24,7 @@ async def run_due_fixity_checks(services: CoreServices) -> None:
     check is retried.
     """
     database = services.database
-    while due := await database.read(_due, services.clock()):
+    while due := await database.read(_due_sessions, services.clock()):
         from server.archive.fixity import (
             SessionFixityCheck,  # which a worker need not wait for as it starts
         )
@@ -33,7 +33,11 @@ async def run_due_fixity_checks(services: CoreServices) -> None:
             check, began = SessionFixityCheck(services, session_id), services.clock()
             await check.run()
             await database.write(
-                store.record_fixity_check, session_id, check.files, _few(check.faults), began
+                store.record_fixity_check,
+                session_id,
+                check.files,
+                _truncate_faults(check.faults),
+                began,
             )
 
     async def goes_on() -> bool:
@@ -43,15 +47,17 @@ async def run_due_fixity_checks(services: CoreServices) -> None:
     before = await database.read(_store_check_due, began)
     if before and (faults := await check_store_fixity(services, before, goes_on)) is not None:
         files = await database.read(stored_files.count)
-        await database.write(store.record_fixity_check, store.WHOLE, files, _few(faults), began)
+        await database.write(
+            store.record_fixity_check, store.WHOLE, files, _truncate_faults(faults), began
+        )
 
 
-def _few(faults: list[str]) -> list[str]:
+def _truncate_faults(faults: list[str]) -> list[str]:
     more = len(faults) - MAX_LISTED
     return [*faults[:MAX_LISTED], say("archive.fault.more", n=more)] if more > 0 else faults
 
 
-def _due(conn: Connection, now: datetime) -> list[str]:
+def _due_sessions(conn: Connection, now: datetime) -> list[str]:
     """Return the sessions to check: at once on request, else only while none is running."""
     asked = key_values.get(conn, CHECK_REQUESTED_KEY)
     if (
@@ -66,7 +72,7 @@ def _due(conn: Connection, now: datetime) -> list[str]:
 
 
 def _store_check_due(conn: Connection, now: datetime) -> datetime | None:
-    """Since when a file must have been read, if it is time to look: daily, for those that are new,
+    """Since when a file must have been read, if it is time to check: daily, for those that are new,
     damaged or due."""
     asked, last = key_values.get(conn, CHECK_REQUESTED_KEY), store.last_full_fixity_check(conn)
     if asked and asked[1] <= now and (last is None or last.checked_at < asked[1]):

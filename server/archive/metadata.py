@@ -35,13 +35,15 @@ def retention_schedule(rules: RuleSet, ended: datetime) -> list[Retention]:
             rule = rules.rule(f"archive.{kind}_years")
             year = min(ended.astimezone(VIETNAM).year + rules.number(rule.key), date.max.year)
             until, words = date(year, 12, 31), say("archive.years", n=rule.value, year=year)
-        found.append(_kept(kind, words, until, rule.source, rule.to_be_confirmed))
+        found.append(_retention(kind, words, until, rule.source, rule.to_be_confirmed))
     term = RetentionPeriod.from_rules(rules)
     words = say("archive.months", n=term.months) if term.months else say("archive.until_accepted")
-    return [*found, _kept("recording", words, None, term.source, term.uncertain)]
+    return [*found, _retention("recording", words, None, term.source, term.uncertain)]
 
 
-def _kept(kind: str, words: str, until: date | None, source: str, uncertain: bool) -> Retention:
+def _retention(
+    kind: str, words: str, until: date | None, source: str, uncertain: bool
+) -> Retention:
     label = say(f"archive.kind.{kind}")
     return Retention(
         kind=kind, label=label, words=words, until=until, source=source, uncertain=uncertain
@@ -57,16 +59,16 @@ def metadata_of(
     log: Sequence[VerifiedEntry], keeper: str, then: RuleSet, now: RuleSet
 ) -> dict[str, Any]:
     """The term by the rules of the session's day; retention by today's."""
-    told = metadata_from_log(log)
-    ended = session_times(told)[1]
+    from_log = metadata_from_log(log)
+    ended = session_times(from_log)[1]
     return {
-        **told,
+        **from_log,
         "conformsTo": PROFILE,
         "publisher": keeper,
         "language": "vi",
         "temporal": _term(then, ended),
         "accessRights": say("archive.internal"),
-        "hasPart": {part: paper["name"] for part, paper in attachments_of(log).items()},
+        "hasPart": {part: attachment["name"] for part, attachment in attachments_of(log).items()},
         "retention": [one.model_dump(mode="json") for one in retention_schedule(now, ended)],
     }
 

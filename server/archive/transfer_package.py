@@ -40,7 +40,7 @@ async def build_filing_package(services: Services, session_id: str, now: datetim
         stem = "-".join([f"{number:02}", *fold_for_matching(version.record.title).split()])
         records[f"{stem}.pdf"] = version.record
         files[f"{stem}.pdf"] = await read_version_file(services, folder.course, version, "pdf")
-        with suppress(Conflict):  # sealed in words that this version no longer has
+        with suppress(Conflict):  # sealed in a wording that this release no longer has
             files[f"{stem}.docx"] = await read_version_file(
                 services, folder.course, version, "docx"
             )
@@ -62,9 +62,11 @@ def _labelled(**values: Value) -> Rows:
 
 def _session_rows(metadata: Mapping[str, Any], facts: SessionFacts) -> Rows:
     began, ended = map(stamp_vi, session_times(metadata))
-    told = ("identifier", "title", "creator", "audience", "temporal", "accessRights")
+    field_names = ("identifier", "title", "creator", "audience", "temporal", "accessRights")
     return [
-        *_labelled(head=say("archive.field.value"), **{name: metadata[name] for name in told}),
+        *_labelled(
+            head=say("archive.field.value"), **{name: metadata[name] for name in field_names}
+        ),
         *_labelled(began=began, ended=ended, members=facts.members, attended=facts.attended),
         *([say("archive.field.kept", **one), one["words"]] for one in metadata["retention"]),
     ]

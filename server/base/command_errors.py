@@ -21,8 +21,8 @@ def explain_error(error: BaseException) -> str:
         case OSError(filename=str() | Path()):
             codes = {FileNotFoundError: "no_file", PermissionError: "no_right"}
             code = codes.get(type(error), "file_trouble")
-            told = {"file": error.filename, "user": getuser(), "reason": error.strerror}
-            return say(f"serve.{code}", **told)
+            params = {"file": error.filename, "user": getuser(), "reason": error.strerror}
+            return say(f"serve.{code}", **params)
     return ""
 
 

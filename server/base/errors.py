@@ -44,7 +44,7 @@ class Refused(Exception):
 
     @property
     def details(self) -> dict[str, Param]:
-        """What a program is told beside the code and the sentence."""
+        """Machine-readable details beside the error code and message."""
         return self.params
 
 

@@ -15,7 +15,7 @@ from voting.succession import Rotation
 
 KeyDescription = Mapping[
     str, Any
-]  # a SigningKey or one of its changes, as /api/installation tells it
+]  # a SigningKey or one of its changes, as /api/installation returns it
 FIELDS = ("installation", "former", "spki", "time", "by")
 
 
@@ -43,15 +43,15 @@ def follow_key_changes(
     """
     changes = [Rotation(**one) for one in told["rotations"]]
     before, signed = _before(key, changes), _after(key, changes)
-    accepted, word, at = list[PublicKey](), None, (key, *signed)[-1]
+    accepted, acceptance, at = list[PublicKey](), None, (key, *signed)[-1]
     while _text(at) != told["spki"]:
-        vouched = _vouched(at, told.get("acceptances", ()), seals)
+        vouched = _find_acceptance(at, told.get("acceptances", ()), seals)
         step = (PublicKey.from_text(vouched["spki"]),) if vouched else _after(at, changes)[:1]
         if not step or step[0] in (key, *signed, *accepted):
-            return KeyChain(before, signed)  # it does not lead to the key that is told
-        word, at = vouched or word, step[0]
+            return KeyChain(before, signed)  # it does not lead to the announced key
+        acceptance, at = vouched or acceptance, step[0]
         accepted.append(at)
-    return KeyChain(before, signed, tuple(accepted), word)
+    return KeyChain(before, signed, tuple(accepted), acceptance)
 
 
 def _after(key: PublicKey, changes: Sequence[Rotation]) -> tuple[PublicKey, ...]:
@@ -85,14 +85,16 @@ def _step(change: Rotation, key: PublicKey) -> PublicKey | None:
         return None
 
 
-def _vouched(
+def _find_acceptance(
     key: PublicKey, acceptances: Sequence[KeyDescription], seals: Sequence[PublicKey]
 ) -> KeyDescription | None:
     """The acceptance, signed by one of `seals`, of a key that replaced this one."""
     for one in acceptances:
-        said = {"purpose": "key-acceptance"} | {name: one[name] for name in FIELDS}
-        signers = [seal for seal in seals if seal.key_id == one["key_id"]]
-        if one["former"] == _text(key) and any(s.verify(said, one["signature"]) for s in signers):
+        statement = {"purpose": "key-acceptance"} | {name: one[name] for name in FIELDS}
+        signers = [public_key for public_key in seals if public_key.key_id == one["key_id"]]
+        if one["former"] == _text(key) and any(
+            s.verify(statement, one["signature"]) for s in signers
+        ):
             return one
     return None
 

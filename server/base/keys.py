@@ -38,7 +38,7 @@ class Keyring:
     seal: PrivateKey
     installation_id: str
     _master: bytes = field(repr=False)
-    rotations: tuple[Rotation, ...] = ()  # of the seal, the oldest first
+    rotations: tuple[Rotation, ...] = ()  # of the signing key, oldest first
 
     @property
     def public_keys(self) -> list[PublicKey]:
@@ -59,12 +59,15 @@ class Keyring:
         elif len(there) < len(FILES):
             missing = ", ".join(sorted(set(FILES) - set(there)))
             raise KeysUnusable(say("keys.some", folder=folder, missing=missing))
-        master, seal = read_master(folder / "master.key"), _seal(folder / SIGNING_KEY_FILE)
+        master, signing_key = (
+            read_master(folder / "master.key"),
+            _read_signing_key(folder / SIGNING_KEY_FILE),
+        )
         rotations = _rotations(folder)
-        if rotations and rotations[-1].spki != to_base64url(seal.public.spki):
+        if rotations and rotations[-1].spki != to_base64url(signing_key.public.spki):
             raise KeysUnusable(say("keys.broken_off", folder=folder))
         installation = (folder / "installation.id").read_text("ascii").strip()
-        return cls(seal, installation, master, rotations)
+        return cls(signing_key, installation, master, rotations)
 
     def encrypt(self, plain: bytes, context: str) -> bytes:
         """AES-256-GCM, nonce first; `context` (e.g. "factor/<id>") must be given again to open."""
@@ -84,7 +87,7 @@ class Keyring:
 
     @property
     def worker_token(self) -> str:
-        """The bearer key of worker and scribe, which share the installation's key files."""
+        """The bearer key of worker and recogniser, which share the installation's key files."""
         return self.mac("service", b"worker")
 
     def token(self) -> str:
@@ -135,7 +138,7 @@ def read_master(file: Path) -> bytes:
     return master
 
 
-def _seal(file: Path) -> PrivateKey:
+def _read_signing_key(file: Path) -> PrivateKey:
     try:
         return PrivateKey.from_pem(file.read_bytes())
     except KeyUnusable:

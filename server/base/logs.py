@@ -9,8 +9,8 @@ from typing import Any, TextIO
 import structlog
 from structlog.typing import EventDict, WrappedLogger
 
-# What could identify a person or open a door, wherever it stands in a text. A stranger may choose
-# the text: nothing is looked for again from every place within a long word.
+# What could identify a person or grant access, anywhere in a text. An attacker may choose
+# the text: no pattern rescans a long word from every position.
 TOKEN = re.compile(r"(?<![A-Za-z0-9_-])(?=[A-Za-z_-]*\d)[A-Za-z0-9_-]{32,}")
 JWT = re.compile(r"(?<![A-Za-z0-9_-])eyJ[A-Za-z0-9_-]+\.[A-Za-z0-9_-]+\.[A-Za-z0-9_-]+")
 PHONE = re.compile(r"(?<![\w.])(?:\+84[ .]?|0)\d(?:[ .]?\d){7,9}(?!\w)")
@@ -19,7 +19,7 @@ CODE = re.compile(r"(?<![\w.:-])\d{6,8}(?![\w.:-])")
 QUOTED = re.compile(
     r"input_value=.*?(?=, input_type=|\]|$)", re.DOTALL
 )  # as pydantic quotes a body
-# Not `reason`: why something failed is what whoever runs the server looks for here.
+# Not `reason`: the operator reads the log to learn why something failed.
 PRIVATE = frozenset(
     (
         *("name", "member_name", "phone", "password", "code", "secret", "token", "cookie"),
@@ -70,7 +70,7 @@ def configure(process: str, stream: TextIO | None = None) -> None:
 
 
 def mask(_logger: WrappedLogger, _method: str, event: EventDict) -> EventDict:
-    """Drops fields that are private by name, and stars what looks private in the others."""
+    """Drops fields that are private by name, and masks what looks private in the others."""
     return {
         key: "***" if key in PRIVATE else masked_text(value) if isinstance(value, str) else value
         for key, value in event.items()

@@ -40,18 +40,18 @@ def start_command() -> str:
 
 
 def is_serving(recordings: Path, user: str) -> bool:
-    """Whether `chibo serve` keeps processes of one installation here, answering or not.
+    """Whether `chibo serve` runs processes of one installation here, answering or not.
 
-    It is known by its folder of recordings, which each is told and no change of port alters. The
+    It is known by its folder of recordings, which each receives and no change of port alters. The
     service's processes have a right that hides this even from their `user`, who then stands for it.
     """
-    told = b"CHIBO_RECORDING_DIR=" + os.fsencode(recordings)
+    variable = b"CHIBO_RECORDING_DIR=" + os.fsencode(recordings)
     for process in Path("/proc").glob("[0-9]*"):
-        with suppress(OSError, KeyError):  # it has ended meanwhile, or is a stranger's
+        with suppress(OSError, KeyError):  # the process ended, or is another user's
             if b"\0-P\0-m\0server.cli\0" not in (process / "cmdline").read_bytes():
                 continue
             try:
-                if told in (process / "environ").read_bytes().split(b"\0"):
+                if variable in (process / "environ").read_bytes().split(b"\0"):
                     return True
             except PermissionError:
                 if has_service() and process.owner() == user:
@@ -93,12 +93,12 @@ def is_clock_synchronised() -> bool:
     """Whether the clock is synchronised, e.g. by NTP. Assumed outside Linux."""
     if not sys.platform.startswith("linux"):
         return True
-    request = ctypes.create_string_buffer(1024)  # larger than struct timex; zeros only ask
+    request = ctypes.create_string_buffer(1024)  # larger than struct timex; zeros mean read-only
     return int(ctypes.CDLL(None).adjtimex(request)) != UNSYNCHRONISED
 
 
 def media_buffer() -> int:
-    """Bytes that the kernel may keep of what comes while the media engine waits for a processor."""
+    """Bytes that the kernel may buffer while the media engine waits for a processor."""
     with suppress(OSError, ValueError):
         return int(Path("/proc/sys/net/core/rmem_max").read_text())
     return sys.maxsize

@@ -28,12 +28,12 @@ def normalized(form: Literal["NFC", "NFD", "NFKC"], text: str) -> str:
     """
     if text.isascii():
         return text
-    kept, run = [], 0
+    chars, run = [], 0
     for char in text:
         run = run + 1 if unicodedata.combining(char) else 0
         if run <= MOST_MARKS:
-            kept.append(char)
-    return unicodedata.normalize(form, "".join(kept))
+            chars.append(char)
+    return unicodedata.normalize(form, "".join(chars))
 
 
 def normalise_name(text: str) -> str | None:
@@ -69,7 +69,7 @@ def title_order(title: str) -> tuple[object, ...]:
 
 
 def normalise_phone(text: str) -> str | None:
-    """`0912345678`, or `+4915…` for a line abroad; None when it is neither.
+    """`0912345678`, or `+4915…` for a foreign number; None when it is neither.
 
     Spreadsheets drop the leading 0 or +; the mobile numbers without it are recognised. Or they keep
     the apostrophe that was to save the 0, or add the decimal of a number.

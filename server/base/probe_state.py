@@ -11,7 +11,7 @@ log = structlog.get_logger()
 RECORDER_SILENCE = timedelta(seconds=5)  # it asks at least every three
 
 
-CLOCK_STEP = 5.0  # seconds; less is what a clock is corrected by
+CLOCK_STEP = 5.0  # seconds; a smaller step is a normal clock correction
 
 
 @dataclass(slots=True)
@@ -21,17 +21,17 @@ class ProbeState:
     storage: tuple[datetime, str] | None = None  # when the blob store was tried, and how
     recorder_seen: datetime | None = None  # when a recorder last asked this process
     disks_refuse: dict[str, tuple[datetime, str]] = field(default_factory=dict)  # by recorder
-    overloaded_at: datetime | None = None  # the latest that engine or recorder have told
+    overloaded_at: datetime | None = None  # the latest overload that engine or recorder reported
     listening_since: datetime | None = None
-    clocks: tuple[datetime, float] | None = None  # the wall's and the steady one, read together
+    clocks: tuple[datetime, float] | None = None  # wall and monotonic clock, read together
     jumped: tuple[datetime, float] | None = None
     certificates: tuple[datetime, list[int], list[Any]] | None = None  # at which file times
 
     def record_recorder_status(self, recorder: str, problem: str, now: datetime) -> None:
         """Records the disk status that a recorder reports with each poll."""
-        said = {**self.disks_refuse, recorder: (now, problem)}
-        lately = {name: one for name, one in said.items() if now - one[0] < RECORDER_SILENCE}
-        self.disks_refuse = {name: one for name, one in lately.items() if one[1]}
+        reports = {**self.disks_refuse, recorder: (now, problem)}
+        recent = {name: one for name, one in reports.items() if now - one[0] < RECORDER_SILENCE}
+        self.disks_refuse = {name: one for name, one in recent.items() if one[1]}
 
     def record_overload(self, ago: str, now: datetime) -> None:
         """Records an overload. `ago` is seconds or empty, as engine and recorder send it."""

@@ -36,7 +36,7 @@ def _letter(char: str) -> str:
 
 @lru_cache(maxsize=20_000)  # the language has some seven thousand syllables
 def _terms(word: str) -> tuple[str, str]:
-    """Without its marks, and as it is written."""
+    """The term without diacritics, and as written."""
     if word[0].isdecimal():
         word = word.replace(".", "").lstrip("0") or "0"
     bare = "".join(char for char in strip_diacritics(word) if not unicodedata.combining(char))
@@ -74,7 +74,7 @@ def matches(text: str, phrases: Sequence[Phrase]) -> bool:
 
 
 def excerpt(text: str, phrases: Sequence[Phrase], most: int = 320) -> list[str]:
-    """The text around the first word found, in pieces of which every second one was looked for."""
+    """The text around the first word found, in pieces of which every second one is a match."""
     terms = {phrase[0] for phrase in phrases if len(phrase) == 1}
     spans = [m.span() for m in _WORD.finditer(text) if terms & {*_terms(m[0][:LONGEST])}]
     first = spans[0][0] if spans else 0

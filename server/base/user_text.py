@@ -20,7 +20,7 @@ _BLANK_LINES = re.compile(r"\n{3,}")
 def one_line(text: str) -> str:
     """Composed Unicode, single spaces, no control characters, and nothing hidden within a word:
     a soft hyphen would part it wherever it is shown."""
-    plain = "".join(_shown(char) for char in text)
+    plain = "".join(_visible_char(char) for char in text)
     return " ".join(normalized("NFC", plain).split())
 
 
@@ -35,7 +35,7 @@ def without_number(title: str) -> str:
     return _NUMBER.sub("", title, count=1) if _NUMBER.match(title) else title
 
 
-def _shown(char: str) -> str:
+def _visible_char(char: str) -> str:
     category = unicodedata.category(char)
     return "" if category == "Cf" else " " if category[0] == "C" else char
 

@@ -29,7 +29,7 @@ RETRIES = 200  # for a minute: an application that was killed may take that long
 
 
 class ServerRefused(Exception):
-    """The application said no: `status`, stable `code`, and the sentence a reader would see."""
+    """The application refused: `status`, stable `code`, and the sentence a reader would see."""
 
     def __init__(self, status: int, code: str, message: str) -> None:
         super().__init__(f"{status} {code}: {message}")
@@ -52,12 +52,12 @@ class Account:
         self.me = await self.post("/api/sign-in/factor", kind="totp", code=code())
 
     async def get(self, path: str) -> Any:
-        return _checked(await self.http.get(path))
+        return _json_or_raise(await self.http.get(path))
 
     async def post(self, path: str, **body: Any) -> Any:
         """POSTs the keywords as JSON; none at all sends no body."""
         headers = {"x-csrf": self.me["csrf"]} if self.me else {}
-        return _checked(await self.http.post(path, json=body or None, headers=headers))
+        return _json_or_raise(await self.http.post(path, json=body or None, headers=headers))
 
     def cookies(self) -> str:
         return "; ".join(f"{each.name}={each.value}" for each in self.http.cookies.jar)
@@ -66,7 +66,7 @@ class Account:
         await self.http.aclose()
 
 
-def _checked(answer: httpx.Response) -> Any:
+def _json_or_raise(answer: httpx.Response) -> Any:
     if answer.is_success:
         return answer.json()
     try:
@@ -109,7 +109,7 @@ class HeadlessMember:
         await self.account.post(f"{self.path}/device-keys", spki=spki, label="headless")
 
     async def leave(self) -> None:
-        """Closes the socket without a word, as a phone that loses its line does."""
+        """Closes the socket abruptly, as a phone that loses its connection does."""
         if self._task:
             self._task.cancel()
             with contextlib.suppress(asyncio.CancelledError):
@@ -137,7 +137,7 @@ class HeadlessMember:
     async def command(self, name: str, **body: Any) -> dict[str, Any]:
         """Gives one command; the same `command_id` is used if the connection breaks.
 
-        Raises HistoryChanged when the answer is not the installation's signed word.
+        Raises HistoryChanged when the answer is not signed by the installation.
         """
         self._unbroken()
         body.setdefault("command_id", uuid.uuid4().hex)

@@ -93,7 +93,7 @@ def simulate_sessions(keys: Keyring, now: datetime, months: int) -> list[Simulat
         year, month = divmod(now.year * 12 + now.month - 1 - back, 12)
         at, matter = datetime(year, month + 1, 3, 19, tzinfo=VIETNAM), MATTERS[back % len(MATTERS)]
         one = SimulatedSession(
-            _convened(keys, cell_id, at, matter, _given(found[-1]) if found else ()), at
+            _convened(keys, cell_id, at, matter, _assigned_tasks(found[-1]) if found else ()), at
         )
         _hold(one, matter, random.Random(back))
         found.append(one)
@@ -111,7 +111,7 @@ def store_sessions(conn: Connection, sessions: list[SimulatedSession]) -> None:
         events.append(conn, one.id, one.entries, state.stage.value, state.opened_at, state.ended_at)
 
 
-def _given(before: SimulatedSession) -> tuple[e.TaskLine, ...]:
+def _assigned_tasks(before: SimulatedSession) -> tuple[e.TaskLine, ...]:
     return tuple(
         e.TaskLine(
             id=f"{before.id}:{task.id}",

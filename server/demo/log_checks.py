@@ -33,19 +33,19 @@ class LogVerifier:
     witness: PublicKey | None  # the upper committee's key
     former: tuple[PublicKey, ...] = ()  # those before it: what they signed stands
     awaiting: tuple[PublicKey, ...] = ()  # after it, taken by the installation, not yet here
-    accepted: KeyDescription | None = None  # the installation's word for the last of these
+    accepted: KeyDescription | None = None  # the installation's acceptance of the last of these
     headers: list[dict[str, Any]] = field(default_factory=list)  # consecutive, without repeats
-    answers: dict[int, str] = field(default_factory=dict)  # hashes promised for lines to come
+    answers: dict[int, str] = field(default_factory=dict)  # hashes promised for future entries
 
     @classmethod
     def for_session(cls, session: str, installation: Mapping[str, Any]) -> "LogVerifier":
         """A verifier that pins the keys of `installation`, as `/api/me` returns it."""
-        told = installation["witness"]
-        witness = PublicKey.from_text(told["spki"]) if told else None
+        witness_key = installation["witness"]
+        witness = PublicKey.from_text(witness_key["spki"]) if witness_key else None
         seal = PublicKey.from_text(installation["seal"]["spki"])
-        watch = cls(session, seal, witness)
-        watch.update_keys(installation)
-        return watch
+        verifier = cls(session, seal, witness)
+        verifier.update_keys(installation)
+        return verifier
 
     def knows_key(self, key_id: str) -> bool:
         """Whether that is a key of the committee, confirmed on this device or not."""
@@ -58,10 +58,10 @@ class LogVerifier:
         A key that the installation only accepted waits for `confirm`. `installation` is as
         `/api/installation` returns it.
         """
-        told = installation["witness"]
-        if told is None or self.witness is None:
+        witness_key = installation["witness"]
+        if witness_key is None or self.witness is None:
             return
-        way = follow_key_changes(self.witness, told, [self.seal])
+        way = follow_key_changes(self.witness, witness_key, [self.seal])
         gone = dict.fromkeys((*self.former, *way.before, self.witness, *way.signed))
         self.witness = (self.witness, *way.signed)[-1]
         self.former = tuple(key for key in gone if key != self.witness)
@@ -92,7 +92,7 @@ class LogVerifier:
 
     def verify_ack(self, ack: Mapping[str, Any], subject: str) -> None:
         """Verifies the installation's signed acknowledgement that `subject` is in this log."""
-        said = {
+        statement = {
             "purpose": "ack",
             "session": self.session,
             "seq": ack["seq"],
@@ -103,7 +103,7 @@ class LogVerifier:
         known = self._known(ack["seq"])
         if ack["subject"] != subject or known not in (None, ack["hash"]):
             raise HistoryChanged(f"the answer for line {ack['seq']} is about something else")
-        if not self.seal.verify(said, ack["signature"]):
+        if not self.seal.verify(statement, ack["signature"]):
             raise HistoryChanged(f"the answer for line {ack['seq']} is not signed")
         if known is None:
             self.answers[ack["seq"]] = ack["hash"]
@@ -129,22 +129,22 @@ class LogVerifier:
         self.headers.append(header)
 
     def _head(self, head: Mapping[str, Any]) -> None:
-        said = {
+        statement = {
             "session": self.session,
             "seq": head["seq"],
             "hash": head["hash"],
             "time": _signed_time(head["time"]),
         }
-        if head["key_id"] != self.seal.key_id or not self.seal.verify(said, head["signature"]):
+        if head["key_id"] != self.seal.key_id or not self.seal.verify(statement, head["signature"]):
             raise HistoryChanged(f"the head at line {head['seq']} is not signed by the known key")
         if self._known(head["seq"]) != head["hash"]:
             raise HistoryChanged(f"the head at line {head['seq']} is of another log")
 
     def _countersigned(self, told: Mapping[str, Any], keys: tuple[PublicKey, ...]) -> None:
-        said = {"purpose": "countersignature", "session": self.session}
-        said |= {name: told[name] for name in ("seq", "head", "received_at")}
+        statement = {"purpose": "countersignature", "session": self.session}
+        statement |= {name: told[name] for name in ("seq", "head", "received_at")}
         key = next((key for key in keys if key.key_id == told["key_id"]), None)
-        if key is None or not key.verify(said, told["signature"]):
+        if key is None or not key.verify(statement, told["signature"]):
             raise HistoryChanged(f"the countersignature of line {told['seq']} is forged")
         if self._known(told["seq"]) not in (None, told["head"]):
             raise HistoryChanged(f"the committee has another line {told['seq']}")

@@ -38,20 +38,20 @@ async def run_members(config: Config, count: int) -> None:
     faces = config.data_dir / "synthetic"
     async with asyncio.TaskGroup() as group:
         for n, person in enumerate(chosen[:count]):
-            looks = await asyncio.to_thread(make_media_assets, faces, person, n)
-            group.create_task(run_member(config, person, looks, random.Random(n)))
+            assets = await asyncio.to_thread(make_media_assets, faces, person, n)
+            group.create_task(run_member(config, person, assets, random.Random(n)))
 
 
 def make_media_assets(folder: Path, person: FictionalPerson, n: int) -> MediaAssets:
     """The person's moving card and a voice; kept in `folder` for the next start."""
     folder.mkdir(parents=True, exist_ok=True)
-    looks = MediaAssets(folder / f"{person.slug}.video", folder / "voice.audio")
-    if not looks.video.exists():
-        synthetic.portrait(looks.video, person.name, hue=n * 47 % 360)
-    if not looks.audio.exists():
+    assets = MediaAssets(folder / f"{person.slug}.video", folder / "voice.audio")
+    if not assets.video.exists():
+        synthetic.portrait(assets.video, person.name, hue=n * 47 % 360)
+    if not assets.audio.exists():
         make = synthetic.speech if shutil.which("espeak-ng") else synthetic.hum
-        make(looks.audio)
-    return looks
+        make(assets.audio)
+    return assets
 
 
 async def run_member(

@@ -108,13 +108,13 @@ def address(slug: str, base_url: str) -> str:
 
 async def demo_people_now(services: Services, now: datetime, only_here: bool) -> models.DemoPeople:
     """Everybody, each with the code that they can use next."""
-    shown = await services.database.read(_people_here, services, now)
+    shown = await services.database.read(_local_people, services, now)
     if not only_here:
-        shown += await _people_there(services.config.demo_other_url)
+        shown += await _peer_people(services.config.demo_other_url)
     return models.DemoPeople(people=shown)
 
 
-def _people_here(conn: Connection, services: Services, now: datetime) -> list[models.DemoPerson]:
+def _local_people(conn: Connection, services: Services, now: datetime) -> list[models.DemoPerson]:
     config, shown = services.config, []
     for person in PEOPLE:
         if person.installation == config.installation_kind:
@@ -143,8 +143,8 @@ def _messages(conn: Connection, person: FictionalPerson, public_url: str) -> lis
     return shown
 
 
-async def _people_there(other_url: str) -> list[models.DemoPerson]:
-    """Those of the pair's other installation, as it shows them; none while it is away."""
+async def _peer_people(other_url: str) -> list[models.DemoPerson]:
+    """Those of the pair's other installation, as it shows them; none while it is down."""
     if not other_url:
         return []
     try:

@@ -282,8 +282,8 @@ def _give_account(conn: Connection, keys: Keyring, person: FictionalPerson, hash
             values = {"id": new_id(), "account_id": account_id, "role": role, "cell_id": None}
             people.grant_role(conn, {**values, "granted_at": now})
     accounts.set_password(conn, account_id, hashed)
-    # What they were told while the demo was made is no news to whoever plays them.
-    told = [notice.id for notice in accounts.unseen_notices(conn, account_id)]
-    accounts.mark_notices_seen(conn, account_id, told, now)
+    # Notices created while seeding the demo are of no interest to its user.
+    notice_ids = [notice.id for notice in accounts.unseen_notices(conn, account_id)]
+    accounts.mark_notices_seen(conn, account_id, notice_ids, now)
     secret = codes.new_secret()
     add_factor(conn, keys, account_id, new_id(), "totp", secret, now, confirmed=True)

@@ -191,7 +191,7 @@ class Outbox:
         return entries, obsolete
 
     async def _attempt(self, kind: Kind[Any], entry: _Entry) -> datetime:
-        """Send one message unless its peer is down. Returns when to look at it again."""
+        """Send one message unless its peer is down. Returns when to try it again."""
         write, clock = self.services.database.write, self.services.clock
         # A new report restarts the backoff: its chair is waiting, and the peer may be back.
         restart = entry.is_new and kind.name in store.QUEUED_KINDS

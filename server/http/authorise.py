@@ -147,7 +147,7 @@ async def cell_keeper(
 async def participant(
     s: CoreServices, path: Path, principal: Principal, now: datetime
 ) -> Principal:
-    principal, standing = await _standing(s, path, principal, now)
+    principal, standing = await _session_access(s, path, principal, now)
     if standing.shut_out:
         raise Forbidden(standing.shut_out)
     on_roster = standing.member_id is not None and standing.stage != "draft"
@@ -159,7 +159,7 @@ async def participant(
 async def session_leader(
     s: CoreServices, path: Path, principal: Principal, now: datetime
 ) -> Principal:
-    principal, standing = await _standing(s, path, principal, now)
+    principal, standing = await _session_access(s, path, principal, now)
     if not standing.leads:
         if standing.member_id is not None and standing.stage != "draft":
             raise Forbidden
@@ -224,15 +224,15 @@ async def officer(s: CoreServices, path: Path, principal: Principal, now: dateti
 async def follower(s: CoreServices, path: Path, principal: Principal, now: datetime) -> Principal:
     principal = await officer(s, path, principal, now)
     today = now.astimezone(VIETNAM).date()
-    sight = await s.database.read(assignments.access_scope, principal.account_id or "", today)
-    _let(sight.covers_cell((path["peer_id"], path["cell_id"])), "dossier_of_others")
+    scope = await s.database.read(assignments.access_scope, principal.account_id or "", today)
+    _require_access(scope.covers_cell((path["peer_id"], path["cell_id"])), "dossier_of_others")
     return principal
 
 
 async def reader(s: CoreServices, path: Path, principal: Principal, now: datetime) -> Principal:
     principal = await officer(s, path, principal, now)
     asked = principal.account_id or "", path["session_id"], now.astimezone(VIETNAM).date()
-    _let(await s.database.read(assignments.may_see, *asked), "dossier_of_others")
+    _require_access(await s.database.read(assignments.may_see, *asked), "dossier_of_others")
     return principal
 
 
@@ -241,12 +241,12 @@ async def granter(s: CoreServices, path: Path, principal: Principal, now: dateti
     if not is_administrator(principal):
         principal = await officer(s, path, principal, now)
     asked = principal.account_id or "", path["grant_id"], is_administrator(principal)
-    _let(await s.database.read(assignments.may_grant, *asked), "grant_of_others")
+    _require_access(await s.database.read(assignments.may_grant, *asked), "grant_of_others")
     return principal
 
 
-def _let(may: bool | None, otherwise: str) -> None:
-    """None: there is no such thing. Raises NotFound or Forbidden."""
+def _require_access(may: bool | None, otherwise: str) -> None:
+    """Raises NotFound if `may` is None (no such object), Forbidden if it is false."""
     if may is None:
         raise NotFound
     if not may:
@@ -264,20 +264,20 @@ async def administrator(
 
 async def require_step_up(s: CoreServices, principal: Principal, now: datetime) -> Principal:
     """Returns the principal. Raises Forbidden unless the second factor is recent."""
-    return _proven(principal, now, await s.database.read(step_up_lifetime, now))
+    return _require_step_up(principal, now, await s.database.read(step_up_lifetime, now))
 
 
-def _and_proven(check: Check, lasts: Callable[[Connection, datetime], timedelta]) -> Check:
-    """Also that the second factor was given no longer ago than that."""
+def _with_step_up(check: Check, lasts: Callable[[Connection, datetime], timedelta]) -> Check:
+    """Extend `check` to require a second factor given within `lasts`."""
 
     async def both(s: CoreServices, path: Path, principal: Principal, now: datetime) -> Principal:
         principal = await check(s, path, principal, now)
-        return _proven(principal, now, await s.database.read(lasts, now))
+        return _require_step_up(principal, now, await s.database.read(lasts, now))
 
     return both
 
 
-def _proven(principal: Principal, now: datetime, lasts: timedelta) -> Principal:
+def _require_step_up(principal: Principal, now: datetime, lasts: timedelta) -> Principal:
     if principal.stepped_up_at is None or now - principal.stepped_up_at > lasts:
         raise Forbidden("step_up_needed")
     return principal
@@ -325,7 +325,7 @@ async def _in_cell(s: CoreServices, cell_id: str, principal: Principal) -> Princ
     return replace(principal, member_id=member_id, cell_id=cell_id)
 
 
-async def _standing(
+async def _session_access(
     s: CoreServices, path: Path, principal: Principal, now: datetime
 ) -> tuple[Principal, permissions.SessionRelation]:
     principal = await signed_in(s, path, principal, now)
@@ -342,26 +342,26 @@ CHECKS: dict[Who, Check] = {
     Who.ANYONE: anyone,
     Who.PASSWORD_GIVEN: password_given,
     Who.SIGNED_IN: signed_in,
-    Who.WATCHING: _and_proven(signed_in, playback_lifetime),
+    Who.WATCHING: _with_step_up(signed_in, playback_lifetime),
     Who.CELL_MEMBER: cell_member,
     Who.CELL_LEADER: cell_leader,
     Who.CELL_KEEPER: cell_keeper,
     Who.PARTICIPANT: participant,
-    Who.PARTICIPANT_STEPPED_UP: _and_proven(participant, step_up_lifetime),
+    Who.PARTICIPANT_STEPPED_UP: _with_step_up(participant, step_up_lifetime),
     Who.SESSION_LEADER: session_leader,
-    Who.SESSION_LEADER_STEPPED_UP: _and_proven(session_leader, step_up_lifetime),
-    Who.SESSION_LEADER_WATCHING: _and_proven(session_leader, playback_lifetime),
+    Who.SESSION_LEADER_STEPPED_UP: _with_step_up(session_leader, step_up_lifetime),
+    Who.SESSION_LEADER_WATCHING: _with_step_up(session_leader, playback_lifetime),
     Who.SECRETARY_OF_MEMBER: secretary_of_member,
     Who.KEEPER_OF_MEMBER: keeper_of_member,
     Who.INVITER_OF_MEMBER: inviter_of_member,
     Who.OFFICER: officer,
     Who.FOLLOWER: follower,
     Who.READER: reader,
-    Who.READER_STEPPED_UP: _and_proven(reader, step_up_lifetime),
-    Who.READER_WATCHING: _and_proven(reader, playback_lifetime),
-    Who.GRANTER_STEPPED_UP: _and_proven(granter, step_up_lifetime),
+    Who.READER_STEPPED_UP: _with_step_up(reader, step_up_lifetime),
+    Who.READER_WATCHING: _with_step_up(reader, playback_lifetime),
+    Who.GRANTER_STEPPED_UP: _with_step_up(granter, step_up_lifetime),
     Who.ADMINISTRATOR: administrator,
-    Who.ADMINISTRATOR_STEPPED_UP: _and_proven(administrator, step_up_lifetime),
+    Who.ADMINISTRATOR_STEPPED_UP: _with_step_up(administrator, step_up_lifetime),
     Who.RECORDER: recorder,
     Who.WORKER: worker,
     Who.PEER: peer,

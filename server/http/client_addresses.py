@@ -19,7 +19,7 @@ from signaling.shared.metrics_auth import may_scrape
 
 # Characters; ours have a fifth of it. Finding the route of a long one can take the square of that.
 LONGEST_PATH = 1000
-HELD = 2.0  # seconds that a refused stranger waits for the answer, and their connection with them
+HELD = 2.0  # seconds for which the response to a refused client is delayed, holding its connection
 
 
 def client_address(request: HTTPConnection) -> str:

@@ -34,9 +34,9 @@ from server.http.services import Services
 from server.store.caller import Principal
 from signaling.shared.metrics_auth import may_scrape
 
-LARGE = 1024 * 1024  # bytes; of bodies that may be larger a sender has few on the way
-BODY_GRACE_SECONDS = 30.0  # seconds that any body may take; a long one then has more by its size
-MIN_BODY_RATE = 1024  # bytes a second: a fishing boat's line gives more
+LARGE = 1024 * 1024  # bytes; a sender may have only a few larger bodies in flight
+BODY_GRACE_SECONDS = 30.0  # seconds allowed for any body; a large one gets more by its size
+MIN_BODY_RATE = 1024  # bytes a second: even a fishing boat's connection is faster
 COMPRESS_IN_THREAD_FROM = 256 * 1024  # bytes, some five milliseconds of work
 COMPRESS_FROM = 1400  # bytes: about one packet; below this gzip saves nothing
 
@@ -149,7 +149,7 @@ def limit_body(receive: Receive, limit: int) -> Receive:
             if taken > limit:
                 raise TooLarge(limit=size_text(limit))
             if not message.get("more_body"):
-                until = math.inf  # what is waited for now is that the other side leaves
+                until = math.inf  # from here on we only wait for the disconnect
         return message
 
     return limited_receive
@@ -185,7 +185,7 @@ async def model_response(model: Model, request: Request) -> Response:
     data = model.model_dump_json(by_alias=True).encode()
     headers = {"Cache-Control": "no-store"}
     if len(data) > COMPRESS_FROM and "gzip" in request.headers.get("accept-encoding", ""):
-        # A thread costs a small answer more than packing it does.
+        # For a small response, a thread costs more than the compression.
         pack = partial(gzip.compress, data, 5, mtime=0)
         data = await in_thread_pool(pack) if len(data) > COMPRESS_IN_THREAD_FROM else pack()
         headers |= {"Content-Encoding": "gzip", "Vary": "Accept-Encoding"}

@@ -12,7 +12,7 @@ from server.http.metrics import Metrics
 
 log = structlog.get_logger()
 
-# Asked every second or so by our own machines; they are counted all the same.
+# Polled about once a second by our own processes; the metrics still count them.
 _POLLED = ("/api/recorder/jobs", "/api/scribe/jobs", "/api/scribe/{session_id}/captions")
 UNLOGGED = ("/healthz", "/readyz", "/metrics", *_POLLED, "web")
 METHODS = ("GET", "HEAD", "POST", "PUT", "DELETE", "OPTIONS")
@@ -111,7 +111,7 @@ class RequestLog:
             route = scope.get("chibo.route", "web")
             method = scope.get("method", "WS")
             if method not in (*METHODS, "WS"):
-                method = "other"  # a stranger's own words would fill metrics and log
+                method = "other"  # arbitrary methods would flood metrics and log
             self.metrics.observe_request(method, route, status, took)
             if route not in UNLOGGED:
                 log.info(

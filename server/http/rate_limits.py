@@ -15,8 +15,8 @@ from dataclasses import dataclass
 from server.base.errors import TooMany
 
 MAX_BUCKETS = 20_000  # an untouched one is full again, so that forgetting it costs nothing
-MAX_LARGE_BODIES = 2  # bodies of more than a megabyte that one sender may have on the way
-SWEPT = 2  # buckets looked at for forgetting with each request
+MAX_LARGE_BODIES = 2  # bodies of more than a megabyte that one sender may have in flight
+SWEPT = 2  # buckets checked for expiry per request
 
 
 @dataclass(frozen=True, slots=True)
@@ -38,31 +38,27 @@ COMMAND_RATE = RateLimit(
     "act", 200, 5
 )  # session commands: a secretary calls a roll of two hundred in one go
 BALLOT_RATE = RateLimit("vital", 100, 20)  # ballots and check-ins
-HEAVY_RATE = RateLimit("heavy", 40, 1)  # what costs the server a file, a picture or a whole log
+HEAVY_RATE = RateLimit("heavy", 40, 1)  # requests that cost a file, an image or a whole log
 PREVIEW_RATE = RateLimit(
     "look", 20, 0.5
-)  # at a list that is being mended line by line; writes nothing
-IMPORT_RATE = RateLimit(
-    "import", 6, 0.05
-)  # each keeps the only writer of SQLite for up to a second
-PLAYBACK_RATE = RateLimit("watch", 1000, 100)  # pieces of a recording with all its cameras
+)  # at a list that is being corrected line by line; writes nothing
+IMPORT_RATE = RateLimit("import", 6, 0.05)  # each occupies SQLite's only writer for up to a second
+PLAYBACK_RATE = RateLimit("watch", 1000, 100)  # segments of a recording with all its cameras
 PEER_RATE = RateLimit("peer", 1000, 100)  # one other installation, playing recordings included
 REPORT_RATE = RateLimit("report", 20, 0.2)  # its sealed reports, the largest things that it sends
 ADDRESS_RATE = RateLimit(
     "source", 3000, 100
 )  # a hundred browsers behind one address open a page at once
-ANONYMOUS_RATE = RateLimit(
-    "stranger", 300, 10
-)  # what is done for who is not signed in: passwords, codes
+ANONYMOUS_RATE = RateLimit("stranger", 300, 10)  # unauthenticated requests: passwords, codes
 SOCKET_MESSAGE_RATE = RateLimit(
     "said", 20, 2
-)  # what a device says on its live socket: a beat every five seconds
+)  # what a device sends on its live socket: a heartbeat every five seconds
 
 
 @dataclass(frozen=True, slots=True)
 class TokenBucket:
     left: float
-    at: float  # seconds of a clock that never goes back
+    at: float  # seconds of the monotonic clock
 
 
 def take_token(

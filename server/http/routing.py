@@ -15,7 +15,7 @@ class Who(Enum):
     ANYONE = "anyone"
     PASSWORD_GIVEN = "password_given"  # password checked, second factor still missing
     SIGNED_IN = "signed_in"  # password and second factor
-    WATCHING = "watching"  # and proved it as lately as playing a recording takes
+    WATCHING = "watching"  # with a step-up recent enough for playing a recording
     CELL_MEMBER = "cell_member"  # of {cell_id}, not a former one
     CELL_LEADER = "cell_leader"  # secretary or deputy of {cell_id}
     CELL_KEEPER = "cell_keeper"  # leader of {cell_id}, or an administrator
@@ -25,19 +25,19 @@ class Who(Enum):
     SESSION_LEADER_STEPPED_UP = "session_leader_stepped_up"  # and proved the second factor lately
     SESSION_LEADER_WATCHING = "session_leader_watching"  # or not long ago: what they opened goes on
     KEEPER_OF_MEMBER = "keeper_of_member"  # leader of {member_id}'s cell, or an administrator
-    SECRETARY_OF_MEMBER = "secretary_of_member"  # that leader, if the cell keeps the account
+    SECRETARY_OF_MEMBER = "secretary_of_member"  # that leader, if the cell manages the account
     INVITER_OF_MEMBER = "inviter_of_member"  # the same, or an administrator
     OFFICER = "officer"  # of the upper committee
     FOLLOWER = "follower"  # officer who may see all of {cell_id} at {peer_id}
     READER = "reader"  # officer who follows the cell of {session_id}, or was granted to see it
-    READER_STEPPED_UP = "reader_stepped_up"  # and proved the second factor lately, by the rules
+    READER_STEPPED_UP = "reader_stepped_up"  # with a step-up as recent as the rules require
     READER_WATCHING = "reader_watching"
     GRANTER_STEPPED_UP = "granter_stepped_up"  # follows the cell of {grant_id}, or administrator
     ADMINISTRATOR_STEPPED_UP = "administrator_stepped_up"
     ADMINISTRATOR = "administrator"
     RECORDER = "recorder"  # service key
     WORKER = "worker"  # a key that only holders of the installation's key files can derive
-    PEER = "peer"  # another installation, by the signature of its enrolled key
+    PEER = "peer"  # another installation, by the signature of its paired key
     METRICS = "metrics"  # loopback, or the metrics token
 
 

@@ -16,13 +16,13 @@ from server.store.accounts.socket_permissions import PermissionSnapshot, permiss
 from server.store.database import Database
 
 POLL_INTERVAL = 1.0  # seconds: no socket outlives its permission by much more
-MAX_SOCKETS = 24  # of one sign-in: its pages, and those that a bad line has left behind
-RETRY_AFTER = 20  # seconds: by then a socket that nobody is behind has ended
+MAX_SOCKETS = 24  # of one sign-in: its pages, and those that a bad connection has left behind
+RETRY_AFTER = 20  # seconds: by then an abandoned socket has timed out
 log = structlog.get_logger()
 
 
 @dataclass(eq=False, slots=True)
-class _Open:
+class _OpenSocket:
     """One socket. The first poll counts as a change: access may just have ended."""
 
     changed: asyncio.Event = field(default_factory=asyncio.Event)
@@ -35,7 +35,7 @@ class RevocationMonitor:
     def __init__(self, database: Database, clock: Callable[[], datetime]) -> None:
         self._database = database
         self._clock = clock
-        self._open: dict[str, set[_Open]] = {}  # by sign-in
+        self._open: dict[str, set[_OpenSocket]] = {}  # by sign-in
         self._opened = asyncio.Event()
         self._task: asyncio.Task[None] | None = None
 
@@ -51,7 +51,7 @@ class RevocationMonitor:
     @contextlib.contextmanager
     def watch(self, sign_in_id: str) -> Iterator[asyncio.Event]:
         """Yields an event that is set whenever the sign-in's permissions may have changed."""
-        entry = _Open()
+        entry = _OpenSocket()
         self._open.setdefault(sign_in_id, set()).add(entry)
         self._opened.set()
         try:
@@ -61,7 +61,7 @@ class RevocationMonitor:
             if not self._open[sign_in_id]:
                 del self._open[sign_in_id]
 
-    def open_sockets(self) -> Iterable[Collection[_Open]]:
+    def open_sockets(self) -> Iterable[Collection[_OpenSocket]]:
         """The open sockets, by sign-in."""
         return self._open.values()
 

@@ -14,8 +14,8 @@ from server.store.caller import Principal
 RECHECK_INTERVAL = (
     30.0  # seconds: also where nothing changed; being here keeps a sign-in from idling
 )
-AGAIN = 1.0  # seconds until a database that was away is asked again
-CLOSING = 2.0  # seconds that a line which takes nothing more is given for its closing word
+AGAIN = 1.0  # seconds until an unavailable database is retried
+CLOSING = 2.0  # seconds allowed for sending the close frame on a stalled connection
 
 
 async def wait_for_revocation(

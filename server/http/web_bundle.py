@@ -76,7 +76,7 @@ class Bundle:
         if asset is None:
             return PlainTextResponse(say("refused.not_built"), 503)
         headers = {"ETag": asset.etag, "Cache-Control": asset.cache, "Vary": "Accept-Encoding"}
-        if _known(request.headers.get("if-none-match", ""), asset.etag):
+        if _etag_matches(request.headers.get("if-none-match", ""), asset.etag):
             return Response(status_code=304, headers=headers)
         if asset.packs and "gzip" in request.headers.get("accept-encoding", ""):
             headers["Content-Encoding"] = "gzip"
@@ -84,8 +84,8 @@ class Bundle:
         return Response(asset.body, headers=headers, media_type=asset.media_type)
 
 
-def _known(tags: str, etag: str) -> bool:
-    """RFC 9110, 13.1.2: a list, whose tags count although a proxy that packs has weakened them."""
+def _etag_matches(tags: str, etag: str) -> bool:
+    """RFC 9110, 13.1.2: weak comparison with a list, as a compressing proxy weakens the tags."""
     return any(tag.strip().removeprefix("W/") in (etag, "*") for tag in tags.split(","))
 
 

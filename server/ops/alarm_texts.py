@@ -11,12 +11,12 @@ from server.ops.models import AlarmShown
 
 
 def describe_alarm(alarm: Alarm) -> AlarmShown:
-    told = {name: _text(name, value) for name, value in alarm.params.items()}
+    params = {name: _text(name, value) for name, value in alarm.params.items()}
     return AlarmShown(
         code=alarm.code,
         urgent=alarm.urgent,
-        title=say(f"alarm.{alarm.code}.title", **told),
-        todo=say(f"alarm.{alarm.code}.todo", **told),
+        title=say(f"alarm.{alarm.code}.title", **params),
+        todo=say(f"alarm.{alarm.code}.todo", **params),
     )
 
 

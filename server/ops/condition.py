@@ -10,14 +10,14 @@ from server.session.law.recording import MIN_DISK_FREE  # below it no session op
 DISK_LOW = 10 * 1024**3  # bytes: a long session with twenty-five cameras
 CERTIFICATE_SOON = timedelta(days=14)  # authorities that renew by themselves do it a month before
 RESTARTING = timedelta(seconds=30)  # a process that was killed is back before that
-UNWITNESSED = timedelta(minutes=3)  # a committee that only starts again is back before that
-WAITS_LONG = timedelta(hours=1)  # a report that the upper committee has not taken
+UNWITNESSED = timedelta(minutes=3)  # a committee that merely restarts is back before that
+WAITS_LONG = timedelta(hours=1)  # a report that the upper committee has not received
 UPLOAD_WAITS = timedelta(minutes=5)
 SCRIBE_SILENT = timedelta(minutes=1)  # it starts behind all others
 CLOCK_REMEMBERED = timedelta(hours=6)
 OVERLOAD_REMEMBERED = timedelta(hours=20)  # an evening's until the next afternoon
 EXPIRED = "certificate_expired"
-# What a full disk brings with it, and room alone mends.
+# Alarms that a full disk causes, and that free space alone resolves.
 OF_FULL_DISK = (
     "database_away",
     "recorder_refused",
@@ -47,21 +47,21 @@ class HealthStatus:
     media: str = "ok"  # ok, away
     storage: str = "ok"  # ok, full, refused, away
     recorder: str = "ok"  # ok, away, refused: it cannot write
-    recorder_silent: timedelta = timedelta(0)  # since it was heard, or since we listen
+    recorder_silent: timedelta = timedelta(0)  # since its last report, or since our start
     scribe_silent: timedelta = timedelta(0)  # likewise; none where nothing is recognised
     scribe_problem: str = ""
     worker: str = "ok"  # ok, idle, away, unknown
     disks: dict[str, int] = field(default_factory=dict)  # free bytes, by what lies there
     disk_needed: int = 0  # bytes, for the recordings of the coming week
-    upload_waits: datetime | None = None  # since when the store of recordings takes nothing
+    upload_waits: datetime | None = None  # since when the recording store refuses uploads
     certificate_ends: datetime | None = None  # of the first that ends
     certificate_faults: Mapping[str, str] = field(default_factory=dict)  # sentences by alarm
-    backups: BackupStatus | None = None  # None: of a trial, nobody keeps any
-    damaged: int = 0  # sessions of which something that is kept was found damaged
-    waiting_since: datetime | None = None  # the oldest delivery that was not taken
+    backups: BackupStatus | None = None  # None: a trial installation has no backups
+    damaged: int = 0  # sessions with stored data that was found damaged
+    waiting_since: datetime | None = None  # the oldest undelivered message
     unsendable: int = 0  # outbox messages that fail because of a fault on this side
     committee_away: datetime | None = None  # since when it countersigns nothing of a session
-    history_differs: bool = False  # it holds other lines of a session than we send
+    history_differs: bool = False  # it holds different entries of a session than we send
     older_committees: tuple[str, ...] = ()  # that cannot judge all that this release writes
     newer_cells: tuple[str, ...] = ()  # that write what this release cannot judge
     unsent: Mapping[str, datetime] = field(default_factory=dict)  # alarms, by who did not get them
@@ -80,13 +80,13 @@ class Alarm:
 
 def evaluate_alarms(seen: HealthStatus, now: datetime) -> list[Alarm]:
     """Everything that somebody should do something about, the urgent first."""
-    found = [*_stopped(seen, now), *_soon(seen, now)]
+    found = [*_urgent_alarms(seen, now), *_non_urgent_alarms(seen, now)]
     if any(alarm.code == "disk_full" for alarm in found):
         found = [alarm for alarm in found if alarm.code not in OF_FULL_DISK]
     return sorted(found, key=lambda alarm: not alarm.urgent)
 
 
-def _stopped(seen: HealthStatus, now: datetime) -> list[Alarm]:
+def _urgent_alarms(seen: HealthStatus, now: datetime) -> list[Alarm]:
     """Why no session can be held."""
     found = []
     full = [place for place, free in seen.disks.items() if free < MIN_DISK_FREE]
@@ -111,7 +111,7 @@ def _stopped(seen: HealthStatus, now: datetime) -> list[Alarm]:
     return alarms
 
 
-def _soon(seen: HealthStatus, now: datetime) -> list[Alarm]:
+def _non_urgent_alarms(seen: HealthStatus, now: datetime) -> list[Alarm]:
     """The alarms that are not urgent: sessions can still be held."""
     found = []
     low = [free for free in seen.disks.values() if MIN_DISK_FREE <= free < DISK_LOW]
@@ -154,8 +154,8 @@ def _soon(seen: HealthStatus, now: datetime) -> list[Alarm]:
     if seen.damaged:
         found.append(Alarm("archive_damaged"))
     if seen.unsent:
-        told = {"receivers": ", ".join(seen.unsent), "since": min(seen.unsent.values())}
-        found.append(Alarm("alarm_unsent", params=told))
+        params = {"receivers": ", ".join(seen.unsent), "since": min(seen.unsent.values())}
+        found.append(Alarm("alarm_unsent", params=params))
     if seen.backups:
         found += _backups(seen.backups, now)
     return found

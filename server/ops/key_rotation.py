@@ -21,7 +21,7 @@ class RotationRefused(Exception):
 def rotate_key(config: Config, now: datetime) -> str:
     """What was done, as one sentence. Raises RotationRefused, KeysUnusable."""
     with closing(Database(config.database_url)) as database:
-        database.write_blocking(_require_calm, now)
+        database.write_blocking(_require_idle, now)
     change = rotate(config.keys_dir, to_text(now))
     return (
         f"Đã đổi khóa. Mã đối chiếu cũ: {fingerprint(from_base64url(change.former))}. "
@@ -37,11 +37,11 @@ def require_stopped(conn: Connection, now: datetime) -> None:
         raise RotationRefused("Hãy dừng chibo trước khi đổi khóa.")
 
 
-def _require_calm(conn: Connection, now: datetime) -> None:
+def _require_idle(conn: Connection, now: datetime) -> None:
     require_stopped(conn, now)
-    going_on = sessions.titles(conn, sessions.NOT_ENDED)
-    if going_on:
-        names = ", ".join(f"“{title}”" for title in going_on)
+    unfinished = sessions.titles(conn, sessions.NOT_ENDED)
+    if unfinished:
+        names = ", ".join(f"“{title}”" for title in unfinished)
         raise RotationRefused(
             f"Nhật ký của {names} đã nêu khóa hiện nay. Đổi khóa khi không còn buổi nào đã triệu "
             "tập mà chưa kết thúc."

@@ -65,7 +65,7 @@ class Plan:
 
     env: Mapping[str, str]
     media: bool
-    at_work: bool = True  # or only looked at: the secrets may be missing
+    at_work: bool = True  # false when only inspected: the secrets may be missing
 
     @property
     def config(self) -> Config:
@@ -78,7 +78,7 @@ def with_secrets(env: Mapping[str, str]) -> dict[str, str]:
     keys = config.keys_dir
     full = {"CHIBO_KEYS": str(keys), **env}
     with closing(Database(config.database_url)) as database:
-        _reached(lambda: open_keys(config, database), database)
+        _query_database(lambda: open_keys(config, database), database)
     if _kind(env) != "cell":
         return full  # holds no sessions: neither media nor recorder
     read = settings_reader(env)
@@ -135,11 +135,11 @@ def programs(plan: Plan) -> list[Program]:
     ready, hangs = readiness_probe(local, ("worker",)), missing_heartbeat_probe(local, "worker")
     found.append(Program(f"{kind}/worker", ("worker",), env, ready, hangs=hangs))
     if config.words.recognises:
-        found.append(Program(f"{kind}/scribe", ("scribe",), env, _not_waited_for))
+        found.append(Program(f"{kind}/scribe", ("scribe",), env, _always_ready))
     return found
 
 
-async def _not_waited_for() -> bool:
+async def _always_ready() -> bool:
     return True
 
 
@@ -152,7 +152,7 @@ def _opener() -> urllib.request.OpenerDirector:
 
 
 def _body(url: str, timeout: float) -> bytes | None:
-    """Of the answer, whatever its status; None if there is none."""
+    """The response body, whatever the status; None if there is no response."""
     try:
         try:
             answer = _opener().open(url, timeout=timeout)
@@ -168,18 +168,24 @@ def fetch_readiness(url: str, timeout: float, query: str = "") -> dict[str, Any]
     """The application's /readyz response, or None if chibo does not answer there."""
     body = _body(f"{url}/readyz{query}", timeout) or b""
     try:
-        said = json.loads(body)
+        readiness = json.loads(body)
     except ValueError:
         return None
-    return said if isinstance(said, dict) and isinstance(said.get("checks"), dict) else None
+    return (
+        readiness
+        if isinstance(readiness, dict) and isinstance(readiness.get("checks"), dict)
+        else None
+    )
 
 
 def readiness_probe(url: str, checks: tuple[str, ...]) -> Probe:
     """Ready when the application's /readyz says "ok" to each of the checks."""
 
     def ask() -> bool:
-        said = fetch_readiness(url, 3)
-        return said is not None and all(said["checks"].get(check) == "ok" for check in checks)
+        readiness = fetch_readiness(url, 3)
+        return readiness is not None and all(
+            readiness["checks"].get(check) == "ok" for check in checks
+        )
 
     async def ready() -> bool:
         return await asyncio.to_thread(ask)
@@ -200,8 +206,8 @@ def missing_heartbeat_probe(url: str, check: str) -> Probe:
     """A probe that is true when /readyz has the database up but this process away."""
 
     async def hangs() -> bool:
-        said = await asyncio.to_thread(fetch_readiness, url, 3, "?processes=1")
-        checks = said["checks"] if said else {}
+        readiness = await asyncio.to_thread(fetch_readiness, url, 3, "?processes=1")
+        checks = readiness["checks"] if readiness else {}
         return checks.get("database") == "ok" and checks.get(check) == "away"
 
     return hangs
@@ -212,9 +218,9 @@ def prepare_database(config: Config) -> str | None:
     config.data_dir.mkdir(parents=True, exist_ok=True)
     database, now = Database(config.database_url), _now()
     try:
-        _reached(lambda: database.write_blocking(current), database)
-        if said := upgrade_database(config, database):
-            print(said, flush=True)
+        _query_database(lambda: database.write_blocking(current), database)
+        if message := upgrade_database(config, database):
+            print(message, flush=True)
         database.write_blocking(require_original, config)
         keys = open_keys(config, database)
         database.write_blocking(register_installation, config, keys, now)
@@ -225,8 +231,8 @@ def prepare_database(config: Config) -> str | None:
         database.close()
 
 
-def _reached(ask: Callable[[], T], database: Database) -> T:
-    """What was asked. Raises CannotStart when the database cannot be asked anything."""
+def _query_database(ask: Callable[[], T], database: Database) -> T:
+    """The result of `ask`. Raises CannotStart if the database cannot be queried."""
     try:
         return ask()
     except Unavailable as refusal:
@@ -263,10 +269,10 @@ def port_problems(plans: list[Plan]) -> dict[int, str]:
         for host, port, kind, name in wanted:
             if why := bind_errno(host, port, kind):
                 found.setdefault(why, []).append(f"{port} ({name})")
-    return {why: _of_ports(why, ", ".join(ports)) for why, ports in found.items()}
+    return {why: _port_error_text(why, ", ".join(ports)) for why, ports in found.items()}
 
 
-def _of_ports(why: int, ports: str) -> str:
+def _port_error_text(why: int, ports: str) -> str:
     if why in FORBIDDEN:
         by_service = "_but_service" if machine.has_service() else ""
         return say(f"serve.port_forbidden{by_service}", ports=ports, user=getuser())
@@ -291,19 +297,19 @@ async def run_until_stopped(
         await supervisor.wait_until_ready(START_SECONDS)
         await asyncio.gather(supervisor.kill_hung_children(), *([after()] if after else []))
 
-    begun, told = asyncio.create_task(starting()), asyncio.create_task(stop.wait())
+    start_task, stop_requested = asyncio.create_task(starting()), asyncio.create_task(stop.wait())
     try:
-        await asyncio.wait((begun, told), return_when=asyncio.FIRST_COMPLETED)
-        if begun.done():
-            await begun
-        await told
+        await asyncio.wait((start_task, stop_requested), return_when=asyncio.FIRST_COMPLETED)
+        if start_task.done():
+            await start_task
+        await stop_requested
     except NotHealthy as error:
         code = "gave_up" if error.ended else "too_slow"
-        said = say(f"serve.{code}", names=str(error), seconds=int(START_SECONDS))
-        raise CannotStart(said) from None
+        message = say(f"serve.{code}", names=str(error), seconds=int(START_SECONDS))
+        raise CannotStart(message) from None
     finally:
-        begun.cancel()
-        await asyncio.gather(begun, return_exceptions=True)
+        start_task.cancel()
+        await asyncio.gather(start_task, return_exceptions=True)
         await supervisor.stop()
     return 0
 
@@ -311,7 +317,7 @@ async def run_until_stopped(
 def serve() -> tuple[list[Plan], str | None]:
     """The plan of `chibo serve`: one installation, from the environment.
 
-    Raises CannotStart, or OSError with a file, for what no waiting would mend.
+    Raises CannotStart, or OSError with a file, for errors that a retry cannot fix.
     """
     plan = plan_from_environment(os.environ)
     for file in filter(None, (plan.config.tls_cert, plan.config.tls_key)):
@@ -323,7 +329,7 @@ def serve() -> tuple[list[Plan], str | None]:
 
 def plan_from_environment(environ: Mapping[str, str], *, at_work: bool = True) -> Plan:
     """The plan for these settings. With `at_work`, missing keys are created."""
-    given = {k: v for k, v in environ.items() if _ours(k)}
+    given = {k: v for k, v in environ.items() if _is_own_setting(k)}
     own = runs_engine(given)
     env = with_public_media(given) if own else given
     return Plan(with_secrets(env) if at_work else env, own, at_work)
@@ -366,7 +372,7 @@ async def announce(env: Mapping[str, str], link: str | None) -> None:
             if link:
                 print(say("serve.first_link", url=link), flush=True)
                 link = None
-        if link:  # the client ended without a word
+        if link:  # the client ended without any output
             print(say("serve.first_link", url=link), flush=True)
         await client.wait()
     finally:
@@ -407,7 +413,7 @@ def _kind(env: Mapping[str, str]) -> str:
     return env.get("CHIBO_KIND") or "cell"
 
 
-def _ours(name: str) -> bool:
+def _is_own_setting(name: str) -> bool:
     return name.startswith(("CHIBO_", "LIVEKIT_", "AWS_"))
 
 

@@ -23,7 +23,7 @@ def replace_lost_keys(config: Config, now: datetime) -> str:
     """What was done, and what is left to people. Raises RotationRefused."""
     database = Database(config.database_url)
     try:
-        installation, going_on = database.write_blocking(_forget, config, now)
+        installation, unfinished = database.write_blocking(_forget, config, now)
     finally:
         database.close()
     age_key.preserve_derived_key(config.keys_dir)
@@ -31,7 +31,9 @@ def replace_lost_keys(config: Config, now: datetime) -> str:
         (config.keys_dir / name).unlink(missing_ok=True)  # of another installation, or not whole
     create_key_files(config.keys_dir, installation)
     print_ = fingerprint(Keyring.open(config.keys_dir).seal.public.spki)
-    again = f"Triệu tập lại: {', '.join(going_on)}; nhật ký đã mở nêu khóa cũ. " if going_on else ""
+    again = (
+        f"Triệu tập lại: {', '.join(unfinished)}; nhật ký đã mở nêu khóa cũ. " if unfinished else ""
+    )
     return (
         f"Đã làm khóa mới. Mã đối chiếu: {print_}. Mật khẩu và mã đăng nhập cũ không dùng được "
         "nữa: khởi động lại chibo, người quản trị mở đường dẫn được in ra rồi mời lại từng người. "
@@ -47,15 +49,15 @@ def _forget(conn: Connection, config: Config, now: datetime) -> tuple[str, list[
     row = accounts.installation_row(conn)
     if row is None:
         raise RotationRefused("Cơ sở dữ liệu còn trống: chỉ cần chạy chibo serve.")
-    if _held(config) == row.id:
+    if _key_owner(config) == row.id:
         raise RotationRefused("Khóa vẫn còn đủ. Muốn đổi khóa, hãy chạy: chibo rotate-key")
     accounts.forget_secrets(conn, now)
     people.write_audit(conn, now, None, "keys.replace", "")
     return str(row.id), sessions.titles(conn, sessions.NOT_ENDED)
 
 
-def _held(config: Config) -> str:
-    """Whose keys are there, if they can be used."""
+def _key_owner(config: Config) -> str:
+    """The installation that the keys on disk belong to, if they are usable."""
     if not any((config.keys_dir / name).exists() for name in FILES):
         return ""
     try:

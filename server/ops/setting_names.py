@@ -84,7 +84,7 @@ NAMES = SECRETS | {
     "LIVEKIT_INTERNAL_URL",
     "LIVEKIT_URL",
 }
-# Told by a supervisor to its children, and to nobody else.
+# Set by a supervisor for its children only.
 INTERNAL = frozenset(("CHIBO_MEDIA_FDS", "CHIBO_PROCESS", "CHIBO_SEAT"))
 
 

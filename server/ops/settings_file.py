@@ -55,17 +55,17 @@ def apply(env: MutableMapping[str, str], named: str | None, *, by_default: bool)
     file is read if it is there and the command wants it. Processes started from here inherit
     everything and read no file. Returns which was read; raises BadSettings or OSError.
     """
-    told = named if named is not None else env.get("CHIBO_SETTINGS")
+    chosen = named if named is not None else env.get("CHIBO_SETTINGS")
     env["CHIBO_SETTINGS"] = ""
-    file = Path(told) if told else DEFAULT
-    if told == "" or (told is None and not (by_default and _there(file, env))):
+    file = Path(chosen) if chosen else DEFAULT
+    if chosen == "" or (chosen is None and not (by_default and _should_read(file, env))):
         return None
     for name, value in read(file).items():
         env.setdefault(name, value)
     return file.resolve()
 
 
-def _there(file: Path, env: Mapping[str, str]) -> bool:
+def _should_read(file: Path, env: Mapping[str, str]) -> bool:
     """A service's user may be given the settings by systemd, and not the right to read them."""
     if not os.path.exists(file):
         return False
@@ -100,8 +100,8 @@ def parse_entries(text: str, file: Path) -> Iterator[Entry]:
         try:
             name, value = _setting(line, _value)
         except _Refused as refusal:
-            said = say(f"settings.{refusal.code}", file=file, line=number + 1, **refusal.more)
-            raise BadSettings(said) from None
+            message = say(f"settings.{refusal.code}", file=file, line=number + 1, **refusal.more)
+            raise BadSettings(message) from None
         typed = line.partition("=")[2].strip(INVISIBLE)
         yield Entry(name, value, number, value != _as_typed(typed))
 
@@ -118,8 +118,8 @@ def parse_assignments(words: Iterable[str]) -> dict[str, str]:
                 name, value = _setting(word, _as_typed)
                 found[name] = value
         except _Refused as refusal:
-            said = say(f"argument.{refusal.code}", number=number, **refusal.more)
-            raise BadSettings(said) from None
+            message = say(f"argument.{refusal.code}", number=number, **refusal.more)
+            raise BadSettings(message) from None
     return found
 
 

@@ -26,12 +26,12 @@ from signaling.endpoint import open_port
 
 log = structlog.get_logger()
 
-STOP_SECONDS = 4.0  # from SIGTERM to SIGKILL; all are told at once
+STOP_SECONDS = 4.0  # from SIGTERM to SIGKILL; all are signalled at once
 FIRST_BACKOFF, MAX_BACKOFF = 0.1, 10.0  # seconds before a restart; doubled while it keeps dying
-STEADY_SECONDS = 10.0  # a child that lived this long is started again without any pause
+STEADY_SECONDS = 10.0  # a child that lived this long is restarted without any delay
 PROBE_EVERY = 0.1
-WATCH_EVERY, HUNG = 10.0, 4  # seconds between looks at a child; so many in a row find it hung
-MAX_FAILED_STARTS = 3  # starts of a child during which nothing became of it
+WATCH_EVERY, HUNG = 10.0, 4  # probe interval in seconds; failures in a row that mean a hang
+MAX_FAILED_STARTS = 3  # failed starts of a child before giving up
 
 # Ourselves; -P: not what happens to be called `server` in the folder where we were started.
 CHIBO = (sys.executable, "-P", "-m", "server.cli")
@@ -121,7 +121,7 @@ class Supervisor:
                 sock.close()
         running = [c for c in self.children if c.process and c.process.returncode is None]
         for child in running:
-            _tell(child, signal.SIGTERM)
+            _send_signal(child, signal.SIGTERM)
         tasks = [child.task for child in self.children if child.task]
         for child in self.children:
             if child.process is None and child.task:
@@ -131,7 +131,7 @@ class Supervisor:
         for child in running:
             if child.process and child.process.returncode is None:
                 log.warning("killed", child=child.program.name)
-                _tell(child, signal.SIGKILL)
+                _send_signal(child, signal.SIGKILL)
         for task in tasks:
             task.cancel()
         await asyncio.gather(*tasks, return_exceptions=True)
@@ -151,7 +151,7 @@ class Supervisor:
             await asyncio.sleep(pause)
 
     async def _live(self, child: Child) -> int | None:
-        """Its exit status; None if it could not be begun, for want of memory or of rights."""
+        """Its exit status; None if it could not be started, for lack of memory or permissions."""
         try:
             child.process = await self._spawn(child.program, [s.fileno() for s in child.held])
         except OSError as error:
@@ -168,8 +168,8 @@ class Supervisor:
         if not sys.dont_write_bytecode:
             return {}
         self._compiled = self._compiled or tempfile.TemporaryDirectory(prefix="chibo-")
-        kept = sys.pycache_prefix or self._compiled.name
-        return {"PYTHONDONTWRITEBYTECODE": "", "PYTHONPYCACHEPREFIX": kept}
+        cache_dir = sys.pycache_prefix or self._compiled.name
+        return {"PYTHONDONTWRITEBYTECODE": "", "PYTHONPYCACHEPREFIX": cache_dir}
 
     def slot_id(self, program: Program) -> str:
         """Identifies this child's slot. Any earlier process in the same slot is dead."""
@@ -202,15 +202,17 @@ async def _watch(child: Child) -> None:
     It counts probes, not seconds, so that a pause of the whole machine is not taken for a
     hang.
     """
-    looks = 0
+    failed_probes = 0
     while child.program.hangs is not None:
         process = child.process
         await asyncio.sleep(WATCH_EVERY)
-        looks = looks + 1 if await child.program.hangs() and child.process is process else 0
-        if looks >= HUNG:
+        failed_probes = (
+            failed_probes + 1 if await child.program.hangs() and child.process is process else 0
+        )
+        if failed_probes >= HUNG:
             log.error("hangs", child=child.program.name)
-            _tell(child, signal.SIGKILL)
-            looks = 0
+            _send_signal(child, signal.SIGKILL)
+            failed_probes = 0
 
 
 def restart_backoff(lived: float, pause: float) -> float:
@@ -220,7 +222,7 @@ def restart_backoff(lived: float, pause: float) -> float:
     return min(MAX_BACKOFF, max(FIRST_BACKOFF, pause * 2))
 
 
-def _tell(child: Child, number: signal.Signals) -> None:
+def _send_signal(child: Child, number: signal.Signals) -> None:
     if child.process and child.process.returncode is None:
         child.process.send_signal(number)
 
@@ -247,7 +249,7 @@ def bind_errno(host: str, port: int, kind: socket.SocketKind = socket.SOCK_STREA
             probe.setsockopt(socket.SOL_SOCKET, socket.SO_REUSEADDR, 1)
         try:
             probe.bind((host, port))
-        except PermissionError as error:  # said before it is looked whether somebody is there
+        except PermissionError as error:  # raised even if the port is also in use
             probe.settimeout(1)
             taken = kind == socket.SOCK_STREAM and probe.connect_ex((host, port)) == 0
             return errno.EADDRINUSE if taken else error.errno or errno.EACCES

@@ -39,15 +39,15 @@ def upgrade_database(config: Config, database: Database, *, at_once: bool = Fals
     """
     with migration_lock(
         database
-    ):  # from the first look on, lest the copy be of what another has upgraded
+    ):  # held from the first check, so that the copy is not of an already upgraded database
         found = database.write_blocking(current)
         if found is None or found == head() or config.demo:
             upgrade(database)
             return ""
         _require(database, found, "" if at_once else "session")
-        kept = _keep(config, _former(config))
+        saved_copy = _save_database_copy(config, _pre_upgrade_dir(config))
         upgrade(database)
-    return say("upgrade.done", found=found, ours=head(), file=kept)
+    return say("upgrade.done", found=found, ours=head(), file=saved_copy)
 
 
 def _require(database: Database, found: str, session: str) -> None:
@@ -64,10 +64,10 @@ def roll_back_upgrade(config: Config, *, at_once: bool = False) -> str:
     Refuses if a session was held since, unless `at_once`: the server would lose it.
     """
     sqlite = config.database_url.startswith("sqlite:")
-    kept = _former(config) / (SQLITE if sqlite else POSTGRES)
-    if not kept.exists():
-        raise UpgradeRefused(say("upgrade.no_way_back", folder=_former(config)))
-    before = schema_version_of(kept)
+    saved_copy = _pre_upgrade_dir(config) / (SQLITE if sqlite else POSTGRES)
+    if not saved_copy.exists():
+        raise UpgradeRefused(say("upgrade.no_way_back", folder=_pre_upgrade_dir(config)))
+    before = schema_version_of(saved_copy)
     with closing(Database(config.database_url)) as database:
         if before >= (
             found := database.write_blocking(current) or ""
@@ -75,18 +75,18 @@ def roll_back_upgrade(config: Config, *, at_once: bool = False) -> str:
             raise UpgradeRefused(say("upgrade.is_back", found=found))
         if database.write_blocking(heartbeats.is_server_running, datetime.now(UTC)):
             raise UpgradeRefused(say("upgrade.stop_first"))
-        upgraded = datetime.fromtimestamp(kept.stat().st_mtime, UTC)
+        upgraded = datetime.fromtimestamp(saved_copy.stat().st_mtime, UTC)
         if not at_once and (titles := database.write_blocking(sessions.held_since, upgraded)):
-            told = {"day": date_vi(upgraded), "titles": ", ".join(titles)}
-            raise UpgradeRefused(say("upgrade.held_since", **told))
+            params = {"day": date_vi(upgraded), "titles": ", ".join(titles)}
+            raise UpgradeRefused(say("upgrade.held_since", **params))
         aside = f"after-upgrade-{datetime.now(UTC):%Y%m%d-%H%M%S-%f}"
-        newer = _keep(config, config.data_dir / aside)
-        roll_back_database(database, kept)
+        newer = _save_database_copy(config, config.data_dir / aside)
+        roll_back_database(database, saved_copy)
         return say("upgrade.back", found=database.write_blocking(current), file=newer)
 
 
-def _keep(config: Config, folder: Path) -> Path:
-    """A copy of the database in the folder. Until it is whole, the one before stays there."""
+def _save_database_copy(config: Config, folder: Path) -> Path:
+    """Copy the database to the folder. The previous copy stays until this one is complete."""
     with tempfile.TemporaryDirectory(dir=config.data_dir, prefix=".copying-") as work:
         copy = copy_database(config, Path(work))
         schema_version_of(copy)
@@ -94,5 +94,5 @@ def _keep(config: Config, folder: Path) -> Path:
         return copy.replace(folder / copy.name)
 
 
-def _former(config: Config) -> Path:
+def _pre_upgrade_dir(config: Config) -> Path:
     return config.data_dir / "before-upgrade"

@@ -27,7 +27,7 @@ REVIEW_PERIOD = timedelta(days=30)
 
 async def list_unusual_access(call: Call) -> UnusualReadings:
     """On this server, and for a cell also what its committee's officers read of it."""
-    found, limits = await call.services.database.read(_found, call)
+    found, limits = await call.services.database.read(_load_unusual_access, call)
     committee = await call.services.database.read(store.committee)
     theirs = None
     if committee is not None:
@@ -35,16 +35,16 @@ async def list_unusual_access(call: Call) -> UnusualReadings:
         async with PeerClient(call.services.keys, call.services.clock) as client:
             with suppress(PeerUnavailable, PeerRefused):  # the page says that it is not known
                 theirs = await client.get(to, "/api/peer/readings", UnusualReadings)
-    return _shown(found, limits).model_copy(
+    return _unusual_access_view(found, limits).model_copy(
         update={"has_committee": committee is not None, "committee": theirs}
     )
 
 
 async def peer_unusual_access(call: Call) -> UnusualReadings:
     """For another installation: what touches a session that it reported."""
-    found, limits = await call.services.database.read(_found, call)
+    found, limits = await call.services.database.read(_load_unusual_access, call)
     theirs = await call.services.database.read(audit_log.reported_by, call.principal.peer_id or "")
-    return _shown([one for one in found if one.sessions & theirs], limits)
+    return _unusual_access_view([one for one in found if one.sessions & theirs], limits)
 
 
 async def list_searches(call: Call) -> ReadingRecord:
@@ -67,7 +67,9 @@ async def list_searches(call: Call) -> ReadingRecord:
     return await call.services.database.read(read)
 
 
-def _found(conn: Connection, call: Call) -> tuple[list[UnusualAccess], AccessThresholds]:
+def _load_unusual_access(
+    conn: Connection, call: Call
+) -> tuple[list[UnusualAccess], AccessThresholds]:
     rules = rules_on(conn, call.actor.today)
     limits = AccessThresholds(
         rules.number("reading.many_dossiers"),
@@ -75,16 +77,16 @@ def _found(conn: Connection, call: Call) -> tuple[list[UnusualAccess], AccessThr
         rules.number("reading.night_from"),
         rules.number("reading.night_to"),
     )
-    looks = []
+    accesses = []
     for row in audit_log.entries_since(conn, call.now - REVIEW_PERIOD):
-        told = json.loads(row.body)
+        record = json.loads(row.body)
         if row.at and not row.session_id.startswith(READER_CHAIN_PREFIX):
-            who, glance = (told["account"], told["name"]), told["act"] == "searched"
-            looks.append(AccessEntry(row.at, *who, row.session_id, glance))
-    return find_unusual_access(looks, limits), limits
+            who, glance = (record["account"], record["name"]), record["act"] == "searched"
+            accesses.append(AccessEntry(row.at, *who, row.session_id, glance))
+    return find_unusual_access(accesses, limits), limits
 
 
-def _shown(found: list[UnusualAccess], limits: AccessThresholds) -> UnusualReadings:
+def _unusual_access_view(found: list[UnusualAccess], limits: AccessThresholds) -> UnusualReadings:
     return UnusualReadings(
         found=[
             UnusualReading(

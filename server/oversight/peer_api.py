@@ -6,7 +6,7 @@ from collections.abc import Mapping
 
 from starlette.responses import Response
 
-from server.accounts.access.audit_log import build_access_log as access_record
+from server.accounts.access.audit_log import build_access_log
 from server.accounts.access.audit_models import AccessLine, AccessRecord, ReadingRecord
 from server.base.errors import BadInput, NotFound
 from server.base.fingerprints import fingerprint
@@ -70,7 +70,7 @@ def _peers_with_outbox(conn: Connection) -> list[Peer]:
     failing, recordings, found = outbox.failing(conn), handovers.count_waiting(conn), []
     for row in store.peers(conn):
         backoff = outbox.backoff(conn, row.id)
-        waiting = tuple(_waiting(one) for one in failing if one.peer_id == row.id)
+        waiting = tuple(_waiting_message(one) for one in failing if one.peer_id == row.id)
         more: dict[str, object] = {
             "unreachable_since": backoff and backoff.since,
             "outbox": waiting,
@@ -78,11 +78,11 @@ def _peers_with_outbox(conn: Connection) -> list[Peer]:
         if recordings and committee and committee.id == row.id:
             why = next(iter(outbox.errors(conn, RECORDING).values()), "")
             more["recordings"] = RecordingsWaiting(sessions=recordings, why=why)
-        found.append(_shown(row, proposed).model_copy(update=more))
+        found.append(_peer_view(row, proposed).model_copy(update=more))
     return found
 
 
-def _waiting(row: TitledMessage) -> WaitingMessage:
+def _waiting_message(row: TitledMessage) -> WaitingMessage:
     return WaitingMessage(
         id=row.id,
         kind=row.kind,
@@ -162,10 +162,10 @@ async def _peer(call: Call, peer_id: str) -> Peer:
     row = await call.services.database.read(store.peer_by_id, peer_id)
     if row is None:
         raise NotFound
-    return _shown(row, await call.services.database.read(peer_keys.proposals))
+    return _peer_view(row, await call.services.database.read(peer_keys.proposals))
 
 
-def _shown(row: PeerRow, proposed: Mapping[str, ProposedKeyRow]) -> Peer:
+def _peer_view(row: PeerRow, proposed: Mapping[str, ProposedKeyRow]) -> Peer:
     return Peer(
         id=row.id,
         name=row.name,
@@ -176,13 +176,13 @@ def _shown(row: PeerRow, proposed: Mapping[str, ProposedKeyRow]) -> Peer:
         confirmed=row.confirmed_at is not None,
         enrolled_at=row.enrolled_at,
         removed_at=row.removed_at,
-        proposed=_proposed(proposed.get(row.id)),
+        proposed=_proposed_key(proposed.get(row.id)),
         contact=row.contact,
         phone=row.phone,
     )
 
 
-def _proposed(row: ProposedKeyRow | None) -> ProposedKey | None:
+def _proposed_key(row: ProposedKeyRow | None) -> ProposedKey | None:
     if row is None:
         return None
     return ProposedKey(
@@ -213,7 +213,7 @@ async def refuse_key(call: Call) -> Peer:
 
 
 async def exchange_formats(call: Call[Formats]) -> Formats:
-    """Keeps which formats the caller writes, and answers with those that we can judge."""
+    """Stores which formats the caller writes, and answers with those that we can judge."""
     peer_id = call.principal.peer_id or ""
     await call.services.database.write(remember_formats, peer_id, call.body, call.now)
     return own_formats()
@@ -275,7 +275,7 @@ RELEASED_ACTS = ("opened", "played", "accepted", "returned")
 
 
 async def peer_access(call: Call) -> AccessRecord:
-    """Return the access log in the released version's format, with fewer kinds of access."""
+    """Return the access log in the older format of `/access`, with fewer kinds of access."""
     record = await peer_access_log(call)
     lines = [
         AccessLine(at=line.at, name=line.name, act=line.act)
@@ -290,7 +290,7 @@ async def peer_access_log(call: Call) -> ReadingRecord:
     read, session_id = call.services.database.read, call.path["session_id"]
     if await read(store.inbox_row, _sender(call), session_id) is None:
         raise NotFound
-    return access_record(await read(audit_log.list_entries, session_id))
+    return build_access_log(await read(audit_log.list_entries, session_id))
 
 
 async def show_access(call: Call) -> SessionAccess:
@@ -300,7 +300,7 @@ async def show_access(call: Call) -> SessionAccess:
     recording's transfer.
     """
     services, session_id = call.services, call.path["session_id"]
-    ours = access_record(await services.database.read(audit_log.list_entries, session_id))
+    ours = build_access_log(await services.database.read(audit_log.list_entries, session_id))
     committee = await services.database.read(store.committee)
     theirs = await _committees_readings(call, committee) if committee else None
     row = await services.database.read(handovers.get_handover, session_id)
@@ -314,7 +314,7 @@ async def show_access(call: Call) -> SessionAccess:
 async def _committees_readings(call: Call, committee: PeerRow) -> ReadingRecord | None:
     """Fetch the committee's access log; None if it does not answer.
 
-    The released version serves a shorter log under another path, which is tried second.
+    An older committee serves only a shorter log, under `/access`, which is tried second.
     """
     to = PeerAddress(committee.id, committee.url)
     async with PeerClient(call.services.keys, call.services.clock) as client:

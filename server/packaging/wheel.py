@@ -58,10 +58,10 @@ def make_pages(web: Path) -> Path:
 
 def node_is_supported() -> bool:
     try:
-        told = subprocess.run(["node", "--version"], capture_output=True, text=True).stdout
+        output = subprocess.run(["node", "--version"], capture_output=True, text=True).stdout
     except OSError:
         return False
-    found = re.match(r"v(\d+)\.(\d+)", told)
+    found = re.match(r"v(\d+)\.(\d+)", output)
     major, minor = map(int, found.groups()) if found else (0, 0)
     return major > 22 or (major in OLDEST_NODE_MINOR and minor >= OLDEST_NODE_MINOR[major])
 

@@ -43,7 +43,7 @@ async def list_jobs(call: Call) -> m.RecorderJobs:
     recorder = asked.get("recorder", "")
     if recorder and not assignment.NAME.fullmatch(recorder):
         raise BadInput("recorder_name")
-    # Before the database is asked, which a full disk stops too.
+    # Before the database query, which a full disk would also fail.
     services.probes.record_recorder_status(recorder, asked.get("problem", "")[:200], call.now)
     services.probes.record_overload(asked.get("overloaded", ""), call.now)
     if asked.get("wait") == "1":
@@ -76,37 +76,37 @@ async def list_jobs(call: Call) -> m.RecorderJobs:
 
 
 async def receive_checkpoint(call: Call[Checkpoint]) -> Done:
-    """Keeps the signed statement as posted and lets the session law draw its conclusions.
+    """Stores the signed statement as posted and lets the session law draw its conclusions.
 
     A statement no newer than the last one is not taken: replayed, it would vouch for a recorder
     that has stopped since.
     """
-    posted = await _signed(call)
-    services, said, now = call.services, call.body, call.now
-    last = await services.database.read(sessions.last_checkpoint, said.session_id)
+    posted = await _verified_body(call)
+    services, statement, now = call.services, call.body, call.now
+    last = await services.database.read(sessions.last_checkpoint, statement.session_id)
     if last is not None and last.body.encode() == posted.body:
         return Done()
-    require_fresh(said.time_ms, None if last is None else last.body, now)
+    require_fresh(statement.time_ms, None if last is None else last.body, now)
     await session_service(services).record_checkpoint(
-        said.session_id, said, posted.key_id, now, posted.body, posted.signature
+        statement.session_id, statement, posted.key_id, now, posted.body, posted.signature
     )
-    await services.database.write(store.begin, said.session_id, now)
-    await words.start_transcription(services, said.session_id, now)
+    await services.database.write(store.begin, statement.session_id, now)
+    await words.start_transcription(services, statement.session_id, now)
     return Done()
 
 
 async def finish_recording(call: Call[m.RecordingFinished]) -> Done:
     """Record that the recorder has closed its files. Idempotent."""
-    posted = await _signed(call)
-    told = call.body
-    values = told.model_dump(exclude={"session_id"})
+    posted = await _verified_body(call)
+    body = call.body
+    values = body.model_dump(exclude={"session_id"})
     await session_service(call.services).append_system_event(
-        told.session_id, e.RecordingFinished.TYPE, values, call.now
+        body.session_id, e.RecordingFinished.TYPE, values, call.now
     )
     signed = {"body": posted.body.decode(), "key_id": posted.key_id, "signature": posted.signature}
     ended = {"end_statement": json.dumps(signed), "escorted": "", "moved_at": None}
-    await call.services.database.write(retention.change, told.session_id, ended)
-    await call.services.database.write(store.finish, told.session_id, values, call.now)
+    await call.services.database.write(retention.change, body.session_id, ended)
+    await call.services.database.write(store.finish, body.session_id, values, call.now)
     return Done()
 
 
@@ -127,8 +127,8 @@ async def show_verdict(call: Call) -> m.Verdict:
     return await verify_stored_session(call.services, call.path["session_id"], call.now)
 
 
-async def _signed(call: Call[Checkpoint | m.RecordingFinished]) -> SignedBody:
-    """The body as posted, once its signature is found right and its session is known."""
+async def _verified_body(call: Call[Checkpoint | m.RecordingFinished]) -> SignedBody:
+    """The body as posted, once its signature is verified and its session is known."""
     assert isinstance(call.request, Request)
     posted = SignedBody(
         await call.request.body(),

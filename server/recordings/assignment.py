@@ -20,8 +20,8 @@ async def assign_sessions(
     database: Database, running: Collection[str], recorder: str
 ) -> frozenset[str]:
     """The sessions of these that the asking recorder is to record. Writes only where it must."""
-    settled = await database.read(_settled, running, recorder)
-    return await database.write(_take, running, recorder) if settled is None else settled
+    settled = await database.read(_current_assignment, running, recorder)
+    return await database.write(_acquire_leases, running, recorder) if settled is None else settled
 
 
 def fair_share(
@@ -38,8 +38,10 @@ def fair_share(
     return mine + free[: max(0, fair - len(mine))]
 
 
-def _settled(conn: Connection, running: Collection[str], recorder: str) -> frozenset[str] | None:
-    """Its sessions, if nothing is to be taken or renewed."""
+def _current_assignment(
+    conn: Connection, running: Collection[str], recorder: str
+) -> frozenset[str] | None:
+    """The recorder's sessions, if no lease has to be acquired or renewed."""
     lasting = leases.holders(conn, "record/", RENEW_MARGIN)
     known = recorder in leases.holders(conn, "recorder/", RENEW_MARGIN).values()
     if known and all(f"record/{session}" in lasting for session in running):
@@ -47,15 +49,15 @@ def _settled(conn: Connection, running: Collection[str], recorder: str) -> froze
     return None
 
 
-def _take(conn: Connection, running: Collection[str], recorder: str) -> frozenset[str]:
+def _acquire_leases(conn: Connection, running: Collection[str], recorder: str) -> frozenset[str]:
     seat, _, instance = recorder.rpartition("/")
     leases.acquire(conn, f"recorder/{instance}", recorder, LEASE_SECONDS)
     held = {
         name.removeprefix("record/"): holder
         for name, holder in leases.holders(conn, "record/").items()
     }
-    living = leases.holders(conn, "recorder/").values()
-    wanted = fair_share(sorted(running), held, list(living), recorder)
+    active = leases.holders(conn, "recorder/").values()
+    wanted = fair_share(sorted(running), held, list(active), recorder)
     return frozenset(
         s for s in wanted if leases.acquire(conn, f"record/{s}", recorder, LEASE_SECONDS, seat)
     )

@@ -16,7 +16,7 @@ class RecorderJob(Model):
     confirm_seconds: int  # media older than this does not count as recorded
     started_at: datetime
     checkpoint_nonce: str
-    recipient: str  # age public key to which finished segments are sealed; empty for none
+    recipient: str  # age public key to which finished segments are encrypted; empty for none
     captions: bool = False  # somebody reads them: speech is to reach the disk at once
 
 
@@ -89,7 +89,7 @@ class Handover(Model):
 
 class SessionAccess(Model):
     """Of one recording: by the cell's leaders, and by the upper committee's officers as that
-    committee tells it; None while it does not answer."""
+    committee reports it; None while it does not answer."""
 
     cell: ReadingRecord
     committee: ReadingRecord | None

@@ -12,7 +12,7 @@ Act = Literal["hold", "release", "ask", "approve", "withdraw"]
 
 
 class AuditKey(Model):
-    """The committee's public age key, signed with its seal together with the asker's nonce."""
+    """The committee's public age key, signed with its key together with the caller's nonce."""
 
     recipient: str = Field(pattern=RECIPIENT)
     signature: str
@@ -57,7 +57,7 @@ class KeepingBody(Model):
 
 
 class Keeping(Model):
-    """How this installation keeps a recording, and what the caller may do about it."""
+    """How this installation retains a recording, and what the caller may do about it."""
 
     session_id: str
     title: str

@@ -63,7 +63,7 @@ def marks(state: State, clock: RecordingClock) -> Iterable[TimelineMark]:
     for item in state.items.values():
         for span in item.spans:
             yield _item_mark(item, span, clock)
-            yield from _paper_marks(state, item, span, clock)
+            yield from _attachment_marks(state, item, span, clock)
     for motion in state.motions.values():
         if motion.opened_at is not None:
             yield _vote_mark(motion, motion.opened_at, clock)
@@ -77,7 +77,7 @@ def marks(state: State, clock: RecordingClock) -> Iterable[TimelineMark]:
             person=turn.person,
         )
     for note in state.notes:
-        if note.kind == "reserved":  # an opinion kept against the majority
+        if note.kind == "reserved":  # a reserved opinion, against the majority
             yield TimelineMark(
                 at_ms=clock.at(note.at),
                 end_ms=clock.at(note.at),
@@ -135,7 +135,7 @@ def speech_marks(timeline: Timeline, state: State, clock: RecordingClock) -> Ite
 
 
 def gap_reason(reason: str) -> str:
-    """The recorder's word for it in Vietnamese."""
+    """The recorder's reason for a gap, in Vietnamese."""
     return reason_text(reason) if reason else say("recordings.gap.unknown")
 
 
@@ -150,17 +150,17 @@ def _item_mark(item: Item, span: Interval, clock: RecordingClock) -> TimelineMar
     )
 
 
-def _paper_marks(
+def _attachment_marks(
     state: State, item: Item, span: Interval, clock: RecordingClock
 ) -> Iterable[TimelineMark]:
-    """The papers that the session had before it with this item."""
-    for paper in state.documents:
-        if paper.item_id == item.line.id:
+    """The attachments of this agenda item."""
+    for attachment in state.documents:
+        if attachment.item_id == item.line.id:
             yield TimelineMark(
                 at_ms=clock.at(span.start),
                 end_ms=clock.until(span.end),
                 kind="paper",
-                label=paper.name,
+                label=attachment.name,
                 detail="",
                 person=None,
             )

@@ -37,7 +37,7 @@ class InventoriedBlobs:
     async def delete(self, name: str) -> None:
         await self._forget(name)
         await self.files.delete(name)
-        await self._forget(name)  # a round may have entered it meanwhile
+        await self._forget(name)  # a scan may have listed it meanwhile
 
     async def clear(self, folder: str) -> None:
         await self.database.write(store.forget_folder, folder)

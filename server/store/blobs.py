@@ -53,7 +53,7 @@ def open_blobs(url: str) -> Blobs:
             url,
             client_options={
                 "connect_timeout": "3s",
-                "read_timeout": "20s",  # between two pieces: a slow phone may take its time
+                "read_timeout": "20s",  # between two chunks: a client may be slow
                 "timeout": "1h",
                 "allow_http": True,
             },
@@ -138,7 +138,7 @@ def translate_os_errors() -> Iterator[None]:
 
 
 def _write(path: Path, data: bytes, anew: bool = True) -> None:
-    """Beside, synced, then in its place; the folder synced, so that the name lasts as well."""
+    """Atomic write: temporary file, fsync, move into place, fsync of the folder."""
     path.parent.mkdir(parents=True, exist_ok=True, mode=0o700)
     part = path.with_name(f".{path.name}.{secrets.token_hex(4)}")
     try:
@@ -149,7 +149,7 @@ def _write(path: Path, data: bytes, anew: bool = True) -> None:
         if anew:
             part.replace(path)
         else:
-            _unless_there(part, path)
+            _link_if_absent(part, path)
     finally:
         part.unlink(missing_ok=True)
     folder = os.open(path.parent, os.O_RDONLY)
@@ -159,7 +159,7 @@ def _write(path: Path, data: bytes, anew: bool = True) -> None:
         os.close(folder)
 
 
-def _unless_there(part: Path, path: Path) -> None:
+def _link_if_absent(part: Path, path: Path) -> None:
     try:
         path.hardlink_to(part)
     except FileExistsError:
@@ -214,9 +214,9 @@ class S3Blobs:
             size = await self._size(name)
             start, end = clamp_range(size, first, last)
             if start == end:
-                return BlobStream(size, _nothing())
+                return BlobStream(size, _empty_stream())
             answer = await obstore.get_async(self.store, name, options={"range": (start, end)})
-        return BlobStream(size, _received(answer, name))
+        return BlobStream(size, _stream_body(answer, name))
 
     async def _size(self, name: str) -> int:
         try:
@@ -259,13 +259,13 @@ def translate_s3_errors(name: str) -> Iterator[None]:
         raise Unavailable("storage_away") from error
 
 
-async def _received(answer: "GetResult", name: str) -> AsyncIterator[bytes]:
+async def _stream_body(answer: "GetResult", name: str) -> AsyncIterator[bytes]:
     with translate_s3_errors(name):
         async for chunk in answer.stream(min_chunk_size=CHUNK):
             yield bytes(chunk)
 
 
-async def _nothing() -> AsyncIterator[bytes]:
+async def _empty_stream() -> AsyncIterator[bytes]:
     for chunk in tuple[bytes, ...]():
         yield chunk
 

@@ -23,7 +23,7 @@ from server.base.errors import BadInput, Unavailable
 from server.store import changes
 
 AWAY, FULL = "database_away", "disk_full"  # codes of refusals
-READ_ONLY = "25006"  # PostgreSQL's state for a write where none is taken
+READ_ONLY = "25006"  # PostgreSQL's SQLSTATE for a write to a read-only server
 MAX_QUEUED_READS = 32  # readings of a crowd that wait for a thread at once
 log = structlog.get_logger()
 P = ParamSpec("P")
@@ -142,20 +142,20 @@ def transient_error_code(error: Exception) -> str | None:
     state = getattr(original, "sqlstate", None)
     if state == "53100":  # disk_full
         return FULL
-    # No state: it could not be asked. Classes 08, 53, 57: connection, resources, operator.
+    # No SQLSTATE: unreachable. Classes 08, 53, 57: connection, resources, operator.
     return AWAY if state in (None, READ_ONLY) or str(state)[:2] in ("08", "53", "57") else None
 
 
 CONNECT = {"timeout": 30, "check_same_thread": False}
-# Seconds until a server that does not answer, and milliseconds until a broken line, is given up.
+# Timeouts: seconds for connecting, milliseconds for a dead connection.
 REMOTE = {"connect_timeout": 5, "tcp_user_timeout": 10_000}
 
 
 def postgres_engine(url: str) -> Engine:
     parts = make_url(url).set(drivername="postgresql+psycopg")
-    # A standby answers and takes nothing: it counts as away, so that no connection stays with it.
+    # A standby accepts no writes: it counts as unavailable, so no connection stays on it.
     parts = parts.set(query={"target_session_attrs": "read-write", **parts.query})
-    # Nothing is prepared: a pooler gives the next transaction to a server that knows nothing of it.
+    # No prepared statements: a pooler may run the next transaction on another backend.
     options = {**REMOTE, "prepare_threshold": None}
     engine = create_engine(
         parts, pool_size=16, pool_pre_ping=True, hide_parameters=True, connect_args=options

@@ -12,7 +12,9 @@ from server.store.schema import current
 
 def open_keys(config: Config, database: Database) -> Keyring:
     """The keys, made at the first start only. Raises KeysUnusable, or Unavailable."""
-    if not any((config.keys_dir / name).exists() for name in FILES) and _begun(database):
+    if not any((config.keys_dir / name).exists() for name in FILES) and _database_may_exist(
+        database
+    ):
         database.write_blocking(require_keys, config)
     return Keyring.open(config.keys_dir)
 
@@ -22,15 +24,15 @@ def require_keys(conn: Connection, config: Config) -> None:
     ours = accounts.installation_id(conn) if current(conn) else None
     if ours is None:
         return
-    told = {"folder": config.keys_dir, "ours": ours}
+    params = {"folder": config.keys_dir, "ours": ours}
     try:
         found = (config.keys_dir / "installation.id").read_text("ascii").strip()
     except FileNotFoundError:
-        raise KeysUnusable(say("keys.none", **told)) from None
+        raise KeysUnusable(say("keys.none", **params)) from None
     if found != ours:
-        raise KeysUnusable(say("keys.of_another", found=found, **told))
+        raise KeysUnusable(say("keys.of_another", found=found, **params))
 
 
-def _begun(database: Database) -> bool:
+def _database_may_exist(database: Database) -> bool:
     """Whether the database may exist. Querying a missing SQLite file would create it."""
     return not database.sqlite or Path(str(database.url.database)).exists()

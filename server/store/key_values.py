@@ -10,12 +10,13 @@ from server.store import changes
 from server.store.tables.federation import outbox
 from server.store.tables.main import session, upkeep
 
-# Names: `recorder` (its last word), `alarms` (what each receiver was told), `unsent` (whom alarms
-# did not reach), `backup` (what came of the last scheduled one), `committee_away` (it countersigns
-# nothing), `copy` (restored, and nobody has said that the original is off), `audit_key` (the
-# committee's), `upload_waits` (the store of recordings takes nothing), `scribe` (its last word),
-# `overloaded` (when pictures last had to be recorded smaller), `history_differs` (the committee
-# holds other lines of a session), `formats/<peer id>` (what that peer can judge).
+# Names: `recorder` (its last heartbeat), `alarms` (what was sent to each receiver), `unsent` (the
+# receivers that alarms did not reach), `backup` (the result of the last scheduled one),
+# `committee_away` (it does not countersign), `copy` (restored, and nobody has confirmed that the
+# original is off), `audit_key` (the committee's), `upload_waits` (the recording store refuses
+# uploads), `scribe` (the recogniser's last heartbeat), `overloaded` (when video last had to be
+# recorded at a lower resolution), `history_differs` (the committee holds different entries of a
+# session), `formats/<peer id>` (the formats that this peer can verify).
 
 _GET = select(upkeep).where(upkeep.c.name == bindparam("key"))
 
@@ -54,10 +55,10 @@ def forget(conn: Connection, name: str) -> None:
 
 def unsealed_since(conn: Connection) -> datetime | None:
     """When the first session ended of which there is no report yet."""
-    sealed = select(outbox.c.session_id).where(outbox.c.kind == "report")
+    with_report = select(outbox.c.session_id).where(outbox.c.kind == "report")
     query = select(func.min(session.c.closed_at)).where(
         session.c.stage.in_([str(stage) for stage in ENDED]),
         session.c.opened_at.is_not(None),
-        session.c.id.not_in(sealed),
+        session.c.id.not_in(with_report),
     )
     return conn.execute(query).scalar()

@@ -89,11 +89,11 @@ async def _listen(
             for notice in first:
                 if notice.payload != ping:  # another process's notification overtook it
                     yield notice.payload
-            heard = True
-            while heard:
-                heard = False
+            confirmed = True
+            while confirmed:
+                confirmed = False
                 async for notice in connection.notifies(timeout=PING_INTERVAL):
-                    heard = True
+                    confirmed = True
                     yield notice.payload
 
 

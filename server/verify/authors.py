@@ -10,7 +10,7 @@ ITSELF = (SYSTEM, RECORDER, UPPER)
 LEADERLESS = "leaderless"
 CONVENER = "convener"  # a leader of the cell who is not of the party group that meets
 
-# chair, secretary (of the session), deputy: as the lines before say; self: whom the line is about;
+# chair, secretary (of the session), deputy: as the entries before say; self: its subject;
 # leaderless: the secretary, or the application, once nobody entitled to the chair has been
 # connected for as long as the log's rules say.
 # deputy: also whoever was convened to preside.
@@ -89,7 +89,7 @@ AUTHORS: Mapping[str, tuple[str, ...]] = {
     "ballot-cast": ("self",),
     "hand-entered": ("chair", "secretary"),
     "vote-closed": ("chair",),
-    "count-entered": ("leader",),  # of the counting board, which paper.py follows
+    "count-entered": ("leader",),  # of the counting board, which paper_ballots.py follows
     "sheet-photographed": ("leader",),
     "count-confirmed": ("self",),
     "count-announced": ("chair",),

@@ -77,7 +77,7 @@ def bag_faults(bag: SubfolderSource) -> list[str]:
                 faults.append(f"Tệp {name} khác với lúc niêm phong.")
         except DAMAGE:
             faults.append(f"Tệp {name} bị hỏng hoặc bị sửa ngay trong tệp nén.")
-    # Nothing would look at a file beside the payload, listed or not.
+    # Nothing would check a file beside the payload, listed or not.
     proper = {n for n in listed if n.startswith(PAYLOAD) or n in (DECLARATION, INFO, PAYLOAD_LIST)}
     added = [*sorted(there - proper - {TAG_LIST, SEAL}), *bag.beside]
     faults += [f"Có thêm tệp {name} ngoài bản kê của hồ sơ." for name in added]

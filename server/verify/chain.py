@@ -37,7 +37,7 @@ def read_log(lines: Sequence[bytes], findings: Findings) -> list[VerifiedEntry]:
     log: list[VerifiedEntry] = []
     prev, destroyed = FIRST_PREV, 0
     for number, raw in enumerate(lines, 1):
-        fault, line = _line(raw, number, prev, log[0].session if log else None)
+        fault, line = _verify_entry(raw, number, prev, log[0].session if log else None)
         if line is None:
             findings.broken(f"Nhật ký bị sửa tại dòng {number}: {fault}.")
             return log
@@ -56,7 +56,7 @@ def read_log(lines: Sequence[bytes], findings: Findings) -> list[VerifiedEntry]:
     return log
 
 
-def _line(
+def _verify_entry(
     raw: bytes, number: int, prev: str, session: str | None
 ) -> tuple[str, VerifiedEntry | None]:
     try:
@@ -81,13 +81,13 @@ def _line(
     if body:
         try:
             payload = bytes.fromhex(row["salt"]) + body.encode()
-            told = json.loads(body)
+            record = json.loads(body)
         except (ValueError, RecursionError):
             return "nội dung không đọc được", None
         # Without data it would pass for destroyed.
-        if shape_mismatch(told, PAYLOAD) is not None:
+        if shape_mismatch(record, PAYLOAD) is not None:
             return "nội dung không đúng mẫu", None
-        data = told["data"]
+        data = record["data"]
         if hashlib.sha256(payload).hexdigest() != row["payload_hash"]:
             return "nội dung không khớp với mã của nó", None
     line = VerifiedEntry(number, row["type"], time, row["actor"], row["hash"], row["session"], data)

@@ -81,32 +81,32 @@ def main(
         if options.known and not verdict:
             findings.unchecked("Đây không phải hồ sơ lưu trữ nên các mã của --known không được so.")
         print(f"{path}:")
-        _tell(*map(str, findings.found))
+        _print_sanitised(*map(str, findings.found))
         found.add(_conclude_dossier(verdict) if verdict else _conclude(findings))
     return 1 if 1 in found else max(found)
 
 
 def _conclude_dossier(verdict: DossierVerdict) -> int:
     if verdict.about:
-        _tell(verdict.about)
-    _tell(f"Kết luận: {verdict.headline}.", *(f"- {one}" for one in verdict.reasons))
-    _tell(*(f"Không kiểm: {one}" for one in verdict.skipped))
-    _tell(*(f"Lưu ý: {one}" for one in verdict.caveats))
+        _print_sanitised(verdict.about)
+    _print_sanitised(f"Kết luận: {verdict.headline}.", *(f"- {one}" for one in verdict.reasons))
+    _print_sanitised(*(f"Không kiểm: {one}" for one in verdict.skipped))
+    _print_sanitised(*(f"Lưu ý: {one}" for one in verdict.caveats))
     return STATUS[verdict.word]
 
 
 def _conclude(findings: Findings) -> int:
     if first := findings.first_break:
-        _tell(f"Chỗ sai đầu tiên: {first.sentence}")
+        _print_sanitised(f"Chỗ sai đầu tiên: {first.sentence}")
         return 1
     if findings.intact:
-        _tell(f"Kết luận: {UNSIGNED if findings.unsigned else 'nguyên vẹn.'}")
+        _print_sanitised(f"Kết luận: {UNSIGNED if findings.unsigned else 'nguyên vẹn.'}")
         return 0
-    _tell(f"Kết luận: {findings.incomplete_reason}; không thấy chỗ sai.")
+    _print_sanitised(f"Kết luận: {findings.incomplete_reason}; không thấy chỗ sai.")
     return 2
 
 
-def _tell(*lines: str) -> None:
+def _print_sanitised(*lines: str) -> None:
     """A name in the evidence must not write a line of its own, or wipe one from the terminal."""
     for line in lines:
         print("  " + "".join(sign if sign.isprintable() else " " for sign in line))

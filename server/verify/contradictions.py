@@ -1,7 +1,7 @@
 """Detects recordings that contradict the log or show signs of forgery. Pure.
 
 Whoever also tampers with the recorder can make files with any content. The evidence
-still reveals some of that: voices of people logged as away, one file repeated, a track
+still reveals some of that: voices of people logged as absent, one file repeated, a track
 that changes its owner.
 """
 
@@ -24,13 +24,13 @@ from server.verify.session_times import (
 )
 
 Record = Mapping[str, Any]
-SLACK = 30  # seconds that a line may still carry sound after the log has lost somebody
+SLACK = 30  # seconds that a connection may still carry sound after the log has lost somebody
 LONG = 60  # of picture or sound: no farewell, and no device that was left on for a moment
 OVERLAP = 2  # seconds by which two segments of one track may touch
 STILL = 2000  # bytes a second; silence takes a quarter of it
-SEAL = 400  # bytes that sealing adds to a small file, at most
+SEAL = 400  # bytes that encryption adds to a small file, at most
 MAX_NAMED = 5
-_AWAY = {
+_ABSENCE_TEXTS = {
     "disconnected": "mất kết nối",
     "left": "đã rời buổi họp",
     "removed": "đã bị mời ra",
@@ -46,7 +46,7 @@ def find_contradictions(
     log: Sequence[VerifiedEntry], held: SessionTimeline, records: Iterable[Record]
 ) -> Iterator[Finding]:
     segments = [one for one in records if one["type"] == "segment"]
-    yield from _there_though_away(log, held, segments)
+    yield from _recorded_while_absent(log, held, segments)
     yield from _tracks(held, segments)
     yield from _again(held, segments)
     if (log[0].data or {}).get("mode") == "online":
@@ -65,7 +65,7 @@ def find_contradictions(
         )
 
 
-def _there_though_away(
+def _recorded_while_absent(
     log: Sequence[VerifiedEntry], held: SessionTimeline, segments: Iterable[Record]
 ) -> Iterator[Finding]:
     """It matters where something was decided meanwhile, or the session broken off for want of
@@ -74,9 +74,9 @@ def _there_though_away(
     for one in segments:
         media[person_of(one)].append(span_of(one))
     decided = [
-        line.time.timestamp()
-        for line in log
-        if line.type in ("vote-opened", "vote-closed", "abandoned")
+        entry.time.timestamp()
+        for entry in log
+        if entry.type in ("vote-opened", "vote-closed", "abandoned")
     ]
     found = []
     for person, spans in _absences(log, held).items():
@@ -88,10 +88,10 @@ def _there_though_away(
                 found.append((not matters, person, begin, end, why))
     for minor, person, begin, end, why in sorted(found)[:MAX_NAMED]:
         span = f"từ {format_clock(begin)} đến {format_clock(end)}"
-        told = f"Nhật ký ghi {held.name(person)} {why} {span}"
+        message = f"Nhật ký ghi {held.name(person)} {why} {span}"
         yield Finding(
             "note" if minor else "unchecked",
-            f"{told}, nhưng bản ghi có hình hoặc tiếng của đồng chí ấy lúc đó: hỏi lại đồng chí "
+            f"{message}, nhưng bản ghi có hình hoặc tiếng của đồng chí ấy lúc đó: hỏi lại đồng chí "
             "ấy.",
         )
     if len(found) > MAX_NAMED:
@@ -101,16 +101,16 @@ def _there_though_away(
 
 def _absences(log: Sequence[VerifiedEntry], held: SessionTimeline) -> Mapping[str, Sequence[Away]]:
     found, since = defaultdict[str, list[Away]](list), dict[str, tuple[float, str]]()
-    for line in log:
-        at, person = line.time.timestamp(), str((line.data or {}).get("person", ""))
+    for entry in log:
+        at, person = entry.time.timestamp(), str((entry.data or {}).get("person", ""))
         if at > held.ended:
             break
-        if line.type in _AWAY:
-            since.setdefault(person, (at, _AWAY[line.type]))
-        elif line.type in _BACK and person in since:
-            # A line that is back does not bring back who was counted out.
+        if entry.type in _ABSENCE_TEXTS:
+            since.setdefault(person, (at, _ABSENCE_TEXTS[entry.type]))
+        elif entry.type in _BACK and person in since:
+            # Reconnecting does not bring back a person who was counted out.
             begin, why = since[person]
-            if line.type == "checked-in" or why == _AWAY["disconnected"]:
+            if entry.type == "checked-in" or why == _ABSENCE_TEXTS["disconnected"]:
                 found[person].append((begin, at, why))
                 del since[person]
     for person, (begin, why) in since.items():
@@ -142,7 +142,7 @@ def _tracks(held: SessionTimeline, segments: Iterable[Record]) -> Iterator[Findi
 
 
 def _content(record: Record) -> tuple[str, int]:
-    """Hash and size of what a file holds: sealed twice, the same gives two different files."""
+    """Hash and size of what a file holds: encrypting the same data twice gives different files."""
     if decrypted_name(record):
         return str(record["clear_sha256"]), record["bytes"] - SEAL
     return record["sha256"], record["bytes"]

@@ -11,7 +11,7 @@ from server.verify.vacancy import BEFORE_OPENING, ChairVacancyChecker, parse_log
 from voting.kinds import ONE_ROOM
 
 _RECESS_FROM = ("agenda", "items", "concluding", "minutes")
-# kind of line: the stages it may stand in, and the one that it leads to
+# kind of entry: the stages it may stand in, and the one that it leads to
 _MOVES: Mapping[str, tuple[tuple[str, ...], str]] = {
     "waiting-opened": (("convened",), "waiting"),
     "opened": (("waiting",), "open"),
@@ -79,7 +79,7 @@ class ProcedureChecker:
         self.floor: str | None = None
         self.chat = False
         self.vouchers: dict[str, set[str]] = {}  # who has vouched for each person
-        self.vouching_known = True  # False once such a line was destroyed
+        self.vouching_known = True  # False once such an entry was destroyed
         self.notes = 0
         self.gap = 0
         self.votes: dict[str, str] = {}
@@ -144,7 +144,7 @@ class ProcedureChecker:
         return self.stage in stages
 
     def _contradiction(self, line: VerifiedEntry, data: Mapping[str, Any]) -> str:
-        """What the line says against the lines before it; empty when nothing."""
+        """How the entry contradicts the entries before it; empty if it does not."""
         checks: Sequence[tuple[bool, str]] = ()
         item, person = str(data.get("item", "")), str(data.get("person", ""))
         room = line.type == "muted" and person == "room"  # the meeting room's own device
@@ -220,10 +220,10 @@ class ProcedureChecker:
                 checks = [(late, "hoãn một mục đã xong hoặc không có")]
             case "floor-asked" | "floor-given":
                 known = self.roll.people.get(person)
-                away = known is None or not (known.here or known.dropped)
+                absent = known is None or not (known.here or known.dropped)
                 taken = line.type == "floor-given" and self.floor is not None
                 checks = [
-                    (away, "cho người không có mặt phát biểu"),
+                    (absent, "cho người không có mặt phát biểu"),
                     (taken, "cho phát biểu khi người khác đang nói"),
                 ]
             case "floor-ended":
@@ -232,8 +232,11 @@ class ProcedureChecker:
                 checks = [(not self.chat, "có tin nhắn khi chủ trì chưa cho nhắn tin")]
             case "note-added":
                 odd = data["id"] != f"n{self.notes + 1}"
-                astray = data["item"] is not None and data["item"] not in self.items
-                checks = [(odd, "đánh số ghi chép không liên tục"), (astray, "ghi về mục không có")]
+                unknown_item = data["item"] is not None and data["item"] not in self.items
+                checks = [
+                    (odd, "đánh số ghi chép không liên tục"),
+                    (unknown_item, "ghi về mục không có"),
+                ]
             case "vote-extended":
                 closed = self.votes.get(data["motion"]) != "open"
                 short = parse_log_time(data["closes_at"]) <= line.time

@@ -29,7 +29,7 @@ from server.verify.session_times import (
     total_seconds,
 )
 
-# Seconds. The recorder tells its head every minute, and at once when it or the application is back.
+# Seconds. The recorder reports its head every minute, and at once if it or the application is back.
 HEADS_APART = 90
 BACK_WITHIN = 45
 SOON = 120  # after the close: by then the recorder has finished, and the committee has its end
@@ -38,7 +38,7 @@ SLACK = 15  # between what happens and what is written of it
 SHORT = 5  # a hole that nobody needs to explain
 QUIET = 60  # without any picture or sound: everybody was muted for so long, or it is missing
 LONG_TURN = 180  # nobody holds the floor for so long without a microphone
-LEAST = 0.1  # of a turn that must be heard to need no word
+LEAST = 0.1  # of a turn that must be audible to need no finding
 MAX_NAMED = 5  # of each kind
 
 Record = Mapping[str, Any]
@@ -52,7 +52,7 @@ def interruption_findings(held: SessionTimeline, records: Sequence[Record]) -> I
     yield from _outside(held, segments)
     held = _while_people_were_there(held, segments)
     yield from _ended_early(held, records)
-    yield from _untold_heads(held, whole)
+    yield from _unreported_heads(held, whole)
     yield from _hidden_gaps(held, gaps, whole, {one["track"]: one for one in segments})
     yield from _votes_unrecorded(held, whole)
     yield from _empty(held, segments, whole)
@@ -75,29 +75,29 @@ def late_manifest_findings(held: SessionTimeline, came: datetime | None) -> Iter
 
 def silent_turn_findings(held: SessionTimeline, records: Iterable[Record]) -> Iterator[Finding]:
     """Who had the floor and is not heard. Short turns are noted: not everybody finds the button."""
-    heard = defaultdict[str, list[Span]](list)
+    audio_spans = defaultdict[str, list[Span]](list)
     for one in records:
         if one["type"] == "segment" and one["kind"] == "audio":
-            heard[person_of(one)].append(span_of(one))
-    voices = {person: merge_spans(spans) for person, spans in heard.items()}
+            audio_spans[person_of(one)].append(span_of(one))
+    voices = {person: merge_spans(spans) for person, spans in audio_spans.items()}
     silent = []
     for turn in held.turns:
         recorded = total_seconds(subtract_spans([(turn.begin, turn.end)], held.stops))
         sources = [turn.person, "room"] if turn.in_room else [turn.person]
         sound = (clip_spans(voices.get(one, ()), turn.begin, turn.end) for one in sources)
-        heard_for = total_seconds(merge_spans(span for spans in sound for span in spans))
-        if recorded > SLACK and heard_for < recorded * LEAST:
-            silent.append((turn, heard_for))
+        audio_seconds = total_seconds(merge_spans(span for spans in sound for span in spans))
+        if recorded > SLACK and audio_seconds < recorded * LEAST:
+            silent.append((turn, audio_seconds))
     silent.sort(key=lambda one: one[0].begin - one[0].end)
-    for turn, heard_for in silent[:MAX_NAMED]:
+    for turn, audio_seconds in silent[:MAX_NAMED]:
         name = held.name(turn.person).replace("đ", "Đ", 1)
-        told = f"{name} được mời phát biểu {_from_to(turn.begin, turn.end)} mà bản ghi"
-        if heard_for:
-            yield Finding("note", f"{told} chỉ có {_duration(heard_for)} tiếng.")
+        message = f"{name} được mời phát biểu {_from_to(turn.begin, turn.end)} mà bản ghi"
+        if audio_seconds:
+            yield Finding("note", f"{message} chỉ có {_duration(audio_seconds)} tiếng.")
         elif turn.end - turn.begin < LONG_TURN or turn.in_room:
-            yield Finding("note", f"{told} không có tiếng.")
+            yield Finding("note", f"{message} không có tiếng.")
         else:
-            yield Finding("unchecked", f"{told} không có tiếng: chưa kiểm được đã nói gì.")
+            yield Finding("unchecked", f"{message} không có tiếng: chưa kiểm được đã nói gì.")
 
 
 def _while_people_were_there(held: SessionTimeline, segments: Sequence[Record]) -> SessionTimeline:
@@ -114,12 +114,12 @@ def _while_people_were_there(held: SessionTimeline, segments: Sequence[Record]) 
 def _outside(held: SessionTimeline, segments: Iterable[Record]) -> Iterator[Finding]:
     early, late = held.gathered - SOON, held.ended + SOON
     spans = [span_of(one) for one in segments]
-    astray = [begin for begin, end in spans if end < early or begin > late]
-    if astray:
+    outside = [begin for begin, end in spans if end < early or begin > late]
+    if outside:
         yield Finding(
             "broken",
-            f"{len(astray)} tệp hình, tiếng không phải của buổi họp này: mang thời gian ngoài "
-            f"buổi họp, sớm nhất {format_moment(min(astray))}.",
+            f"{len(outside)} tệp hình, tiếng không phải của buổi họp này: mang thời gian ngoài "
+            f"buổi họp, sớm nhất {format_moment(min(outside))}.",
         )
 
 
@@ -137,8 +137,8 @@ def _ended_early(held: SessionTimeline, records: Sequence[Record]) -> Iterator[F
         )
 
 
-def _untold_heads(held: SessionTimeline, whole: Sequence[Span]) -> Iterator[Finding]:
-    """Where the log went on and the recorder told nothing, though nobody says that it stopped."""
+def _unreported_heads(held: SessionTimeline, whole: Sequence[Span]) -> Iterator[Finding]:
+    """Where the log went on and the recorder reported nothing, though no stop is logged."""
     until = min(held.ended, held.stopped_for_good)
     heads = sorted({held.opened, *(at for at in held.heads if at <= until + BACK_WITHIN)})
     hidden = []
@@ -155,15 +155,15 @@ def _untold_heads(held: SessionTimeline, whole: Sequence[Span]) -> Iterator[Find
             f"Máy ghi không báo vào nhật ký lần nào {_from_to(begin, end)}, dù nhật ký không ghi "
             "là việc ghi đã dừng.",
         )
-    # Where the log has no line either, the application itself was away.
+    # Where the log has no entry either, the application itself was down.
     ends = [*(at for at in heads if at < until), until]
-    away = [pair for pair in pairwise(ends) if pair[1] - pair[0] > HEADS_APART]
-    away = subtract_spans(subtract_spans(subtract_spans(away, hidden), held.stops), whole)
-    away = [one for one in away if one[1] - one[0] > HEADS_APART]
-    for begin, end in away[:MAX_NAMED]:
+    intervals = [pair for pair in pairwise(ends) if pair[1] - pair[0] > HEADS_APART]
+    intervals = subtract_spans(subtract_spans(subtract_spans(intervals, hidden), held.stops), whole)
+    intervals = [one for one in intervals if one[1] - one[0] > HEADS_APART]
+    for begin, end in intervals[:MAX_NAMED]:
         level: Level = "note" if end - begin <= A_WHILE else "unchecked"
-        told = f"Nhật ký không có dòng nào {_from_to(begin, end)}"
-        yield Finding(level, f"{told}: đoạn ghi lúc ấy về sau mới được xác nhận.")
+        message = f"Nhật ký không có dòng nào {_from_to(begin, end)}"
+        yield Finding(level, f"{message}: đoạn ghi lúc ấy về sau mới được xác nhận.")
 
 
 def _hidden_gaps(
@@ -172,13 +172,13 @@ def _hidden_gaps(
     whole: Sequence[Span],
     tracks: Mapping[str, Record],
 ) -> Iterator[Finding]:
-    """Gaps of the recorder's own account that the log does not have: it tells each by number."""
+    """Gaps of the recorder's own account that the log does not have: it reports each by number."""
     found = []
     for number, gap in enumerate(gaps, 1):
         begin, end = _span(gap)
         same = held.gaps.get(number) == (gap["track"], gap["from_ms"], gap["to_ms"])
         # Before the opening and after the end the log keeps none, and a recorder that dies before
-        # it has told one forgets it.
+        # it has reported one forgets it.
         untellable = end <= held.opened + SLACK or end >= held.ended - SLACK
         died = any(start <= end + SLACK for start, _ in clip_spans(whole, end, end + SLACK))
         missing = subtract_spans([(max(begin, held.opened), end)], held.stops)
@@ -190,13 +190,13 @@ def _hidden_gaps(
             one = tracks.get(gap["track"], gap)
             kind = {"audio": "tiếng", "video": "hình"}.get(str(one.get("kind")), what)
             what = f"{kind} của {held.name(person_of(one))}"
-        told = f"Bản ghi thiếu {what} {_from_to(begin, end)}, mà nhật ký không ghi là gián đoạn"
-        yield Finding("broken", told + ".")
+        message = f"Bản ghi thiếu {what} {_from_to(begin, end)}, mà nhật ký không ghi là gián đoạn"
+        yield Finding("broken", message + ".")
 
 
 def _votes_unrecorded(held: SessionTimeline, whole: Sequence[Span]) -> Iterator[Finding]:
     """The law announces no result while nothing is recorded. Where nobody sent anything a gap seems
-    to begin early: then the recorder's own word tells that it was there."""
+    to begin early: then the recorder's own statement shows that it was there."""
     for at in held.results:
         gap = span_containing(whole, at)
         if gap is None or not gap[0] + SLACK / 2 < at < gap[1] - SLACK / 2:
@@ -229,8 +229,8 @@ def _empty(
     if lacking > A_WHILE / 3 and lacking > total / 2:
         there, of = _duration(total - lacking), _duration(total)
         rest = f", không có gì {spans}" if spans else ""
-        told = f"Chưa kiểm được phần lớn buổi họp: bản ghi chỉ có {there} trong {of}{rest}."
-        yield Finding("unchecked", told)
+        message = f"Chưa kiểm được phần lớn buổi họp: bản ghi chỉ có {there} trong {of}{rest}."
+        yield Finding("unchecked", message)
         return
     if empty:
         yield Finding("note", f"Bản ghi không có hình, tiếng nào {spans}.")

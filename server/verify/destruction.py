@@ -22,19 +22,19 @@ Certificate = Mapping[str, Any]
 _VIETNAM = timezone(timedelta(hours=7))
 _OF_COMMITTEE = ("head-witnessed", "report-received", "report-reviewed")
 _SIDES = {"cell": "chi bộ", "committee": "cấp trên"}
-_DEED: Shape = dict.fromkeys(("account", "name", "time", "reason"), str)
-_SEAL: dict[str, Shape] = {"spki": str, "signature": str, "rotations": [dict]}
-_CONSENT: Shape = {"consent": {"time": str, "lost": [int], **_SEAL}}
+_ACTION: Shape = dict.fromkeys(("account", "name", "time", "reason"), str)
+_SIGNATURE: dict[str, Shape] = {"spki": str, "signature": str, "rotations": [dict]}
+_CONSENT: Shape = {"consent": {"time": str, "lost": [int], **_SIGNATURE}}
 _CERTIFICATE: Shape = {
     "statement": {
         **dict.fromkeys(("purpose", "session", "installation", "side", "time", "head"), str),
         "rule": {"months": int, "source": str},
-        "asked": _DEED,
-        "approved": _DEED,
+        "asked": _ACTION,
+        "approved": _ACTION,
         "files": int,
         "lost": [int],
     },
-    "seal": _SEAL,
+    "seal": _SIGNATURE,
 }
 
 
@@ -60,13 +60,17 @@ def signed_certificate_fault(certificate: Any) -> str:
     """What is wrong with it as its maker signed it; empty if nothing."""
     if shape_mismatch(certificate, _CERTIFICATE) is not None:
         return "không đúng mẫu"
-    said = certificate["statement"]
-    fits = said["purpose"] == PURPOSE and said["side"] in _SIDES and said["rule"]["months"] >= 0
+    statement = certificate["statement"]
+    fits = (
+        statement["purpose"] == PURPOSE
+        and statement["side"] in _SIDES
+        and statement["rule"]["months"] >= 0
+    )
     if not fits or _day(certificate) == date.min:
         return "không đúng mẫu"
-    if not _signs(certificate["seal"], said):
+    if not _signs(certificate["seal"], statement):
         return "có chữ ký không đúng"
-    if said["asked"]["account"] == said["approved"]["account"]:
+    if statement["asked"]["account"] == statement["approved"]["account"]:
         return "không do hai người quyết định"
     return ""
 
@@ -110,24 +114,24 @@ def check_certificate(
 
 
 def describe_certificate(certificate: Certificate) -> str:
-    said = certificate["statement"]
-    months = said["rule"]["months"]
+    body = certificate["statement"]
+    months = body["rule"]["months"]
     term = f"lưu {months} tháng" if months else "lưu đến khi báo cáo được chấp nhận"
     return (
-        f"Bản ghi ở máy của {_SIDES[said['side']]} đã hủy theo quy định ngày "
-        f"{_day(certificate):%d/%m/%Y}: {said['files']} tệp, {term} ({said['rule']['source']}). "
-        f"Đồng chí {said['asked']['name']} đề nghị, đồng chí {said['approved']['name']} duyệt, "
+        f"Bản ghi ở máy của {_SIDES[body['side']]} đã hủy theo quy định ngày "
+        f"{_day(certificate):%d/%m/%Y}: {body['files']} tệp, {term} ({body['rule']['source']}). "
+        f"Đồng chí {body['asked']['name']} đề nghị, đồng chí {body['approved']['name']} duyệt, "
         "máy chủ của cấp trên ký xác nhận."
     )
 
 
 def loss_sentences(certificate: Certificate) -> list[str]:
     """A sentence about what was not there to be destroyed, if anything."""
-    said = certificate["statement"]
-    seen = certificate["consent"]["lost"] if said["side"] == "cell" else ()
-    lost = [str(seq + 1) for seq in sorted({*said["lost"], *seen})]
+    body = certificate["statement"]
+    seen = certificate["consent"]["lost"] if body["side"] == "cell" else ()
+    lost = [str(seq + 1) for seq in sorted({*body["lost"], *seen})]
     sentence = (
-        f"{len(lost)} tệp ở máy của {_SIDES[said['side']]} đã thiếu hoặc hỏng từ trước khi hủy, "
+        f"{len(lost)} tệp ở máy của {_SIDES[body['side']]} đã thiếu hoặc hỏng từ trước khi hủy, "
         f"không phải hủy theo quy định (bản kê, dòng {abbreviate_list(lost)})."
     )
     return [sentence] if lost else []
@@ -138,18 +142,18 @@ def abbreviate_list(names: Sequence[str], most: int = 8) -> str:
 
 
 def _not_of(certificate: Certificate, log: Sequence[VerifiedEntry], heads: Collection[str]) -> str:
-    said = certificate["statement"]
-    if said["session"] != log[0].session or said["head"] not in heads:
+    statement = certificate["statement"]
+    if statement["session"] != log[0].session or statement["head"] not in heads:
         return "là của bản ghi khác"
-    ended = next((line.time for line in log if line.type in ENDS), None)
-    if ended is None or _day(certificate) < months_after(ended, said["rule"]["months"]):
+    ended = next((entry.time for entry in log if entry.type in ENDS), None)
+    if ended is None or _day(certificate) < months_after(ended, statement["rule"]["months"]):
         return "được lập khi chưa hết thời hạn lưu"
     return ""
 
 
 def _witnessed_by(key: PublicKey, rotations: Sequence[Any], log: Sequence[VerifiedEntry]) -> bool:
     """Whether it is the key that first signed for the committee in the log, or has followed it.
-    Lines with other keys could have been added at the end."""
+    Entries with other keys could have been added at the end."""
     first = next((x.data["key_id"] for x in log if x.type in _OF_COMMITTEE and x.data), None)
     try:
         changes = [Rotation(**row) for row in rotations]

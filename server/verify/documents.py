@@ -29,7 +29,7 @@ def wording_faults(source: Source, log: Sequence[VerifiedEntry], minutes_hash: s
     missing = [name for name in missing if name not in there]
     if missing:
         return [f"Báo cáo thiếu tệp {name}." for name in missing]
-    faults: dict[int, str] = {}  # by line of the log: one document is enough to ask
+    faults: dict[int, str] = {}  # by log entry: one document is enough to ask
     if READ in there and hashlib.sha256(source.read(READ)).hexdigest() != minutes_hash:
         faults[0] = "Biên bản đã đọc kèm theo báo cáo không phải bản ghi trong nhật ký."
     for kind, title in KINDS.items():
@@ -53,13 +53,13 @@ def wording_faults(source: Source, log: Sequence[VerifiedEntry], minutes_hash: s
 
 
 def agreed_minutes(log: Sequence[VerifiedEntry]) -> tuple[int, str] | None:
-    """Line and text of the reading whose words the sealed minutes hold.
+    """Seq and text of the reading whose words the sealed minutes hold.
 
     None where the session was broken off, or held by a version that sealed other words.
     """
-    if all(line.type != "closed" for line in log):
+    if all(entry.type != "closed" for entry in log):
         return None
-    read = [(line.seq, line.data) for line in log if line.type == "minutes-read" and line.data]
+    read = [(entry.seq, entry.data) for entry in log if entry.type == "minutes-read" and entry.data]
     seq, data = read[-1] if read else (0, {})
     return (seq, data["text"]) if data.get("verbatim") else None
 
@@ -79,12 +79,12 @@ def quoted(words: str) -> str:
 def _data(log: Sequence[VerifiedEntry]) -> Iterator[tuple[int, str, str]]:
     """What stands in the documents' data as a value of its own."""
     yield from logged_remarks(log)
-    for line in log:
-        if line.data and line.type == "convened":
-            for row in line.data["roster"]:
-                yield line.seq, "đồng chí", row["name"]
-        elif line.data and line.type in ("vote-announced", "count-announced"):
-            yield line.seq, "kết quả", line.data["sentence"]
+    for entry in log:
+        if entry.data and entry.type == "convened":
+            for row in entry.data["roster"]:
+                yield entry.seq, "đồng chí", row["name"]
+        elif entry.data and entry.type in ("vote-announced", "count-announced"):
+            yield entry.seq, "kết quả", entry.data["sentence"]
 
 
 def _written(log: Sequence[VerifiedEntry], kind: str) -> Iterator[tuple[int, str, str]]:
@@ -93,21 +93,21 @@ def _written(log: Sequence[VerifiedEntry], kind: str) -> Iterator[tuple[int, str
         if what != OPINION or kind == "minutes":
             yield seq, what, words
     motions = {
-        line.data["motion"]: line.data["text"]
-        for line in log
-        if line.data and line.type == "motion-proposed"
+        entry.data["motion"]: entry.data["text"]
+        for entry in log
+        if entry.data and entry.type == "motion-proposed"
     }
-    for line in log:
-        if line.data and line.type == "vote-announced":
-            yield line.seq, "nội dung biểu quyết", motions.get(line.data["motion"], "")
-            yield line.seq, "tỷ lệ tán thành", f"{line.data['approve']}/{line.data['base']}"
-        elif line.data and line.type == "count-announced":
-            yield line.seq, "nội dung biểu quyết", motions.get(line.data["motion"], "")
-            yield line.seq, "kết quả", line.data["sentence"]
+    for entry in log:
+        if entry.data and entry.type == "vote-announced":
+            yield entry.seq, "nội dung biểu quyết", motions.get(entry.data["motion"], "")
+            yield entry.seq, "tỷ lệ tán thành", f"{entry.data['approve']}/{entry.data['base']}"
+        elif entry.data and entry.type == "count-announced":
+            yield entry.seq, "nội dung biểu quyết", motions.get(entry.data["motion"], "")
+            yield entry.seq, "kết quả", entry.data["sentence"]
 
 
 def logged_remarks(log: Sequence[VerifiedEntry]) -> Iterator[tuple[int, str, str]]:
-    """Conclusions, opinions, tasks and petitions that stand: the line, which, and the words."""
+    """Conclusions, opinions, tasks and petitions that stand: seq, kind and text."""
     fields = {
         "item-finished": (CONCLUSION, "conclusion"),
         "concluded": (CONCLUSION, "text"),
@@ -118,12 +118,12 @@ def logged_remarks(log: Sequence[VerifiedEntry]) -> Iterator[tuple[int, str, str
     }
     undoing = {"note-corrected": "note", "task-withdrawn": "task", "petition-withdrawn": "petition"}
     undone = {x.data[undoing[x.type]]: x.seq for x in log if x.data and x.type in undoing}
-    for line in log:
-        if line.data and line.type in fields:
-            what, name = fields[line.type]
-            stands = undone.get(line.data.get("id") or line.data.get("note"), 0) <= line.seq
-            if stands and (words := line.data[name]):
-                yield line.seq, what, words
+    for entry in log:
+        if entry.data and entry.type in fields:
+            what, name = fields[entry.type]
+            stands = undone.get(entry.data.get("id") or entry.data.get("note"), 0) <= entry.seq
+            if stands and (words := entry.data[name]):
+                yield entry.seq, what, words
 
 
 def _values(data: Any) -> Iterator[str]:

@@ -89,7 +89,7 @@ class DossierVerdict:
 
     @property
     def headline(self) -> str:
-        """Nothing is called complete of which a part was not looked at."""
+        """Nothing is called complete of which a part was not checked."""
         return (_IN_PART if self.skipped else VERDICT_HEADLINES).get(
             self.word, VERDICT_HEADLINES[self.word]
         )
@@ -128,7 +128,7 @@ def check_dossier(source: Source, means: Means) -> DossierVerdict:
         return unknown_verdict(f"Ở đây có {len(folders)} hồ sơ. Mời đồng chí kiểm từng hồ sơ một.")
     bag, verdict = SubfolderSource(source, folders[0]), DossierVerdict()
     findings, seal = verdict.findings, None
-    with _as_the_format_says(findings):
+    with _report_format_errors(findings):
         findings.add_result(bag_faults(bag), f"{len(bag.names())} tệp của hồ sơ khớp với bản kê.")
         seal = _seal(bag, findings)
     if seal and seal["record"]["format"] != FORMAT:
@@ -136,13 +136,13 @@ def check_dossier(source: Source, means: Means) -> DossierVerdict:
         return unknown_verdict(
             f"Hồ sơ theo mẫu “{theirs}”; chương trình này chỉ biết mẫu {FORMAT}."
         )
-    with _as_the_format_says(findings):
+    with _report_format_errors(findings):
         _contents(SubfolderSource(bag, PAYLOAD), seal, means, verdict)
     return verdict
 
 
 @contextmanager
-def _as_the_format_says(findings: Findings) -> Iterator[None]:
+def _report_format_errors(findings: Findings) -> Iterator[None]:
     try:
         yield
     except Unreadable as error:
@@ -175,22 +175,22 @@ def _seal(bag: Source, findings: Findings) -> Mapping[str, Any] | None:
 def _contents(
     data: Source, seal: Mapping[str, Any] | None, means: Means, verdict: DossierVerdict
 ) -> None:
-    """The export is read also under a broken seal: it tells in which line the change is."""
+    """The export is read also under a broken seal: it shows in which entry the change is."""
 
     def unlooked(*_: bytes) -> list[Finding]:
         verdict.skipped = list(dict.fromkeys([*verdict.skipped, _NO_SIGNATURES]))
         return []
 
     findings, export = verdict.findings, SubfolderSource(data, EVIDENCE)
-    as_sealed = findings.first_break is None
+    intact = findings.first_break is None
     evidence = check_export(export, findings)
-    if evidence is None or seal is None or not as_sealed:
+    if evidence is None or seal is None or not intact:
         return
     known = ["".join(one.split()).lower() for one in means.known]
     key, cell = PublicKey.from_text(seal["spki"]), list(evidence.cell)
     if _key_replaced(export, key, findings):
         cell.append(key)
-    elif _of_its_keeper(seal, evidence, EXPORT in export.names(), known, findings):
+    elif _check_signing_key(seal, evidence, EXPORT in export.names(), known, findings):
         verdict.sealed_by = seal["record"]["keeper"]
     if findings.first_break or not evidence.cell:
         return
@@ -200,23 +200,26 @@ def _contents(
     made = min(datetime.fromisoformat(seal["record"]["made_at"]), means.now)
     enclosed = EnclosureChecker(data, evidence, absent, made, findings)
     enclosed.check(means.signatures or unlooked)
-    emptied = any(line.data is None for line in evidence.log)
+    emptied = any(entry.data is None for entry in evidence.log)
     if not enclosed.whole_log:
         verdict.skipped.append(_NO_WORDING)
     if means.judge is None or emptied:
         verdict.skipped.append(_NO_LAW)
     else:
         findings.found += means.judge(export.read(LOG))
-    told = (*seal["rotations"], *(read_json(export, KEYS) or {}).get("committee_rotations", ()))
-    changes = [Rotation(**one) for one in told]
+    rotations = (
+        *seal["rotations"],
+        *(read_json(export, KEYS) or {}).get("committee_rotations", ()),
+    )
+    changes = [Rotation(**one) for one in rotations]
     upper = [with_successors(one, changes) for one in _as_the_committee(data, seal, evidence)]
-    compare_fingerprints(known, cell, upper, [line.hash for line in evidence.log], findings)
+    compare_fingerprints(known, cell, upper, [entry.hash for entry in evidence.log], findings)
 
 
 def _about(evidence: Evidence) -> str:
-    told = metadata_from_log(evidence.log)
-    began = datetime.fromisoformat(told["date"].partition("/")[0]).astimezone(VIETNAM)
-    return f"{told['creator']}, buổi họp ngày {began:%d/%m/%Y}: “{told['title']}”"
+    from_log = metadata_from_log(evidence.log)
+    began = datetime.fromisoformat(from_log["date"].partition("/")[0]).astimezone(VIETNAM)
+    return f"{from_log['creator']}, buổi họp ngày {began:%d/%m/%Y}: “{from_log['title']}”"
 
 
 def _witnesses(evidence: Evidence) -> list[PublicKey]:
@@ -240,14 +243,14 @@ def _key_replaced(export: Source, key: PublicKey, findings: Findings) -> bool:
     other = Finding("broken", OTHER_KEY)
     if other not in findings.found:
         return False
-    told = (read_json(export, KEYS) or {}).get("installation")
-    if told is None or PublicKey.from_text(told["spki"]) != key:
+    installation = (read_json(export, KEYS) or {}).get("installation")
+    if installation is None or PublicKey.from_text(installation["spki"]) != key:
         return False
     findings.found[findings.found.index(other)] = Finding("unchecked", _KEY_REPLACED)
     return True
 
 
-def _of_its_keeper(
+def _check_signing_key(
     seal: Mapping[str, Any],
     evidence: Evidence,
     of_cell: bool,
@@ -256,19 +259,19 @@ def _of_its_keeper(
 ) -> bool:
     """Whether the sealing key is one that the log names, or follows from one."""
     record, key = seal["record"], PublicKey.from_text(seal["spki"])
-    keeper = "cell" if of_cell else "committee"
+    side = "cell" if of_cell else "committee"
     named = list(evidence.cell) if of_cell else _witnesses(evidence)
     changes = [Rotation(**one) for one in seal["rotations"]]
     named += [new for one in named for new in successors(one, record["installation"], changes)]
-    whose, printed = KEY_OWNERS[keeper], f"Mã đối chiếu: {fingerprint(key)}."
-    if record["keeper"] == keeper and (
+    whose, printed = KEY_OWNERS[side], f"Mã đối chiếu: {fingerprint(key)}."
+    if record["keeper"] == side and (
         key in named or (not of_cell and fingerprint_digits(key) in known)
     ):
         findings.ok(f"Hồ sơ do máy chủ của {whose} niêm phong. {printed}")
         return True
-    if record["keeper"] != keeper or (of_cell and named):
+    if record["keeper"] != side or (of_cell and named):
         findings.broken(f"Hồ sơ không được niêm phong bằng khóa của {whose}.")
-    else:  # the committee may have been away during the session, or have lost its key since
+    else:  # the committee may have been unreachable during the session, or have lost its key since
         findings.unchecked(
             f"Nhật ký không nêu khóa đã niêm phong hồ sơ. Mời đồng chí hỏi {whose} mã đối chiếu "
             "của máy chủ, rồi kiểm lại với mã đó."

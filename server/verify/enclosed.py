@@ -42,12 +42,12 @@ _NOT_INDEPENDENT = (
     "thể tự tạo ra. Khi cần chắc chắn, mời đồng chí hỏi lại người ký."
 )
 
-# Of a record, its PDF, the log. Once all have signed, a note tells of one that is not independent.
+# Of a record, its PDF, the log. Once all have signed, a note names one that is not independent.
 SignatureVerifier = Callable[[bytes, bytes, bytes], Iterable[Finding]]
 
 
 def payloads_of(log: Sequence[VerifiedEntry], kind: str) -> list[dict[str, Any]]:
-    return [line.data for line in log if line.type == kind and line.data is not None]
+    return [entry.data for entry in log if entry.type == kind and entry.data is not None]
 
 
 def upper_key_ids(log: Sequence[VerifiedEntry]) -> set[str]:
@@ -56,22 +56,22 @@ def upper_key_ids(log: Sequence[VerifiedEntry]) -> set[str]:
 
 
 def attachments_of(log: Sequence[VerifiedEntry]) -> dict[str, dict[str, Any]]:
-    """The papers that the session had before it, by their names in a dossier."""
-    papers = [one for first in payloads_of(log, "convened") for one in first["documents"]]
-    papers += [one["document"] for one in payloads_of(log, "document-added")]
+    """The session's attachments, by their names in a dossier."""
+    attachments = [one for first in payloads_of(log, "convened") for one in first["documents"]]
+    attachments += [one["document"] for one in payloads_of(log, "document-added")]
     withdrawn = {one["document"]["id"] for one in payloads_of(log, "document-withdrawn")}
-    kept = [one for one in papers if one["id"] not in withdrawn]
-    return {f"{ATTACHMENTS}{number:02}.pdf": one for number, one in enumerate(kept, 1)}
+    not_withdrawn = [one for one in attachments if one["id"] not in withdrawn]
+    return {f"{ATTACHMENTS}{number:02}.pdf": one for number, one in enumerate(not_withdrawn, 1)}
 
 
 def sealed_reports(log: Sequence[VerifiedEntry]) -> dict[int, str]:
     """The hash of each version of the report that the log says was sealed."""
-    version, sealed = 1, {}
-    for line in log:
-        version += line.type == "report-corrected"
-        if line.type == "report-sealed" and line.data:
-            sealed[version] = line.data["sha256"]
-    return sealed
+    version, report_hashes = 1, {}
+    for entry in log:
+        version += entry.type == "report-corrected"
+        if entry.type == "report-sealed" and entry.data:
+            report_hashes[version] = entry.data["sha256"]
+    return report_hashes
 
 
 def former_report(version: int) -> str:
@@ -81,15 +81,15 @@ def former_report(version: int) -> str:
 def metadata_from_log(log: Sequence[VerifiedEntry]) -> dict[str, str]:
     """That part of the metadata which follows from the log."""
     first = log[0].data or {}
-    began = next((line for line in log if line.type == "opened"), log[0])
-    ended = next((line for line in log if line.type in ENDS), log[-1])
+    began = next((entry for entry in log if entry.type == "opened"), log[0])
+    ended = next((entry for entry in log if entry.type in ENDS), log[-1])
     return {
         "identifier": log[0].session,
         "title": first.get("title", ""),
         "type": first.get("kind", "monthly"),
         "creator": first.get("cell_name", ""),
         "audience": first.get("committee", ""),
-        "date": "/".join(line.time.isoformat(timespec="seconds") for line in (began, ended)),
+        "date": "/".join(entry.time.isoformat(timespec="seconds") for entry in (began, ended)),
     }
 
 
@@ -125,8 +125,8 @@ class EnclosureChecker:
     def check(self, signatures: SignatureVerifier) -> None:
         self._metadata()
         self._papers()
-        sealed = EVIDENCE + PACKAGE
-        report = unzipped(self.data.read(sealed)) if sealed in self._there else None
+        package_path = EVIDENCE + PACKAGE
+        report = unzipped(self.data.read(package_path)) if package_path in self._there else None
         self._reports(report)
         self.whole_log = self._whole_log(report)
         self._documents(report, signatures)
@@ -135,16 +135,16 @@ class EnclosureChecker:
             self.findings.unchecked(f"Tệp {name} không thuộc mẫu hồ sơ nên không kiểm được.")
 
     def _whole_log(self, report: Source | None) -> bytes:
-        """The sealed report has its own copy: emptying a line must not stop the comparison."""
-        if all(line.data is not None for line in self.log):
+        """The sealed report has its own copy: emptying an entry must not stop the comparison."""
+        if all(entry.data is not None for entry in self.log):
             return self.data.read(EVIDENCE + LOG)
         lines = read_lines(report, LOG) if report else []
-        held = [line.hash for line in read_log(lines, Findings()) if line.data is not None]
-        same = held == [line.hash for line in self.log[: len(lines)]]
-        return b"".join(line + b"\n" for line in lines) if same else b""
+        held = [entry.hash for entry in read_log(lines, Findings()) if entry.data is not None]
+        same = held == [entry.hash for entry in self.log[: len(lines)]]
+        return b"".join(entry + b"\n" for entry in lines) if same else b""
 
     def _has(self, part: str, what: str) -> bool:
-        """What is not there is a gap if the seal says why, and else was taken away."""
+        """What is not there is a gap if the seal says why, and else was removed."""
         self._left.discard(part)
         if part in self._there:
             return True
@@ -156,13 +156,13 @@ class EnclosureChecker:
         return False
 
     def _destroyed(self, part: str, what: str) -> bool:
-        told = self.absent.get(part, {})
-        if told.get("reason") != "destroyed" or not told.get("rule"):
+        absence_record = self.absent.get(part, {})
+        if absence_record.get("reason") != "destroyed" or not absence_record.get("rule"):
             return False
-        claim, why = f"Nơi lập hồ sơ khai đã hủy {what} theo {told['rule']}", ""
+        claim, why = f"Nơi lập hồ sơ khai đã hủy {what} theo {absence_record['rule']}", ""
         if not part.startswith("line/"):
             why = retention_violation(
-                told, read_json(self.data, METADATA) or {}, self.log[0].time, self.made
+                absence_record, read_json(self.data, METADATA) or {}, self.log[0].time, self.made
             )
         if why:
             self.findings.unchecked(f"{claim}, nhưng {why}. Mời đồng chí hỏi lại nơi lập hồ sơ.")
@@ -171,28 +171,34 @@ class EnclosureChecker:
         return True
 
     def _destroyed_lines(self) -> None:
-        for line in self.log:
-            what = f"nội dung dòng {line.seq} của nhật ký"
-            if line.data is None and not self._destroyed(f"line/{line.seq}", what):
+        for entry in self.log:
+            what = f"nội dung dòng {entry.seq} của nhật ký"
+            if entry.data is None and not self._destroyed(f"line/{entry.seq}", what):
                 self.findings.unchecked(f"Không còn {what}, mà hồ sơ không nêu quy định cho hủy.")
 
     def _metadata(self) -> None:
         if self._has(METADATA, "phiếu thông tin"):
-            told = read_json(self.data, METADATA)
+            metadata = read_json(self.data, METADATA)
             wrong = [
-                name for name, true in metadata_from_log(self.log).items() if told.get(name) != true
+                name
+                for name, true in metadata_from_log(self.log).items()
+                if metadata.get(name) != true
             ]
             faults = [f"Phiếu thông tin ghi mục “{name}” khác với nhật ký." for name in wrong]
             self.findings.add_result(faults, "Phiếu thông tin của hồ sơ khớp với nhật ký.")
 
     def _papers(self) -> None:
-        for part, paper in attachments_of(self.log).items():
-            if not self._has(part, f"tài liệu “{paper['name']}”"):
+        for part, attachment in attachments_of(self.log).items():
+            if not self._has(part, f"tài liệu “{attachment['name']}”"):
                 continue
-            if self.data.sha256(part) == paper["sha256"]:
-                self.findings.ok(f"Tài liệu “{paper['name']}” đúng là bản đã gửi cho buổi họp.")
+            if self.data.sha256(part) == attachment["sha256"]:
+                self.findings.ok(
+                    f"Tài liệu “{attachment['name']}” đúng là bản đã gửi cho buổi họp."
+                )
             else:
-                self.findings.broken(f"Tài liệu “{paper['name']}” khác với bản ghi trong nhật ký.")
+                self.findings.broken(
+                    f"Tài liệu “{attachment['name']}” khác với bản ghi trong nhật ký."
+                )
 
     def _reports(self, report: Source | None) -> None:
         if report is None:
@@ -226,16 +232,16 @@ class EnclosureChecker:
         self._left.discard(RECEIPTS)
         received = any(one["sha256"] == digest for one in payloads_of(self.log, "report-received"))
         for one in read_json(self.data, RECEIPTS) or ():
-            told = one["record"]
-            if not _sealed_by(self.evidence.committee, one):
+            review = one["record"]
+            if not _signed_by(self.evidence.committee, one):
                 self._strange_receipt()
-            elif (told["session"], told["sha256"]) != (self.log[0].session, digest):
+            elif (review["session"], review["sha256"]) != (self.log[0].session, digest):
                 self.findings.broken("Biên nhận hoặc ý kiến của cấp trên là về một báo cáo khác.")
-            elif told["purpose"] == "report-receipt":
-                self.findings.ok(f"Cấp trên đã ký nhận báo cáo số {told['number']}.")
+            elif review["purpose"] == "report-receipt":
+                self.findings.ok(f"Cấp trên đã ký nhận báo cáo số {review['number']}.")
                 received = True
             else:
-                what = "chấp nhận" if told["state"] == "accepted" else "trả lại"
+                what = "chấp nhận" if review["state"] == "accepted" else "trả lại"
                 self.findings.ok(f"Cấp trên đã ký ý kiến {what} báo cáo.")
         if not received:
             self.findings.gap("Hồ sơ chưa có biên nhận của cấp trên cho báo cáo này.")
@@ -280,7 +286,7 @@ class EnclosureChecker:
     def _other_versions(self, newest: Mapping[str, Any]) -> None:
         name, title, version = newest["name"], newest["title"], newest["version"]
         if name == "addendum":  # numbered as the report that it came with
-            last = 1 + sum(line.type == "report-corrected" for line in self.log)
+            last = 1 + sum(entry.type == "report-corrected" for entry in self.log)
             if version < last:
                 self.findings.gap(f"{title}: hồ sơ chưa có bản ký số của bản {last}.")
         elif EVIDENCE + EXPORT in self._there:  # the committee gets only those that all signed
@@ -294,12 +300,14 @@ class EnclosureChecker:
     def _document(
         self, part: str, report: Source | None, signatures: SignatureVerifier
     ) -> Mapping[str, Any]:
-        sealed, file = read_json(self.data, part, ISSUED), part.removesuffix("json") + "pdf"
-        record: Mapping[str, Any] = sealed["record"]
+        signed_json, file = read_json(self.data, part, ISSUED), part.removesuffix("json") + "pdf"
+        record: Mapping[str, Any] = signed_json["record"]
         what = f"{record['title']}, bản {record['version']}"
         pdf = self.data.read(file) if self._has(file, f"tệp PDF của {what}") else None
-        strange = self._of_strange_key(sealed)
-        fault = self._record_fault(part, record, strange or _sealed_by(self.evidence.cell, sealed))
+        strange = self._of_strange_key(signed_json)
+        fault = self._record_fault(
+            part, record, strange or _signed_by(self.evidence.cell, signed_json)
+        )
         if fault := fault or ("" if pdf is None else _pdf_fault(record, pdf, report)):
             self.findings.broken(f"{what} ({part}) {fault}.")
         elif strange:
@@ -321,7 +329,7 @@ class EnclosureChecker:
         """As is what a cell signs after it has lost its key."""
         keys = (*self.evidence.cell, *self.evidence.committee)
         named = any(key.key_id == sealed.get("key_id") for key in keys)
-        return not named and not _sealed_by(keys, sealed)
+        return not named and not _signed_by(keys, sealed)
 
     def _record_fault(self, part: str, record: Mapping[str, Any], sealed: bool) -> str:
         if not sealed or record["purpose"] != "issued-document":
@@ -340,7 +348,7 @@ class EnclosureChecker:
         return ""
 
 
-def _sealed_by(keys: Iterable[PublicKey], sealed: Mapping[str, Any]) -> bool:
+def _signed_by(keys: Iterable[PublicKey], sealed: Mapping[str, Any]) -> bool:
     return any(key.verify(sealed["record"], sealed["signature"]) for key in keys)
 
 

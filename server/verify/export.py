@@ -24,7 +24,7 @@ COVERED = (EXPORT, KEYS, LOG, STATEMENTS, PACKAGE)
 OTHER_KEY = "Khóa của máy chủ trong bản xuất khác với khóa ghi khi triệu tập."
 
 
-Judge = Callable[[bytes], Iterable[Finding]]  # of a log's lines
+Judge = Callable[[bytes], Iterable[Finding]]  # of a log's entries
 
 
 @dataclass(frozen=True, slots=True)
@@ -33,12 +33,12 @@ class Evidence:
 
     log: Sequence[VerifiedEntry]
     account: RecomputedSession | None
-    cell: Sequence[PublicKey]  # the key that the first line names, and those that followed it
+    cell: Sequence[PublicKey]  # the key that the first entry names, and those that followed it
     committee: Sequence[PublicKey]  # as the export lists them
 
 
 def check_export(source: Source, findings: Findings) -> Evidence | None:
-    """None if no line of the log holds. Raises Unreadable."""
+    """None if no entry of the log verifies. Raises Unreadable."""
     data = source.read(LOG) if LOG in source.names() else b""
     if not data:
         findings.broken("Không có nhật ký (log.jsonl) trong bản xuất.")
@@ -105,14 +105,14 @@ def _key(spki: str) -> PublicKey:
 
 def _rotations(source: Source, keys: dict[str, Any]) -> Sequence[dict[str, str]]:
     """A sealed report by itself has its sender's beside the seal."""
-    told = keys["installation"] if keys else read_json(source, SIGNATURE) or {}
-    return tuple(told.get("rotations", ()))
+    key_record = keys["installation"] if keys else read_json(source, SIGNATURE) or {}
+    return tuple(key_record.get("rotations", ()))
 
 
 def _later_keys(
     log: Sequence[VerifiedEntry], rotations: Sequence[dict[str, str]], findings: Findings
 ) -> tuple[PublicKey, ...]:
-    """The keys that followed the one named by the first line, each signed for by the one before."""
+    """The keys that followed the one named by the first entry, each signed by the one before."""
     first = log[0].data
     if first is None:
         return ()
@@ -134,7 +134,7 @@ def _check_head(
     later: Sequence[PublicKey],
     findings: Findings,
 ) -> None:
-    """The installation's signature over the head, by the key that the first line names, or one
+    """The installation's signature over the head, by the key that the first entry names, or one
     that followed it."""
     export, first = read_json(source, EXPORT), log[0].data
     if not _signed(source, log):
@@ -155,7 +155,7 @@ def _check_head(
         return
     spki = keys["installation"]["spki"] if keys else (first or {}).get("seal_spki")
     if spki is None:
-        return  # the missing keys are named, and so is the destroyed first line
+        return  # the missing keys are named, and so is the destroyed first entry
     key = _key(spki)
     if first is not None:
         named = _key(first["seal_spki"])

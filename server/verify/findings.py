@@ -34,8 +34,8 @@ class Findings:
 
     found: list[Finding] = field(default_factory=list)
     unsigned: bool = False  # a log alone: it agrees with itself, as anybody's would
-    gaps: list[str] = field(default_factory=list)  # those sentences that tell of one
-    caveats: list[str] = field(default_factory=list)  # what is taken on the keeper's word
+    gaps: list[str] = field(default_factory=list)  # those sentences that describe one
+    caveats: list[str] = field(default_factory=list)  # what only the dossier's maker asserts
 
     def ok(self, sentence: str) -> None:
         self.found.append(Finding("ok", sentence))

@@ -36,8 +36,8 @@ def compare_fingerprints(
 ) -> None:
     """`upper`: each key that signed as the committee, with its successors."""
     here = dict.fromkeys(hashes, "một dòng của nhật ký")
-    for keeper, keys in (("committee", [key for line in upper for key in line]), ("cell", cell)):
-        whose = KEY_OWNERS[keeper]
+    for side, keys in (("committee", [key for line in upper for key in line]), ("cell", cell)):
+        whose = KEY_OWNERS[side]
         here |= {fingerprint_digits(key): f"khóa của {whose}" for key in keys}
         if keys and not any(fingerprint_digits(key) in known for key in keys):
             prints = ", ".join(dict.fromkeys(map(fingerprint, keys)))

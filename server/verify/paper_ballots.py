@@ -59,9 +59,9 @@ class PaperVoteChecker:
         return "số phiếu cộng lại không khớp" if wrong else ""
 
     def _confirmed(self, line: VerifiedEntry, data: Mapping[str, Any]) -> str:
-        said, seen = data["statement"], data["statement"]["seen_seq"]
-        key = self.roll.people[line.actor].keys.get(said["device"])
-        if key is None or not key.verify(said, data["signature"]):
+        statement, seen = data["statement"], data["statement"]["seen_seq"]
+        key = self.roll.people[line.actor].keys.get(statement["device"])
+        if key is None or not key.verify(statement, data["signature"]):
             return "chữ ký xác nhận không đúng"
         if not 0 < self.changed <= seen < line.seq:
             return "xác nhận khi chưa thấy số liệu và ảnh"
@@ -78,7 +78,7 @@ class PaperVoteChecker:
             "seen_seq": seen,
             "seen_head": self.heads[seen - 1],
         }
-        if said != expected:
+        if statement != expected:
             return "máy đã ký số liệu, ảnh hoặc nhật ký khác"
         self.confirmed[line.actor] = key.key_id
         return ""
@@ -89,8 +89,8 @@ class PaperVoteChecker:
             return "công bố khi chưa đủ số liệu, ảnh biên bản và hai xác nhận"
         found = self.method.count(self.motion.base, self.motion.threshold, _sheet(self.figures))
         self.result = found.sentence_vi
-        told = [data[name] for name in ("base", "needed", "verdicts", "passed", "sentence")]
-        if told != [found.base, found.needed, list(found.verdicts), found.passed, self.result]:
+        claimed = [data[name] for name in ("base", "needed", "verdicts", "passed", "sentence")]
+        if claimed != [found.base, found.needed, list(found.verdicts), found.passed, self.result]:
             return f"kết quả công bố khác với tính lại từ số phiếu (“{self.result}”)"
         return ""
 

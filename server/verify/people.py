@@ -13,7 +13,7 @@ from voting.signing import PublicKey
 
 @dataclass(slots=True)
 class Person:
-    """A member as the lines read so far leave them."""
+    """A member as the entries read so far leave them."""
 
     standing: MemberStanding
     name: str
@@ -28,7 +28,7 @@ class Person:
     removed: bool = False
     barred: bool = False  # by what was noted of their standing
     keys: dict[str, PublicKey] = field(default_factory=dict)
-    revoked: dict[str, int] = field(default_factory=dict)  # the line, by key
+    revoked: dict[str, int] = field(default_factory=dict)  # seq of the revocation, by key
     check_ins: dict[str, int] = field(default_factory=dict)  # last counter by key
     unmarked: "Person | None" = None  # before the secretary entered them in the meeting room
 
@@ -158,24 +158,24 @@ class AttendanceChecker:
     def _signed(
         self, line: VerifiedEntry, person: Person, data: Mapping[str, Any], heads: list[str]
     ) -> str:
-        said = data["statement"] or {}
-        key = person.keys.get(said.get("device", ""))
-        if said.get("device") in person.revoked:
-            return f"khóa máy đã thu hồi ở dòng {person.revoked[said['device']]}"
-        if said.get("purpose") != "check-in":
+        statement = data["statement"] or {}
+        key = person.keys.get(statement.get("device", ""))
+        if statement.get("device") in person.revoked:
+            return f"khóa máy đã thu hồi ở dòng {person.revoked[statement['device']]}"
+        if statement.get("purpose") != "check-in":
             return "chữ ký trên một việc khác"
-        if key is None or said.get("member") != data["person"]:
+        if key is None or statement.get("member") != data["person"]:
             return "máy chưa được chứng nhận trước đó trong nhật ký"
-        if not key.verify(said, data["signature"] or ""):
+        if not key.verify(statement, data["signature"] or ""):
             return "chữ ký không đúng"
-        if said["session"] != line.session or said["installation"] != self.installation:
+        if statement["session"] != line.session or statement["installation"] != self.installation:
             return "của buổi họp khác"
-        seen = said["seen_seq"]
-        if not self.roll_seq <= seen < line.seq or heads[seen - 1] != said["seen_head"]:
+        seen = statement["seen_seq"]
+        if not self.roll_seq <= seen < line.seq or heads[seen - 1] != statement["seen_head"]:
             return "máy đã thấy một nhật ký khác"
-        if said["counter"] <= person.check_ins.get(key.key_id, 0):
+        if statement["counter"] <= person.check_ins.get(key.key_id, 0):
             return "dùng lại một điểm danh cũ"
-        person.check_ins[key.key_id] = said["counter"]
+        person.check_ins[key.key_id] = statement["counter"]
         return ""
 
 

@@ -20,7 +20,7 @@ FOLDER = "recording/"
 MANIFEST = FOLDER + "manifest.jsonl"
 DESTRUCTION = FOLDER + "destruction.json"
 _NAMED = {"checkpointed": "manifest_head", "recording-finished": "head"}
-_SILENT = ("resume", "pause", "end")  # what a recorder may add once all is told: nothing recorded
+_SILENT = ("resume", "pause", "end")  # allowed after the final report: these hold no media
 
 
 @dataclass(frozen=True, slots=True)
@@ -49,7 +49,7 @@ def person_of(record: Mapping[str, Any]) -> str:
 
 
 def decrypted_name(record: Mapping[str, Any]) -> str:
-    """What a sealed segment is called once it is opened; empty if no hash of that was recorded."""
+    """What an encrypted segment is called once decrypted; empty if no hash of that was recorded."""
     name: str = record["file"]
     return name.removesuffix(".age") if name.endswith(".age") and "clear_sha256" in record else ""
 
@@ -87,11 +87,13 @@ def read_manifest(lines: Sequence[bytes]) -> Manifest | int:
 
 
 def logged_heads(log: Sequence[VerifiedEntry]) -> list[tuple[VerifiedEntry, str]]:
-    """The heads of the manifest that the log names, each with its line. A recorder that could not
-    begin has none to tell."""
-    told = [(line, line.data) for line in log if line.type in _NAMED and line.data is not None]
-    heads = [(line, str(data[_NAMED[line.type]])) for line, data in told]
-    return [(line, head) for line, head in heads if head]
+    """The heads of the manifest that the log names, each with its entry. A recorder that could not
+    begin has none to report."""
+    reported = [
+        (entry, entry.data) for entry in log if entry.type in _NAMED and entry.data is not None
+    ]
+    heads = [(entry, str(data[_NAMED[entry.type]])) for entry, data in reported]
+    return [(entry, head) for entry, head in heads if head]
 
 
 def check_recording(
@@ -114,15 +116,15 @@ def check_recording(
     if isinstance(manifest, int):
         findings.broken(f"Bản kê bản ghi bị sửa tại dòng {manifest}.")
         return None
-    told = [(f"nhật ký đã xác nhận ở dòng {line.seq}", head) for line, head in wanted]
-    told += [(f"máy ghi đã ký trong báo cáo thứ {number}", head) for number, head in signed]
-    for where, head in told:
+    logged = [(f"nhật ký đã xác nhận ở dòng {line.seq}", head) for line, head in wanted]
+    logged += [(f"máy ghi đã ký trong báo cáo thứ {number}", head) for number, head in signed]
+    for where, head in logged:
         if head not in manifest.heads:
             findings.broken(f"Bản ghi không có đoạn mà {where}: bản kê bị sửa hoặc bị cắt.")
             return manifest
-    if told:
+    if logged:
         findings.ok(f"Bản kê bản ghi khớp với {len(wanted)} lần máy ghi báo vào nhật ký.")
-    vouched = max((manifest.heads[head] for _, head in told), default=0)
+    vouched = max((manifest.heads[head] for _, head in logged), default=0)
     gone = _destroyed(source, log, manifest, findings, part, home)
     _files(source, manifest, vouched, findings, part, home, gone)
     _tail(manifest, vouched, log, findings)
@@ -157,8 +159,8 @@ def _statements(
     signed: list[tuple[int, str]] = []
     good = 0
     for number, raw in enumerate(read_lines(source, STATEMENTS), 1):
-        row, said = _read(raw)
-        if row is None or said is None:
+        row, statement = _read(raw)
+        if row is None or statement is None:
             findings.broken(f"Báo cáo thứ {number} của máy ghi không đúng mẫu.")
             return signed
         body = row["body"].encode()
@@ -167,22 +169,22 @@ def _statements(
                 findings.broken(f"Báo cáo thứ {number} của máy ghi có chữ ký không đúng.")
                 return signed
             good += 1
-            if said.get("head"):
-                signed.append((number, said["head"]))
-        told = (row["key_id"], *(said.get(name) for name in ("session_id", "seq", "head")))
-        posted[hashlib.sha256(body).hexdigest()] = told
-    points = [(line, line.data) for line in log if line.type == "checkpointed" and line.data]
+            if statement.get("head"):
+                signed.append((number, statement["head"]))
+        claimed = (row["key_id"], *(statement.get(name) for name in ("session_id", "seq", "head")))
+        posted[hashlib.sha256(body).hexdigest()] = claimed
+    points = [(entry, entry.data) for entry in log if entry.type == "checkpointed" and entry.data]
     if points and key is not None and all(data["key_id"] != key.key_id for _, data in points):
         signed = []  # a key that the log does not name vouches for nothing
-    for line, data in points if posted else ():
-        told = (data["key_id"], line.session, data["manifest_seq"], data["manifest_head"])
+    for entry, data in points if posted else ():
+        claimed = (data["key_id"], entry.session, data["manifest_seq"], data["manifest_head"])
         if data["hash"] not in posted:
             findings.broken(
-                f"Báo cáo của máy ghi nêu ở dòng {line.seq} của nhật ký không còn hoặc bị sửa."
+                f"Báo cáo của máy ghi nêu ở dòng {entry.seq} của nhật ký không còn hoặc bị sửa."
             )
             return signed
-        if posted[data["hash"]] != told:
-            findings.broken(f"Dòng {line.seq} của nhật ký ghi khác với báo cáo mà máy ghi đã ký.")
+        if posted[data["hash"]] != claimed:
+            findings.broken(f"Dòng {entry.seq} của nhật ký ghi khác với báo cáo mà máy ghi đã ký.")
             return signed
     if not posted:
         missing = "Bản xuất không kèm báo cáo của máy ghi"
@@ -205,14 +207,14 @@ def _read(raw: bytes) -> tuple[Any, Any]:
         row = json.loads(raw)
         if shape_mismatch(row, STATEMENT) is not None:
             return None, None
-        said = json.loads(row["body"])
+        statement = json.loads(row["body"])
     except (ValueError, RecursionError):
         return None, None
-    return row, said if shape_mismatch(said, SAID) is None else None
+    return row, statement if shape_mismatch(statement, SAID) is None else None
 
 
 def _no_manifest(source: Source, log: Sequence[VerifiedEntry], findings: Findings) -> None:
-    named = next((line.seq for line in log if line.type in _NAMED), 0)
+    named = next((entry.seq for entry in log if entry.type in _NAMED), 0)
     if any(name.startswith(FOLDER) and name != MANIFEST for name in source.names()):
         findings.broken("Có tệp bản ghi mà không có bản kê của máy ghi.")
     elif named:
@@ -304,14 +306,14 @@ def _tail(
     written it."""
     tail = manifest.records[vouched:]
     files = sum(record["type"] == "segment" for record in tail)
-    if any(line.type == "recording-finished" and line.data for line in log):
+    if any(entry.type == "recording-finished" and entry.data for entry in log):
         if recording_continues(tail):
             findings.broken(
                 f"Bản kê bản ghi bị viết thêm từ dòng {vouched + 1}, sau khi máy ghi đã báo xong."
             )
     elif files:
-        destroyed = [str(line.seq) for line in log if line.type in _NAMED and line.data is None]
+        destroyed = [str(entry.seq) for entry in log if entry.type in _NAMED and entry.data is None]
         why = f" Nội dung dòng {', '.join(destroyed)} của nhật ký đã hủy." if destroyed else ""
-        told = f"{files} tệp cuối của bản ghi chưa được máy ghi báo vào nhật ký.{why}"
-        ended = any(line.type in ENDS for line in log)
-        findings.unchecked(told) if ended else findings.note(told)
+        message = f"{files} tệp cuối của bản ghi chưa được máy ghi báo vào nhật ký.{why}"
+        ended = any(entry.type in ENDS for entry in log)
+        findings.unchecked(message) if ended else findings.note(message)

@@ -35,13 +35,20 @@ _COLUMNS = {
     4: " (xuất sắc/tốt/hoàn thành/không hoàn thành)",
 }
 _RESULTS = ("vote-announced", "count-announced")
-_KEPT = ("motion-proposed", "vote-opened", "count-entered", "sheet-photographed")
-_NEEDED = ("convened", "rescheduled", "ballot-cast", "hand-entered", *_KEPT, *_RESULTS)
+_MOTION_ENTRY_TYPES = ("motion-proposed", "vote-opened", "count-entered", "sheet-photographed")
+_NEEDED = (
+    "convened",
+    "rescheduled",
+    "ballot-cast",
+    "hand-entered",
+    *_MOTION_ENTRY_TYPES,
+    *_RESULTS,
+)
 
 
 @dataclass(slots=True)
 class MotionEntries:
-    """All that the log has said of one motion."""
+    """All log entries about one motion."""
 
     said: dict[str, Any] = field(default_factory=dict)
     ballots: dict[str, str] = field(default_factory=dict)
@@ -62,48 +69,50 @@ def recount(log: Sequence[VerifiedEntry]) -> Iterator[RecountResult]:
     piles: defaultdict[str, MotionEntries] = defaultdict(MotionEntries)
     names = {row["id"]: row["name"] for row in (log[0].data or {})["roster"]}
     rules: dict[str, Any] = {}
-    for line in log:
-        data = line.data or {}
-        if line.type in ("convened", "rescheduled") and data.get("rules"):
+    for entry in log:
+        data = entry.data or {}
+        if entry.type in ("convened", "rescheduled") and data.get("rules"):
             rules = {row["key"]: row["value"] for row in data["rules"]["rules"]}
-        elif line.type in _KEPT:
+        elif entry.type in _MOTION_ENTRY_TYPES:
             piles[data["motion"]].said.update(data)
-        elif line.type == "ballot-cast":
+        elif entry.type == "ballot-cast":
             ballot = data["ballot"]
             piles[ballot["motion"]].ballots[ballot["member"]] = ballot["choice"]
-        elif line.type == "hand-entered":
+        elif entry.type == "hand-entered":
             piles[data["motion"]].hands[data["person"]] = data["choice"]
-        elif line.type in _RESULTS:
+        elif entry.type in _RESULTS:
             pile = piles.pop(data["motion"])
-            said = pile.said
-            threshold = rules[f"decision.{said['decision']}.threshold"]
-            if said.get("slip"):
-                found, told = _on_paper(said, threshold, rules, names)
+            announced_vote = pile.said
+            threshold = rules[f"decision.{announced_vote['decision']}.threshold"]
+            if announced_vote.get("slip"):
+                found, sentences = _on_paper(announced_vote, threshold, rules, names)
             else:
-                found, told = _by_name(pile, threshold)
+                found, sentences = _by_name(pile, threshold)
             agrees = bool(found) and all(data.get(key) == found[key] for key in found)
-            photo = base64.b64decode(said.get("jpeg", ""))
-            yield RecountResult(line.seq, str(said["text"]), data["sentence"], agrees, told, photo)
+            photo = base64.b64decode(announced_vote.get("jpeg", ""))
+            yield RecountResult(
+                entry.seq, str(announced_vote["text"]), data["sentence"], agrees, sentences, photo
+            )
 
 
 def _by_name(pile: MotionEntries, threshold: str) -> tuple[dict[str, Any], list[str]]:
     base, if_voting = pile.said["base"], pile.said.get("if_voting", ())
     found = independent_count.count_by_name(base, if_voting, pile.ballots, pile.hands, threshold)
-    told = (
+    template = (
         "{approve} tán thành, {disapprove} không tán thành, {abstain} không có ý kiến, "
         "{not_voted} không biểu quyết; cần {needed}/{base}: "
     )
-    return found, [told.format(**found) + _WORDS["passed" if found["passed"] else "failed"]]
+    return found, [template.format(**found) + _WORDS["passed" if found["passed"] else "failed"]]
 
 
 def _on_paper(
     said: Mapping[str, Any], threshold: str, rules: Mapping[str, Any], names: Mapping[str, str]
 ) -> tuple[dict[str, Any], list[str]]:
     slip, sheet, base = said["slip"], said["sheet"], len(said["base"])
-    papers = "phát ra {issued}, thu về {returned}, hợp lệ {valid}, không hợp lệ {invalid}"
-    papers = papers.format(**sheet)
+    ballot_counts = "phát ra {issued}, thu về {returned}, hợp lệ {valid}, không hợp lệ {invalid}"
+    ballot_counts = ballot_counts.format(**sheet)
     if not independent_count.adds_up(slip, sheet, base):
-        return {}, [papers, "số phiếu cộng lại không khớp"]
+        return {}, [ballot_counts, "số phiếu cộng lại không khớp"]
     found = independent_count.count_on_paper(slip, sheet["marks"], base, threshold, rules)
     heads = [names[one] for one in slip["names"]] or ["kết quả"]
     rows = (
@@ -111,7 +120,7 @@ def _on_paper(
         for head, marks, verdict in zip(heads, sheet["marks"], found["verdicts"], strict=True)
     )
     columns = _COLUMNS.get(len(sheet["marks"][0]), "")
-    return found, [f"{papers}; cần {found['needed']}/{base}{columns}", *rows]
+    return found, [f"{ballot_counts}; cần {found['needed']}/{base}{columns}", *rows]
 
 
 def recount_lines(lines: Sequence[bytes]) -> list[RecountResult]:
@@ -130,7 +139,7 @@ def recount_lines(lines: Sequence[bytes]) -> list[RecountResult]:
         raise Unreadable("Nhật ký không đúng mẫu; chibo verify nêu dòng sai.") from None
 
 
-def _say(words: str) -> None:
+def _print_sanitised(words: str) -> None:
     """What others wrote does not move the terminal's cursor."""
     print("".join(letter if letter.isprintable() else " " for letter in words))
 
@@ -141,15 +150,15 @@ def main(path: Path, sheets: Path | None = None) -> int:
         with open_source(path) as source:
             results = recount_lines(read_lines(source, LOG))
         for one in results:
-            _say(f"Dòng {one.seq}: {one.text}")
-            for told in one.told:
-                _say(f"  {told}")
-            _say(f"  {'Khớp' if one.agrees else 'KHÁC'} với công bố: {one.announced}")
+            _print_sanitised(f"Dòng {one.seq}: {one.text}")
+            for result_line in one.told:
+                _print_sanitised(f"  {result_line}")
+            _print_sanitised(f"  {'Khớp' if one.agrees else 'KHÁC'} với công bố: {one.announced}")
             if sheets and one.photo:
                 sheets.mkdir(parents=True, exist_ok=True)
                 file = sheets / f"kiem-phieu-dong-{one.seq}.jpg"
                 file.write_bytes(one.photo)
-                _say(f"  Ảnh biên bản kiểm phiếu: {file}")
+                _print_sanitised(f"  Ảnh biên bản kiểm phiếu: {file}")
     except (Unreadable, OSError) as error:
         print(f"chibo: không đếm lại được. {error}", file=sys.stderr)
         return 2

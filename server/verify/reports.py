@@ -38,13 +38,13 @@ def check_report(
             findings.broken("Báo cáo đã niêm phong bị hỏng, không mở được.")
     elif SIGNATURE in source.names():
         _check(source, log, account, findings, later, words)
-    elif any(line.type == "report-sealed" for line in log):
+    elif any(entry.type == "report-sealed" for entry in log):
         missing = "Bản xuất không kèm báo cáo đã niêm phong mà nhật ký có nêu."
         findings.note(missing) if source.names() == [LOG] else findings.unchecked(missing)
 
 
 def sealed_seq(source: Source) -> int:
-    """The line at which the log of `report.zip` ends, as its manifest says; 0 if it cannot be
+    """The seq at which the log of `report.zip` ends, as its manifest says; 0 if it cannot be
     read, which is named where it is checked."""
     try:
         with zipfile.ZipFile(io.BytesIO(source.read(PACKAGE))) as file:
@@ -124,23 +124,25 @@ def _log_faults(manifest: Mapping[str, Any], log: Sequence[VerifiedEntry]) -> li
     seq, head = manifest["head"]["seq"], manifest["head"]["hash"]
     if not 1 <= seq <= len(log) or log[seq - 1].hash != head:
         return ["Báo cáo lập từ một nhật ký khác với nhật ký này."]
-    if all(line.type not in ENDS for line in log[:seq]):
+    if all(entry.type not in ENDS for entry in log[:seq]):
         return ["Báo cáo lập từ nhật ký bị cắt: không có dòng kết thúc buổi họp."]
-    made = [line for line in log[:seq] if line.type == "report-corrected"]
+    made = [entry for entry in log[:seq] if entry.type == "report-corrected"]
     last = (made[-1].data or {}) if made else {}
-    told = (manifest.get("version", 1), manifest.get("corrects", ""))
+    claimed = (manifest.get("version", 1), manifest.get("corrects", ""))
     if made and made[-1].data is None:  # destroyed: only their number is left
-        last = {"version": 1 + len(made), "corrects": told[1]}
-    if told != (last.get("version", 1), last.get("corrects", "")):
+        last = {"version": 1 + len(made), "corrects": claimed[1]}
+    if claimed != (last.get("version", 1), last.get("corrects", "")):
         return ["Số bản của báo cáo không khớp với các lần bổ sung trong nhật ký."]
-    # A corrected report holds the lines that sealed the ones before; its own come after its head.
-    sealed = [line for line in log[seq:] if line.type == "report-sealed" and line.data]
+    # A corrected report holds the entries that sealed the ones before; its own come after its head.
+    report_entries = [entry for entry in log[seq:] if entry.type == "report-sealed" and entry.data]
     digest = statement_hash(manifest)
-    received = [line for line in log[seq:] if line.type == "report-received" and line.data]
-    if received and all((line.data or {})["sha256"] != digest for line in received):
+    received = [entry for entry in log[seq:] if entry.type == "report-received" and entry.data]
+    if received and all((entry.data or {})["sha256"] != digest for entry in received):
         return [f"Biên nhận ở dòng {received[-1].seq} là của một báo cáo khác."]
-    if sealed and all((line.data or {})["sha256"] != digest for line in sealed):
-        return [f"Báo cáo này không phải bản đã niêm phong ở dòng {sealed[-1].seq} của nhật ký."]
+    if report_entries and all((entry.data or {})["sha256"] != digest for entry in report_entries):
+        return [
+            f"Báo cáo này không phải bản đã niêm phong ở dòng {report_entries[-1].seq} của nhật ký."
+        ]
     return []
 
 
@@ -150,8 +152,8 @@ def _figure_faults(manifest: Mapping[str, Any], account: RecomputedSession) -> l
         for name, number in manifest["counts"].items()
         if account.counts.get(name) != number
     ]
-    told = {vote["motion"]: vote["sentence"] for vote in manifest["votes"] if vote["sentence"]}
-    if told != dict(account.sentences):
+    claimed = {vote["motion"]: vote["sentence"] for vote in manifest["votes"] if vote["sentence"]}
+    if claimed != dict(account.sentences):
         faults.append("Kết quả biểu quyết trong báo cáo khác với kiểm lại từng phiếu.")
     if manifest["minutes_read"] != account.minutes_hash:
         faults.append("Biên bản trong báo cáo không phải bản đã đọc.")

@@ -29,6 +29,6 @@ def retention_violation(
     until = absent.get("until", until)  # the term of that day: a body may have lengthened it since
     if until is None:
         return "phiếu thông tin không ghi ngày hết hạn lưu"
-    # Whatever the keeper states, a term does not begin before the year is out.
+    # Whatever the dossier's maker states, a term does not begin before the year is out.
     last = max(date.fromisoformat(until), date(convened.astimezone(VIETNAM).year, 12, 31))
     return "" if last < by.astimezone(VIETNAM).date() else f"phải lưu đến hết ngày {last:%d/%m/%Y}"

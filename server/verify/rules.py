@@ -16,8 +16,8 @@ def note_rule_differences(rules: RuleSet, day: date, findings: Findings) -> None
     for document, number in Counter(rule.source for rule in decided).items():
         findings.note(f"{number} quy định được đặt hoặc xác nhận theo văn bản {document}.")
     known = {rule.key: rule for rule in rules_at(day).entries}
-    said = {rule.key for rule in (*rules.entries, *UNSAID)}
-    unsaid = dict.fromkeys(known[key].note_vi.rstrip(".") for key in sorted(known.keys() - said))
+    stated = {rule.key for rule in (*rules.entries, *UNSAID)}
+    unsaid = dict.fromkeys(known[key].note_vi.rstrip(".") for key in sorted(known.keys() - stated))
     if unsaid:
         findings.note(
             "Nhật ký không ghi những quy định mà chương trình kiểm tra này biết, cần hỏi lại: "
@@ -39,11 +39,11 @@ def note_decision_mismatches(
 ) -> None:
     """An item that was convened for one kind of decision, and decided by the rule of another: half
     may be enough then where two thirds are needed."""
-    told = [line.data or {} for line in log if line.type in ("convened", "motion-proposed")]
-    results = (line for line in log if line.type in ("vote-announced", "count-announced"))
-    announced = {(line.data or {}).get("motion") for line in results}
-    motions = [one for one in told[1:] if one.get("motion") in announced]
-    for item in told[0].get("items", ()) if told else ():
+    payloads = [entry.data or {} for entry in log if entry.type in ("convened", "motion-proposed")]
+    results = (entry for entry in log if entry.type in ("vote-announced", "count-announced"))
+    announced = {(entry.data or {}).get("motion") for entry in results}
+    motions = [one for one in payloads[1:] if one.get("motion") in announced]
+    for item in payloads[0].get("items", ()) if payloads else ():
         kinds = [one["decision"] for one in motions if one["item"] == item["id"]]
         wanted = item.get("decision") or ""
         if wanted and kinds and wanted not in kinds:

@@ -53,7 +53,7 @@ class RecomputedSession:
     counts: Mapping[str, int]
     sentences: Mapping[str, str]  # of announced motions, by id
     minutes_hash: str
-    erased: int  # the first line whose destroyed content these figures lack, or 0
+    erased: int  # the first entry whose destroyed content these figures lack, or 0
 
 
 def read_session(log: Sequence[VerifiedEntry], findings: Findings) -> RecomputedSession | None:
@@ -67,13 +67,13 @@ def read_session(log: Sequence[VerifiedEntry], findings: Findings) -> Recomputed
         findings.broken("Bộ quy định ghi ở dòng 1 không đúng phiên bản mà nó nêu.")
         return None
     reader = SessionChecker(log, rules)
-    for line in log:
-        if line.data is not None:
-            reader.read(line)
+    for entry in log:
+        if entry.data is not None:
+            reader.read(entry)
             continue
-        reader.course.note_erased(line.type)
-        if line.type not in UNCOUNTED:
-            reader.note_erased(line)
+        reader.course.note_erased(entry.type)
+        if entry.type not in UNCOUNTED:
+            reader.note_erased(entry)
     reader.count.end()
     return reader.report_findings(findings)
 
@@ -87,7 +87,7 @@ class SessionChecker:
         self.kind, self.mode = first.get("kind", "monthly"), first["mode"]
         self.written_rules = rules
         self.rules = rules = held_under(rules, self.kind, self.mode)
-        self.heads = [line.hash for line in log]
+        self.heads = [entry.hash for entry in log]
         self.roll = AttendanceChecker(first)
         self.count = VoteChecker(rules, self.roll, log[0].session, self.heads)
         self.course = ProcedureChecker(first, self.roll)
@@ -97,11 +97,11 @@ class SessionChecker:
         self.faults: list[str] = []
         self.gaps = 0
         self.noted: list[str] = []  # of standings, since the convening
-        self.sealed: list[str] = []  # SHA-256 of each report, as the log tells them
+        self.sealed: list[str] = []  # SHA-256 of each report, as the log states them
         self.returned = ""  # of the report that was returned last, if nothing came after
         self.corrections = 0
         self.recording = False
-        self.erased: list[int] = []  # lines that count, and whose content was destroyed
+        self.erased: list[int] = []  # entries that count, and whose content was destroyed
         self.faults_before: dict[int, int] = {}  # how many of each list are no doing of theirs
 
     def read(self, line: VerifiedEntry) -> None:
@@ -117,7 +117,7 @@ class SessionChecker:
             self.faults.append(f"Nội dung dòng {line.seq} không đúng mẫu.")
 
     def note_erased(self, line: VerifiedEntry) -> None:
-        """The content of a line that counts was destroyed: what disagrees from here on may do so
+        """The content of an entry that counts was destroyed: what disagrees from here on may do so
         for that reason alone."""
         if not self.erased:
             self.faults_before = {id(each): len(each) for each in self._faults()}
@@ -308,8 +308,8 @@ class SessionChecker:
                 f"{len(roll.people)} đồng chí được triệu tập."
             )
         note_decision_mismatches(self.log, self.rules, findings)
-        for told in (*self.noted, *count.notes):
-            findings.note(told)
+        for note in (*self.noted, *count.notes):
+            findings.note(note)
         if self.gaps:
             findings.gap(f"Máy ghi đã dừng {self.gaps} lần trong buổi họp.")
         if self.end is None:
@@ -353,23 +353,23 @@ def check_witness(
     by_id = {key.key_id: key for key in keys}
     good, last, strange = 0, 0, list[int]()
     used: dict[str, str] = {}
-    for line in log:
-        statement = _upper_statement(line)
-        if statement is None or line.data is None:
+    for entry in log:
+        statement = _upper_statement(entry)
+        if statement is None or entry.data is None:
             continue
-        key = by_id.get(line.data["key_id"])
+        key = by_id.get(entry.data["key_id"])
         if key is None:
-            strange.append(line.seq)
-        elif not key.verify(statement, line.data["signature"]):
-            findings.broken(f"Chữ ký của cấp trên ở dòng {line.seq} không đúng.")
+            strange.append(entry.seq)
+        elif not key.verify(statement, entry.data["signature"]):
+            findings.broken(f"Chữ ký của cấp trên ở dòng {entry.seq} không đúng.")
             return
-        elif line.type == "report-reviewed":
-            what = "chấp nhận" if line.data["state"] == "accepted" else "trả lại"
-            findings.ok(f"Cấp trên đã ký ý kiến {what} báo cáo, ở dòng {line.seq}.")
-        elif line.type == "report-received":
-            findings.ok(f"Cấp trên đã ký nhận báo cáo số {line.data['number']}.")
+        elif entry.type == "report-reviewed":
+            what = "chấp nhận" if entry.data["state"] == "accepted" else "trả lại"
+            findings.ok(f"Cấp trên đã ký ý kiến {what} báo cáo, ở dòng {entry.seq}.")
+        elif entry.type == "report-received":
+            findings.ok(f"Cấp trên đã ký nhận báo cáo số {entry.data['number']}.")
         else:
-            good, last = good + 1, line.data["seq"]
+            good, last = good + 1, entry.data["seq"]
         if key is not None:
             used[key.key_id] = fingerprint(key)
     # The keys come with the evidence: only the comparison shows whose they are.
@@ -384,14 +384,14 @@ def check_witness(
             f"Chữ ký ghi là của cấp trên ở dòng {lines} không do khóa nào của cấp trên."
         )
     elif strange:
-        told = f"{len(strange)} chữ ký của cấp trên không có khóa trong bản xuất để kiểm."
-        findings.found.append(Finding(unknown, told))
+        message = f"{len(strange)} chữ ký của cấp trên không có khóa trong bản xuất để kiểm."
+        findings.found.append(Finding(unknown, message))
     if not good and not strange:
         findings.gap("Nhật ký chưa được cấp trên ký xác nhận.")
 
 
 def _upper_statement(line: VerifiedEntry) -> dict[str, Any] | None:
-    """What the upper committee signed, if this line holds a signature of it."""
+    """What the upper committee signed, if this entry holds a signature of it."""
     names = {
         "head-witnessed": ("countersignature", ("seq", "head", "received_at")),
         "report-reviewed": ("report-review", ("sha256", "state", "note", "reviewed_at")),
@@ -403,5 +403,5 @@ def _upper_statement(line: VerifiedEntry) -> dict[str, Any] | None:
     if names is None or line.data is None:
         return None
     purpose, fields = names
-    told = {name: line.data[name] for name in fields}
-    return {"purpose": purpose, "session": line.session, **told}
+    signed_fields = {name: line.data[name] for name in fields}
+    return {"purpose": purpose, "session": line.session, **signed_fields}

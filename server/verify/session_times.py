@@ -37,7 +37,7 @@ class SessionTimeline:
     names: Mapping[str, str]
     working: list[Span] = field(default_factory=list)  # without the breaks
     stops: list[Span] = field(default_factory=list)  # the log says that nothing was recorded
-    heads: list[float] = field(default_factory=list)  # the recorder told the end of its manifest
+    heads: list[float] = field(default_factory=list)  # the recorder reported its manifest's end
     lines: list[float] = field(default_factory=list)  # what others wrote from the opening on
     gaps: dict[int, tuple[str, int, int]] = field(default_factory=dict)  # track, from, to in ms
     turns: list[FloorTurn] = field(default_factory=list)
@@ -52,11 +52,11 @@ class SessionTimeline:
 
 def session_timeline(log: Sequence[VerifiedEntry]) -> SessionTimeline | None:
     """None for a session that was never opened, or has no end yet."""
-    opening = next((line for line in log if line.type == "opened"), None)
-    end = next((line for line in log if line.type in ENDS), None)
+    opening = next((entry for entry in log if entry.type == "opened"), None)
+    end = next((entry for entry in log if entry.type in ENDS), None)
     if opening is None or end is None:
         return None
-    gathering = next((line for line in log if line.type == "waiting-opened"), opening)
+    gathering = next((entry for entry in log if entry.type == "waiting-opened"), opening)
     roster = (log[0].data or {}).get("roster", ())
     found = SessionTimeline(
         gathering.time.timestamp(),
@@ -68,11 +68,11 @@ def session_timeline(log: Sequence[VerifiedEntry]) -> SessionTimeline | None:
     _record(found, log)
     _people(found, log[: end.seq])
     breaks, since = list[Span](), None
-    for line in log[: end.seq]:
-        if line.type == "recess-begun":
-            since = line.time.timestamp()
-        elif line.type == "resumed" and since is not None:
-            breaks.append((since, line.time.timestamp()))
+    for entry in log[: end.seq]:
+        if entry.type == "recess-begun":
+            since = entry.time.timestamp()
+        elif entry.type == "resumed" and since is not None:
+            breaks.append((since, entry.time.timestamp()))
             since = None
     breaks += [(since, found.ended)] if since is not None else []
     found.working = subtract_spans([(found.opened, found.ended)], merge_spans(breaks))
@@ -82,14 +82,14 @@ def session_timeline(log: Sequence[VerifiedEntry]) -> SessionTimeline | None:
 def _record(found: SessionTimeline, log: Sequence[VerifiedEntry]) -> None:
     """What the log says of the recorder."""
     stops, since = list[Span](), None
-    for line in log:
-        at, data = line.time.timestamp(), line.data or {}
-        if line.type in _HEADS:
+    for entry in log:
+        at, data = entry.time.timestamp(), entry.data or {}
+        if entry.type in _HEADS:
             found.heads.append(at)
-            found.stopped_for_good = at if line.type == "recording-finished" else float("inf")
-        elif line.type == "recording-gap" and data:
+            found.stopped_for_good = at if entry.type == "recording-finished" else float("inf")
+        elif entry.type == "recording-gap" and data:
             found.gaps[data["number"]] = (data["track"], data["from_ms"], data["to_ms"])
-        elif line.type in ("opened", "recorder-changed") and data:
+        elif entry.type in ("opened", "recorder-changed") and data:
             recording = data.get("recorder", data.get("state")) == "recording"
             if recording and since is not None:
                 stops.append((since, at))
@@ -97,7 +97,7 @@ def _record(found: SessionTimeline, log: Sequence[VerifiedEntry]) -> None:
             elif not recording and since is None:
                 earlier = data.get("since")
                 since = datetime.fromisoformat(earlier).timestamp() if earlier else at
-        if found.opened < at <= found.ended and line.actor not in _NOT_BY_PEOPLE:
+        if found.opened < at <= found.ended and entry.actor not in _NOT_BY_PEOPLE:
             found.lines.append(at)
     stops += [(since, found.ended)] if since is not None and since < found.ended else []
     found.stops = merge_spans(stops)
@@ -110,18 +110,18 @@ def _people(found: SessionTimeline, log: Iterable[VerifiedEntry]) -> None:
     """Who had the floor, and when results were announced."""
     in_room = set[str]()
     floor: tuple[str, float] | None = None
-    for line in log:
-        at, data = line.time.timestamp(), line.data or {}
+    for entry in log:
+        at, data = entry.time.timestamp(), entry.data or {}
         person = str(data.get("person", ""))
-        gone = line.type in _OFF_THE_FLOOR and floor and floor[0] == person
-        if floor and (gone or line.type in ("floor-given", *ENDS)):
+        gone = entry.type in _OFF_THE_FLOOR and floor and floor[0] == person
+        if floor and (gone or entry.type in ("floor-given", *ENDS)):
             found.turns.append(FloorTurn(*floor, at, floor[0] in in_room))
             floor = None
-        if line.type == "checked-in":
+        if entry.type == "checked-in":
             (in_room.add if data.get("place") == "in_room" else in_room.discard)(person)
-        elif line.type == "floor-given":
+        elif entry.type == "floor-given":
             floor = (person, at)
-        elif line.type in ("vote-announced", "count-announced"):
+        elif entry.type in ("vote-announced", "count-announced"):
             found.results.append(at)
 
 

@@ -23,7 +23,7 @@ Data = Mapping[str, Any]
 
 
 class WorkChecker:
-    """Follows every line. `vacancy` has the hour and the rules as last appointed."""
+    """Follows every entry. `vacancy` has the hour and the rules as last appointed."""
 
     def __init__(self, first: Data, roll: AttendanceChecker, vacancy: ChairVacancyChecker) -> None:
         self.roll, self.vacancy = roll, vacancy
@@ -39,7 +39,7 @@ class WorkChecker:
         self.total: int | None = None
 
     def contradiction(self, line: VerifiedEntry, data: Data, current: str | None) -> str:
-        """What one of `WORK_ENTRY_TYPES` says against the lines before it; empty when nothing."""
+        """How one of `WORK_ENTRY_TYPES` contradicts the entries before it; empty if it does not."""
         letter = _LETTERS.get(line.type)
         if letter and data["id"] != f"{letter}{self.entered[line.type] + 1}":
             return "đánh số không liên tục"
@@ -75,8 +75,8 @@ class WorkChecker:
     def _measures(self, line: VerifiedEntry) -> dict[str, Measure]:
         rules, starts_at, people = self.vacancy.rules, self.vacancy.starts_at, self.roll.people
         expected = [one for one in people.values() if not not_expected(one.standing)]
-        away = [one for one in expected if not one.attended]
-        unexcused = any(not (one.excused or one.removed) for one in away)
+        absentees = [one for one in expected if not one.attended]
+        unexcused = any(not (one.excused or one.removed) for one in absentees)
         came = {name for name, one in people.items() if one.attended}
         latest = starts_at - timedelta(days=rules.number("materials.lead_days"))
         day = starts_at.astimezone(VIETNAM).date().isoformat()
@@ -86,7 +86,7 @@ class WorkChecker:
         timely = sum(parse_log_time(at) <= latest for at in self.papers.values())
         return {
             "length": Measure(max(0, minutes), least_minutes(self.kind, rules)),
-            "present": Measure(len(expected) - len(away), len(expected), unexcused),
+            "present": Measure(len(expected) - len(absentees), len(expected), unexcused),
             "papers": Measure(timely, len(self.papers)),
             "speakers": Measure(len(came & set(self.speakers.values())), len(came)),
             "tasks": Measure(len(done), len(owed)),

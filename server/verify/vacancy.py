@@ -54,7 +54,7 @@ class ChairVacancyChecker:
         return self.asked_at + timedelta(seconds=self.rules.number(f"chair.answer_{pause}seconds"))
 
     def _away(self) -> datetime | None:
-        """Since when the chair's line is gone."""
+        """Since when the chair's connection is lost."""
         chair = self.roll.people[self.chair]
         if chair.connected or self.waiting_at is None:
             return None
@@ -63,9 +63,9 @@ class ChairVacancyChecker:
 
     def may_take_chair(self, line: VerifiedEntry, stage: str) -> bool:
         """Whether somebody else might take the chair here."""
-        away, unanswered = self._away(), self._unanswered(stage)
+        absent_since, unanswered = self._away(), self._unanswered(stage)
         takeover = timedelta(seconds=self.rules.number("chair.takeover_seconds"))
-        times = (away and away + takeover, unanswered)
+        times = (absent_since and absent_since + takeover, unanswered)
         return any(time is not None and time <= line.time for time in times)
 
     def leaderless_since(self, stage: str) -> datetime | None:
@@ -74,12 +74,12 @@ class ChairVacancyChecker:
         people = {n: p for n in names if not ((p := self.roll.people[n]).removed or p.barred)}
         idle = {name for name, person in people.items() if person.connected}
         unanswered = self._unanswered(stage)
-        away = self._away() or unanswered
-        if away is None or (idle and (unanswered is None or idle & self.heard)):
+        absent_since = self._away() or unanswered
+        if absent_since is None or (idle and (unanswered is None or idle & self.heard)):
             return None
         hour = self.starts_at if stage in BEFORE_OPENING else None
         cut_off = [p.cut_off for name, p in people.items() if name not in idle]
-        times = [away, hour, unanswered if idle else None, *cut_off]
+        times = [absent_since, hour, unanswered if idle else None, *cut_off]
         return max(time for time in times if time is not None)
 
     def may_end_session(self, line: VerifiedEntry, stage: str, secretary: str | None) -> bool:

@@ -35,7 +35,7 @@ class MotionState:
 
 @dataclass(slots=True)
 class RecountLedger:
-    """What `voting.ballot.accept` asks; filled line by line."""
+    """What `voting.ballot.accept` asks; filled entry by entry."""
 
     heads: list[str]
     known: dict[str, Ballot] = field(default_factory=dict)
@@ -120,8 +120,8 @@ class VoteChecker:
         here = self.roll.present
         roll = self.roll
         base = voting_base(standings, here, self.rules, rule.base, roll.excused, roll.came)
-        told = Base(tuple(data["base"]), (), base.if_voting)
-        if told.members != base.members:
+        logged_base = Base(tuple(data["base"]), (), base.if_voting)
+        if logged_base.members != base.members:
             self.faults.append(
                 f"Số được biểu quyết ghi ở dòng {line.seq} khác với tính lại từ nhật ký."
             )
@@ -141,7 +141,7 @@ class VoteChecker:
             data["rule_version"],
             kind,
             rule.threshold,
-            told,
+            logged_base,
             line.seq,
         )
         if slip := data.get("slip"):
@@ -225,7 +225,7 @@ class VoteChecker:
             self.faults.append(f"Kết quả ở dòng {line.seq} công bố khi biểu quyết chưa kết thúc.")
             return
         count = self._tally(motion, put, put.opened)
-        told = {
+        claimed = {
             "motion": motion,
             "approve": count.approve,
             "disapprove": count.disapprove,
@@ -236,7 +236,7 @@ class VoteChecker:
             "passed": count.passed,
             "sentence": count.sentence_vi,
         }
-        if told != data:
+        if claimed != data:
             self.faults.append(
                 f"Kết quả công bố ở dòng {line.seq} là “{data.get('sentence')}”, "
                 f"kiểm lại từng phiếu là “{count.sentence_vi}”."

@@ -1,8 +1,10 @@
 """The settings reader of all processes: typed values from environment variables.
 
-An empty variable counts as unset. A secret NAME can also come from the file that NAME_FILE names,
-which takes precedence. An invalid value does not raise: the reader notes a problem and returns the
-default, so that the caller can report all problems at once. Each process words its own messages.
+An empty variable counts as unset. A secret can also come from a file, which takes precedence:
+LIVEKIT_API_SECRET_FILE names the file for LIVEKIT_API_SECRET, and likewise for the others.
+
+An invalid value does not raise: the reader notes a problem and returns the default, so that the
+caller can report all problems at once. Each process words its own messages.
 """
 
 from collections.abc import Callable, Container, Mapping

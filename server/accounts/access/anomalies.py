@@ -47,22 +47,22 @@ def find_unusual_access(
 ) -> list[UnusualAccess]:
     """The newest first."""
     people = defaultdict[str, list[AccessEntry]](list)
-    for look in sorted(looks, key=lambda one: one.at):
-        people[look.account_id].append(look)
+    for access in sorted(looks, key=lambda one: one.at):
+        people[access.account_id].append(access)
     found = [
         one
-        for looked in people.values()
-        for one in (*_many(looked, limits), *_at_night(looked, limits))
+        for accesses in people.values()
+        for one in (*_bulk_access(accesses, limits), *_night_access(accesses, limits))
     ]
     return sorted(found, key=lambda one: (one.last, one.name), reverse=True)
 
 
-def _many(looked: Sequence[AccessEntry], limits: AccessThresholds) -> list[UnusualAccess]:
-    """Stretches that overlap are told as one."""
-    looked = [look for look in looked if not look.glance]
+def _bulk_access(looked: Sequence[AccessEntry], limits: AccessThresholds) -> list[UnusualAccess]:
+    """Overlapping periods are reported as one."""
+    looked = [access for access in looked if not access.glance]
     found, begin, within = list[UnusualAccess](), 0, timedelta(minutes=limits.minutes)
-    for end, look in enumerate(looked, 1):
-        while look.at - looked[begin].at >= within:
+    for end, access in enumerate(looked, 1):
+        while access.at - looked[begin].at >= within:
             begin += 1
         sessions = frozenset(one.session_id for one in looked[begin:end])
         if len(sessions) < limits.many:
@@ -72,16 +72,18 @@ def _many(looked: Sequence[AccessEntry], limits: AccessThresholds) -> list[Unusu
             before = found.pop()
             first, most = before.first, max(most, before.dossiers)
             sessions |= before.sessions
-        found.append(UnusualAccess("many", look.name, first, look.at, most, sessions))
+        found.append(UnusualAccess("many", access.name, first, access.at, most, sessions))
     return found
 
 
-def _at_night(looked: Sequence[AccessEntry], limits: AccessThresholds) -> Iterator[UnusualAccess]:
+def _night_access(
+    looked: Sequence[AccessEntry], limits: AccessThresholds
+) -> Iterator[UnusualAccess]:
     nights = defaultdict[date, list[AccessEntry]](list)
-    for look in looked:
-        local = look.at.astimezone(VIETNAM)
+    for access in looked:
+        local = access.at.astimezone(VIETNAM)
         if _is_night(local.hour, limits):
-            nights[(local - timedelta(hours=limits.night_to)).date()].append(look)
+            nights[(local - timedelta(hours=limits.night_to)).date()].append(access)
     for night in nights.values():
         sessions = frozenset(one.session_id for one in night)
         first, last = night[0], night[-1]

@@ -127,9 +127,9 @@ async def request_grant(call: Call[AskBody]) -> Grants:
 
     def write(conn: Connection) -> Grants:
         names = store.cells(conn)
-        cell = _asked(conn, body.session_id, (body.peer_id, body.cell_id), names)
-        sight = store.access_scope(conn, me, actor.today)
-        if sight.covers_session(cell, body.session_id):
+        cell = _requested_cell(conn, body.session_id, (body.peer_id, body.cell_id), names)
+        scope = store.access_scope(conn, me, actor.today)
+        if scope.covers_session(cell, body.session_id):
             raise Conflict("grant_not_needed")
         values = {"peer_id": cell[0], "cell_id": cell[1], "session_id": body.session_id}
         if store.has_pending_request(conn, me, values):
@@ -142,7 +142,7 @@ async def request_grant(call: Call[AskBody]) -> Grants:
     return await call.services.database.write(write)
 
 
-def _asked(conn: Connection, session_id: str, cell: Cell, known: Collection[Cell]) -> Cell:
+def _requested_cell(conn: Connection, session_id: str, cell: Cell, known: Collection[Cell]) -> Cell:
     found = store.cell_of(conn, session_id) if session_id else cell
     if found is None or found not in known:
         raise NotFound
@@ -160,9 +160,9 @@ async def decide_grant(call: Call[DecisionBody]) -> Grants:
         if not store.decide_grant(conn, grant_id, actor.account_id or "", until, actor.now):
             raise Conflict("grant_decided")
         who, cell = store.grant_requester(conn, grant_id)
-        told = f"{who}, {store.cells(conn).get(cell, '')}"
-        told += f", {until:%d/%m/%Y}" if until else ""
-        actor.audit(conn, "grant.give" if until else "grant.refuse", told)
+        subject = f"{who}, {store.cells(conn).get(cell, '')}"
+        subject += f", {until:%d/%m/%Y}" if until else ""
+        actor.audit(conn, "grant.give" if until else "grant.refuse", subject)
         return _grants(conn, call)
 
     return await call.services.database.write(write)

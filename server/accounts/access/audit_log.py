@@ -30,11 +30,11 @@ AccessAction = Literal[
 FIRST_PREV = "0" * 64
 DEDUPLICATION_SECONDS = (
     30 * 60
-)  # seconds without a look, after which the same one is written down again
+)  # seconds without an access, after which the same access is logged again
 READER_CHAIN_PREFIX = "by-"  # and an account: its own chain. No reported session has such an id.
 MAX_ATTEMPTS = 5  # others may write at the same time
 _sittings: OrderedDict[tuple[str | None, ...], float] = OrderedDict()
-_turns: WeakValueDictionary[tuple[str | None, ...], asyncio.Lock] = WeakValueDictionary()
+_locks: WeakValueDictionary[tuple[str | None, ...], asyncio.Lock] = WeakValueDictionary()
 
 
 def _nothing(_: Connection) -> bool:
@@ -59,7 +59,7 @@ async def log_access(
         _append(conn, call, call.path["session_id"], act, more)
         return True
 
-    return await _written(call, write)
+    return await _write_with_retry(call, write)
 
 
 async def log_cross_session_access(
@@ -76,24 +76,24 @@ async def log_cross_session_access(
             _append(conn, call, chain, act, {"about": about})
         return True
 
-    await _written(call, write)
+    await _write_with_retry(call, write)
 
 
 def _append(conn: Connection, call: Call, chain: str, act: str, more: Mapping[str, str]) -> None:
     last, account_id = store.last_entry(conn, chain), call.principal.account_id or ""
     seq, prev = (last.seq + 1, last.hash) if last else (1, FIRST_PREV)
-    told = {
+    record = {
         "time": to_text(call.now),
         "account": account_id,
         "name": store.name_of(conn, account_id),
         "act": act,
         **more,
     }
-    line = AccessLineRow(chain, seq, prev, "", canonical_bytes(told).decode(), call.now)
+    line = AccessLineRow(chain, seq, prev, "", canonical_bytes(record).decode(), call.now)
     store.put(conn, replace(line, hash=_hash(line)))
 
 
-async def _written(call: Call, write: Callable[[Connection], bool]) -> bool:
+async def _write_with_retry(call: Call, write: Callable[[Connection], bool]) -> bool:
     for _ in range(MAX_ATTEMPTS):
         try:
             return await call.services.database.write(write)
@@ -107,7 +107,7 @@ async def log_access_once(call: Call, act: AccessAction, **more: str) -> None:
     here = call.services.config.instance
     key = (here, call.path["session_id"], call.principal.sign_in_id, act, *more.values())
     now = time.monotonic()
-    async with _turns.setdefault(key, asyncio.Lock()):  # the first few come at once
+    async with _locks.setdefault(key, asyncio.Lock()):  # the first few come at once
         if now - _sittings.get(key, -DEDUPLICATION_SECONDS) >= DEDUPLICATION_SECONDS:
             await log_access(call, act, _nothing, **more)
         _sittings[key] = now
@@ -127,8 +127,8 @@ def build_access_log(rows: Sequence[AccessLineRow]) -> ReadingRecord:
     for seq, row in enumerate(rows, 1):
         intact = intact and (row.seq, row.prev, row.hash) == (seq, prev, _hash(row))
         prev = row.hash
-        told = json.loads(row.body)
-        at: datetime = from_text(told["time"])
-        more = {name: told[name] for name in ("about", "purpose") if name in told}
-        lines.append(Reading(at=at, name=told["name"], act=told["act"], **more))
+        record = json.loads(row.body)
+        at: datetime = from_text(record["time"])
+        more = {name: record[name] for name in ("about", "purpose") if name in record}
+        lines.append(Reading(at=at, name=record["name"], act=record["act"], **more))
     return ReadingRecord(lines=lines, intact=intact)

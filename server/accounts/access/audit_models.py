@@ -13,8 +13,8 @@ class AccessLine(Model):
 
 
 class AccessRecord(Model):
-    """Who opened, played or judged, the first of all first; `intact`: each line still follows the
-    one before it. As the released version reads it, which refuses any other field."""
+    """Who opened, played or judged, the first of all first; `intact`: each entry still follows the
+    one before it. The format of `/access`, whose older readers refuse any other field."""
 
     lines: list[AccessLine]
     intact: bool

@@ -51,12 +51,12 @@ def _cards(conn: Connection, account_id: str, now: datetime) -> None:
     factors.revoke(conn, account_id, now, "card")
 
 
-def _password(conn: Connection, account_id: str, _now: datetime) -> None:
+def _clear_password(conn: Connection, account_id: str, _now: datetime) -> None:
     accounts.clear_password(conn, account_id)
 
 
 LINKS: tuple[End, ...] = (accounts.end_links,)
-ALL = (*LINKS, _password, factors.revoke, sign_ins.revoke_all)
+ALL = (*LINKS, _clear_password, factors.revoke, sign_ins.revoke_all)
 INVITING = "POST /api/members/{member_id}/invitation"
 ENROLLING = "POST /api/sign-in/totp/confirm"
 PAIRING_ROOM = "POST /api/sessions/{session_id}/room-pairing"
@@ -111,20 +111,20 @@ def prepare_grant(
     require_recent_factor(conn, giver)
     for end in way.ends:
         end(conn, account_id, giver.now)
-    said = {"by": accounts.name_of(conn, giver.account_id), **words}
-    notify_accounts(conn, f"given_{way.name}", [account_id], said, giver.now)
+    params = {"by": accounts.name_of(conn, giver.account_id), **words}
+    notify_accounts(conn, f"given_{way.name}", [account_id], params, giver.now)
     also = set(others) - {account_id, giver.account_id or ""}
-    said["name"] = accounts.name_of(conn, account_id)
-    notify_accounts(conn, f"others_{way.name}", also, said, giver.now)
+    params["name"] = accounts.name_of(conn, account_id)
+    notify_accounts(conn, f"others_{way.name}", also, params, giver.now)
 
 
 def notify_administrators(
     conn: Connection, way: PrivilegeGrant, giver: Grantor, **words: str
 ) -> None:
     """Notifies the other administrators of a grant that is not to a person."""
-    said = {"by": accounts.name_of(conn, giver.account_id), **words}
+    params = {"by": accounts.name_of(conn, giver.account_id), **words}
     others = set(accounts.administrator_ids(conn)) - {giver.account_id or ""}
-    notify_accounts(conn, f"others_{way.name}", others, said, giver.now)
+    notify_accounts(conn, f"others_{way.name}", others, params, giver.now)
 
 
 def require_recent_factor(conn: Connection, giver: Grantor) -> None:

@@ -92,7 +92,7 @@ async def confirm_totp(call: Call[models.CodeBody]) -> Response:
         sign_in.confirm_totp, keys, account_id, call.body.code, call.now
     )
     if factor_id is None:
-        raise NotSignedIn("wrong_code").with_message(await _why_wrong(call))
+        raise NotSignedIn("wrong_code").with_message(await _wrong_code_reason(call))
     await database.write(slow.record_success, throttle_keys(call), call.now)
     texts = [(new_id(), code) for code in codes.new_recovery_codes()]
     await database.write(sign_in.add_recovery, keys, account_id, new_id(), texts, call.now)
@@ -207,11 +207,11 @@ async def _check_code(call: Call[models.CodeBody]) -> None:
     if not right:
         # While signed in the person stays so: only this proof failed.
         refused = (Forbidden if call.principal.complete else NotSignedIn)("wrong_code")
-        raise refused.with_message(await _why_wrong(call))
+        raise refused.with_message(await _wrong_code_reason(call))
     await database.write(slow.record_success, tries, call.now)
 
 
-async def _why_wrong(call: Call[models.CodeBody]) -> str:
+async def _wrong_code_reason(call: Call[models.CodeBody]) -> str:
     body = call.body
     off = body.kind == "totp" and await call.services.database.read(
         sign_in.clock_is_off, call.services.keys, account_of(call), body.code, call.now

@@ -77,7 +77,7 @@ def describe_installation(
 ) -> models.Installation:
     """The installation as clients see it. `witness` is the result of `witness_key`."""
     config, keys = services.config, services.keys
-    seal = models.SigningKey(
+    signing_key = models.SigningKey(
         key_id=keys.seal.key_id,
         spki=to_base64url(keys.seal.public.spki),
         rotations=[models.KeyRotation(**asdict(one)) for one in keys.rotations],
@@ -92,6 +92,6 @@ def describe_installation(
         helper_phone=config.helper_phone,
         demo=config.demo,
         web_bundle=services.web_bundle,
-        seal=seal,
+        seal=signing_key,
         witness=witness,
     )

@@ -25,7 +25,7 @@ class KeyRotation(Model):
 
 class KeyAcceptance(Model):
     """A change that the key that went did not sign: an administrator typed the new fingerprint as
-    the other side read it out. Signed by the seal of the installation that tells it (`key_id`)."""
+    the other side read it out. Signed with the sending installation's key (`key_id`)."""
 
     installation: str
     former: str  # SPKI in base64url
@@ -37,7 +37,7 @@ class KeyAcceptance(Model):
 
 
 class SigningKey(Model):
-    """A public key whose signatures a device checks; it keeps the first it is told, and follows
+    """A public key whose signatures a device checks; it keeps the first it receives, and follows
     the signed changes from it. A change that was only accepted it shows to its owner first."""
 
     key_id: str

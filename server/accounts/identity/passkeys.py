@@ -75,7 +75,7 @@ async def register_passkey(call: Call[models.PasskeyAnswer]) -> Response:
     """The new passkey counts as the second factor of this sign-in as well."""
     await require_may_add_factor(call)
     database, account_id = call.services.database, account_of(call)
-    challenge = await _asked(call)
+    challenge = await _consume_challenge(call)
     try:
         made = webauthn.verify_registration_response(
             credential=call.body.credential,
@@ -103,18 +103,20 @@ async def register_passkey(call: Call[models.PasskeyAnswer]) -> Response:
         "host": _host(call),
         "counter": made.sign_count,
     }
-    await database.write(_keep, factor, passkey)
+    await database.write(_store_passkey, factor, passkey)
     return await complete_sign_in(call)
 
 
-def _keep(conn: Connection, factor: dict[str, Any], passkey: dict[str, Any]) -> None:
+def _store_passkey(conn: Connection, factor: dict[str, Any], passkey: dict[str, Any]) -> None:
     if factors.passkey_known(conn, passkey["credential_id"]):
         raise Conflict("passkey_known")
     if len(factors.passkeys(conn, factor["account_id"])) >= MOST:
         raise Conflict("passkeys_many", most=MOST)
     factors.create(conn, factor)
     factors.create_passkey(conn, passkey)
-    _tell(conn, factor["account_id"], "given_passkey", factor["label"], factor["created_at"])
+    _notify_and_audit(
+        conn, factor["account_id"], "given_passkey", factor["label"], factor["created_at"]
+    )
 
 
 async def authentication_options(call: Call) -> models.PasskeyQuestion:
@@ -147,7 +149,7 @@ async def prove(call: Call[models.PasskeyAnswer]) -> models.Me:
 async def _check(call: Call[models.PasskeyAnswer]) -> None:
     """Raises as for a wrong code, and counts alike."""
     database, tries = call.services.database, throttle_keys(call)
-    challenge, given = await _asked(call), call.body.credential
+    challenge, given = await _consume_challenge(call), call.body.credential
     await database.write(slow.count_attempt, tries, call.now)
     held = await database.read(factors.passkeys, account_of(call))
     row = next((one for one in held if one.credential_id == given.get("id")), None)
@@ -173,15 +175,15 @@ async def _check(call: Call[models.PasskeyAnswer]) -> None:
 
 
 def _count(conn: Connection, row: AccountPasskey, counter: int, now: datetime) -> bool:
-    """False, and the owner is told, when the key seems to have been used elsewhere too."""
+    """False, and the owner is notified, when the key seems to have been used elsewhere too."""
     if factors.advance_passkey_counter(conn, row.id, counter):
         return True
-    _tell(conn, row.account_id, "passkey_copied", row.label, now)
+    _notify_and_audit(conn, row.account_id, "passkey_copied", row.label, now)
     return False
 
 
 async def _challenge(call: Call) -> bytes:
-    """A new question to this sign-in, which takes the place of an older one."""
+    """Issue a new challenge for this sign-in, replacing an older one."""
     challenge = call.services.keys.token()
     until = call.now + LASTS
     sign_in_id = call.principal.sign_in_id or ""
@@ -189,8 +191,8 @@ async def _challenge(call: Call) -> bytes:
     return challenge.encode()
 
 
-async def _asked(call: Call) -> bytes:
-    """The question that waits for an answer; it waits no more. Raises Conflict when none does."""
+async def _consume_challenge(call: Call) -> bytes:
+    """Return the pending challenge and delete it. Raises Conflict if there is none."""
     sign_in_id = call.principal.sign_in_id or ""
     challenge = await call.services.database.write(sign_ins.consume_challenge, sign_in_id, call.now)
     if challenge is None:
@@ -199,7 +201,7 @@ async def _asked(call: Call) -> bytes:
 
 
 def _origin(call: Call) -> str:
-    """Where the page stands. The request was only let in from an address of our own."""
+    """The page's origin. The request was accepted only from one of our own origins."""
     return call.request.headers.get("origin") or call.services.config.public_url
 
 
@@ -212,6 +214,8 @@ def _descriptors(rows: Sequence[AccountPasskey]) -> list[PublicKeyCredentialDesc
     return [PublicKeyCredentialDescriptor(base64url_to_bytes(row.credential_id)) for row in rows]
 
 
-def _tell(conn: Connection, account_id: str, code: str, label: str, now: datetime) -> None:
+def _notify_and_audit(
+    conn: Connection, account_id: str, code: str, label: str, now: datetime
+) -> None:
     access_grants.notify_accounts(conn, code, [account_id], {"device": label}, now)
     people.write_audit(conn, now, account_id, f"factor.{code}", label)

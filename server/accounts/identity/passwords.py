@@ -19,7 +19,7 @@ LONGEST = 200
 AT_ONCE = 2  # each takes 64 MiB (RFC 9106, second recommended option)
 
 _hasher = PasswordHasher()
-_turns = ThreadPoolExecutor(AT_ONCE, "password")
+_hashing_pool = ThreadPoolExecutor(AT_ONCE, "password")
 # The hash of a password that was thrown away: what an unknown phone number is checked against,
 # so that it takes as long as a known one.
 _NOBODY = (
@@ -78,7 +78,7 @@ def check_password_policy(password: str, phone: str) -> None:
 
 
 async def hash_password(password: str) -> str:
-    return await asyncio.get_running_loop().run_in_executor(_turns, hash_blocking, password)
+    return await asyncio.get_running_loop().run_in_executor(_hashing_pool, hash_blocking, password)
 
 
 def hash_blocking(password: str) -> str:
@@ -91,7 +91,7 @@ async def verify_password(password_hash: str | None, password: str) -> bool:
     if len(normalized("NFC", password)) > LONGEST:
         return False
     loop = asyncio.get_running_loop()
-    right = await loop.run_in_executor(_turns, _verify, password_hash or _NOBODY, password)
+    right = await loop.run_in_executor(_hashing_pool, _verify, password_hash or _NOBODY, password)
     return right and password_hash is not None
 
 

@@ -49,9 +49,9 @@ def _use_link(
     used = accounts.use_link(conn, token_hash(body.token), now)
     if used is None:
         raise BadInput("link_unknown")
-    account_id, giver = used.account_id or "", used.given_by
-    if giver is not None and not _may_invite(conn, giver, account_id):
-        raise BadInput("link_unknown")  # its giver, or the account, holds another role by now
+    account_id, issuer_id = used.account_id or "", used.given_by
+    if issuer_id is not None and not _may_invite(conn, issuer_id, account_id):
+        raise BadInput("link_unknown")  # its issuer, or the account, holds another role by now
     if used.purpose == "first_administrator":
         if not name or not phone:
             raise BadInput("name_and_phone_needed")
@@ -81,10 +81,10 @@ def _administrator(conn: Connection, name: str, phone: str, now: datetime) -> st
 async def invite(call: Call) -> models.Invitation:
     """For a member who has never had a password; one who has, or whose was taken by a reset, needs
     two people."""
-    services, giver = call.services, call.actor
+    services, actor = call.services, call.actor
     account = await _account(call)
     token, expires = services.keys.token(), call.now + INVITATION_LASTS
-    await services.database.write(_invite, giver, account, token, expires)
+    await services.database.write(_invite, actor, account, token, expires)
     return models.Invitation(
         member_name=account.member_name,
         link=one_time_link_url(services.config, token),
@@ -111,14 +111,14 @@ def _may_invite(conn: Connection, giver: str, account_id: str) -> bool:
 
 
 async def issue_card(call: Call) -> models.Card:
-    """A new printed card; the member's older one stops working, and the member is told.
+    """A new printed card; the member's older one stops working, and the member is notified.
 
     Who holds a role beyond the cell gets none from it: one leader alone would make a second factor
     for more than the leader answers for.
     """
     account, secret = await _account(call), codes.new_secret()
-    keys, giver = call.services.keys, call.actor
-    await call.services.database.write(_write_card, keys, giver, account, secret)
+    keys, actor = call.services.keys, call.actor
+    await call.services.database.write(_write_card, keys, actor, account, secret)
     return models.Card(
         member_name=account.member_name, first_number=1, codes=codes.card_codes(secret)
     )
@@ -133,7 +133,7 @@ async def _account(call: Call) -> MemberAccount:
 
 async def request_reset(call: Call[models.ResetBody]) -> models.Reset:
     """A leader says that the member lost password or phone; an administrator must agree."""
-    database, giver = call.services.database, call.actor
+    database, actor = call.services.database, call.actor
     reason = one_line(call.body.reason)
     if not 3 <= len(reason) <= 300:
         raise BadInput("reason_needed")
@@ -144,13 +144,13 @@ async def request_reset(call: Call[models.ResetBody]) -> models.Reset:
         "account_id": account.id,
         "reason": reason,
         "requested_at": call.now,
-        "secretary_id": giver.account_id,
+        "secretary_id": actor.account_id,
     }
 
     def ask(conn: Connection) -> None:
-        access_grants.prepare_grant(conn, access_grants.ASKED, giver, account.id)
+        access_grants.prepare_grant(conn, access_grants.ASKED, actor, account.id)
         accounts.request_reset(conn, values)
-        giver.audit(conn, "reset.request", account.name)
+        actor.audit(conn, "reset.request", account.name)
 
     await database.write(ask)
     return await _reset(call.services, reset_id)
@@ -158,7 +158,7 @@ async def request_reset(call: Call[models.ResetBody]) -> models.Reset:
 
 async def list_resets(call: Call) -> models.Resets:
     rows = await call.services.database.read(accounts.resets)
-    return models.Resets(resets=[_shown(row) for row in rows])
+    return models.Resets(resets=[_reset_view(row) for row in rows])
 
 
 async def approve_reset(call: Call) -> models.Reset:
@@ -180,15 +180,15 @@ def _approve(conn: Connection, call: Call, reset_id: str, token: str) -> str:
         raise Forbidden("second_person_needed")
     if not accounts.approve_reset(conn, reset_id, me, call.now):
         raise Conflict("reset_done")
-    account_id, giver = row.account_id, call.actor
-    told = {*_leaders(conn, account_id), *accounts.administrator_ids(conn)}
+    account_id, actor = row.account_id, call.actor
+    to_notify = {*_leaders(conn, account_id), *accounts.administrator_ids(conn)}
     if row.secretary_id:
-        told.add(row.secretary_id)
+        to_notify.add(row.secretary_id)
     access_grants.prepare_grant(
-        conn, access_grants.RESET, giver, account_id, told, asker=row.secretary_name or ""
+        conn, access_grants.RESET, actor, account_id, to_notify, asker=row.secretary_name or ""
     )
-    _write_link(conn, giver, account_id, "reset", token, call.now + RESET_LINK_LASTS)
-    giver.audit(conn, "reset.approve", row.name)
+    _write_link(conn, actor, account_id, "reset", token, call.now + RESET_LINK_LASTS)
+    actor.audit(conn, "reset.approve", row.name)
     return account_id
 
 
@@ -229,10 +229,10 @@ async def _reset(services: Services, reset_id: str) -> models.Reset:
     rows = await services.database.read(accounts.resets, reset_id)
     if not rows:
         raise NotFound
-    return _shown(rows[0])
+    return _reset_view(rows[0])
 
 
-def _shown(row: NamedReset) -> models.Reset:
+def _reset_view(row: NamedReset) -> models.Reset:
     return models.Reset(
         id=row.id,
         account_id=row.account_id,

@@ -139,7 +139,7 @@ def add_recovery(
     texts: Sequence[tuple[str, str]],
     now: datetime,
 ) -> None:
-    """`texts`: (id, code) pairs. Only hashes under a key outside the database are kept."""
+    """`texts`: (id, code) pairs. Only hashes under a key outside the database are stored."""
     add_factor(conn, keys, account_id, factor_id, "recovery", "", now, confirmed=True)
     hashed = [(i, recovery_hash(keys, factor_id, code)) for i, code in texts]
     factors.add_recovery_codes(conn, factor_id, hashed)

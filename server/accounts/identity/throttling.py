@@ -75,4 +75,4 @@ def is_any_address_throttled(conn: Connection, now: datetime) -> bool:
 
 
 def _hash(one: Key) -> str:
-    return one.hash  # one order for all, so that two attempts never wait for each other
+    return one.hash  # a fixed lock order, so that two attempts cannot deadlock

@@ -28,7 +28,7 @@ _USED_UP = re.compile(r"quota|limit|exceed|too many|try again| 5\.4\.5", re.IGNO
 
 @dataclass(frozen=True, slots=True)
 class Calendar:
-    """An appointment to enter, change or take away: `method` REQUEST or CANCEL (RFC 5546)."""
+    """An appointment to add, change or cancel: `method` REQUEST or CANCEL (RFC 5546)."""
 
     method: str
     data: bytes
@@ -54,16 +54,16 @@ def send(
 ) -> dict[str, NotSent]:
     """Sends each address a message of its own. Returns those that were not reached, and why."""
     missed: dict[str, NotSent] = {}
-    away: NotSent | None = None
-    with SmtpConnection(server) as line:
+    server_error: NotSent | None = None
+    with SmtpConnection(server) as connection:
         for to in dict.fromkeys(addresses):
             try:
-                if away:
-                    raise away
-                line.send(Mail(to, subject, text))
+                if server_error:
+                    raise server_error
+                connection.send(Mail(to, subject, text))
             except NotSent as error:
                 missed[to] = error
-                away = None if error.personal else error
+                server_error = None if error.personal else error
     return missed
 
 
@@ -99,14 +99,14 @@ class SmtpConnection:
             refused = isinstance(error, smtplib.SMTPRecipientsRefused)
             if not refused or self.smtp is None or self.smtp.sock is None:
                 self.close()
-            raise _explained(error, self.server) from error
+            raise _classify_error(error, self.server) from error
 
     def open(self) -> None:
         """Connects and logs in, which `send` does by itself. Raises NotSent."""
         try:
             self._connect()
         except (OSError, UnicodeError) as error:  # smtplib's own too; a name that cannot be one
-            raise _explained(error, self.server) from error
+            raise _classify_error(error, self.server) from error
 
     def _connect(self) -> smtplib.SMTP:
         server = self.server
@@ -152,7 +152,7 @@ def compose_message(server: MailServer, mail: Mail) -> EmailMessage:
     message["Subject"] = " ".join(mail.subject.split())
     message["Date"] = format_datetime(localtime())
     message["Message-ID"] = mail.message_id or make_msgid(domain=server.domain)
-    message["Auto-Submitted"] = "auto-generated"  # RFC 3834: no holiday notes in answer
+    message["Auto-Submitted"] = "auto-generated"  # RFC 3834: suppress automatic replies
     message.set_content(mail.text)
     if mail.calendar:
         # Gmail and Outlook read it as another form of the text, Apple's Mail as an attachment.
@@ -163,27 +163,29 @@ def compose_message(server: MailServer, mail: Mail) -> EmailMessage:
     return message
 
 
-def _explained(error: Exception, server: MailServer) -> NotSent:
-    """Only a refusal of this person or message is final: the rest a person or time can mend."""
+def _classify_error(error: Exception, server: MailServer) -> NotSent:
+    """Only a refusal of this person or message is final: the rest can be fixed or is temporary."""
     at = f"{server.host}:{server.port}"
     match error:
         case smtplib.SMTPRecipientsRefused():
             status, words = next(iter(error.recipients.values()))
-            said = _said(status, words)
+            reply = _format_reply(status, words)
             # 5.7.x (RFC 3463) is about what this server may send, not about the address.
-            final = status >= 500 and " 5.7." not in said and not _USED_UP.search(said)
-            return NotSent("mail_address", personal=status != 421, final=final, said=said)
+            final = status >= 500 and " 5.7." not in reply and not _USED_UP.search(reply)
+            return NotSent("mail_address", personal=status != 421, final=final, said=reply)
         case smtplib.SMTPSenderRefused():
-            said = _said(error.smtp_code, error.smtp_error)
-            return NotSent("mail_sender", sender=server.sender, said=said)
+            reply = _format_reply(error.smtp_code, error.smtp_error)
+            return NotSent("mail_sender", sender=server.sender, said=reply)
         case smtplib.SMTPAuthenticationError():
-            return NotSent("mail_login", at=at, said=_said(error.smtp_code, error.smtp_error))
+            return NotSent(
+                "mail_login", at=at, said=_format_reply(error.smtp_code, error.smtp_error)
+            )
         case smtplib.SMTPNotSupportedError():  # asked for STARTTLS, then for a login
             return NotSent("mail_offers_not", at=at, said=str(error))
         case smtplib.SMTPDataError():
-            said = _said(error.smtp_code, error.smtp_error)
-            final = error.smtp_code >= 500 and not _USED_UP.search(said)
-            return NotSent("mail_refused", personal=True, final=final, said=said)
+            reply = _format_reply(error.smtp_code, error.smtp_error)
+            final = error.smtp_code >= 500 and not _USED_UP.search(reply)
+            return NotSent("mail_refused", personal=True, final=final, said=reply)
         case ssl.SSLCertVerificationError():
             return NotSent("mail_certificate", at=at, said=error.verify_message)
         case ssl.SSLError():
@@ -194,6 +196,6 @@ def _explained(error: Exception, server: MailServer) -> NotSent:
             return NotSent("mail_away", at=at)
 
 
-def _said(status: int, words: bytes | str) -> str:
+def _format_reply(status: int, words: bytes | str) -> str:
     text = words.decode("utf-8", "replace") if isinstance(words, bytes) else words
     return f"{status} {' '.join(text.split())}"[:300]

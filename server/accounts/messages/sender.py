@@ -36,13 +36,13 @@ async def send_due(services: CoreServices, way: str) -> datetime | None:
     """Sends the due messages until the server cannot be used. Returns when the next is due."""
     config, database, clock = services.config, services.database, services.clock
     due = await database.read(store.due, way, clock(), BATCH_SIZE)
-    with SmtpConnection(config.mail) if due and config.mail else nullcontext() as line:
+    with SmtpConnection(config.mail) if due and config.mail else nullcontext() as connection:
         for message_id in due:
             message = await database.write(claim, message_id, clock())
             if message is None:
                 continue
             try:
-                await _hand_over(config, line, message)
+                await _deliver(config, connection, message)
             except NotSent as error:
                 if str(error) != message.error:
                     log.warning("message_not_sent", way=way, kind=message.kind, why=error.code)
@@ -55,9 +55,7 @@ async def send_due(services: CoreServices, way: str) -> datetime | None:
     return await database.read(store.next_due_at, way)
 
 
-async def _hand_over(
-    config: Config, line: SmtpConnection | None, message: AddressedMessage
-) -> None:
+async def _deliver(config: Config, line: SmtpConnection | None, message: AddressedMessage) -> None:
     kind, starts_at, to = message.kind, message.starts_at, address(message)
     if config.demo:
         return  # its start page shows the words
@@ -104,14 +102,14 @@ def claim(conn: Connection, message_id: str, now: datetime) -> AddressedMessage 
     if _is_idle(conn, message):
         store.drop(conn, message_id)
         return None
-    if (instead := _not_now(conn, message, now)) is not None:
+    if (instead := _skip_or_postpone(conn, message, now)) is not None:
         store.change(conn, message_id, instead)
         return None
     store.change(conn, message_id, {"state": "sending", "next_try_at": now + CLAIM_TIMEOUT})
     return message
 
 
-def _not_now(
+def _skip_or_postpone(
     conn: Connection, message: AddressedMessage, now: datetime
 ) -> dict[str, object] | None:
     """What becomes of a message that is not sent now."""
@@ -130,8 +128,14 @@ def _not_now(
 def _needed_by(conn: Connection, message: AddressedMessage, now: datetime) -> datetime:
     """The session's hour, or the earlier one for which the person would still set out."""
     starts_at: datetime = message.starts_at
-    told = store.last_notified_start(conn, message) if message.kind in store.NEWS else None
-    return told if told is not None and now < told < starts_at else starts_at
+    notified_start = (
+        store.last_notified_start(conn, message) if message.kind in store.NEWS else None
+    )
+    return (
+        notified_start
+        if notified_start is not None and now < notified_start < starts_at
+        else starts_at
+    )
 
 
 def _is_idle(conn: Connection, message: AddressedMessage) -> bool:

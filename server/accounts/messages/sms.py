@@ -23,31 +23,36 @@ def request(gateway: Gateway, number: str, text: str) -> tuple[str, dict[str, st
     abroad = number.startswith("+")
     values = {"text": text, "number": number}
     values["number84"] = number[1:] if abroad else f"84{number.removeprefix('0')}"
-    url = _filled(gateway.url, values, lambda value: quote(value, safe=""))
+    url = _fill_template(gateway.url, values, lambda value: quote(value, safe=""))
     if not gateway.body:
         return url, dict(gateway.headers), None
     if is_json(gateway.body):
-        kind, body = "application/json", json.dumps(_in_json(json.loads(gateway.body), values))
+        kind, body = (
+            "application/json",
+            json.dumps(_fill_json_template(json.loads(gateway.body), values)),
+        )
     else:
         pairs = parse_qsl(gateway.body, keep_blank_values=True)
         kind = "application/x-www-form-urlencoded"
-        body = urlencode([(name, _filled(value, values)) for name, value in pairs])
+        body = urlencode([(name, _fill_template(value, values)) for name, value in pairs])
     return url, {"content-type": kind, **gateway.headers}, body.encode()
 
 
-def _filled(template: str, values: Mapping[str, str], written: Callable[[str], str] = str) -> str:
-    """In one go, so that a text which itself holds “{number}” stays as it is."""
+def _fill_template(
+    template: str, values: Mapping[str, str], written: Callable[[str], str] = str
+) -> str:
+    """Substitute in one pass, so that a text which itself holds “{number}” stays as it is."""
     return PLACEHOLDER.sub(lambda found: written(values[found[1]]), template)
 
 
-def _in_json(template: Any, values: Mapping[str, str]) -> Any:
+def _fill_json_template(template: Any, values: Mapping[str, str]) -> Any:
     match template:
         case str():
-            return _filled(template, values)
+            return _fill_template(template, values)
         case list():
-            return [_in_json(one, values) for one in template]
+            return [_fill_json_template(one, values) for one in template]
         case dict():
-            return {name: _in_json(one, values) for name, one in template.items()}
+            return {name: _fill_json_template(one, values) for name, one in template.items()}
         case _:
             return template
 
@@ -73,12 +78,12 @@ async def send(gateway: Gateway, number: str, text: str) -> None:
                     break
     except (TimeoutError, httpx.TimeoutException):
         raise NotSent("sms_slow", at=at) from None
-    except (httpx.HTTPError, httpx.InvalidURL):  # whose words hold the address with its passwords
+    except (httpx.HTTPError, httpx.InvalidURL):  # their messages hold the URL with its secrets
         raise NotSent("sms_away", at=at) from None
     words = answer.decode("utf-8", "replace").split()
     if response.is_success and gateway.accepted in "".join(words):
         return
-    said = f"{response.status_code} {' '.join(words)}"[:200].strip()
+    reply = f"{response.status_code} {' '.join(words)}"[:200].strip()
     # Of a gateway that understood us it may be about this number alone; it is asked again later.
     personal = response.is_success or response.status_code in (400, 422)
-    raise NotSent("sms_refused", personal=personal, said=said)
+    raise NotSent("sms_refused", personal=personal, said=reply)

@@ -6,11 +6,11 @@ from server.base.times import VIETNAM
 
 QUIET_FROM, QUIET_UNTIL = 22, 6  # hours of the day in Vietnam
 SOON = timedelta(minutes=10)
-RECENTLY_NOTIFIED = timedelta(hours=1)  # somebody told of the session that lately needs no reminder
+RECENTLY_NOTIFIED = timedelta(hours=1)  # a member notified this recently needs no reminder
 
 
 def reminders(starts_at: datetime, now: datetime) -> dict[str, datetime]:
-    """By kind, when each reminder of a session that is told of now is due."""
+    """By kind, when each reminder of a session that is announced now is due."""
     due = {"day": starts_at - timedelta(days=1), "soon": starts_at - SOON}
     return {kind: time for kind, time in due.items() if time - now >= RECENTLY_NOTIFIED}
 
@@ -27,7 +27,7 @@ def defer_past_quiet_hours(time: datetime, starts_at: datetime) -> datetime:
 
 
 def is_too_late(kind: str, starts_at: datetime, now: datetime) -> bool:
-    """Whether the message would tell nobody anything any more."""
+    """Whether the message is no longer of use to its recipient."""
     match kind:
         case "day":  # the next reminder says it better
             return now >= starts_at - SOON

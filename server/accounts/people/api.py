@@ -46,7 +46,7 @@ async def create_cell(call: Call[m.CellBody]) -> m.Cell:
         actor.audit(conn, "cell.create", values["name"])
 
     await call.services.database.write(create)
-    return await _shown_cell(call, cell_id)
+    return await _cell_view(call, cell_id)
 
 
 async def change_cell(call: Call[m.CellBody]) -> m.Cell:
@@ -59,7 +59,7 @@ async def change_cell(call: Call[m.CellBody]) -> m.Cell:
         actor.audit(conn, "cell.change", values["name"])
 
     await call.services.database.write(change)
-    return await _shown_cell(call, cell_id)
+    return await _cell_view(call, cell_id)
 
 
 async def list_members(call: Call) -> m.Members:
@@ -67,11 +67,11 @@ async def list_members(call: Call) -> m.Members:
     rows, roles = await call.services.database.read(_roster, call.path["cell_id"])
     ordered = sorted(in_roster_order(rows, roles), key=lambda row: row.left_at is not None)
     listed = [_member(row, roles) for row in ordered]
-    return m.Members(members=listed, sessions_touched=await _touched(call))
+    return m.Members(members=listed, sessions_touched=await _affected_summonses(call))
 
 
-async def _touched(call: Call) -> list[m.SummonedOtherwise]:
-    """Said where the roster is changed: at the opening everybody has gathered for nothing."""
+async def _affected_summonses(call: Call) -> list[m.SummonedOtherwise]:
+    """Warn when the roster is changed: at the opening, members would have gathered in vain."""
     found = []
     read, sessions = call.services.database.read, call.services.session
     for row in await read(convening.upcoming_sessions, call.path["cell_id"]):
@@ -84,19 +84,19 @@ async def _touched(call: Call) -> list[m.SummonedOtherwise]:
 async def create_member(call: Call[m.MemberBody]) -> m.Member:
     write = call.services.database.write
     member_id = await write(members.create_member, call.actor, call.path["cell_id"], call.body)
-    return await _shown_member(call, member_id)
+    return await _member_view(call, member_id)
 
 
 async def change_member(call: Call[m.MemberBody]) -> m.Member:
     member_id = call.path["member_id"]
     await call.services.database.write(members.change_member, call.actor, member_id, call.body)
-    return await _shown_member(call, member_id)
+    return await _member_view(call, member_id)
 
 
 async def change_roles(call: Call[m.RolesBody]) -> m.Member:
     member_id, wanted = call.path["member_id"], set(call.body.roles)
     await call.services.database.write(members.change_roles, call.actor, member_id, wanted)
-    return await _shown_member(call, member_id)
+    return await _member_view(call, member_id)
 
 
 async def preview_csv(call: Call[m.CsvBody]) -> m.CsvPreview:
@@ -189,7 +189,7 @@ def _cell_values(conn: Connection, body: m.CellBody, cell_id: str | None) -> dic
     return values
 
 
-async def _shown_cell(call: Call, cell_id: str) -> m.Cell:
+async def _cell_view(call: Call, cell_id: str) -> m.Cell:
     row = await call.services.database.read(store.cell_by_id, cell_id)
     if row is None:
         raise NotFound()
@@ -202,7 +202,7 @@ def _roster(conn: Connection, cell_id: str) -> tuple[list[MemberWithFactor], lis
     return sorted(rows, key=lambda row: name_order(row.name)), list(roles)
 
 
-async def _shown_member(call: Call, member_id: str) -> m.Member:
+async def _member_view(call: Call, member_id: str) -> m.Member:
     def read(conn: Connection) -> m.Member:
         row = store.member_by_id(conn, member_id)
         if row is None:

@@ -110,7 +110,7 @@ class _Import:
     def _line(
         self, conn: Connection, parsed: ParsedLine, body: MemberBody
     ) -> tuple[bool, tuple[str, ...]]:
-        """Whether anything was written, and what is to be said of it."""
+        """Whether anything was written, and the notes to show about it."""
         known = store.member_by_phone(conn, self._cell_id, body.phone) if body.phone else None
         notes: tuple[str, ...] = ()
         if parsed.shares_with and known and not same_name(known.name, body.name):
@@ -126,10 +126,10 @@ class _Import:
             self._found.add(create_member(conn, self._actor, self._cell_id, body))
             return True, notes
         # What the file has no column for stays as it is.
-        kept = {
+        unchanged = {
             field: getattr(known, field) for field in KEPT if field not in body.model_fields_set
         }
-        whole = MemberBody.model_validate({**body.model_dump(), **kept, "name": known.name})
+        whole = MemberBody.model_validate({**body.model_dump(), **unchanged, "name": known.name})
         changed = change_member(conn, self._actor, known.id, whole)
         return changed, notes
 

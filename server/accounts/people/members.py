@@ -30,8 +30,8 @@ def create_member(conn: Connection, actor: Actor, cell_id: str, body: MemberBody
     A former member of the same phone and name comes back. Raises Refused before any write.
     """
     cell = _locked_cell(conn, cell_id)
-    values = _checked(actor, body, "")
-    values["phone"] = values["phone"] or _made_number(conn, actor)
+    values = _validated_values(actor, body, "")
+    values["phone"] = values["phone"] or _generate_sign_in_number(conn, actor)
     known = store.member_by_phone(conn, cell_id, values["phone"])
     if known is not None:
         if known.left_at is None or not same_name(known.name, values["name"]):
@@ -45,7 +45,7 @@ def create_member(conn: Connection, actor: Actor, cell_id: str, body: MemberBody
     if found is None:
         store.create_account(conn, account_id, values["phone"], values["name"], actor.now)
     else:
-        _hand_out(conn, access_grants.ENTRY, actor, account_id, cell=cell.name)
+        _prepare_access_grant(conn, access_grants.ENTRY, actor, account_id, cell=cell.name)
     member_id = actor.new_id()
     ids = {"id": member_id, "cell_id": cell_id, "account_id": account_id}
     store.create_member(conn, {**values, **ids, "created_at": actor.now})
@@ -59,10 +59,10 @@ def change_member(conn: Connection, actor: Actor, member_id: str, body: MemberBo
     if before is None:
         raise NotFound()
     cell = _locked_cell(conn, before.cell_id)
-    values = _checked(actor, body, before.phone)
+    values = _validated_values(actor, body, before.phone)
     if not values["phone"]:
         made = is_generated_number(before.phone)
-        values["phone"] = before.phone if made else _made_number(conn, actor)
+        values["phone"] = before.phone if made else _generate_sign_in_number(conn, actor)
     changed = {name: value for name, value in values.items() if getattr(before, name) != value}
     if not changed:
         return False
@@ -78,16 +78,18 @@ def change_member(conn: Connection, actor: Actor, member_id: str, body: MemberBo
             raise Conflict("phone_of_another", phone=values["phone"])
     account_id, returns = before.account_id, before.left_at is not None and not leaves
     if account_id and ("phone" in changed or "name" in changed):
-        _require_keeper(conn, actor, account_id)
+        _require_account_manager(conn, actor, account_id)
         if "phone" in changed:
-            _hand_out(conn, access_grants.NUMBER, actor, account_id, phone=values["phone"])
+            _prepare_access_grant(
+                conn, access_grants.NUMBER, actor, account_id, phone=values["phone"]
+            )
         store.change_account(conn, account_id, values["phone"], values["name"])
     if returns and account_id:
-        _hand_out(conn, access_grants.RETURN, actor, account_id, cell=cell.name)
+        _prepare_access_grant(conn, access_grants.RETURN, actor, account_id, cell=cell.name)
     if leaves or returns:
         for held in leads:
             _end(conn, actor, held, before.name, cell.name)
-    # Who returns comes last: a cell that took them in meanwhile answers for them.
+    # Who returns comes last: a cell that took them in meanwhile manages their account.
     store.change_member(conn, member_id, changed | ({"created_at": actor.now} if returns else {}))
     if "phone" in changed or "email" in changed:
         messages.requeue_failed(conn, member_id, actor.now)
@@ -134,7 +136,7 @@ def _locked_cell(conn: Connection, cell_id: str) -> CountedCell:
     return cell
 
 
-def _made_number(conn: Connection, actor: Actor) -> str:
+def _generate_sign_in_number(conn: Connection, actor: Actor) -> str:
     """Six digits, which no telephone has: who has none of their own signs in with them."""
     while True:
         drawn = int.from_bytes(sha256(actor.new_id().encode()).digest())
@@ -143,7 +145,7 @@ def _made_number(conn: Connection, actor: Actor) -> str:
             return number
 
 
-def _checked(actor: Actor, body: MemberBody, present: str) -> dict[str, Any]:
+def _validated_values(actor: Actor, body: MemberBody, present: str) -> dict[str, Any]:
     """`present` is the number they have: it may stay, whatever it is."""
     name, phone = normalise_name(body.name), normalise_phone(body.phone)
     if (typed := "".join(body.phone.split())) in ("", present):
@@ -173,7 +175,7 @@ def _may_lead(member: MemberRow) -> bool:
     return member.kind == "official" and not barred
 
 
-def _require_keeper(conn: Connection, actor: Actor, account_id: str) -> None:
+def _require_account_manager(conn: Connection, actor: Actor, account_id: str) -> None:
     """Name and phone are the account's, by which its owner signs in everywhere. Raises Conflict."""
     actor_id = actor.account_id or ""
     if ("administrator", None) in permissions.roles_held(conn, actor_id):
@@ -185,10 +187,10 @@ def _require_keeper(conn: Connection, actor: Actor, account_id: str) -> None:
         raise Conflict("account_elsewhere")
 
 
-def _hand_out(
+def _prepare_access_grant(
     conn: Connection, way: access_grants.PrivilegeGrant, actor: Actor, account_id: str, **words: str
 ) -> None:
-    """Whoever has no password yet gets nothing by it: for them the invitation is the way in."""
+    """An account without a password gains nothing by it: its owner needs an invitation."""
     account = accounts.by_id(conn, account_id)
     if account is not None and account.password_hash:
         access_grants.prepare_grant(conn, way, actor, account_id, **words)
@@ -215,13 +217,15 @@ def _differences(before: MemberRow, changed: Mapping[str, Any]) -> str:
     for name, value in changed.items():
         label = say(f"member_field.{name}")
         shown = (
-            [_shown(name, v) for v in (getattr(before, name), value)] if name in _AUDITED else []
+            [_format_value(name, v) for v in (getattr(before, name), value)]
+            if name in _AUDITED
+            else []
         )
         parts.append(f"{label} {' → '.join(shown)}".strip())
     return "; ".join(parts)
 
 
-def _shown(name: str, value: Any) -> str:
+def _format_value(name: str, value: Any) -> str:
     match value:
         case None:
             return say("value.empty")

@@ -109,7 +109,7 @@ class CsvPreview(Model):
     errors: int
     written: int
     notes: list[str]  # what was understood, and what was passed over
-    guesses: list[str]  # what must be looked at first, such as names in another font
+    guesses: list[str]  # what must be reviewed first, such as names in another font
     asks_kind: bool  # the list does not say who is official: `kind` does
 
 

@@ -29,14 +29,14 @@ def rules_in_force(conn: Connection, day: date) -> RulesInForce:
                 effective_from=rule.effective_from,
                 note=rule.note_vi,
                 **_open_to(built_in[rule.key]),
-                rulings=_listed(rule.key, rulings),
+                rulings=_list_rulings(rule.key, rulings),
             )
             for rule in rules.entries
         ],
     )
 
 
-def _listed(key: str, rulings: Sequence[RulingRow]) -> list[RulingListed]:
+def _list_rulings(key: str, rulings: Sequence[RulingRow]) -> list[RulingListed]:
     return [
         RulingListed(
             id=row.id,
@@ -107,23 +107,23 @@ def format_value(key: str, value: RuleValue) -> str:
         case bool():
             return say("rule_value.true" if value else "rule_value.false")
         case int():
-            return _counted(key, value)
+            return _number_text(key, value)
         case tuple():
-            return "; ".join(_word(key, name) for name in value) or say("rule_value.nothing")
+            return "; ".join(_value_text(key, name) for name in value) or say("rule_value.nothing")
         case str() if steps := scale(value):
             return "; ".join(say("course.step", least=least, points=n) for least, n in steps)
         case str():
-            return _word(key, value)
+            return _value_text(key, value)
 
 
-def _counted(key: str, number: int) -> str:
+def _number_text(key: str, number: int) -> str:
     try:
         return say(f"rule_number.{key}", n=number)
     except UnknownText:
         return str(number)
 
 
-def _word(key: str, name: str) -> str:
+def _value_text(key: str, name: str) -> str:
     if key.startswith("eligibility.special"):
         return Circumstance(name).text_vi
     if name == "election" and not key.endswith(".base"):

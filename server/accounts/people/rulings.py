@@ -24,7 +24,7 @@ def rule_on(conn: Connection, actor: Actor, body: RulingBody) -> None:
     document, since = validate_document(body, actor.today), body.effective_from
     if since < body.date:
         raise BadInput("ruling_backwards", day=f"{body.date:%d/%m/%Y}")
-    decided = [_decided(setting, rules_at(since)) for setting in body.settings]
+    decided = [_parse_ruling(setting, rules_at(since)) for setting in body.settings]
     for rule, value in decided:
         row = RulingRow(
             id=actor.new_id(),
@@ -41,14 +41,16 @@ def rule_on(conn: Connection, actor: Actor, body: RulingBody) -> None:
 def _enter(conn: Connection, actor: Actor, rule: Rule, row: RulingRow) -> None:
     before = _value_on(conn, actor, row)
     kept.create_ruling(conn, row)
-    words = _words(rule, row)
+    words = _notice_params(rule, row)
     actor.audit(conn, "rule.decide", say("people.ruling_audit", **words))
     if _value_on(conn, actor, row) != before:
-        _tell(conn, actor, "rule_changed", {**words, "before": format_value(rule.key, before)})
+        _notify_leaders(
+            conn, actor, "rule_changed", {**words, "before": format_value(rule.key, before)}
+        )
 
 
 def withdraw(conn: Connection, actor: Actor, ruling_id: str, reason: str) -> None:
-    """For a ruling that was entered by mistake; both lines stay."""
+    """For a ruling that was entered by mistake; both entries stay."""
     reason = one_line(reason)
     if not 3 <= len(reason) <= 500:
         raise BadInput("bad_reason")
@@ -59,11 +61,11 @@ def withdraw(conn: Connection, actor: Actor, ruling_id: str, reason: str) -> Non
     line = {"ruling_id": ruling_id, "reason": reason, "account_id": actor.account_id}
     kept.withdraw_ruling(conn, {**line, "created_at": actor.now})
     rule = rules_at(row.effective_from).rule(row.key)
-    words = {**_words(rule, row), "reason": reason}
+    words = {**_notice_params(rule, row), "reason": reason}
     actor.audit(conn, "rule.withdraw", say("people.ruling_withdrawn_audit", **words))
     if (now := _value_on(conn, actor, row)) != before:
-        day = f"{_felt(actor, row):%d/%m/%Y}"
-        _tell(
+        day = f"{_first_effective_day(actor, row):%d/%m/%Y}"
+        _notify_leaders(
             conn,
             actor,
             "rule_restored",
@@ -71,7 +73,7 @@ def withdraw(conn: Connection, actor: Actor, ruling_id: str, reason: str) -> Non
         )
 
 
-def _decided(setting: RuleSetting, rules: RuleSet) -> tuple[Rule, RuleValue]:
+def _parse_ruling(setting: RuleSetting, rules: RuleSet) -> tuple[Rule, RuleValue]:
     """The rule and its new value. Raises Refused for what no body may decide."""
     try:
         rule = rules.rule(setting.key)
@@ -90,16 +92,16 @@ def _decided(setting: RuleSetting, rules: RuleSet) -> tuple[Rule, RuleValue]:
     return rule, value
 
 
-def _felt(actor: Actor, row: RulingRow) -> date:
-    """The first day, not past, on which the ruling counts."""
+def _first_effective_day(actor: Actor, row: RulingRow) -> date:
+    """The first day, from today on, on which the ruling applies."""
     return max(actor.today, row.effective_from)
 
 
 def _value_on(conn: Connection, actor: Actor, row: RulingRow) -> RuleValue:
-    return kept.rules_on(conn, _felt(actor, row)).rule(row.key).value
+    return kept.rules_on(conn, _first_effective_day(actor, row)).rule(row.key).value
 
 
-def _words(rule: Rule, row: RulingRow) -> dict[str, Any]:
+def _notice_params(rule: Rule, row: RulingRow) -> dict[str, Any]:
     return {
         "rule": rule.note_vi,
         "value": format_value(rule.key, kept.value_of(row)),
@@ -108,8 +110,8 @@ def _words(rule: Rule, row: RulingRow) -> dict[str, Any]:
     }
 
 
-def _tell(conn: Connection, actor: Actor, code: str, words: dict[str, Any]) -> None:
-    """On the next screen of everybody who leads a cell or administers, except who did it."""
+def _notify_leaders(conn: Connection, actor: Actor, code: str, words: dict[str, Any]) -> None:
+    """Notify all cell leaders and administrators except the actor, on their next screen."""
     accounts.notify(
         conn,
         [

@@ -25,7 +25,7 @@ class MailServer:
 
     host: str
     port: int
-    security: str  # tls: from the first byte; starttls: before anything is said; none
+    security: str  # tls: from the first byte; starttls: upgraded before anything is sent; none
     user: str
     password: str = field(repr=False)
     sender: str  # its address alone

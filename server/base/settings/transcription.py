@@ -37,7 +37,7 @@ class ModelServer:
 @dataclass(frozen=True, slots=True)
 class TranscriptionSettings:
     recognises: bool = False
-    captions: bool = False  # only the embedded model hears a sentence before it has ended
+    captions: bool = False  # only the embedded model recognises a sentence before it has ended
     folder: Path | None = None
     recogniser: ModelServer | None = None
     language_model: ModelServer | None = None
@@ -67,7 +67,7 @@ class TranscriptionSettings:
         if folder and remote:
             read.problems.append(say("words.setting.both"))
         elif on and folder:
-            read.problems += _of_folder(folder)
+            read.problems += _model_folder_problems(folder)
         embedded = on and embedded_library() is not None
         model = server("CHIBO_LLM_URL", "CHIBO_LLM_MODEL", "CHIBO_LLM_TOKEN")
         return cls(on and bool(embedded or folder or remote), embedded, folder, remote, model)
@@ -114,7 +114,7 @@ def find_transducer_files(folder: Path) -> dict[str, str]:
     return found
 
 
-def _of_folder(folder: Path) -> list[str]:
+def _model_folder_problems(folder: Path) -> list[str]:
     try:
         find_transducer_files(folder)
     except ModelUnavailable as lacking:

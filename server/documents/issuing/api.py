@@ -36,17 +36,19 @@ from server.store.accounts.rulings import rules_on
 
 
 async def list_issued(call: Call) -> IssuedDocuments:
-    return await _listed(call, await _folder(call))
+    return await _document_listing(call, await _folder(call))
 
 
 async def write_draft(call: Call[WritingBody]) -> IssuedDocuments:
-    await writing.save_draft(call.services, await _to_write(call), call.path["name"], call.body)
+    await writing.save_draft(
+        call.services, await _require_writer(call), call.path["name"], call.body
+    )
     return await list_issued(call)
 
 
 async def show_draft(call: Call) -> Response:
     """The page that the draft would make now."""
-    folder = await _to_write(call)
+    folder = await _require_writer(call)
     issue = writing.next_version_input(folder, call.path["name"], call.now)
     return files.issued_file_response(
         issue.name, "html", render_html(await in_thread_pool(draft_document, folder.course, issue))
@@ -54,7 +56,7 @@ async def show_draft(call: Call) -> Response:
 
 
 async def fix_version(call: Call[IssueBody]) -> IssuedDocuments:
-    folder = await _to_write(call)
+    folder = await _require_writer(call)
     await writing.freeze_version(call.services, call.actor, folder, call.path["name"], call.body)
     return await _moved_on(call)
 
@@ -75,10 +77,10 @@ async def read_issued(call: Call) -> Response:
 async def sign_here(call: Call[SignBody]) -> IssuedDocuments:
     """With the personal key on the server, or a token that is plugged in there."""
     body = call.body
-    services, (folder, version, signer) = call.services, await _turn(call)
+    services, (folder, version, signer) = call.services, await _require_signing_turn(call)
     if body.sha256 != version.record.sha256:
         raise Conflict("issue_changed")
-    if body.way not in await _ways(call):
+    if body.way not in await _signing_methods(call):
         raise BadInput("sign_way")
     tries = [slow.key(services.keys, slow.SIGN_IN, call.principal.sign_in_id or "")]
     await services.database.write(slow.count_attempt, tries, call.now)
@@ -106,7 +108,7 @@ async def take_signed(call: Call) -> IssuedDocuments:
             data = await file.read() if isinstance(file, UploadFile) else b""
     except (MultiPartException, HTTPException):
         data = b""
-    folder, version, _ = await _turn(call)
+    folder, version, _ = await _require_signing_turn(call)
     if not data.startswith(b"%PDF"):
         raise BadInput("sign_file")
     await signing.sign_version(call.services, call.actor, folder, version, data)
@@ -127,7 +129,7 @@ def _for_members(version: DocumentVersion) -> bool:
     return version.record.name in FOR_MEMBERS and version.record.next_signer is None
 
 
-async def _to_write(call: Call) -> SessionDocuments:
+async def _require_writer(call: Call) -> SessionDocuments:
     folder = await _folder(call)
     if not _writes(call, folder):
         raise Forbidden("issue_not_yours")
@@ -136,14 +138,14 @@ async def _to_write(call: Call) -> SessionDocuments:
     return folder
 
 
-async def _turn(call: Call) -> tuple[SessionDocuments, DocumentVersion, Signer]:
+async def _require_signing_turn(call: Call) -> tuple[SessionDocuments, DocumentVersion, Signer]:
     folder = await _folder(call)
     version = folder.version(call.path["name"], call.path["version"])
     person = folder.person(call.principal.account_id)
     return folder, version, signing.require_turn(folder, version, person)
 
 
-async def _ways(call: Call) -> list[Way]:
+async def _signing_methods(call: Call) -> list[Way]:
     rules = await call.services.database.read(rules_on, call.actor.today)
     offered: dict[Way, bool] = {
         "server": rules.flag(SERVER_KEY),
@@ -156,10 +158,10 @@ async def _ways(call: Call) -> list[Way]:
 async def _moved_on(call: Call) -> IssuedDocuments:
     folder = await _folder(call)
     await send_reminders(call.services, folder)
-    return await _listed(call, folder)
+    return await _document_listing(call, folder)
 
 
-async def _listed(call: Call, folder: SessionDocuments) -> IssuedDocuments:
+async def _document_listing(call: Call, folder: SessionDocuments) -> IssuedDocuments:
     writes, reader = _writes(call, folder), folder.person(call.principal.account_id)
     base, documents = f"/api/sessions/{call.path['session_id']}", []
     for name, versions in folder.versions.items():
@@ -171,5 +173,5 @@ async def _listed(call: Call, folder: SessionDocuments) -> IssuedDocuments:
             documents.append(one.model_copy(update=draft))
         elif seen:
             documents.append(one)
-    more = {"sealing": folder.awaits_sealed_report, "ways": await _ways(call)}
+    more = {"sealing": folder.awaits_sealed_report, "ways": await _signing_methods(call)}
     return listing.session_listing(folder.course, documents, call.now).model_copy(update=more)

@@ -103,8 +103,8 @@ def draft_document(course: SessionHistory, issue: VersionInput) -> Document:
     }
     blocks = list(_filled(list(_KINDS[kind](course, issue.name)), texts))
     if issue.version > 1:
-        told = {"version": issue.version, "former": issue.version - 1}
-        blocks.append(paragraph(text("corrected", **told, reason=sentence(issue.reason))))
+        params = {"version": issue.version, "former": issue.version - 1}
+        blocks.append(paragraph(text("corrected", **params, reason=sentence(issue.reason))))
     *scribes, last = issue.signers
     annex, behalf = kind in ANNEXES, on_behalf(convened.kind)
     seq, head = source_log_head(course)
@@ -136,7 +136,7 @@ def draft_document(course: SessionHistory, issue: VersionInput) -> Document:
 
 
 def source_log_head(course: SessionHistory) -> tuple[int, str]:
-    """The line of the log from which documents are drafted: the end, once there is one."""
+    """The log entry from which documents are drafted: the end, once there is one."""
     facts, state = course.facts, course.state
     return (facts.head_seq, facts.head) if facts else (state.seq, state.head)
 

@@ -45,10 +45,10 @@ async def read_version_file(
     with suppress(BlobMissing):
         return await services.blobs.get(version.record.blob_name(form))
     page = await read_issued_blob(services, version.blobs["html"])
-    return await in_thread_pool(_sealed_in_word, course, version.record, page)
+    return await in_thread_pool(_sealed_as_docx, course, version.record, page)
 
 
-def _sealed_in_word(course: SessionHistory, record: Record, page: bytes) -> bytes:
+def _sealed_as_docx(course: SessionHistory, record: Record, page: bytes) -> bytes:
     """The Word file, in the wording of the sealed page."""
     from server.documents.render.docx import render_docx
 
@@ -80,7 +80,7 @@ def download_title(record: Record) -> str:
 
 
 async def issued_files(services: CoreServices, session_id: str) -> dict[str, bytes]:
-    """Every version that lies here, at the cell or at the committee, with its sealed record.
+    """Every version that is stored here, at the cell or at the committee, with its signed record.
 
     A file that is lost is left out; its record still names it.
     """

@@ -42,7 +42,7 @@ class SessionHistory:
     state: State
     facts: SessionFacts | None = None
     read: SessionFacts | None = None  # when the minutes were read
-    summoned_seq: int = 1  # the line that last set hour and place
+    summoned_seq: int = 1  # the entry that last set time and place
 
     @property
     def ended(self) -> SessionFacts:
@@ -68,12 +68,12 @@ def fold_history(entries: Sequence[Entry]) -> SessionHistory:
     session, log = entries[0].session, [entry.logged() for entry in entries]
     summoned = max((one.seq for one in entries if one.type == "rescheduled"), default=1)
     try:
-        told = fold_ended_log(session, log)
+        history = fold_ended_log(session, log)
     except NotEnded:
         state = fold(session, log)
         assert state is not None
         return SessionHistory(state, summoned_seq=summoned)
-    return SessionHistory(told.whole, told.ended, told.read, summoned)
+    return SessionHistory(history.whole, history.ended, history.read, summoned)
 
 
 def kind_of(name: str) -> str:

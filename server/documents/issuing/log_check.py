@@ -78,26 +78,26 @@ def compare_with_log(record: Record, file: bytes, log: bytes, as_sealed: str = "
     except SignatureFault as fault:
         return Finding("unchecked", fault.sentence)
     except (*_ODD, VotingError):
-        return _found("unchecked", "not_drafted")
-    return _found("unchecked", "not_drafted") if mislabelled else found
+        return _finding("unchecked", "not_drafted")
+    return _finding("unchecked", "not_drafted") if mislabelled else found
 
 
 def _against(record: Record, file: bytes, entries: Sequence[Entry], as_sealed: str) -> Finding:
     name = record.name
     if record.seq > len(entries) or entries[record.seq - 1].hash != record.head:
-        return _found("broken", "other_log")
+        return _finding("broken", "other_log")
     if name in ("summons", "addendum"):
         entries = entries[: record.seq]
     course = fold_history(entries)
     numbered = dict(course.state.numbers).get(name, record.number)
     if name not in issuable_names(course) or numbered != record.number:
-        return _found("broken", "other_log")
+        return _finding("broken", "other_log")
     if record.signers != signers_of(course, name, [one.person for one in record.signers]):
-        return _found("broken", "other_signers")
+        return _finding("broken", "other_signers")
     if name in IN_SEALED_REPORT and as_sealed:
         same = as_sealed == record.unsigned_sha256
-        return _found("ok", "sealed") if same else _found("broken", "not_sealed")
-    return _worded(record, entries, course, isolation.read_visible_text(file))
+        return _finding("ok", "sealed") if same else _finding("broken", "not_sealed")
+    return _check_wording(record, entries, course, isolation.read_visible_text(file))
 
 
 def pdf_matches_log(name: str, file: bytes, log: bytes) -> bool:
@@ -131,7 +131,7 @@ def document_of(record: Record, course: SessionHistory) -> Document:
     return draft_document(course, issue)
 
 
-def _worded(
+def _check_wording(
     record: Record, entries: Sequence[Entry], course: SessionHistory, printed: VisibleText
 ) -> Finding:
     own, *others = course.state.convened.accepted_wordings
@@ -140,13 +140,13 @@ def _worded(
         passage = first_difference(document, printed)
     if passage is None or any(_has_wording(one, record, entries, printed) for one in others):
         if record.name in IN_SEALED_REPORT:
-            return _found("ok", "worded")
-        return _found("ok", "drafted", *_added(record, course))
+            return _finding("ok", "worded")
+        return _finding("ok", "drafted", *_added_text_notes(record, course))
     # Another version may word the rest otherwise; what was voted, every version quotes.
     for vote in course.ended.votes if kind_of(record.name) in ("resolution", "decision") else ():
         if lacks_words(document, printed, vote.text):
             return Finding("broken", say("issuing.found.not_voted", words=quoted(vote.text)))
-    return _found("unchecked", "not_drafted", say("issuing.found.from", words=quoted(passage)))
+    return _finding("unchecked", "not_drafted", say("issuing.found.from", words=quoted(passage)))
 
 
 def _has_wording(
@@ -156,7 +156,7 @@ def _has_wording(
         return first_difference(document_of(record, fold_history(entries)), printed) is None
 
 
-def _added(record: Record, course: SessionHistory) -> list[str]:
+def _added_text_notes(record: Record, course: SessionHistory) -> list[str]:
     """On the page nothing tells the secretary's words from those that were voted."""
     written = (
         " ".join(record.texts[one.key].split())
@@ -167,5 +167,5 @@ def _added(record: Record, course: SessionHistory) -> list[str]:
     return [say("issuing.found.added", words=words) for words in cut]
 
 
-def _found(level: Level, key: str, *more: str) -> Finding:
+def _finding(level: Level, key: str, *more: str) -> Finding:
     return Finding(level, " ".join((say(f"issuing.found.{key}"), *more)))

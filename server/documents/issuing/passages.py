@@ -47,11 +47,11 @@ def passed_motion_blocks(facts: SessionFacts, *kinds: str) -> Iterator[Block]:
 
 def conclusion_blocks(facts: SessionFacts) -> Iterator[Block]:
     for item in facts.items:
-        said = [one.text for one in item.said if one.kind == "conclusion"]
-        if words := " ".join(map(sentence, filter(None, (*said, item.conclusion)))):
+        conclusions = [one.text for one in item.said if one.kind == "conclusion"]
+        if words := " ".join(map(sentence, filter(None, (*conclusions, item.conclusion)))):
             yield paragraph(words, sentence(item.title))
-    said = [one.text for one in facts.said if one.kind == "conclusion"]
-    yield from (paragraph(sentence(words)) for words in (*said, facts.conclusion) if words)
+    conclusions = [one.text for one in facts.said if one.kind == "conclusion"]
+    yield from (paragraph(sentence(words)) for words in (*conclusions, facts.conclusion) if words)
 
 
 def task_blocks(facts: SessionFacts) -> Iterator[Block]:
@@ -63,7 +63,7 @@ def task_blocks(facts: SessionFacts) -> Iterator[Block]:
 def attendance_table(state: State) -> Table:
     """Everybody on the roster, each as the minutes count them."""
     sums = count_attendance(state)
-    away = {
+    absence_keys = {
         person: key
         for key in ("absent", "absent_with_reason", "uncalled", "turned_away")
         for person in getattr(sums, key)
@@ -71,7 +71,7 @@ def attendance_table(state: State) -> Table:
     rows = []
     for number, (person, member) in enumerate(state.members.items(), 1):
         line, place = member.line, member.place.value if member.place else "remote"
-        how = text(f"roll.{place if member.attended else away.get(person, 'not_counted')}")
+        how = text(f"roll.{place if member.attended else absence_keys.get(person, 'not_counted')}")
         standing = text("roll.official" if line.official else "roll.probationary")
         rows.append((str(number), line.name, standing, how, "; ".join(_remarks(state, member))))
     head = tuple(text(f"roll.{key}") for key in ("n", "name", "standing", "presence", "remarks"))

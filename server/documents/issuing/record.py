@@ -30,7 +30,7 @@ class Record(Model):
     title: str = Field(max_length=100)
     number: int | None = Field(ge=1, le=1_000_000)
     issued_at: AwareDatetime
-    seq: int = Field(ge=1)  # the line of the log that it was drafted from, and its hash
+    seq: int = Field(ge=1)  # the log entry that it was drafted from, and its hash
     head: Digest
     texts: dict[str, str]
     reason: str = Field(max_length=2000)
@@ -68,8 +68,10 @@ class Record(Model):
         return SignatureExpectations(self.unsigned_size, self.signers, now, trust_dir, own)
 
     def signed_json(self, key: PrivateKey) -> str:
-        said = self.model_dump(mode="json")
-        return Sealed(record=said, key_id=key.key_id, signature=key.sign(said)).model_dump_json()
+        fields = self.model_dump(mode="json")
+        return Sealed(
+            record=fields, key_id=key.key_id, signature=key.sign(fields)
+        ).model_dump_json()
 
     def columns(self, peer_id: str, sealed: str) -> dict[str, Any]:
         named = {"session_id": self.session, "name": self.name, "version": self.version}
@@ -87,7 +89,7 @@ def sha256_of(data: bytes) -> str:
 
 
 def unsigned_file_fields(pdf: bytes) -> dict[str, Any]:
-    """The fields of a record that tell of a file which nobody has signed yet."""
+    """The fields of a record that describe a file which nobody has signed yet."""
     digest = sha256_of(pdf)
     return {"unsigned_size": len(pdf), "unsigned_sha256": digest, "sha256": digest}
 

@@ -68,8 +68,8 @@ def _write_to(conn: Connection, services: CoreServices, folder: SessionDocuments
     if due is None or due <= now:
         return
     session_id = folder.course.state.session
-    told = {"session_id": session_id, "kind": "sign", "starts_at": due, "state": "waiting"}
-    told |= {"due_at": now, "next_try_at": now}
+    values = {"session_id": session_id, "kind": "sign", "starts_at": due, "state": "waiting"}
+    values |= {"due_at": now, "next_try_at": now}
     ways = [
         way for way, used in (("email", config.mail), ("sms", config.sms)) if used or config.demo
     ]
@@ -77,7 +77,10 @@ def _write_to(conn: Connection, services: CoreServices, folder: SessionDocuments
     for member_id in _members(folder):
         messages.put(
             conn,
-            [{"id": services.new_id(), "member_id": member_id, "way": way, **told} for way in ways],
+            [
+                {"id": services.new_id(), "member_id": member_id, "way": way, **values}
+                for way in ways
+            ],
         )
 
 

@@ -16,10 +16,10 @@ def index_issued(conn: Connection, peer_id: str, session_id: str) -> None:
     signed = {one.name: one for one in records if one.next_signer is None}
     found = {}
     for one in (*newest.values(), *signed.values()):
-        told = one.name in FOR_MEMBERS and one.next_signer is None
+        for_members = one.name in FOR_MEMBERS and one.next_signer is None
         written = "\n".join(words for place, words in one.texts.items() if place != "recipients")
         for line in filter(None, written.splitlines()):
             found[one.name, line] = Passage(
-                "document", line, one.issued_at, title_of(one.name), told
+                "document", line, one.issued_at, title_of(one.name), for_members
             )
     search_index.put(conn, session_id, found.values(), issued=True)

@@ -28,7 +28,7 @@ from server.store.federation import outbox
 from server.store.meeting import events
 
 MAX_CACHED_SESSIONS = 8
-_courses: dict[
+_history_cache: dict[
     tuple[int, str], SessionHistory
 ] = {}  # by head: each press would fold the whole log again
 
@@ -36,7 +36,7 @@ _courses: dict[
 @dataclass(frozen=True, slots=True)
 class DocumentVersion:
     record: Record
-    row: IssuedDocumentRow | None  # None: it lies in the sealed report, and nobody has signed it
+    row: IssuedDocumentRow | None  # None: it is in the sealed report, and nobody has signed it
     blobs: Mapping[str, str]  # by form
     error: str = ""  # why the outbox has not sent it
 
@@ -87,11 +87,11 @@ async def load_session_documents(services: CoreServices, session_id: str) -> Ses
     head = await read(events.head, session_id)
     if head is None or head[0] == 0:
         raise NotFound
-    if (course := _courses.get(head)) is None:
+    if (course := _history_cache.get(head)) is None:
         course = await in_thread_pool(fold_history, await read(events.entries_after, session_id, 0))
-        _courses[course.state.seq, course.state.head] = course
-        for old in list(_courses)[:-MAX_CACHED_SESSIONS]:
-            del _courses[old]
+        _history_cache[course.state.seq, course.state.head] = course
+        for old in list(_history_cache)[:-MAX_CACHED_SESSIONS]:
+            del _history_cache[old]
     return await read(_folder, course)
 
 
@@ -107,15 +107,17 @@ def _folder(conn: Connection, course: SessionHistory) -> SessionDocuments:
         versions.setdefault(row.name, []).append(version)
     for name in versions.keys() & IN_SEALED_REPORT:
         signed = {one.record.version for one in versions[name]}
-        if (sealed := _sealed(conn, course, name)) and sealed.record.version not in signed:
-            versions[name].append(sealed)
+        if (
+            reported_version := _sealed_version(conn, course, name)
+        ) and reported_version.record.version not in signed:
+            versions[name].append(reported_version)
     people = store.accounts_of(conn, session_id)
     leading = accounts.leaders_of(conn, course.state.convened.cell_id)
     leaders = frozenset(person for person, account in people.items() if account in leading)
     return SessionDocuments(course, store.drafts(conn, session_id), versions, people, leaders)
 
 
-def _sealed(conn: Connection, course: SessionHistory, name: str) -> DocumentVersion | None:
+def _sealed_version(conn: Connection, course: SessionHistory, name: str) -> DocumentVersion | None:
     """None until the worker has made it."""
     state = course.state
     pdf, page = (reports.file_row(conn, state.session, name, form) for form in ("pdf", "html"))

@@ -67,9 +67,9 @@ def document_faults(rows: Rows) -> Iterator[Finding]:
 
 def update_signature_summary(conn: Connection, peer_id: str, session_id: str) -> None:
     """Stores a one-word status for the board, which is read too often to compute it."""
-    if kept := store.owed(conn, session_id):
+    if stored := store.owed(conn, session_id):
         rows = store.versions(conn, peer_id, session_id)
         levels = {one.level for one in document_faults(rows)}
-        lacking = missing_documents(RequiredDocuments(kept.owed, kept.sign_by), rows)
+        lacking = missing_documents(RequiredDocuments(stored.owed, stored.sign_by), rows)
         worst = (level for level in ("broken", "unchecked") if level in levels)
         store.set_signature_status(conn, session_id, next(worst, "missing" if lacking else ""))

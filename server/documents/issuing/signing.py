@@ -72,7 +72,7 @@ async def sign_version(
     record, pdf = version.record, await read_issued_blob(services, version.blobs["pdf"])
     if not record.matches_pdf(pdf):
         raise Unavailable("issued_missing")
-    record, expected, stamping = _prepared(services, record, actor.now)
+    record, expected, stamping = _prepare_signature(services, record, actor.now)
     try:
         if not isinstance(by, bytes):
             done = await isolation.signing_queue(
@@ -87,10 +87,10 @@ async def sign_version(
     except SignatureFault as fault:
         raise as_http_refusal(fault) from None
     for form in () if version.row else ("html", "docx"):
-        with suppress(Conflict):  # sealed in words that can no longer be made
+        with suppress(Conflict):  # sealed in a wording that can no longer be rendered
             data = await read_version_file(services, folder.course, version, form)
             await services.blobs.put(record.blob_name(form), data)
-    values = await _grown(services, record, done, actor.now)
+    values = await _store_signed_file(services, record, done, actor.now)
 
     def keep(conn: Connection) -> None:
         if not store.put(conn, version.row, values):
@@ -107,7 +107,9 @@ async def renew_timestamp(services: CoreServices, row: IssuedDocumentRow) -> boo
     Returns False if no longer-lived time stamp is available.
     """
     now = services.clock()
-    record, expected, stamping = _prepared(services, Record.from_signed_json(row.sealed), now)
+    record, expected, stamping = _prepare_signature(
+        services, Record.from_signed_json(row.sealed), now
+    )
     if not stamping.url:
         return False  # our own stamp prolongs no independent one
     pdf = await read_issued_blob(services, record.blob_name())
@@ -117,11 +119,13 @@ async def renew_timestamp(services: CoreServices, row: IssuedDocumentRow) -> boo
         return False
     if done.good_until - RENEW_BEFORE <= now:
         return False
-    await services.database.write(store.put, row, await _grown(services, record, done, now))
+    await services.database.write(
+        store.put, row, await _store_signed_file(services, record, done, now)
+    )
     return True
 
 
-def _prepared(
+def _prepare_signature(
     services: CoreServices, record: Record, now: datetime
 ) -> tuple[Record, SignatureExpectations, TimestampSource]:
     authority, settings = CertificateAuthority(services.keys), services.config.signing
@@ -131,10 +135,10 @@ def _prepared(
     return record, expected, authority.timestamp_source(settings.stamp_url, now)
 
 
-async def _grown(
+async def _store_signed_file(
     services: CoreServices, record: Record, done: ValidatedPdf, now: datetime
 ) -> dict[str, Any]:
-    """Stores the file; the columns that then tell of it."""
+    """Stores the file; returns the columns that describe it."""
     record = record.model_copy(
         update={"sha256": sha256_of(done.pdf), "signed": len(done.signatures)}
     )

@@ -111,8 +111,8 @@ def _bodies(document: Document, printed: VisibleText) -> list[list[TextSpan]]:
             return []
         top, *below = downwards
         numbered = top.text == str(number) and all(one.y < top.y - LINE for one in below)
-        kept = set(below if numbered else downwards)
-        bodies.append([one for one in body if one in kept])
+        wanted = set(below if numbered else downwards)
+        bodies.append([one for one in body if one in wanted])
     return bodies
 
 

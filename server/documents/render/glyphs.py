@@ -28,14 +28,14 @@ def printable(value: Any) -> Any:
 
 
 @cache
-def _known() -> frozenset[int]:
+def _supported_codepoints() -> frozenset[int]:
     """What every cut of the face has."""
     cuts = [frozenset(TTFont(path, lazy=True).getBestCmap()) for path in FONTS.glob("*.ttf")]
     return frozenset.intersection(*cuts) | {ord("\n"), ord("\t")}
 
 
 def _text(text: str) -> str:
-    known = _known()
+    known = _supported_codepoints()
     if all(ord(letter) in known for letter in text):
         return text
     text = unicodedata.normalize("NFC", text.translate(_PASTED))

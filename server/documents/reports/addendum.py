@@ -27,7 +27,7 @@ from server.session.minutes.minutes import comrade, footer, group_hex_digits, se
 
 @dataclass(frozen=True, slots=True)
 class CorrectionFacts:
-    """An addendum as the log has it; `seq` and `head` are its line's."""
+    """An addendum as the log has it; `seq` and `head` are its entry's."""
 
     version: int
     corrects: str

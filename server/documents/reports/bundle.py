@@ -55,7 +55,7 @@ _LOCATOR = struct.Struct("<4sLQL")  # 4.3.15, which stands before it in a ZIP64 
 EPOCH = (1980, 1, 1, 0, 0, 0)  # the earliest time a ZIP can hold, so that files have none
 
 _facts = TypeAdapter(SessionFacts)
-_made = TypeAdapter(tuple[CorrectionFacts, ...])
+_CORRECTIONS_ADAPTER = TypeAdapter(tuple[CorrectionFacts, ...])
 _ZIP_ERRORS = (
     zipfile.BadZipFile,
     zlib.error,
@@ -89,8 +89,8 @@ class ReportPackage:
 
     def number(self, kind: str) -> str:
         """As the document bears it: Số 05-BB/CB; empty if it bears none. Written by its sender."""
-        told = self.manifest.get("numbers")
-        number = told.get(kind) if isinstance(told, dict) else None
+        numbers = self.manifest.get("numbers")
+        number = numbers.get(kind) if isinstance(numbers, dict) else None
         return number[:40] if isinstance(number, str) else ""
 
 
@@ -115,18 +115,23 @@ def report_contents(
     """Manifest and files as the log gives them. Raises NotEnded.
 
     `written` are files of the version before: what was sealed once is not worded anew.
-    `course` is what these very entries tell, where the caller has it.
+    `course` is the fold of these same entries, if the caller has it.
     """
     course = course or fold_ended_log(session, [entry.logged() for entry in entries])
-    told, whole, made = course.ended, course.whole, correction_facts(course.whole)
-    head = whole.numbered or (told.head_seq, told.head)
+    ended_state, whole, made = course.ended, course.whole, correction_facts(course.whole)
+    head = whole.numbered or (ended_state.head_seq, ended_state.head)
     if made:
         head = (made[-1].seq, made[-1].head)
     log = log_as_jsonl(entry for entry in entries if entry.seq <= head[0])
     with in_wording(whole.convened.wording):
-        files = {LOG: log} | render_report_files(told, course.read, made) | dict(written or {})
-        numbers = {kind: format_document_number(kind, told.numbers) for kind, _ in told.numbers}
-    manifest = _manifest(told, entries, files) | {"numbers": numbers}
+        files = (
+            {LOG: log} | render_report_files(ended_state, course.read, made) | dict(written or {})
+        )
+        numbers = {
+            kind: format_document_number(kind, ended_state.numbers)
+            for kind, _ in ended_state.numbers
+        }
+    manifest = _manifest(ended_state, entries, files) | {"numbers": numbers}
     manifest["head"] = {"seq": head[0], "hash": head[1]}
     if made:
         manifest |= {"version": made[-1].version, "corrects": made[-1].corrects}
@@ -141,7 +146,9 @@ def render_report_files(
     files = {}
     if made:
         added, at = addendum_document(told, made), made[-1].at
-        files["addendum.json"] = canonical_bytes(_made.dump_python(tuple(made), mode="json"))
+        files["addendum.json"] = canonical_bytes(
+            _CORRECTIONS_ADAPTER.dump_python(tuple(made), mode="json")
+        )
         files["addendum.html"], files["addendum.pdf"] = render_html(added), render_pdf(added, at)
     for document in (minutes_document(told, read), report_document(told)):
         files[f"{document.kind}.json"] = data
@@ -255,7 +262,7 @@ def unpack_report(data: bytes) -> ReportPackage:
 
 
 def _require_short_list(data: bytes) -> None:
-    """zipfile reads the whole list of files before it tells of any: 64 MB of it would take a
+    """zipfile reads the whole list of files before it returns any: 64 MB of it would take a
     gigabyte. What `packed` writes ends without a comment and is no ZIP64. Raises PackageUnusable.
     """
     if len(data) < _END.size:

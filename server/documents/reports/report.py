@@ -123,8 +123,8 @@ def session_blocks(facts: SessionFacts) -> Iterable[Block]:
         yield paragraph(text("adjourned", until=when, reason=sentence(facts.end_reason)))
     if facts.stage == "abandoned":
         key = "abandoned_resolved" if facts.resolved else "abandoned"
-        told = text(key, reason=sentence(facts.end_reason))
-        yield paragraph(" ".join(filter(None, (told, leaderless_text(facts)))))
+        ending = text(key, reason=sentence(facts.end_reason))
+        yield paragraph(" ".join(filter(None, (ending, leaderless_text(facts)))))
 
 
 def _attendance(facts: SessionFacts) -> Iterable[str]:
@@ -160,9 +160,13 @@ def vote_blocks(facts: SessionFacts) -> Iterable[Block]:
         if vote.base is None:
             yield paragraph(voided_vote_text(vote))
         yield from override_paragraphs(vote)
-        if paper := vote.paper:
-            yield from (paper_vote_paragraph(vote), slip_count_paragraph(paper), paper_table(paper))
-            yield from paper_outcome(paper)
+        if paper_ballot := vote.paper:
+            yield from (
+                paper_vote_paragraph(vote),
+                slip_count_paragraph(paper_ballot),
+                paper_table(paper_ballot),
+            )
+            yield from paper_outcome(paper_ballot)
     if "resolution" in dict(facts.numbers):
         number = format_document_number("resolution", facts.numbers)
         yield paragraph(say("reports.resolution_numbered", number=number.removeprefix("Số ")))
@@ -187,8 +191,8 @@ def _row(number: str, vote: VoteFacts) -> tuple[str, ...]:
 def _tasks(facts: SessionFacts) -> Iterable[Block]:
     found = bool(facts.course.tasks or facts.course.reviewed)
     for item in facts.items:
-        said = [s for s in item.said if s.kind in ("task", "conclusion")]
-        for one in said:
+        notes = [s for s in item.said if s.kind in ("task", "conclusion")]
+        for one in notes:
             who = f"{comrade(one.name)}: " if one.name else ""
             yield paragraph(_capital(who + sentence(one.text)))
         if item.conclusion:
@@ -196,7 +200,7 @@ def _tasks(facts: SessionFacts) -> Iterable[Block]:
                 sentence(item.conclusion),
                 say("reports.minutes.item", number=item.number, title=item.title.rstrip(".")),
             )
-        found = found or bool(said) or bool(item.conclusion)
+        found = found or bool(notes) or bool(item.conclusion)
     for one in facts.said:
         if one.kind in ("task", "conclusion"):
             who = f"{comrade(one.name)}: " if one.name else ""
@@ -210,7 +214,7 @@ def _tasks(facts: SessionFacts) -> Iterable[Block]:
 
 def _opinions(facts: SessionFacts) -> Iterable[Block]:
     every = [*(s for item in facts.items for s in item.said), *facts.said]
-    lines = [remark_text(said) for said in every if said.kind == "reserved"]
+    lines = [remark_text(remark) for remark in every if remark.kind == "reserved"]
     lines += [
         say("reports.minutes.objection", name=name, text=sentence(words))
         for vote in facts.votes

@@ -14,9 +14,9 @@ DISTINCT = 12  # characters, from which a text in the minutes is that passage an
 
 def passages_of(state: State, log: Sequence[e.LoggedEvent]) -> list[Passage]:
     """The minutes repeat the rest; what is found with its own moment is not found again there."""
-    found = [one for one in (*_entered(state), *_work(state, log)) if one.text]
-    told = {line.rstrip(".") for one in found for line in one.text.splitlines()}
-    repeated = [line for line in told if len(line) >= DISTINCT]
+    found = [one for one in (*_minutes_passages(state), *_work(state, log)) if one.text]
+    entered_lines = {line.rstrip(".") for one in found for line in one.text.splitlines()}
+    repeated = [line for line in entered_lines if len(line) >= DISTINCT]
     return found + [
         Passage("minutes", line, state.opened_at or state.time)
         for line in state.minutes_text.splitlines()
@@ -24,7 +24,7 @@ def passages_of(state: State, log: Sequence[e.LoggedEvent]) -> list[Passage]:
     ]
 
 
-def _entered(state: State) -> Iterator[Passage]:
+def _minutes_passages(state: State) -> Iterator[Passage]:
     end = state.ended_at or state.time
     read = one_line(state.minutes_text).casefold()
     for item in state.items.values():
@@ -32,8 +32,8 @@ def _entered(state: State) -> Iterator[Passage]:
         yield Passage("conclusion", item.conclusion, item.ended_at or end)
     for note in state.notes:
         kind = _NOTES.get(note.kind, "opinion")
-        told = one_line(note.text).rstrip(".").casefold() in read
-        yield Passage(kind, note.text, note.at, state.name(note.person), told)
+        was_read_out = one_line(note.text).rstrip(".").casefold() in read
+        yield Passage(kind, note.text, note.at, state.name(note.person), was_read_out)
     for motion in state.motions.values():
         if motion.opened_at is None:
             continue
@@ -48,11 +48,11 @@ def _entered(state: State) -> Iterator[Passage]:
 
 def _work(state: State, log: Sequence[e.LoggedEvent]) -> Iterator[Passage]:
     """What was withdrawn is not found."""
-    for line in log:
-        match line.event:
+    for entry in log:
+        match entry.event:
             case e.TaskGiven(task, person, text) if task in state.work.tasks:
-                yield Passage("task", text, line.time, state.name(person))
+                yield Passage("task", text, entry.time, state.name(person))
             case e.PetitionMade(petition, by, text) if petition in state.work.petitions:
-                yield Passage("petition", text, line.time, state.name(by))
+                yield Passage("petition", text, entry.time, state.name(by))
             case _:
                 pass

@@ -24,7 +24,7 @@ class SearchHit(Model):
     kind: Kind
     name: str
     at: datetime
-    pieces: list[str]  # of the text; every second one was looked for
+    pieces: list[str]  # of the text; every second one is a match
     link: str  # the page on which this reader goes on
 
 

@@ -24,9 +24,9 @@ PERSONAL_KEY_LIFETIME, SLACK = timedelta(days=730), timedelta(days=1)
 
 class CertificateAuthority:
     def __init__(self, keys: Keyring) -> None:
-        self._key, self._stamper = _derived(keys, b"root"), _derived(keys, b"stamps")
+        self._key, self._stamper = _derive_key(keys, b"root"), _derive_key(keys, b"stamps")
         self._label = f"chibo {keys.mac('authority', b'name')[:12]}"
-        self._name = _named(self._label)
+        self._name = _x509_name(self._label)
 
     @property
     def certificate(self) -> bytes:
@@ -39,11 +39,11 @@ class CertificateAuthority:
             (now - SLACK, now + PERSONAL_KEY_LIFETIME),
         )
         serial, leaf = x509.random_serial_number(), x509.BasicConstraints(False, None)
-        return SoftwareKey(self._certify(_named(name), key, serial, life, leaf), _plain(key))
+        return SoftwareKey(self._certify(_x509_name(name), key, serial, life, leaf), _plain(key))
 
     def timestamp_source(self, url: str, now: datetime) -> TimestampSource:
         use = x509.ExtendedKeyUsage([ExtendedKeyUsageOID.TIME_STAMPING])
-        certificate = self._certify(_named(f"{self._label} TSA"), self._stamper, 2, ALWAYS, use)
+        certificate = self._certify(_x509_name(f"{self._label} TSA"), self._stamper, 2, ALWAYS, use)
         # Empty: a personal key never leaves the server, and is destroyed instead of revoked.
         revocations = (
             x509.CertificateRevocationListBuilder()
@@ -88,14 +88,14 @@ class CertificateAuthority:
         )
 
 
-def _derived(keys: Keyring, purpose: bytes) -> ec.EllipticCurvePrivateKey:
+def _derive_key(keys: Keyring, purpose: bytes) -> ec.EllipticCurvePrivateKey:
     """FIPS 186-5 A.2.1: more bits than the order has, reduced."""
     curve = ec.SECP256R1()
     bits = int("".join(keys.mac("authority", purpose + half) for half in (b"/1", b"/2")), 16)
     return ec.derive_private_key(bits % (curve.group_order - 1) + 1, curve)
 
 
-def _named(name: str) -> x509.Name:
+def _x509_name(name: str) -> x509.Name:
     """A common name holds 64 bytes; a longer one stands as a given name (RFC 5280, appendix A)."""
     kind = NameOID.COMMON_NAME if len(name.encode()) <= 64 else NameOID.GIVEN_NAME
     return x509.Name([x509.NameAttribute(kind, name)])

@@ -53,17 +53,17 @@ def timestamp_pdf(
 
 
 def read_visible_text(pdf: bytes, bare: bool = False) -> VisibleText:
-    answer, _ = _asked("read", pdf, bare)
+    answer, _ = _run_task("read", pdf, bare)
     return tuple(tuple(TextSpan(*one) for one in page) for page in answer["pages"])
 
 
 def _run(task: str, *given: object) -> ValidatedPdf:
-    answer, pdf = _asked(task, *given)
+    answer, pdf = _run_task(task, *given)
     signatures = tuple(ValidSignature(**one) for one in answer["signatures"])
     return ValidatedPdf(pdf, signatures, datetime.fromisoformat(answer["good_until"]))
 
 
-def _asked(task: str, *given: object) -> tuple[dict[str, Any], bytes]:
+def _run_task(task: str, *given: object) -> tuple[dict[str, Any], bytes]:
     # None of our secrets; a token's library may have settings of its own.
     env = {k: v for k, v in os.environ.items() if not k.startswith(("CHIBO_", "LIVEKIT_", "AWS_"))}
     try:

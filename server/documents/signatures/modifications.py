@@ -64,7 +64,7 @@ def _require_signature(shown: Any, top: float | None) -> None:
 
 
 def _same(old: Any, new: Any, but: Collection[str] = ()) -> bool:
-    """References are compared, not followed: what they point at is looked at in its own turn."""
+    """References are compared, not followed: what they point at is compared separately."""
     if isinstance(old, generic.IndirectObject):
         target = (old.idnum, old.generation)
         return isinstance(new, generic.IndirectObject) and (new.idnum, new.generation) == target

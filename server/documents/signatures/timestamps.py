@@ -38,7 +38,7 @@ class TimestampClient(TimeStamper):
         return tsp.TimeStampResp.load(answer.raise_for_status().content)
 
     async def _own(self, asked: tsp.TimeStampReq) -> tsp.TimeStampResp:
-        told = {
+        tst_info = {
             "version": "v1",
             "policy": ANY_POLICY,
             "message_imprint": asked["message_imprint"],
@@ -46,7 +46,7 @@ class TimestampClient(TimeStamper):
             "gen_time": self.now.replace(microsecond=0),
             "nonce": asked["nonce"],
         }
-        content = core.ParsableOctetString(tsp.TSTInfo(told).dump())
+        content = core.ParsableOctetString(tsp.TSTInfo(tst_info).dump())
         token = await memory_signer(self.stamping.key).async_sign_general_data(
             cms.EncapsulatedContentInfo({"content_type": "tst_info", "content": content}),
             "sha256",

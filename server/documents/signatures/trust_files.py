@@ -27,14 +27,14 @@ def read_trust_folder(folder: Path | None) -> Iterator[TrustItem]:
         if ending not in FILE_SUFFIXES:
             continue
         try:
-            for der in _encoded(file.read_bytes()):
+            for der in _der_blocks(file.read_bytes()):
                 # Lists are fetched unattended: what comes in their place must never be a root.
-                yield from [_list(der)] if ending == ".crl" else _held(der)
+                yield from [_list(der)] if ending == ".crl" else _parse_trust_items(der)
         except (OSError, ValueError, TypeError, LookupError):
             raise SignatureFault("trust_unreadable", file=file.name) from None
 
 
-def _encoded(data: bytes) -> list[bytes]:
+def _der_blocks(data: bytes) -> list[bytes]:
     """DER as it is, each block of PEM, or bare base64."""
     if data[:1] == b"\x30" and data[1:2] >= b"\x80":  # a sequence of 128 bytes or more
         return [data]
@@ -46,7 +46,7 @@ def _encoded(data: bytes) -> list[bytes]:
     return [base64.b64decode("".join(one.split()), validate=True) for one in blocks or [text]]
 
 
-def _held(der: bytes) -> list[TrustItem]:
+def _parse_trust_items(der: bytes) -> list[TrustItem]:
     if isinstance(core.Sequence.load(der)[0], core.ObjectIdentifier):  # a bundle, PKCS #7
         bundle = cms.ContentInfo.load(der)["content"]
         certificates = [_certificate(one.dump()) for one in bundle["certificates"]]

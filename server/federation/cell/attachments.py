@@ -49,7 +49,7 @@ class AttachmentSender:
     def __init__(self, services: CoreServices, client: PeerClient) -> None:
         self.services, self.client = services, client
         self._missing: set[str] = set()  # at the committee, by id
-        self._rejected: set[str] = set()  # its log does not name them, so it never takes them
+        self._rejected: set[str] = set()  # its log does not name them, so it never accepts them
 
     def kinds(self) -> list[Kind[Any]]:
         return [

@@ -31,8 +31,8 @@ async def answer_finding(call: Call[DispatchAnswerBody]) -> Threads:
             raise NotFound
         require_reply_quota(conn, about, "answer")
         by = audit_log.name_of(conn, call.principal.account_id or "")
-        said = {"kind": "answer", "text": call.body.text, "issuer": cell.name, "by": by}
-        made = dispatch_envelopes.sign_reply(call.services.keys, call.now, found[0], **said)
+        fields = {"kind": "answer", "text": call.body.text, "issuer": cell.name, "by": by}
+        made = dispatch_envelopes.sign_reply(call.services.keys, call.now, found[0], **fields)
         store.put(conn, dispatch_envelopes.parse_dispatch(made).receiver, made, call.now)
         return _threads(conn, cell_id)
 

@@ -109,7 +109,7 @@ class DispatchSync:
                 one.id, one.cell_id, one.issuer, one.number, day, one.until, now
             )
             people.create_authorisation(conn, permit)
-        if one.kind != "visit":  # of which the chair is told in the session
+        if one.kind != "visit":  # the chair learns of a visit during the session
             self._notify_leaders(conn, one, now)
 
     def _notify_leaders(self, conn: Connection, one: Dispatch, now: datetime) -> None:

@@ -36,14 +36,14 @@ def _batch(headers: Sequence[dict[str, Any]], keys: Sequence[KeyPayload]) -> lis
     """As many of these as one message may hold: a member could have very many keys certified, and
     a message that is too large would never be taken."""
     payloads = {key.seq: len(key.model_dump_json().encode()) for key in keys}
-    told: list[dict[str, Any]] = []
+    batch: list[dict[str, Any]] = []
     size = 0
     for header in headers:
         size += len(json.dumps(header)) + payloads.get(header["seq"], 0)
-        if told and size > MAX_MESSAGE_BYTES:
+        if batch and size > MAX_MESSAGE_BYTES:
             break
-        told.append(header)
-    return told
+        batch.append(header)
+    return batch
 
 
 def build_live_status(
@@ -58,8 +58,8 @@ def build_live_status(
     `headers` and `keys` cover the whole log from entry 1. The message's `seq` and `head`
     are those of the last header included.
     """
-    told = _batch(headers[after : min(until or len(headers), after + BATCH)], keys)
-    last = told[-1] if told else headers[after - 1]
+    batch = _batch(headers[after : min(until or len(headers), after + BATCH)], keys)
+    last = batch[-1] if batch else headers[after - 1]
     quorum = quorum_now(state)
     item = state.items.get(state.current or "")
     return RunningBody(
@@ -83,6 +83,6 @@ def build_live_status(
         seq=last["seq"],
         head=last["hash"],
         prev_seq=after,
-        headers=told,
+        headers=batch,
         keys=[key for key in keys if after < key.seq <= last["seq"]],
     )

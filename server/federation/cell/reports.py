@@ -44,16 +44,16 @@ log = structlog.get_logger()
 
 
 def package_blob(session_id: str, version: int = 1) -> str:
-    return f"report/{_named(session_id, version)}.zip"
+    return f"report/{_version_name(session_id, version)}.zip"
 
 
-def _named(session_id: str, version: int) -> str:
-    """Every version keeps files of its own: what was sealed is never written over."""
+def _version_name(session_id: str, version: int) -> str:
+    """Every version has its own files: a sealed report is never overwritten."""
     return session_id if version == 1 else f"{session_id}-v{version}"
 
 
 def _file_blob(session_id: str, version: int, name: str) -> str:
-    return f"report/{_named(session_id, version)}-{name}"
+    return f"report/{_version_name(session_id, version)}-{name}"
 
 
 class ReportPreparer:
@@ -61,7 +61,7 @@ class ReportPreparer:
 
     def __init__(self, services: CoreServices, app: AppClient) -> None:
         self.services, self.app = services, app
-        self._sealed: set[tuple[str, int]] = set()  # told by the log; spares reading it again
+        self._sealed: set[tuple[str, int]] = set()  # known from the log; saves reading it again
 
     async def advance_all(self) -> None:
         """Advances every unreported session. One that fails does not hold up the others."""
@@ -112,16 +112,19 @@ class ReportPreparer:
         """Files first, then their rows: rows without files never exist."""
         services = self.services
         entries = await services.database.read(event_store.entries_after, session_id, 0)
-        told = await asyncio.to_thread(_replay_log, session_id, entries)
-        await self._assign_numbers(session_id, told.whole)
+        history = await asyncio.to_thread(_replay_log, session_id, entries)
+        await self._assign_numbers(session_id, history.whole)
         later = await services.database.read(event_store.entries_after, session_id, len(entries))
-        told, key = extend_folded_log(told, (entry.logged() for entry in later)), services.keys.seal
+        history, key = (
+            extend_folded_log(history, (entry.logged() for entry in later)),
+            services.keys.seal,
+        )
         written: dict[str, bytes] = {}
         if version > 1:
             former = await self._package(package_blob(session_id, version - 1))
             written = {n: data for n, data in former.files.items() if n.startswith(FINAL_DOCUMENTS)}
         package = await asyncio.to_thread(
-            build_signed_report, session_id, entries + later, key, written, told
+            build_signed_report, session_id, entries + later, key, written, history
         )
         rows = []
         for name, data in package.files.items():
@@ -152,16 +155,18 @@ class ReportPreparer:
         self, session_id: str, kind: type[ReportSealed | ReportReceived], sha256: str
     ) -> bool:
         """Return whether the log has an event of this kind for the report with that SHA-256."""
-        told = await self.services.database.read(retention.logged_payloads, session_id, kind.TYPE)
-        return any(one["sha256"] == sha256 for one in told)
+        payloads = await self.services.database.read(
+            retention.logged_payloads, session_id, kind.TYPE
+        )
+        return any(one["sha256"] == sha256 for one in payloads)
 
     async def _log_report_signed(self, session_id: str, blob: str) -> None:
         package = await self._package(blob)
         if await self._is_logged(session_id, ReportSealed, package.sha256):
             return
         files = tuple((file["name"], file["sha256"]) for file in package.manifest["files"])
-        sealed = ReportSealed(package.sha256, files, package.key_id, package.signature)
-        await self.app.append_event(session_id, sealed)
+        event = ReportSealed(package.sha256, files, package.key_id, package.signature)
+        await self.app.append_event(session_id, event)
 
     async def _queue(self, session_id: str, blob: str) -> None:
         """Puts the report into the outbox, once there is somebody to send it to."""

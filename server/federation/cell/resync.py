@@ -71,7 +71,7 @@ class ReportReconciler:
 
     async def _restore(self, to: Peer, lost: _LostReport) -> None:
         row = lost.row
-        # A correction is only taken after the report that it corrects.
+        # A correction is only accepted after the report that it corrects.
         first = next(o for o in self._lost.values() if o.row.session_id == row.session_id)
         if first is not lost:
             raise RetryLater(say("outbox.error.after_earlier"))

@@ -78,8 +78,8 @@ async def _log_review(app: AppClient, row: ReportUnderReview, status: ReportStat
     at = status.reviewed_at
     if at is None or status.key_id != key.key_id:
         return False
-    said = statements.review(row.session_id, status.sha256, status.state, status.note, at)
-    if not key.verify(said, status.signature):
+    statement = statements.review(row.session_id, status.sha256, status.state, status.note, at)
+    if not key.verify(statement, status.signature):
         log.error("review_not_signed", session=row.session_id)
         return False
     event = ReportReviewed(
@@ -96,7 +96,7 @@ def _store_and_notify(
     status: ReportStatus,
     before: ReportStatus | None,
 ) -> None:
-    """Keeps the answer; a return is shown to secretary and deputy on their next screen."""
+    """Stores the answer; a return is shown to secretary and deputy on their next screen."""
     report_store.put_review(conn, row.id, status.model_dump_json())
     if status.state != "returned" or (before and before.reviewed_at == status.reviewed_at):
         return

@@ -43,10 +43,10 @@ class WitnessProgress:
     headers: list[dict[str, Any]] = field(default_factory=list)
     keys: list[KeyPayload] = field(default_factory=list)
     end: int = 0  # seq of the event that ended the session, then of that which ended its recording
-    told: int = 0  # last line that the committee answered for, now or before
-    due_at: datetime | None = None  # when to tell the committee again; None: now
+    told: int = 0  # last entry that the committee acknowledged, now or before
+    due_at: datetime | None = None  # when to send to the committee again; None: now
     failures: int = 0  # in a row
-    differs: bool = False  # the committee holds other lines of it
+    differs: bool = False  # the committee holds different entries of this log
     finished: bool = False  # ended, and countersigned at or after both; nothing is kept then
 
     def schedule_next(self, now: datetime, failed: bool) -> None:
@@ -147,7 +147,7 @@ class LogHeadSender:
             self._flags[name] = value
 
     async def send(self, session_id: str) -> None:
-        """Tells the committee what is new, in as many messages as it takes.
+        """Sends the committee the new entries, in as many messages as it takes.
 
         Raises PeerUnavailable, PeerRefused, BadCountersignature or AppUnavailable; the next call
         resumes.
@@ -162,7 +162,7 @@ class LogHeadSender:
         while True:
             answer = await self._post_status(follower, PeerAddress(committee.id, committee.url))
             if answer is None:
-                continue  # it lacks earlier lines, and `told` has gone back to where it stands
+                continue  # it lacks earlier entries, and `told` has gone back to its last one
             follower.told = answer.seq
             if answer.seq >= len(follower.headers):
                 break
@@ -199,16 +199,16 @@ class LogHeadSender:
     async def _log_countersignature(
         self, follower: WitnessProgress, answer: Countersignature, spki: bytes
     ) -> None:
-        """Checks the countersignature; the application enters as many as the log needs."""
+        """Checks the countersignature; the application logs as many as the log needs."""
         key = PublicKey.from_spki(spki)
         head = follower.headers[-1]
-        said = statements.countersignature(
+        statement = statements.countersignature(
             follower.session, head["seq"], head["hash"], answer.received_at
         )
         if (
             answer.seq != head["seq"]
             or answer.key_id != key.key_id
-            or not key.verify(said, answer.signature)
+            or not key.verify(statement, answer.signature)
         ):
             raise BadCountersignature(follower.session)
         await self.app.append_event(

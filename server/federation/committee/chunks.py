@@ -16,25 +16,25 @@ from server.http.call import Call
 from server.store.core import CoreServices
 from server.store.federation import chunks as store
 
-# Of a file, 50 MB as of a paper; twice as many are kept for one sender, the newest.
+# MAX_CHUNKS make 50 MB, an attachment's limit. Per sender, the newest twice as many are kept.
 CHUNK_RETENTION = timedelta(days=7)
 MAX_CHUNKS = 800
 
 
-def _parcel(call: Call, digest: str) -> tuple[str, str]:
+def _upload_key(call: Call, digest: str) -> tuple[str, str]:
     if not re.fullmatch(r"[0-9a-f]{64}", digest):
         raise NotFound
     return call.principal.peer_id or "", digest
 
 
 async def list_chunks(call: Call) -> PiecesHeld:
-    parcel = _parcel(call, call.path["sha256"])
-    return PiecesHeld(places=await call.services.database.read(store.chunk_indexes, *parcel))
+    upload_id = _upload_key(call, call.path["sha256"])
+    return PiecesHeld(places=await call.services.database.read(store.chunk_indexes, *upload_id))
 
 
 async def receive_chunk(call: Call) -> Done:
     assert isinstance(call.request, Request)
-    (peer_id, digest), place = _parcel(call, call.path["sha256"]), call.path["place"]
+    (peer_id, digest), place = _upload_key(call, call.path["sha256"]), call.path["place"]
     if not re.fullmatch(r"[0-9]{1,3}", place) or int(place) >= MAX_CHUNKS:
         raise NotFound
     write, data = call.services.database.write, await call.request.body()
@@ -52,9 +52,9 @@ async def read_upload(call: Call) -> bytes:
     digest, database = call.request.query_params.get("parcel"), call.services.database
     if digest is None:
         return await call.request.body()
-    data = await database.read(store.assemble, *_parcel(call, digest))
+    data = await database.read(store.assemble, *_upload_key(call, digest))
     if hashlib.sha256(data).hexdigest() != digest or len(data) > call.route.max_body:
-        await database.write(store.drop, *_parcel(call, digest))
+        await database.write(store.drop, *_upload_key(call, digest))
         raise Conflict("parcel_broken")
     return data
 

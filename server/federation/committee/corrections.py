@@ -57,18 +57,18 @@ def describe_differences(old: ReportPackage, new: ReportPackage) -> list[str]:
         {file["name"]: file["sha256"] for file in one.manifest["files"]} for one in (old, new)
     )
     lines = [len(one.files.get(LOG, b"").splitlines()) for one in (old, new)]
-    found = [_say("added", name=name) for name in sorted(after.keys() - before.keys())]
-    found += [_say("gone", name=name) for name in sorted(before.keys() - after.keys())]
+    found = [_difference_text("added", name=name) for name in sorted(after.keys() - before.keys())]
+    found += [_difference_text("gone", name=name) for name in sorted(before.keys() - after.keys())]
     found += [
-        _say("changed", name=name)
+        _difference_text("changed", name=name)
         for name in sorted(before.keys() & after.keys())
         if before[name] != after[name] and name != LOG
     ]
     if lines[0] != lines[1]:
-        found.append(_say("log", old=lines[0], new=lines[1]))
+        found.append(_difference_text("log", old=lines[0], new=lines[1]))
     same = [name for name in sorted(before) if before[name] == after.get(name)]
-    return [*found, _say("same", names=", ".join(same))] if same else found
+    return [*found, _difference_text("same", names=", ".join(same))] if same else found
 
 
-def _say(key: str, /, **params: object) -> str:
+def _difference_text(key: str, /, **params: object) -> str:
     return say(f"submission.difference.{key}", **params)

@@ -25,7 +25,7 @@ from server.store.documents.rows import IssuedDocumentRow
 from server.store.federation import peers
 from server.verify.findings import Finding
 
-RECHECK_INTERVAL = timedelta(days=30)  # revocations become known, stamps end, disks rot
+RECHECK_INTERVAL = timedelta(days=30)  # revocations, expiring time stamps, bit rot
 
 
 async def verify_received_document(services: CoreServices, row: IssuedDocumentRow) -> None:
@@ -37,7 +37,7 @@ async def verify_received_document(services: CoreServices, row: IssuedDocumentRo
         found = [Finding("unchecked", say("refused.issued_missing"))]
     else:
         trust_dir = services.config.signing.trust_dir
-        # By the day it came here: the hour of signing may be the word of the cell's own server.
+        # By the day of receipt: the signing time may come from the cell's own server.
         day = (row.received_at or now).astimezone(VIETNAM).date()
         rules = await services.database.read(rules_on, day)
         found = await signing_queue(
@@ -69,5 +69,5 @@ def entries_of(package: ReportPackage) -> list[Entry]:
 
 
 def check_content(record: Record, file: bytes, report: ReportPackage) -> Finding:
-    as_sealed = sha256_of(report.files.get(f"{record.name}.pdf", b""))
-    return compare_with_log(record, file, report.files.get(LOG, b""), as_sealed)
+    reported_sha256 = sha256_of(report.files.get(f"{record.name}.pdf", b""))
+    return compare_with_log(record, file, report.files.get(LOG, b""), reported_sha256)

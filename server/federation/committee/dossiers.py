@@ -3,8 +3,7 @@
 import json
 from typing import Any
 
-from server.accounts.access.audit_log import build_access_log as access_record
-from server.accounts.access.audit_log import log_access_once
+from server.accounts.access.audit_log import build_access_log, log_access_once
 from server.base.errors import NotFound
 from server.base.texts import say
 from server.base.threads import in_thread_pool
@@ -39,16 +38,16 @@ async def load_dossier(services: Services, row: ReceivedReport) -> Dossier:
     rows = await services.database.read(store.returned_reports, row.peer_id, row.session_id)
     for one in reversed(rows):  # from the newest on, so that two packages at most are in memory
         old = await load_received_package(services, one.blob)
-        shown.append(await in_thread_pool(_former, row, one, old, new))
+        shown.append(await in_thread_pool(_former_report, row, one, old, new))
         new = old
     read = services.database.read
     by = await read(audit_log.name_of, row.reviewed_by) if row.reviewed_by else ""
-    record = access_record(await read(audit_log.list_entries, row.session_id))
+    record = build_access_log(await read(audit_log.list_entries, row.session_id))
     more = {"former": shown[::-1], "reviewed_by": by, "reviewed_at": row.reviewed_at}
     return whole.model_copy(update={**more, "access": record})
 
 
-def _former(
+def _former_report(
     row: ReceivedReport, one: InboxFormerRow, old: ReportPackage, new: ReportPackage
 ) -> FormerReport:
     version = version_of(old.manifest)

@@ -51,7 +51,7 @@ async def store_schedule(
 ) -> None:
     """A session to come, or its new time, or that it is not held.
 
-    What is already known from the running session, or from a later line of its log, stays.
+    What is already known from the running session, or from a later entry of its log, stays.
     """
     _require_sensible(body.starts_at, now)
 
@@ -63,7 +63,7 @@ async def store_schedule(
         known = max(old.seq, status.get("scheduled_at_seq", 0)) if old else 0
         if not status.get("opened") and body.seq >= known:
             status = {**status, "scheduled_at_seq": body.seq}
-            store.put_followed(conn, _followed(peer_id, body, status, now))
+            store.put_followed(conn, _followed_row(peer_id, body, status, now))
 
     await services.database.write(write)
 
@@ -87,7 +87,7 @@ def _require_own(conn: Connection, peer_id: str, session_id: str) -> None:
         raise Conflict("session_of_another")
 
 
-def _followed(
+def _followed_row(
     peer_id: str, body: ScheduleBody | RunningBody, status: dict[str, Any], now: datetime
 ) -> dict[str, Any]:
     return {
@@ -108,7 +108,7 @@ async def countersign_head(
 ) -> Countersignature:
     """Countersigns a head that extends what we have witnessed.
 
-    Raises Conflict `history_differs` when it contradicts a line we know, and `headers_missing`
+    Raises Conflict `history_differs` when it contradicts a known entry, and `headers_missing`
     with the seq to continue from when there is a hole; BadInput for headers that are none.
     """
     try:
@@ -127,16 +127,16 @@ async def countersign_head(
     try:
         await services.database.write(_extend, peer_id, body, keys, recorded, now)
     except store.WriteConflict:
-        raise Unavailable("peer_busy") from None  # the same message is being taken twice at once
-    seal = services.keys.seal
-    said = statements.countersignature(body.session_id, body.seq, body.head, now)
+        raise Unavailable("peer_busy") from None  # the same message is being received concurrently
+    signing_key = services.keys.seal
+    statement = statements.countersignature(body.session_id, body.seq, body.head, now)
     return Countersignature(
         session_id=body.session_id,
         seq=body.seq,
         head=body.head,
         received_at=now,
-        key_id=seal.key_id,
-        signature=seal.sign(said),
+        key_id=signing_key.key_id,
+        signature=signing_key.sign(statement),
     )
 
 
@@ -148,7 +148,7 @@ def _extend(
     recorded: str | None,
     now: datetime,
 ) -> None:
-    """Compares with the lines that we have, and keeps the new ones. Raises Conflict."""
+    """Compares with the stored entries, and stores the new ones. Raises Conflict."""
     old = store.followed_row(conn, peer_id, body.session_id)
     if old is None:
         _require_own(conn, peer_id, body.session_id)
@@ -157,12 +157,12 @@ def _extend(
     if first > seq + 1:
         raise Conflict("headers_missing", seq=seq)
     known = store.hashes(conn, peer_id, body.session_id, first - 1, body.seq)
-    told = {header["seq"]: header["hash"] for header in body.headers}
+    reported_hashes = {header["seq"]: header["hash"] for header in body.headers}
     if body.headers and first > 1:
-        told[first - 1] = body.headers[0]["prev"]
-    for line, digest in sorted(told.items()):
-        if known.get(line, digest) != digest:
-            raise Conflict("history_differs", seq=line)
+        reported_hashes[first - 1] = body.headers[0]["prev"]
+    for entry_seq, digest in sorted(reported_hashes.items()):
+        if known.get(entry_seq, digest) != digest:
+            raise Conflict("history_differs", seq=entry_seq)
     last = body.headers[-1] if body.headers else None
     head = last["hash"] if last else known.get(body.seq)
     if (last and last["seq"] != body.seq) or head != body.head:
@@ -173,19 +173,19 @@ def _extend(
     if differs := directory.put_keys(conn, rows):
         raise Conflict("history_differs", seq=differs)
     if body.seq < seq:
-        return  # an old message, or one sent again: true, but it must not take the board back
+        return  # an old message, or one sent again: valid, but it must not revert the board
     fields = ("item", "present", "base", "needed", "results", "recorder")
     status = {name: getattr(body, name) for name in fields}
     before = old.status if old else {}
     lines = {header["type"] for header in new}
-    # Whatever is said later of a session that was opened, it stays one, of that hour.
+    # A session once opened stays opened, with that time, whatever is reported later.
     status["opened"] = "opened" in lines or bool(before.get("opened")) or body.opened_at is not None
     if recorded is not None:
         status["recorded"] = {"head": recorded, "at": to_text(now)}
-    # What came first stays: the number of the report, the end of the recording.
-    kept = ["number", "recorded", *(("results", "told") if "number" in before else ())]
-    status |= {name: before[name] for name in kept if name in before}
-    values = _followed(peer_id, body, status, now)
+    # The first values are kept: the number of the report, the end of the recording.
+    carried_over = ["number", "recorded", *(("results", "told") if "number" in before else ())]
+    status |= {name: before[name] for name in carried_over if name in before}
+    values = _followed_row(peer_id, body, status, now)
     if old and before.get("opened"):
         values["starts_at"] = old.starts_at
     store.put_followed(conn, {**values, "seq": body.seq, "head": body.head})
@@ -207,7 +207,7 @@ def _header_row(
 async def store_report(
     services: CoreServices, peer_id: str, data: bytes, now: datetime
 ) -> ReportReceipt:
-    """Keeps a sealed report and signs for it; the same report again gets the same receipt.
+    """Stores a sealed report and signs a receipt; a repeat gets the same receipt.
 
     Another report for a session already reported is taken only after we returned the first one.
     Raises BadInput for what is not sealed by that peer, Conflict `report_differs`.
@@ -239,7 +239,7 @@ async def store_report(
             to_millisecond(now),
         )
     except store.WriteConflict:
-        raise Unavailable("peer_busy") from None  # the same number at once: the sender comes again
+        raise Unavailable("peer_busy") from None  # the same number at once: the sender retries
 
 
 def _verify_package(
@@ -272,17 +272,19 @@ def _verify_package(
 
 def _sign_with_current_key(services: CoreServices, receipt: ReportReceipt) -> ReportReceipt:
     """Sign the receipt again with our current key, which is the one the sender knows."""
-    seal = services.keys.seal
-    if receipt.key_id == seal.key_id:
+    signing_key = services.keys.seal
+    if receipt.key_id == signing_key.key_id:
         return receipt
-    said = statements.receipt(
+    statement = statements.receipt(
         receipt.session_id,
         receipt.sha256,
         receipt.number,
         receipt.committee,
         receipt.received_at,
     )
-    return receipt.model_copy(update={"key_id": seal.key_id, "signature": seal.sign(said)})
+    return receipt.model_copy(
+        update={"key_id": signing_key.key_id, "signature": signing_key.sign(statement)}
+    )
 
 
 def _identifies(value: object) -> bool:
@@ -315,7 +317,7 @@ def _receive(
         raise store.WriteConflict
     number = store.next_number(conn)
     named, committee = receipts.format_receipt_number(conn, number), services.config.name
-    said = statements.receipt(manifest["session"], package.sha256, named, committee, now)
+    statement = statements.receipt(manifest["session"], package.sha256, named, committee, now)
     receipt = ReportReceipt(
         number=named,
         session_id=manifest["session"],
@@ -323,7 +325,7 @@ def _receive(
         received_at=now,
         committee=committee,
         key_id=keys.seal.key_id,
-        signature=keys.seal.sign(said),
+        signature=keys.seal.sign(statement),
     )
     values = {
         "peer_id": peer_id,
@@ -348,13 +350,13 @@ def _receive(
 
 
 def _end_following(conn: Connection, peer_id: str, package: ReportPackage, now: datetime) -> None:
-    """The report says how the session ended, even when its last running message was lost."""
+    """The report says how the session ended, even when its last live status was lost."""
     manifest = package.manifest
     old = store.followed_row(conn, peer_id, manifest["session"])
     status = dict(old.status) if old else {}
     live = [(str(one.get("title")), str(one["arithmetic"])) for one in status.get("results") or ()]
     results = [one for one in manifest["votes"] if one["sentence"]]
-    # In any order: they are told as proposed, and reported by item and as held.
+    # In any order: they arrive live as proposed, and reported by item and as held.
     if Counter(live) - Counter((str(one["text"]), str(one["sentence"])) for one in results):
         status["told"] = [sentence for _, sentence in live]  # otherwise than the report has it
     status["results"] = [{"title": v["text"], "arithmetic": v["sentence"]} for v in results]
@@ -390,9 +392,13 @@ async def report_status(services: CoreServices, peer_id: str, session_id: str) -
     )
     if status.state == "received" or status.reviewed_at is None:
         return status
-    seal, at = services.keys.seal, to_millisecond(status.reviewed_at)
-    said = statements.review(session_id, status.sha256, status.state, status.note, at)
-    signed = {"reviewed_at": at, "key_id": seal.key_id, "signature": seal.sign(said)}
+    signing_key, at = services.keys.seal, to_millisecond(status.reviewed_at)
+    statement = statements.review(session_id, status.sha256, status.state, status.note, at)
+    signed = {
+        "reviewed_at": at,
+        "key_id": signing_key.key_id,
+        "signature": signing_key.sign(statement),
+    }
     return status.model_copy(update=signed)
 
 

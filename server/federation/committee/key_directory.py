@@ -43,16 +43,16 @@ def reported_keys(body: RunningBody) -> list[DeviceKeyEvent]:
     Raises BadKeys.
     """
     payloads = {key.seq: key for key in body.keys}
-    told = []
+    reported = []
     for header in body.headers:
         if header["type"] not in KEY_EVENTS:
             continue
         try:
             data = _verified_payload(header, payloads.get(header["seq"]))
-            told.append(_parse_key_event(header["seq"], header["type"], data))
+            reported.append(_parse_key_event(header["seq"], header["type"], data))
         except (ValueError, KeyError, TypeError):
             raise BadKeys(header["seq"]) from None
-    return told
+    return reported
 
 
 def reported_recording_head(body: RunningBody) -> str | None:
@@ -71,7 +71,7 @@ def reported_recording_head(body: RunningBody) -> str | None:
 
 
 def _verified_payload(header: Mapping[str, Any], payload: KeyPayload | None) -> Mapping[str, Any]:
-    """What the event says, once it is what its header covers. Raises ValueError and its like."""
+    """The event's payload, once verified against its header. Raises ValueError and the like."""
     if payload is None:
         raise ValueError("missing")
     covered = bytes.fromhex(payload.salt) + payload.body.encode()
@@ -117,28 +117,28 @@ def check_device_keys(
     that arrived late enough to have been rewritten.
     """
     held = [
-        _parse_key_event(line.seq, line.type, line.data)
-        for line in log
-        if line.type in KEY_EVENTS and line.data is not None
+        _parse_key_event(entry.seq, entry.type, entry.data)
+        for entry in log
+        if entry.type in KEY_EVENTS and entry.data is not None
     ]
     names = {row["id"]: str(row["name"]) for row in (log[0].data or {}).get("roster", ())}
-    found = [*_differences(held, told), *_shared(held, names, elsewhere)]
+    found = [*_differences(held, told), *_shared_key_findings(held, names, elsewhere)]
     if not found and held and not told:
-        return [Finding("note", _say("untold", count=len(held)))]
+        return [Finding("note", _finding_text("untold", count=len(held)))]
     if not found and held:
         certified = [key.seq for key in held if key.type == KEY_EVENTS[0]]
         behind = sum(seq in late for seq in certified)
         if behind < len(certified):
-            found = [Finding("ok", _say("same", count=len(certified) - behind))]
+            found = [Finding("ok", _finding_text("same", count=len(certified) - behind))]
         if behind:
-            found.append(Finding("unchecked", _say("late", count=behind)))
+            found.append(Finding("unchecked", _finding_text("late", count=behind)))
         untold = len(held) - len(told)
         if untold:
-            found.append(Finding("note", _say("untold", count=untold)))
+            found.append(Finding("note", _finding_text("untold", count=untold)))
     return [*found, *_several(held, names)]
 
 
-def _say(key: str, /, **params: object) -> str:
+def _finding_text(key: str, /, **params: object) -> str:
     return say(f"portal.keys.{key}", **params)
 
 
@@ -148,10 +148,10 @@ def _differences(
     by_seq = {key.seq: key for key in held}
     for key in told:
         if by_seq.get(key.seq) != key:
-            yield Finding("broken", _say("differs", line=key.seq))
+            yield Finding("broken", _finding_text("differs", line=key.seq))
 
 
-def _shared(
+def _shared_key_findings(
     held: Iterable[DeviceKeyEvent], names: Mapping[str, str], elsewhere: frozenset[str]
 ) -> Iterable[Finding]:
     """One key for two members, or a key that another session has seen: keys are made for one."""
@@ -161,9 +161,9 @@ def _shared(
         name = names.get(key.person, key.person)
         if first.person != key.person:
             other = names.get(first.person, first.person)
-            yield Finding("broken", _say("shared", line=key.seq, name=name, other=other))
+            yield Finding("broken", _finding_text("shared", line=key.seq, name=name, other=other))
         elif first is key and key.key_id in elsewhere:
-            yield Finding("broken", _say("seen_elsewhere", line=key.seq, name=name))
+            yield Finding("broken", _finding_text("seen_elsewhere", line=key.seq, name=name))
 
 
 def _several(held: Iterable[DeviceKeyEvent], names: Mapping[str, str]) -> Iterable[Finding]:
@@ -174,6 +174,8 @@ def _several(held: Iterable[DeviceKeyEvent], names: Mapping[str, str]) -> Iterab
             keys[key.person].append(key)
     for person, found in keys.items():
         if len(found) > 1:
-            lines = ", ".join(_say("of_line", key=k.key_id[:8], line=k.seq) for k in found)
+            lines = ", ".join(_finding_text("of_line", key=k.key_id[:8], line=k.seq) for k in found)
             name = names.get(person, person)
-            yield Finding("note", _say("several", name=name, count=len(found), lines=lines))
+            yield Finding(
+                "note", _finding_text("several", name=name, count=len(found), lines=lines)
+            )

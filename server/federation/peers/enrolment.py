@@ -56,7 +56,7 @@ def build_hello(services: Services, code: str) -> PeerHello:
     """Who we are, signed with our key over the code."""
     config, keys = services.config, services.keys
     spki = to_base64url(keys.seal.public.spki)
-    said = statements.hello(
+    statement = statements.hello(
         code_hash(code),
         keys.installation_id,
         config.name,
@@ -71,7 +71,7 @@ def build_hello(services: Services, code: str) -> PeerHello:
         kind="committee" if config.installation_kind == "committee" else "cell",
         url=config.public_url,
         spki=spki,
-        signature=keys.seal.sign(said),
+        signature=keys.seal.sign(statement),
     )
 
 
@@ -87,8 +87,10 @@ def verify_card(card: PeerHello | PeerCard, code: str, keys: Keyring, our_kind: 
         key = PublicKey.from_text(card.spki)
     except VotingError:
         raise BadInput("peer_key") from None
-    said = statements.hello(code_hash(code), card.id, card.name, card.kind, card.url, card.spki)
-    if not key.verify(said, card.signature):
+    statement = statements.hello(
+        code_hash(code), card.id, card.name, card.kind, card.url, card.spki
+    )
+    if not key.verify(statement, card.signature):
         raise BadInput("peer_key")
     if card.id == keys.installation_id or card.kind == our_kind:
         raise BadInput("peer_kind")
@@ -125,8 +127,8 @@ async def request_enrolment(services: Services, url: str, code: str, now: dateti
     try:
         async with httpx.AsyncClient(timeout=TIMEOUT, trust_env=False, verify=trusted) as http:
             kind = {"content-type": "application/json"}
-            said = hello.model_dump_json().encode()
-            answer = await send_bounded_request(http, "POST", address, kind, said)
+            request_body = hello.model_dump_json().encode()
+            answer = await send_bounded_request(http, "POST", address, kind, request_body)
         card = parse_response(answer, PeerCard)
     except PeerUnavailable:
         raise Unavailable("peer_away") from None
@@ -215,13 +217,13 @@ def remove(conn: Connection, actor: Actor, peer_id: str, reason: str) -> None:
         raise BadInput("removal_reason")
     if known.removed_at is None:
         store.remove_peer(conn, peer_id, actor.now)
-        said = {
+        params = {
             "by": accounts.name_of(conn, actor.account_id),
             "peer": known.name,
             "reason": reason,
         }
         others = set(accounts.administrator_ids(conn)) - {actor.account_id or ""}
-        access_grants.notify_accounts(conn, "others_peer_removed", others, said, actor.now)
+        access_grants.notify_accounts(conn, "others_peer_removed", others, params, actor.now)
         actor.audit(conn, "peer.remove", f"{known.name}: {reason}")
 
 

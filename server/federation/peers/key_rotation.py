@@ -30,7 +30,7 @@ from voting.errors import BrokenSuccession
 from voting.signing import PublicKey, from_base64url, to_base64url
 from voting.succession import Rotation, successors
 
-MAX_ROTATIONS = 20  # changes in one message: whoever missed more must be enrolled anew
+MAX_ROTATIONS = 20  # rotations in one message: a peer that missed more must pair again
 log = structlog.get_logger()
 
 
@@ -69,7 +69,7 @@ def _follow(
         _require_unknown(conn, services.keys, key)
         current = store.peer_by_id(conn, row.id)
         spki = to_base64url(key.spki)
-        at = now + timedelta(microseconds=order)  # so that it can be told which came first
+        at = now + timedelta(microseconds=order)  # distinct times preserve the order
         if current is None or not peer_keys.replace_key(
             conn, current, key.key_id, spki, "rotation", at, rotation=signed[spki].model_dump_json()
         ):
@@ -89,7 +89,7 @@ def propose_peer_key(
 
 
 def _require_unknown(conn: Connection, keys: Keyring, key: PublicKey) -> None:
-    """No key counts for two installations, and none that was given up comes back."""
+    """No key may belong to two installations, and a retired key is never reused."""
     if key in keys.public_keys or peer_keys.is_key_known(conn, key.key_id):
         raise BadInput("peer_rotation")
 
@@ -100,7 +100,7 @@ def accept(conn: Connection, keys: Keyring, actor: Actor, peer_id: str, typed: s
     Devices that knew the old key are shown who took the new one, and when: for that we sign.
     Raises NotFound, Conflict.
     """
-    row, proposal = _proposed(conn, peer_id)
+    row, proposal = _peer_and_proposal(conn, peer_id)
     if normalise_typed_code(typed) != normalise_typed_code(
         fingerprint(from_base64url(proposal.spki))
     ):
@@ -108,11 +108,13 @@ def accept(conn: Connection, keys: Keyring, actor: Actor, peer_id: str, typed: s
         return False
     key = PublicKey.from_text(proposal.spki)
     account = accounts.by_id(conn, actor.account_id or "")
-    said = statements.key_acceptance(
+    statement = statements.key_acceptance(
         row.id, row.spki, proposal.spki, actor.now, str(account.name) if account else ""
     )
-    told = {name: value for name, value in said.items() if name != "purpose"}
-    word = KeyAcceptance(**told, key_id=keys.seal.key_id, signature=keys.seal.sign(said))
+    fields = {name: value for name, value in statement.items() if name != "purpose"}
+    acceptance = KeyAcceptance(
+        **fields, key_id=keys.seal.key_id, signature=keys.seal.sign(statement)
+    )
     if not peer_keys.replace_key(
         conn,
         row,
@@ -120,7 +122,7 @@ def accept(conn: Connection, keys: Keyring, actor: Actor, peer_id: str, typed: s
         proposal.spki,
         "administrator",
         actor.now,
-        acceptance=word.model_dump_json(),
+        acceptance=acceptance.model_dump_json(),
     ):
         raise Conflict("peer_busy")
     taken = fingerprint(key.spki)
@@ -132,12 +134,12 @@ def accept(conn: Connection, keys: Keyring, actor: Actor, peer_id: str, typed: s
 
 
 def refuse(conn: Connection, actor: Actor, peer_id: str) -> None:
-    row, proposal = _proposed(conn, peer_id)
+    row, proposal = _peer_and_proposal(conn, peer_id)
     peer_keys.drop_proposal(conn, peer_id)
     actor.audit(conn, "peer.key.refuse", _change(row, PublicKey.from_text(proposal.spki)))
 
 
-def _proposed(conn: Connection, peer_id: str) -> tuple[PeerRow, ProposedKeyRow]:
+def _peer_and_proposal(conn: Connection, peer_id: str) -> tuple[PeerRow, ProposedKeyRow]:
     row, proposal = store.peer_by_id(conn, peer_id), peer_keys.proposals(conn).get(peer_id)
     if row is None or proposal is None:
         raise NotFound

@@ -15,7 +15,7 @@ from server.federation.protocol.client import (
 )
 from server.federation.protocol.models import PiecesHeld
 
-CHUNK_BYTES = 64 << 10  # bytes; eight seconds of the slowest line that a member may have
+CHUNK_BYTES = 64 << 10  # bytes; eight seconds on the slowest connection that a member may have
 KIND = "application/octet-stream"
 
 
@@ -27,13 +27,17 @@ async def upload_resumable(
     Raises PeerUnavailable or PeerRefused.
     """
     digest = hashlib.sha256(data).hexdigest()
-    parcel = f"/api/peer/parcels/{digest}"
-    held = await _received_chunks(client, to, parcel) if again and len(data) > CHUNK_BYTES else None
+    upload_path = f"/api/peer/parcels/{digest}"
+    held = (
+        await _received_chunks(client, to, upload_path)
+        if again and len(data) > CHUNK_BYTES
+        else None
+    )
     if held is None:
         return await client.post(to, path, data, KIND, answer)
     for place, begin in enumerate(range(0, len(data), CHUNK_BYTES)):
         if place not in held:
-            await client.push(to, f"{parcel}/{place}", data[begin : begin + CHUNK_BYTES])
+            await client.push(to, f"{upload_path}/{place}", data[begin : begin + CHUNK_BYTES])
     try:
         return await client.post(to, f"{path}?parcel={digest}", b"", KIND, answer)
     except PeerRefused as refusal:
@@ -48,7 +52,7 @@ async def has_chunked_upload(client: PeerClient, to: PeerAddress) -> bool:
 
 
 async def _received_chunks(client: PeerClient, to: PeerAddress, parcel: str) -> set[int] | None:
-    """None: the other side runs a version that takes whole files only."""
+    """None: the peer runs a release that accepts whole files only."""
     try:
         return set((await client.get(to, parcel, PiecesHeld)).places)
     except PeerRefused as refusal:

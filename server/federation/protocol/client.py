@@ -61,7 +61,7 @@ class PeerClient:
 
     def __init__(self, keys: Keyring, clock: Callable[[], datetime]) -> None:
         self.keys, self.clock = keys, clock
-        # Proxies and .netrc of the machine must not see what goes between installations.
+        # Proxies and .netrc of the machine must not see what is sent between installations.
         self.http = httpx.AsyncClient(
             timeout=TIMEOUT, trust_env=False, verify=ssl.create_default_context()
         )
@@ -168,7 +168,7 @@ async def send_bounded_request(
 
     Raises PeerUnavailable.
     """
-    # Of the codings that our own side uses, a piece of the line grows a thousandfold at most.
+    # Of the codings that our own side uses, a received chunk grows a thousandfold at most.
     asked = {**headers, "accept-encoding": "gzip"}
     data = bytearray()
     try:
@@ -193,7 +193,7 @@ def parse_response(response: httpx.Response, answer: type[M]) -> M:
     """
     if response.is_success:
         try:
-            # A newer version may tell more than we know of.
+            # A newer release may send fields that we do not know.
             return answer.model_validate_json(response.content, extra="ignore")
         except ValidationError as error:
             raise PeerUnavailable("unreadable answer") from error

@@ -164,7 +164,7 @@ class RunningBody(Model):
     head: str
     prev_seq: int
     headers: list[dict[str, Any]]  # headers after prev_seq, so that the receiver checks the links
-    keys: list[KeyPayload]  # of each header told that certifies or revokes a device key
+    keys: list[KeyPayload]  # of each header sent that certifies or revokes a device key
 
 
 class Countersignature(Model):
@@ -185,7 +185,7 @@ class ScheduleBody(Model):
     title: str
     starts_at: datetime
     stage: LoggedStage
-    seq: int = 1  # line of the log that says so: a later one wins
+    seq: int = 1  # the log entry that states it: a later one wins
 
 
 class ReportStatus(Model):
@@ -309,7 +309,7 @@ class CellTile(Model):
     has_reported: bool = False  # on some session of this month, whatever the tile shows
     contact: str = ""  # whom to phone about it, as this committee wrote it down
     phone: str = ""
-    followed: bool = True  # by this officer; of others' cells only how they stand is told
+    followed: bool = True  # by this officer; of others' cells only the status is shown
     followers: tuple[str, ...] = ()  # whom to ask, if not
     # Of this cell's other sessions within a year, the newest first.
     dossiers: list[DossierListed]

@@ -1,1 +1,1 @@
-"""Preparing a session: agenda, papers, eligibility, the summons and its changes."""
+"""Preparing a session: agenda, attachments, eligibility, the summons and its changes."""

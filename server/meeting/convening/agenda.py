@@ -51,7 +51,7 @@ def validate_items(
     for number, body in enumerate(draft.items, 1):
         title = without_number(one_line(body.title))
         motion = paragraphs(body.motion or "")
-        if Content.STATE_SECRET in body.contents:  # whatever was sent, none of it is kept
+        if Content.STATE_SECRET in body.contents:  # whatever was sent, none of it is stored
             title, motion = say("course.secret.title"), say("course.secret.words")
             if body.kind == "vote" and body.decision not in ("ordinary", "resolution"):
                 raise Conflict("secret_about_people", number=number)

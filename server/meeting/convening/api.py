@@ -12,7 +12,7 @@ from server.base.user_text import one_line
 from server.federation.protocol.models import ScheduleBody
 from server.http.authorise import leads
 from server.http.call import Call
-from server.meeting.convening import attachments as papers
+from server.meeting.convening import attachments
 from server.meeting.convening import models as m
 from server.meeting.convening.agenda import validate_items, validate_session
 from server.meeting.convening.kinds import validate_participants
@@ -79,10 +79,10 @@ async def change_session(call: Call[m.SessionBody]) -> m.SessionDetail:
     values, day = validate_session(body), vietnamese_day(body.starts_at)
 
     def change(conn: Connection) -> None:
-        papers.require_draft(store.lock_session(conn, session_id))
+        attachments.require_draft(store.lock_session(conn, session_id))
         known = [row.id for row in store.agenda(conn, session_id)]
         items = validate_items(body, known, rules_on(conn, day), call.services.new_id)
-        papers.require_none_secret(conn, session_id, items)
+        attachments.require_none_secret(conn, session_id, items)
         values["participants"] = validate_participants(conn, call.principal.cell_id or "", body)
         store.change_session(conn, session_id, values)
         store.put_agenda(conn, session_id, items)
@@ -102,28 +102,28 @@ async def show_session(call: Call) -> m.SessionDetail:
 
 async def upload_document(call: Call) -> Document:
     assert isinstance(call.request, Request)
-    async with papers.parse_upload(call.request) as upload:
-        document_id = await papers.store_attachment(call, upload)
+    async with attachments.parse_upload(call.request) as upload:
+        document_id = await attachments.store_attachment(call, upload)
     session_id, member_id = call.path["session_id"], call.principal.member_id
     rows = await call.services.database.read(store.documents, session_id, member_id)
     return next(shown for shown in attachment_views(rows) if shown.id == document_id)
 
 
 async def delete_document(call: Call) -> Done:
-    await papers.delete_attachment(call)
+    await attachments.delete_attachment(call)
     return Done()
 
 
 async def show_page(call: Call) -> Response:
-    return await papers.page_response(call)
+    return await attachments.page_response(call)
 
 
 async def download_document(call: Call) -> Response:
-    return await papers.file_response(call)
+    return await attachments.file_response(call)
 
 
 async def mark_read(call: Call[m.ReadBody]) -> Done:
-    document, member_id = await papers.find_attachment(call), call.principal.member_id
+    document, member_id = await attachments.find_attachment(call), call.principal.member_id
     if not 1 <= call.body.page <= document.pages:
         raise BadInput("page_unknown", pages=document.pages)
     if member_id is None:
@@ -135,7 +135,7 @@ async def mark_read(call: Call[m.ReadBody]) -> Done:
 
 
 async def convene(call: Call) -> m.SessionDetail:
-    """Summons the members, begins the log, and tells the upper committee.
+    """Summons the members, begins the log, and notifies the upper committee.
 
     An interrupted convening is finished by asking again.
     """

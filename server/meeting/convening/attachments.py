@@ -60,26 +60,26 @@ class Upload:
     files: list[UploadFile]  # on disk, beyond a megabyte
     item_id: str | None
     late_reason: str | None
-    replaces: str | None  # a paper of the convened session
+    replaces: str | None  # an attachment of the convened session
     reason: str  # why it is replaced
     contents: list[Declared]  # as declared
 
 
 @asynccontextmanager
 async def parse_upload(request: Request) -> AsyncIterator[Upload]:
-    """The files of a multipart form that make one paper, and the fields beside them. Raises
+    """The files of a multipart form that make one attachment, and the fields beside them. Raises
     BadInput."""
     try:
         form = await request.form(max_files=MAX_PHOTOS, max_fields=5)
     except (MultiPartException, HTTPException):
         raise BadInput("bad_upload") from None
     try:
-        yield _checked(form)
+        yield _validate_form(form)
     finally:
         await form.close()
 
 
-def _checked(form: FormData) -> Upload:
+def _validate_form(form: FormData) -> Upload:
     files = [file for file in form.getlist("file") if isinstance(file, UploadFile)]
     fields = {name: value for name, value in form.items() if name != "file" and value}
     if not files:
@@ -173,7 +173,7 @@ async def _store(services: Services, document_id: str, files: list[bytes]) -> di
 async def _add_to_convened(
     call: Call, upload: Upload, line: DocumentLine, add: Callable[[Connection], None]
 ) -> None:
-    """No paper is shown whose hash does not stand in the log."""
+    """No attachment is shown unless its hash is in the log."""
     session_id, old = call.path["session_id"], None
     if upload.replaces:
         old = await call.services.database.read(store.document_by_id, session_id, upload.replaces)
@@ -187,8 +187,8 @@ async def _add_to_convened(
         if old is not None:
             store.delete_document(conn, old.id)
             words = {"title": state.convened.title, "name": old.name, "reason": upload.reason}
-            told = SessionNotice("document_replaced", words)
-            notify_summoned(conn, call.actor, session_id, told)
+            notice = SessionNotice("document_replaced", words)
+            notify_summoned(conn, call.actor, session_id, notice)
         add(conn)
 
     member_id = call.principal.member_id
@@ -218,7 +218,7 @@ async def page_response(call: Call) -> Response:
     if not page.isdecimal() or not 1 <= int(page) <= document.pages:
         raise NotFound()
     data = await _blob(call.services, page_blob(document.id, int(page)))
-    # Read again without a line, but not by who uses the computer next: theirs is another cookie.
+    # Readable offline, but not by the computer's next user, who has another cookie.
     headers = {"Cache-Control": "private, max-age=3600, immutable", "Vary": "Cookie"}
     return Response(data, headers=headers | _INERT, media_type=WEBP)
 
@@ -258,7 +258,7 @@ async def find_attachment(call: Call) -> DocumentRow:
 
 
 def require_draft(stage: str | None) -> None:
-    """After convening the log holds agenda and papers, which are then withdrawn with a trace."""
+    """After convening, agenda and attachments are in the log; withdrawal leaves a trace."""
     if stage is None:
         raise NotFound()
     if stage != "draft":
@@ -266,11 +266,11 @@ def require_draft(stage: str | None) -> None:
 
 
 def require_none_secret(conn: Connection, session_id: str, items: list[dict[str, Any]]) -> None:
-    """An item becomes secret only once its papers have left the server."""
+    """An item becomes secret only once its attachments have left the server."""
     secret = {i["id"]: i["number"] for i in items if Content.STATE_SECRET in i["contents"]}
-    for paper in store.documents(conn, session_id, None):
-        if number := secret.get(paper.item_id):
-            raise Conflict("secret_item_has_paper", number=number, name=paper.name)
+    for attachment in store.documents(conn, session_id, None):
+        if number := secret.get(attachment.item_id):
+            raise Conflict("secret_item_has_paper", number=number, name=attachment.name)
 
 
 def _require_gathering(conn: Connection, session_id: str) -> None:

@@ -10,7 +10,7 @@ from server.base.texts import say
 from server.base.times import clock_vi, date_vi, to_text
 from server.base.user_text import one_line
 from server.http.call import Call
-from server.meeting.convening import attachments as papers
+from server.meeting.convening import attachments
 from server.meeting.convening.agenda import YEARS
 from server.meeting.convening.models import ReasonBody, RescheduleBody, SessionDetail
 from server.meeting.convening.notifications import (
@@ -43,7 +43,7 @@ from voting.electorate import barred_from_attending
 
 
 async def reschedule(call: Call[RescheduleBody]) -> SessionDetail:
-    """Another time or place, with a reason: everybody is summoned anew and told."""
+    """Another time or place, with a reason: everybody is summoned anew and notified."""
     body, place, reason = call.body, one_line(call.body.place), validate_reason(call.body.reason)
     if not 2 <= len(place) <= 200:
         raise BadInput("bad_place")
@@ -51,7 +51,7 @@ async def reschedule(call: Call[RescheduleBody]) -> SessionDetail:
         raise BadInput("bad_start")
     session_id = call.path["session_id"]
     before = await _state(call)
-    roster = await call.services.database.read(_prepared, session_id, body.starts_at)
+    roster = await call.services.database.read(_preparation_at, session_id, body.starts_at)
     prepared = with_noted_standings(roster, before)
     ahead = before.stage is Stage.CONVENED  # otherwise the law says what is wrong
     keeps_hour = body.starts_at == before.starts_at  # it has its room, whatever the limit is now
@@ -139,22 +139,22 @@ async def cancel(call: Call[ReasonBody]) -> SessionDetail:
 
 
 async def withdraw_document(call: Call[ReasonBody]) -> SessionDetail:
-    """Destroys a paper that was a mistake; its name, hash and the reason stay in the log."""
+    """Destroys a mistaken attachment; its name, hash and the reason stay in the log."""
     session_id, document_id = call.path["session_id"], call.path["document_id"]
     reason = validate_reason(call.body.reason)
-    document = await papers.find_attachment(call)
+    document = await attachments.find_attachment(call)
 
     def beside(conn: Connection, state: State) -> None:
         store.delete_document(conn, document_id)
         words = {"title": state.convened.title, "name": document.name, "reason": reason}
-        told = SessionNotice("document_withdrawn", words)
-        notify_summoned(conn, call.actor, session_id, told)
+        notice = SessionNotice("document_withdrawn", words)
+        notify_summoned(conn, call.actor, session_id, notice)
         call.actor.audit(conn, "document.withdraw", document.name)
 
     detail = await _change(
         call, lambda state, actor: law.withdraw_document(state, actor, document_id, reason), beside
     )
-    await papers.delete_blobs(call.services, document_id, document.pages)
+    await attachments.delete_blobs(call.services, document_id, document.pages)
     return detail
 
 
@@ -176,7 +176,7 @@ async def _state(call: Call) -> State:
     return await call.services.session.state(session_id)
 
 
-def _prepared(conn: Connection, session_id: str, starts_at: datetime) -> Preparation:
+def _preparation_at(conn: Connection, session_id: str, starts_at: datetime) -> Preparation:
     session = store.session_by_id(conn, session_id)
     if session is None:
         raise NotFound()

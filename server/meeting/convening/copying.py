@@ -8,7 +8,7 @@ from dataclasses import replace
 from server.base.errors import BadInput, Conflict, NotFound
 from server.base.user_text import one_line
 from server.http.call import Call
-from server.meeting.convening import attachments as papers
+from server.meeting.convening import attachments
 from server.meeting.convening.agenda import validate_items, validate_session
 from server.meeting.convening.models import AgendaItemBody, CopyBody, SessionBody, SessionDetail
 from server.meeting.convening.preparation import vietnamese_day
@@ -24,7 +24,7 @@ from voting.rules import RuleSet
 async def copy_session(call: Call[CopyBody]) -> SessionDetail:
     """Who is summoned follows from the roster when the draft is convened, as for any other."""
     services, old_id, body = call.services, call.path["session_id"], call.body
-    old, agenda, documents = await services.database.read(_called_off, old_id)
+    old, agenda, documents = await services.database.read(_load_called_off, old_id)
     draft = _as_body(old, agenda, body)
     values = validate_session(draft) | {"participants": old.participants}
     rules = await services.database.read(rules_on, vietnamese_day(body.starts_at))
@@ -46,7 +46,7 @@ async def copy_session(call: Call[CopyBody]) -> SessionDetail:
         for row in documents
     ]
     for row, copied in zip(documents, copies, strict=True):
-        await papers.copy_blobs(services, row.id, copied.id, row.pages)
+        await attachments.copy_blobs(services, row.id, copied.id, row.pages)
 
     def create(conn: Connection) -> None:
         store.create_session(conn, values)
@@ -59,15 +59,15 @@ async def copy_session(call: Call[CopyBody]) -> SessionDetail:
         await services.database.write(create)
     except Exception:
         for copied in copies:
-            await papers.delete_blobs(services, copied.id, copied.pages)
+            await attachments.delete_blobs(services, copied.id, copied.pages)
         raise
     return await session_detail(call, new_id, None)
 
 
-def _called_off(
+def _load_called_off(
     conn: Connection, session_id: str
 ) -> tuple[SessionRow, list[AgendaItemRow], list[DocumentRow]]:
-    """That session, its agenda and papers. Raises Conflict for one that was held or still may be:
+    """Session, agenda, attachments. Raises Conflict for one that was held or still may be:
     what was decided in it must not come up again by itself."""
     session = store.session_by_id(conn, session_id)
     if session is None:
@@ -92,7 +92,7 @@ def _as_body(old: SessionRow, agenda: list[AgendaItemRow], body: CopyBody) -> Se
 def _late_reason(
     body: CopyBody, documents: list[DocumentRow], rules: RuleSet, call: Call
 ) -> str | None:
-    """The papers count as sent now. Raises Conflict when that is late and no reason is given."""
+    """The attachments count as sent now. Raises Conflict if that is late without a reason."""
     late = one_line(body.late_reason or "")
     if late and not 3 <= len(late) <= 500:
         raise BadInput("bad_late_reason")

@@ -65,6 +65,6 @@ def group_rule_violations(members: int, months: frozenset[int], rules: RuleSet) 
             say("session.refused.too_few_for_groups.reason", members=members, needed=least)
         )
     if len(months) >= (most := rules.number("eligibility.party_group_max_per_year")):
-        told = ", ".join(map(str, sorted(months)))
-        found.append(say("course.groups_too_often", most=most, months=told))
+        month_list = ", ".join(map(str, sorted(months)))
+        found.append(say("course.groups_too_often", most=most, months=month_list))
     return found

@@ -41,7 +41,7 @@ class DocumentOptions(Model):
 
     item_id: str | None = None
     late_reason: str | None = None
-    replaces: str | None = None  # id of the paper whose place this one takes, once convened
+    replaces: str | None = None  # id of the attachment that this one replaces, once convened
     reason: str | None = None  # why it is replaced
     content: Declared | None = None
 
@@ -79,11 +79,11 @@ class CopyBody(Model):
     """When the session that was called off is to be held after all."""
 
     starts_at: datetime
-    late_reason: str | None = None  # when its papers come later than the rules ask
+    late_reason: str | None = None  # when its attachments come later than the rules ask
 
 
 class ReasonBody(Model):
-    """Why a convened session is cancelled, or a paper of it withdrawn."""
+    """Why a convened session is cancelled, or one of its attachments withdrawn."""
 
     reason: str
 
@@ -100,7 +100,7 @@ class Rescheduling(Model):
 
 
 class WithdrawnDocument(Model):
-    """A paper that was taken back before the opening. Its content is destroyed."""
+    """An attachment that was withdrawn before the opening. Its content is destroyed."""
 
     id: str
     name: str

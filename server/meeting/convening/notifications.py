@@ -18,7 +18,7 @@ from server.store.database import Connection
 from server.store.federation import outbox, peers
 from server.store.meeting import convening as store
 
-# Each says when or whether a session is held; what was said before is then no longer so.
+# Each says when or whether a session is held; it supersedes the earlier notices.
 SCHEDULE_NOTICE_CODES = (
     "session_moved",
     "session_moved_rules",

@@ -13,7 +13,7 @@ from server.base.errors import BadInput, TooLarge, Unavailable
 from server.base.priority import lower_priority
 from server.meeting.convening import render_subprocess
 
-MAX_PDF = 50 * 1024 * 1024  # bytes, of all files of a paper
+MAX_PDF = 50 * 1024 * 1024  # bytes, of all files of an attachment
 RENDER_TIMEOUT = (
     600.0  # seconds of wall clock: beside a meeting the drawing is slow, and not broken
 )
@@ -21,7 +21,7 @@ log = structlog.get_logger()
 
 
 async def render_attachment(files: list[bytes]) -> tuple[bytes, list[bytes]]:
-    """The paper as a PDF, and each page as WebP of at most 60 KB.
+    """The attachment as a PDF, and each page as WebP of at most 60 KB.
 
     `files` are one PDF, which stays as it came, or photographs. Raises BadInput with the reason
     when that cannot be made of them, TooLarge by their size, Unavailable when the drawing process

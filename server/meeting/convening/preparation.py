@@ -120,7 +120,7 @@ class Preparation:
 
     @property
     def summoned(self) -> list[MemberRow]:
-        """The roster without those whom suspension or prosecution keeps away."""
+        """The roster without those who are suspended or prosecuted."""
         return [row for row in self.members if self.barred(row) is None]
 
     def barred(self, row: MemberRow) -> Exclusion | None:
@@ -200,10 +200,16 @@ def capacity_obstacles(
     ]
     if has_capacity(others, starts_at, minutes, at_once):
         return []
-    told = "; ".join(
+    alternatives = "; ".join(
         map(hour_vi, alternative_start_times(others, starts_at, minutes, at_once, now))
     )
-    return [say("convening.full" if told else "convening.full_all_day", n=at_once, hours=told)]
+    return [
+        say(
+            "convening.full" if alternatives else "convening.full_all_day",
+            n=at_once,
+            hours=alternatives,
+        )
+    ]
 
 
 def reserve_capacity(
@@ -231,9 +237,9 @@ def rule_violations(prepared: Preparation) -> list[str]:
         for why in item_bars(item.decision, item.contents, mode, rules)
     ]
     found += [
-        say("course.paper_barred", name=paper.name, why=bar.text_vi)
-        for paper in prepared.documents
-        for bar in content_bars(mode, paper.contents, rules)
+        say("course.paper_barred", name=attachment.name, why=bar.text_vi)
+        for attachment in prepared.documents
+        for bar in content_bars(mode, attachment.contents, rules)
     ]
     found += [say("course.kind_barred", why=bar.text_vi) for bar in kind_bars(kind, mode, rules)]
     if kind == "group":

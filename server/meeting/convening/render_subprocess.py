@@ -31,7 +31,7 @@ FLAT = 0.5  # share of one colour, the paper's, from which a page counts as text
 _OCTREE = Image.Quantize.FASTOCTREE  # keeps rare colours, a red stamp's, that median cut greys
 MEMORY = 1024**3  # bytes of address space
 CPU = 240  # seconds; 200 scanned pages take about 70
-MAX_PHOTOS = 30  # of one paper; each takes 12 MB of memory
+MAX_PHOTOS = 30  # of one attachment; each takes 12 MB of memory
 PHOTO = 2339  # pixels on the longer side: an A4 page at 200 dots an inch
 PICTURES = ("JPEG", "PNG", "WEBP", "HEIF", "TIFF")
 A4 = (595, 842)  # points
@@ -121,7 +121,7 @@ def render_page(pdf: pypdfium2.PdfDocument, number: int) -> Image.Image:
 class PageCompressor:
     """Loses colours or quality first, then size, until a picture is small enough.
 
-    The pages of a paper are much alike, and each try takes a fifth of a second: the next page
+    The pages of a file are much alike, and each try takes a fifth of a second: the next page
     begins one step before the one at which the last page fitted.
     """
 

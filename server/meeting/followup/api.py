@@ -31,7 +31,9 @@ async def show_calendar(call: Call) -> m.CellCalendar:
     cell_id = call.path["cell_id"]
 
     def read(conn: Connection) -> m.CellCalendar:
-        sittings = [_sitting(row) for row in store.own_sessions(conn, cell_id, _since(call))]
+        sittings = [
+            _calendar_session(row) for row in store.own_sessions(conn, cell_id, _since(call))
+        ]
         rules = rules_on(conn, call.actor.today)
         congress = next_congress(sittings, rules, call.actor.today)
         return m.CellCalendar(
@@ -48,10 +50,10 @@ async def list_calendars(call: Call) -> m.Calendars:
 
     def read(conn: Connection) -> list[m.CellDuties]:
         today = call.actor.today
-        sight = assignments.access_scope(conn, call.principal.account_id or "", today)
+        scope = assignments.access_scope(conn, call.principal.account_id or "", today)
         rules, held = rules_on(conn, today), defaultdict[Cell, list[CalendarSession]](list)
-        for row in store.followed_sessions(conn, sight, _since(call)):
-            held[row.peer_id, row.cell_id].append(_sitting(row))
+        for row in store.followed_sessions(conn, scope, _since(call)):
+            held[row.peer_id, row.cell_id].append(_calendar_session(row))
         return [
             m.CellDuties(
                 peer_id=cell[0],
@@ -60,7 +62,7 @@ async def list_calendars(call: Call) -> m.Calendars:
                 duties=calendar_duties(held[cell], rules, call.now),
             )
             for cell, name in assignments.cells(conn).items()
-            if sight.covers_cell(cell)
+            if scope.covers_cell(cell)
         ]
 
     cells = await call.services.database.read(read)
@@ -81,12 +83,12 @@ async def list_my_tasks(call: Call) -> m.MyTasks:
 
 
 def _since(call: Call) -> datetime:
-    """Further back than the calendar tells of, to know that the cell met here before."""
+    """Further back than the calendar shows, to know that the cell met here before."""
     return call.now - timedelta(days=2 * 31 * MONTHS_BACK)
 
 
-def _sitting(row: CalendarEntry) -> CalendarSession:
-    kept = (row.figures or {}).get("roll")
-    roll = Roll.model_validate(kept) if kept else None
+def _calendar_session(row: CalendarEntry) -> CalendarSession:
+    stored_roll = (row.figures or {}).get("roll")
+    roll = Roll.model_validate(stored_roll) if stored_roll else None
     kind = roll.kind if roll else row.kind
     return CalendarSession(row.title, kind, row.starts_at, row.stage, row.received, roll)

@@ -65,11 +65,11 @@ def next_congress(
     due = _month(max(held)) + rules.number("election.term_months")
     leeway, late = rules.number("election.term_leeway_months"), _month(today) - due
     months = {"earliest": due - leeway, "due": due, "latest": due + leeway}
-    told = {name: f"{month % 12 + 1:02}/{month // 12}" for name, month in months.items()}
+    month_texts = {name: f"{month % 12 + 1:02}/{month // 12}" for name, month in months.items()}
     yield Duty(
         topic="congress",
         urgency="missed" if late > leeway else "due" if late >= -leeway else "met",
-        sentence=say("ballots.congress", last=f"{max(held):%d/%m/%Y}", **told),
+        sentence=say("ballots.congress", last=f"{max(held):%d/%m/%Y}", **month_texts),
     )
 
 
@@ -89,7 +89,7 @@ def _monthly(
     usual, last = rules.number("session.regular_day"), rules.number("session.last_regular_day")
     for month in (months.stop, *reversed(months)):
         due, over = date(month // 12, month % 12 + 1, usual), month < _month(today)
-        told = {"month": f"{due:%m/%Y}", "usual": usual, "last": last}
+        params = {"month": f"{due:%m/%Y}", "usual": usual, "last": last}
         within = [one for one in held if _month(one.day) == month]
         found = next((one for one in within if one.kind in MONTHLY), None)
         if found is not None:
@@ -97,16 +97,18 @@ def _monthly(
             what = say(f"course.duty.{'held' if done else 'convened'}", day=f"{found.day:%d/%m}")
             what += say("course.duty.by_groups") if found.kind == "group" else ""
             if found.day.day > last:
-                yield _duty("month", "missed", "late_day", **told, what=what)
+                yield _duty("month", "missed", "late_day", **params, what=what)
             elif not over:
                 key = "usual_day" if found.day == due else "other_day"
-                yield _duty("month", "met" if done else "due", key, **told, what=what)
+                yield _duty("month", "met" if done else "due", key, **params, what=what)
         elif unknown := next((one for one in within if not one.kind), None):
-            yield _duty("month", "due", "unreported", **told, day=f"{unknown.day:%d/%m}")
+            yield _duty("month", "due", "unreported", **params, day=f"{unknown.day:%d/%m}")
         elif over or (month == _month(today) and today.day > last):
-            yield _duty("month", "missed", "not_held", **told)
+            yield _duty("month", "missed", "not_held", **params)
         else:
-            yield _duty("month", "due", "day_off" if due.weekday() >= SATURDAY else "ahead", **told)
+            yield _duty(
+                "month", "due", "day_off" if due.weekday() >= SATURDAY else "ahead", **params
+            )
 
 
 def _themes(closed: Sequence[CalendarSession], months: range, rules: RuleSet) -> Iterator[Duty]:
@@ -114,13 +116,13 @@ def _themes(closed: Sequence[CalendarSession], months: range, rules: RuleSet) ->
     held = Counter(_month(one.day) // 3 for one in closed if one.kind in THEMATIC)
     whole = {month // 3 for month in months if month % 3 == 0}
     for quarter in sorted(whole | {this}, reverse=True):
-        told = {"quarter": quarter % 4 + 1, "year": quarter // 4, "n": held[quarter]}
+        params = {"quarter": quarter % 4 + 1, "year": quarter // 4, "n": held[quarter]}
         if held[quarter] < least:
             yield _duty(
-                "theme", "due" if quarter == this else "missed", "theme", **told, least=least
+                "theme", "due" if quarter == this else "missed", "theme", **params, least=least
             )
         elif quarter == this:
-            yield _duty("theme", "met", "theme", **told, least=least)
+            yield _duty("theme", "met", "theme", **params, least=least)
 
 
 def _absences(closed: Sequence[CalendarSession], rules: RuleSet, today: date) -> Iterator[Duty]:
@@ -144,8 +146,10 @@ def _absences(closed: Sequence[CalendarSession], rules: RuleSet, today: date) ->
     for who, name in names.items():
         months = sorted(missed[who] - attended[who])
         if len(months) >= rules.number("absence.months_per_year"):
-            told = ", ".join(map(str, months))
-            yield _duty("absence", "missed", "months", name=name, months=told, year=today.year)
+            month_list = ", ".join(map(str, months))
+            yield _duty(
+                "absence", "missed", "months", name=name, months=month_list, year=today.year
+            )
         if running.get(who, 0) >= rules.number("absence.unbroken_limit"):
             yield _duty("absence", "due", "running", name=name, n=running[who])
 
@@ -156,8 +160,8 @@ def _reports(sittings: Sequence[CalendarSession], rules: RuleSet, now: datetime)
             continue
         ended = one.roll.ended_at if one.roll else one.starts_at
         due = ended + timedelta(days=rules.number("report.deadline_days"))
-        told = {"title": one.title, "due": stamp_vi(due)}
+        params = {"title": one.title, "due": stamp_vi(due)}
         if not one.received:
-            yield _duty("report", "missed" if now > due else "due", "unreceived", **told)
+            yield _duty("report", "missed" if now > due else "due", "unreceived", **params)
         elif now <= due:
-            yield _duty("report", "due", "to_post", **told)
+            yield _duty("report", "due", "to_post", **params)

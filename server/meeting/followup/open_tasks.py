@@ -33,7 +33,7 @@ def open_tasks(conn: Connection, cell_id: str) -> list[OpenTask]:
     rows = store.log_entries(conn, cell_id, ("task-given", "task-withdrawn", "task-reviewed"))
     people = store.summoned_members(conn, cell_id) if rows else {}
     tasks: dict[str, OpenTask] = {}
-    reviews: dict[tuple[str, str], e.TaskReviewed] = {}  # each session's last word on a task
+    reviews: dict[tuple[str, str], e.TaskReviewed] = {}  # each session's latest review of a task
     for row in rows:
         session = row.session_id
         match event_of(row):

@@ -38,7 +38,7 @@ async def show_chain(call: Call) -> m.ChainView:
     return m.ChainView(
         installation=state.convened.installation,
         session=session_id,
-        headers=[header_of(line) for line in lines[: state.seq]],
+        headers=[header_of(entry) for entry in lines[: state.seq]],
         head=session.head(state),
     )
 

@@ -57,13 +57,13 @@ def last_recorder_facts(conn: Connection, session_id: str) -> RecorderFacts | No
 
 def recorder_facts(statement: str, received_at: datetime) -> RecorderFacts:
     """A statement of the recorder as the law reads it."""
-    said = json.loads(statement)
+    parsed = json.loads(statement)
     tracks = tuple(
         TrackFact(person_of(t["participant"]), t["source"], t["muted"], t["fresh"])
-        for t in said["tracks"]
+        for t in parsed["tracks"]
     )
-    problem = said.get("problem", "")
-    return RecorderFacts(received_at, said["state"], tracks, said["disk_free"], problem)
+    problem = parsed.get("problem", "")
+    return RecorderFacts(received_at, parsed["state"], tracks, parsed["disk_free"], problem)
 
 
 def person_of(identity: str) -> str:
@@ -78,7 +78,7 @@ def _people(devices: Iterable[presence.Device]) -> dict[str, PersonConnection]:
         lines = {seen.line, device.line}
         people[device.person] = PersonConnection(
             seen.devices + 1,
-            next(line for line in _BEST if line in lines or line == "none"),
+            next(quality for quality in _BEST if quality in lines or quality == "none"),
             seen.microphone or device.microphone,
             seen.camera or device.camera,
         )

@@ -40,7 +40,7 @@ def code_hash(code: str) -> str:
 async def create_pairing_code(call: Call) -> m.RoomPairing:
     """A one-time code that makes a device the meeting room's camera and microphone."""
     services, session_id = call.services, call.path["session_id"]
-    state, person = await _keeper(call)
+    state, person = await _require_chair_or_secretary(call)
     if state.convened.one_room:
         raise Unlawful("one_room")
     if state.convened.mode != "hybrid":
@@ -49,7 +49,7 @@ async def create_pairing_code(call: Call) -> m.RoomPairing:
         raise Unlawful("media_not_open")
     device = services.new_id()
     code = f"{int(services.keys.mac('pairing', device.encode())[:12], 16) % 10**8:08d}"
-    expires, giver = call.now + PAIRING_CODE_TTL, call.actor
+    expires, actor = call.now + PAIRING_CODE_TTL, call.actor
     row = {
         "id": device,
         "session_id": session_id,
@@ -59,14 +59,14 @@ async def create_pairing_code(call: Call) -> m.RoomPairing:
     }
 
     def add(conn: Connection) -> None:
-        access_grants.require_recent_factor(conn, giver)
+        access_grants.require_recent_factor(conn, actor)
         store.add_pairing(conn, row, call.now)
 
     await services.database.write(add)
     return m.RoomPairing(code=f"{code[:4]} {code[4:]}", expires_at=expires)
 
 
-async def _keeper(call: Call) -> tuple[State, str]:
+async def _require_chair_or_secretary(call: Call) -> tuple[State, str]:
     """The session, for its chair or secretary. Raises Unlawful for anybody else."""
     session = session_service(call.services)
     person = await session.person(call.path["session_id"], call.principal)
@@ -77,7 +77,7 @@ async def _keeper(call: Call) -> tuple[State, str]:
 
 async def list_hall_devices(call: Call) -> m.PairedRooms:
     """The paired hall devices, and who paired each."""
-    state, _ = await _keeper(call)
+    state, _ = await _require_chair_or_secretary(call)
     rows = await call.services.database.read(store.paired_rooms, call.path["session_id"])
     return m.PairedRooms(
         devices=[
@@ -90,7 +90,7 @@ async def list_hall_devices(call: Call) -> m.PairedRooms:
 
 async def unpair_hall_device(call: Call) -> Done:
     """Unpairs the device: its key stops working and it leaves the room within seconds."""
-    await _keeper(call)
+    await _require_chair_or_secretary(call)
     session_id, device = call.path["session_id"], call.path["device_id"]
     if not await call.services.database.write(store.end_pairing, session_id, device, call.now):
         raise NotFound

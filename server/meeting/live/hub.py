@@ -39,13 +39,13 @@ from server.store.meeting import sessions as store
 TICK_SECONDS = 0.5  # seconds
 CONTEXT_EVERY_TICKS = 2  # turns
 LEASES_EVERY_TICKS = 5  # turns
-LEASES_OVERDUE = 3.5  # seconds, from which they are renewed out of turn
+LEASES_OVERDUE = 3.5  # seconds after which leases are renewed out of schedule
 ROSTER_EVERY = 4.0  # seconds, until the opening: leaders change it by hand
 POLL_HEADS_EVERY_TICKS = (
-    10  # turns between looks at other processes' events while they tell us themselves
+    10  # turns between polls for other processes' events while notifications work
 )
 IDLE_CHECK_SECONDS = 30.0  # while idle, in case a notification was lost
-LISTEN_RETRY_SECONDS = 1.0  # seconds after the line to the database was lost
+LISTEN_RETRY_SECONDS = 1.0  # seconds after the connection to the database was lost
 log = structlog.get_logger()
 
 
@@ -68,7 +68,7 @@ class SessionSubscription:
 
 
 @dataclass(slots=True)
-class _Seen:
+class _ObservedContext:
     around: ViewContext
     clock: tuple[object, ...]  # what the passing of time alone has changed
     roster_at: float = 0.0  # monotonic: when it was last compared with the convening
@@ -87,7 +87,7 @@ class SessionHub:
         self._clock = clock
         self._watches: dict[str, set[SessionSubscription]] = {}
         self._devices: dict[tuple[str, str, str], DeviceHeartbeat] = {}
-        self._seen: dict[str, _Seen] = {}
+        self._seen: dict[str, _ObservedContext] = {}
         self._versions: dict[str, int] = {}  # of the views of watched sessions
         self._tasks: list[asyncio.Task[None]] = []
         self._renewed = 0.0  # monotonic
@@ -97,7 +97,7 @@ class SessionHub:
         self._woken = False  # during the current tick
         self.unwatched: Callable[[str], None] = lambda _session_id: None
         self.serving_since = clock()
-        self.lapsed: Callable[[str], Awaitable[None]] = _nothing  # has nobody to preside any more
+        self.lapsed: Callable[[str], Awaitable[None]] = _no_op  # has nobody to preside any more
 
     def start(self) -> None:
         parts = (self._run, self._listen, self._keep_leases)
@@ -130,13 +130,13 @@ class SessionHub:
 
     @contextlib.contextmanager
     def subscribe(self, session_id: str) -> Iterator[SessionSubscription]:
-        watch = SessionSubscription(session_id)
-        self._watches.setdefault(session_id, set()).add(watch)
+        subscription = SessionSubscription(session_id)
+        self._watches.setdefault(session_id, set()).add(subscription)
         self.wake()
         try:
-            yield watch
+            yield subscription
         finally:
-            self._watches[session_id].discard(watch)
+            self._watches[session_id].discard(subscription)
             if not self._watches[session_id]:
                 del self._watches[session_id]
                 self._seen.pop(session_id, None)
@@ -149,8 +149,8 @@ class SessionHub:
     def notify_subscribers(self, session_id: str) -> None:
         self.wake()
         self._versions[session_id] = self.version(session_id) + 1
-        for watch in self._watches.get(session_id, ()):
-            watch.dirty.set()
+        for subscription in self._watches.get(session_id, ()):
+            subscription.dirty.set()
 
     def notify_one_or_all(self, session_id: str | None) -> None:
         """Notifies the subscribers of one session, or of all if it is None."""
@@ -206,7 +206,7 @@ class SessionHub:
         await self._database.write(presence.drop_person, session_id, person)
 
     async def _run(self) -> None:
-        turn, told = 0, ""
+        turn, logged_trouble = 0, ""
         while True:
             started = time.monotonic()
             turn += 1
@@ -218,8 +218,10 @@ class SessionHub:
             except Exception as error:  # no fault must end the watching
                 log.error("hub_turn_failed", exc_info=error)
             # While nothing can be written the log cannot say that the recorder has stopped.
-            if self._database.trouble != told or (told and turn % CONTEXT_EVERY_TICKS == 0):
-                told = self._database.trouble
+            if self._database.trouble != logged_trouble or (
+                logged_trouble and turn % CONTEXT_EVERY_TICKS == 0
+            ):
+                logged_trouble = self._database.trouble
                 self.notify_one_or_all(None)
             if idle and self._may_idle():
                 self._active.clear()
@@ -269,9 +271,9 @@ class SessionHub:
             await self._gather_all(watched)
         if turn % LEASES_EVERY_TICKS == 0:
             await self._renew_all()
-            if going_on := await self._database.write(_going_on):
-                await self._look_at_all(sorted(going_on))
-            return not going_on
+            if active_ids := await self._database.write(_active_sessions):
+                await self._look_at_all(sorted(active_ids))
+            return not active_ids
         return False
 
     async def _look_at_all(self, session_ids: list[str]) -> None:
@@ -305,17 +307,17 @@ class SessionHub:
         now = time.monotonic()
         leases = []
         for session_id, person, device in keys:
-            heard = self._devices.get((session_id, person, device))
-            if heard is not None:
-                age = timedelta(seconds=now - heard.at)
+            heartbeat = self._devices.get((session_id, person, device))
+            if heartbeat is not None:
+                age = timedelta(seconds=now - heartbeat.at)
                 leases.append(
                     presence.Lease(
                         session_id,
                         person,
                         device,
-                        heard.line,
-                        heard.microphone,
-                        heard.camera,
+                        heartbeat.line,
+                        heartbeat.microphone,
+                        heartbeat.camera,
                         age,
                     )
                 )
@@ -335,15 +337,15 @@ class SessionHub:
             before = known.get(state.session)
             if self._seen.get(state.session) is before:  # else something newer is there by now
                 after = await self._note(self.log.cached(state.session) or state, around)
-                if before is None or _shown(after) != _shown(before):
+                if before is None or _visible_context(after) != _visible_context(before):
                     self.notify_subscribers(state.session)
 
-    async def _gather(self, session_id: str) -> _Seen:
+    async def _gather(self, session_id: str) -> _ObservedContext:
         state = self.log.cached(session_id) or await self.log.state(session_id)
         found = await self._database.read(load_view_context, session_id, state.stage in ENDED)
         return await self._note(state, found)
 
-    async def _note(self, state: State, found: ViewContext) -> _Seen:
+    async def _note(self, state: State, found: ViewContext) -> _ObservedContext:
         now = self._clock()
         changed, roster_at = await self._recounted(state)
         around = replace(
@@ -353,7 +355,9 @@ class SessionHub:
             serving_since=self.serving_since,
             room_code=self._room_code(state, now),
         )
-        seen = _Seen(around, _by_clock(state, around.facts(), now), roster_at)
+        seen = _ObservedContext(
+            around, _time_dependent_state(state, around.facts(), now), roster_at
+        )
         if state.session in self._watches:
             self._seen[state.session] = seen
         return seen
@@ -373,14 +377,14 @@ class SessionHub:
         return room_code(self._keys, state.session, now)
 
 
-def _shown(seen: _Seen) -> tuple[object, ...]:
+def _visible_context(seen: _ObservedContext) -> tuple[object, ...]:
     """The part of the context that views show: no checkpoint time, no disk space."""
-    said = seen.around.recorder
-    drawn = (said.state, len(said.tracks)) if said else None
+    recorder_status = seen.around.recorder
+    drawn = (recorder_status.state, len(recorder_status.tracks)) if recorder_status else None
     return (replace(seen.around, recorder=None), drawn, seen.clock)
 
 
-def _by_clock(state: State, facts: ExternalFacts, now: datetime) -> tuple[object, ...]:
+def _time_dependent_state(state: State, facts: ExternalFacts, now: datetime) -> tuple[object, ...]:
     """What on a screen changes with time alone: the recorder, the chair, the hour."""
     obstacle = recording.recording_obstacle(state, facts, now)
     turns = tuple(
@@ -390,11 +394,11 @@ def _by_clock(state: State, facts: ExternalFacts, now: datetime) -> tuple[object
     early = state.stage in GATHERING and now < may_open_at(state)
     lapse = leaderless_deadlines(state)
     late = () if lapse is None else (now >= lapse.since, now >= lapse.secretary_at)
-    hindered = obstacle and (obstacle.code, obstacle.params.get("name"))
-    return (hindered, turns, early, late)
+    obstacle_key = obstacle and (obstacle.code, obstacle.params.get("name"))
+    return (obstacle_key, turns, early, late)
 
 
-async def _nothing(_session_id: str) -> None:
+async def _no_op(_session_id: str) -> None:
     pass
 
 
@@ -402,15 +406,18 @@ def _signs(conn: Connection, session_id: str) -> Callable[[State, datetime], lis
     """A function that derives log events from the current leases and the last checkpoint."""
     alive = frozenset(device.person for device in presence.devices(conn, [session_id]))
     last = store.last_checkpoint(conn, session_id)
-    heard = last.received_at if last else None
+    last_checkpoint_at = last.received_at if last else None
 
     def decide(state: State, now: datetime) -> list[system.Event]:
-        return [*system.presence_events(state, alive, now), *system.silence(state, heard, now)]
+        return [
+            *system.presence_events(state, alive, now),
+            *system.silence(state, last_checkpoint_at, now),
+        ]
 
     return decide
 
 
-def _going_on(conn: Connection) -> set[str]:
+def _active_sessions(conn: Connection) -> set[str]:
     """The sessions whose presence must be reconciled. Also deletes expired leases."""
     with_leases = presence.sessions_with_leases(conn)
     presence.reap(conn)

@@ -33,7 +33,7 @@ RECONCILE_INTERVAL = 3.0  # seconds; a removed member's old token is good for no
 IDLE_INTERVAL = 30.0  # seconds, while no session is running or watched and the engine has no room
 ENGINE_TIMEOUT = 10.0  # seconds after which an engine counts as hung
 ENGINE_RETRY_INTERVAL = (
-    0.5  # seconds between two looks for an engine that is down: it comes back knowing nobody
+    0.5  # seconds between probes of an engine that is down: it restarts without participants
 )
 LISTING_TTL = timedelta(seconds=6)  # older listings say nothing about who publishes
 RECORDER = "recorder"  # identity of the hidden subscriber
@@ -101,14 +101,14 @@ def _token(config: Config, identity: str, grants: api.VideoGrants, life: timedel
 class AuthorisedDevices:
     """The devices that may be in the media room, if the log admits their owner."""
 
-    members: frozenset[str]  # identities `<person>.<device>` of living sign-ins
+    members: frozenset[str]  # identities `<person>.<device>` of active sign-ins
     rooms: Mapping[str, str | None]  # paired devices of the meeting room, and who paired them
 
 
 def load_authorised_devices(conn: Connection, session_id: str, now: datetime) -> AuthorisedDevices:
-    living = sessions.active_sign_ins(conn, session_id, now)
+    active = sessions.active_sign_ins(conn, session_id, now)
     return AuthorisedDevices(
-        frozenset(f"{person}.{device_id_of(sign_in_id)}" for person, sign_in_id in living),
+        frozenset(f"{person}.{device_id_of(sign_in_id)}" for person, sign_in_id in active),
         {row.id: row.person for row in sessions.paired_rooms(conn, session_id)},
     )
 
@@ -256,7 +256,7 @@ class MediaReconciler:
                 try:
                     await self._keep(self._api, name, await self._log.state(name))
                 except api.ServerError as error:
-                    # The engine answers, so that the other rooms can be kept all the same.
+                    # The engine answers, so the other rooms can still be reconciled.
                     refused.add(name)
                     if name not in self._refused:
                         log.warning("media_room", room=name, reason=error.code)
@@ -275,7 +275,7 @@ class MediaReconciler:
                     identity=person.identity,
                     revoke_token_ts=int(self._clock().timestamp()),  # all that it has by now
                 )
-                with _gone_meanwhile():
+                with _ignore_departed_participant():
                     await engine.room.remove_participant(who)
         sending = frozenset(
             (person_of(p.identity), source)
@@ -310,7 +310,7 @@ class MediaReconciler:
                             track_sid=track.sid,
                             muted=True,
                         )
-                        with _gone_meanwhile():
+                        with _ignore_departed_participant():
                             await engine.room.mute_published_track(muting)
         self._orders = [order for order in self._orders if order not in mine]
 
@@ -318,10 +318,10 @@ class MediaReconciler:
 def _http(url: str) -> aiohttp.ClientSession:
     secure = url.startswith("https")
     connector = aiohttp.TCPConnector(ssl=tls_context(url) if secure else True)
-    return aiohttp.ClientSession(connector=connector, middlewares=(_in_time,))
+    return aiohttp.ClientSession(connector=connector, middlewares=(_timeout_middleware,))
 
 
-async def _in_time(
+async def _timeout_middleware(
     request: aiohttp.ClientRequest, send: aiohttp.ClientHandlerType
 ) -> aiohttp.ClientResponse:
     """Applies a timeout per request; `livekit-api` disables that of the HTTP session."""
@@ -332,7 +332,7 @@ async def _in_time(
 
 
 @contextlib.contextmanager
-def _gone_meanwhile() -> Iterator[None]:
+def _ignore_departed_participant() -> Iterator[None]:
     """Ignores the error for a participant who left after the listing."""
     try:
         yield

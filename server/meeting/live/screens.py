@@ -10,16 +10,16 @@ from dataclasses import dataclass, field
 
 from server.session.view.editions import ViewVersion
 
-MIN_PAUSE = 0.1  # seconds: at most ten editions a second
+MIN_PAUSE = 0.1  # seconds: at most ten view versions a second
 PAUSE_PER_COST = (
-    4  # what the last editions took to make and send is followed by this many times the pause
+    4  # the pause is this many times what the last view versions took to build and send
 )
 MAX_PAUSE = 1.0  # seconds: however many there are, the pause is no longer than this
 MAX_BACKPRESSURE_WAIT = 2.0  # seconds more, at most, while requests queue
 
 
 @dataclass(slots=True)
-class _Shown:
+class _CachedView:
     edition: ViewVersion | None = None
     at: float = 0.0  # monotonic
     lock: asyncio.Lock = field(default_factory=asyncio.Lock)
@@ -41,7 +41,7 @@ class ViewThrottle:
         self._version = version
         self._make = make
         self._crowded = crowded
-        self._shown: dict[str, _Shown] = {}
+        self._shown: dict[str, _CachedView] = {}
 
     async def newest(self, session_id: str) -> ViewVersion:
         """The view version with all changes so far.
@@ -49,7 +49,7 @@ class ViewThrottle:
         It waits if the last one is too recent, so that building and sending views leaves most
         of the process's time to commands.
         """
-        shown = self._shown.setdefault(session_id, _Shown())
+        shown = self._shown.setdefault(session_id, _CachedView())
         async with shown.lock:
             last = shown.edition
             if last is not None and last.number == self._version(session_id):
@@ -68,10 +68,10 @@ class ViewThrottle:
             await asyncio.sleep(MIN_PAUSE)
 
     def _pause(self) -> float:
-        """By the cost of all sessions that were shown lately: they share one process."""
+        """The pause, from the cost of all recently shown sessions: they share one process."""
         since = time.monotonic() - MAX_PAUSE
-        lately = (s.edition.cost for s in self._shown.values() if s.edition and s.at >= since)
-        return min(MAX_PAUSE, max(MIN_PAUSE, PAUSE_PER_COST * sum(lately)))
+        recent = (s.edition.cost for s in self._shown.values() if s.edition and s.at >= since)
+        return min(MAX_PAUSE, max(MIN_PAUSE, PAUSE_PER_COST * sum(recent)))
 
     def forget(self, session_id: str) -> None:
         """Drops the cached version of a session that has no subscribers left."""

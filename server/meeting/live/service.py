@@ -53,7 +53,7 @@ from server.store.meeting import sessions as store
 from voting.errors import VotingError
 from voting.signing import PublicKey, statement_hash, to_base64url
 
-# Those who are not there must hear of these as well.
+# Absent members are notified of these commands too.
 ENDING_COMMANDS = ("adjourn", "abandon", "end-leaderless")
 
 
@@ -83,7 +83,7 @@ class SessionService:
         self._clock = clock
         self._new_id = new_id
         self._heads: dict[str, m.Head] = {}  # the last one signed of each session
-        self._said: dict[str, RecorderFacts] = {}  # by the recorder, also what could not be kept
+        self._said: dict[str, RecorderFacts] = {}  # latest recorder status, even if unstored
 
     async def start(self) -> None:
         self.hub.start()
@@ -116,18 +116,18 @@ class SessionService:
     async def _edition(self, session_id: str, number: int) -> ViewVersion:
         state = self.log.cached(session_id) or await self.log.state(session_id)
         around = await self._around(session_id)
-        begun = time.perf_counter()
+        started_at = time.perf_counter()
         parts = SharedViewParts(state, around, self._clock(), self.head(state))
         lines = partial(self.log.cached_entries, session_id)
-        return ViewVersion(number, parts, lines, time.perf_counter() - begun)
+        return ViewVersion(number, parts, lines, time.perf_counter() - started_at)
 
     async def _around(self, session_id: str) -> ViewContext:
         around = await self.hub.view_context(session_id)
         sending = self.media.unmuted_sources(session_id)
-        said = [one for one in (around.recorder, self._said.get(session_id)) if one]
+        live_reports = [one for one in (around.recorder, self._said.get(session_id)) if one]
         return replace(
             around,
-            recorder=max(said, key=lambda one: one.at, default=None),
+            recorder=max(live_reports, key=lambda one: one.at, default=None),
             switched_on=sending,
             media_down=self.media.down,
             trouble=self._database.trouble,
@@ -141,7 +141,7 @@ class SessionService:
         return head
 
     async def headers(self, session_id: str, after_seq: int = 0) -> list[m.EventHeader]:
-        return [header_of(line) for line in await self.log.entries(session_id, after_seq)]
+        return [header_of(entry) for entry in await self.log.entries(session_id, after_seq)]
 
     def subscribe(self, session_id: str) -> AbstractContextManager[SessionSubscription]:
         """While this is entered, its `dirty` is set whenever the session's views may change."""
@@ -170,9 +170,9 @@ class SessionService:
         def tell(conn: Connection, state: State) -> None:
             notify_session_ending(conn, Actor(caller.account_id, now, self._new_id), state)
 
-        beside = tell if command in ENDING_COMMANDS else None  # which would keep it from company
+        beside = tell if command in ENDING_COMMANDS else None  # a hook prevents batching
         done = await self.log.append(session_id, actor, body.command_id, now, decided, beside)
-        self.media.apply_events(session_id, [line.logged().event for line in done.lines])
+        self.media.apply_events(session_id, [entry.logged().event for entry in done.lines])
         if isinstance(body, cm.RemovePerson | cm.NoteStanding):
             await self.hub.drop_leases(session_id, body.person)
         seq = done.state.commands.get(key) or _standing_seq(done.state, actor, body)
@@ -200,7 +200,7 @@ class SessionService:
             good = await self._room_code_good(known.session, body.code, caller, now)
         facts, asks = ExternalFacts(), LAWS[command].asks
         if asks:
-            facts = await self._database.read(_asked, asks, known)
+            facts = await self._database.read(_external_facts, asks, known)
         return replace(
             facts,
             factor_at=caller.factor_at,
@@ -220,11 +220,11 @@ class SessionService:
         return good
 
     def _ack(self, session_id: str, seq: int, body: Command) -> m.Ack:
-        line = self.log.cached_entries(session_id, seq - 1, seq)[0]
+        entry = self.log.cached_entries(session_id, seq - 1, seq)[0]
         subject = body.command_id
         if isinstance(body, cm.CastBallot):
             subject = statement_hash(body.ballot.model_dump())
-        return sign_ack(self.keys, line, subject)
+        return sign_ack(self.keys, entry, subject)
 
     async def certify_device_key(
         self, session_id: str, body: m.DeviceKeyBody, caller: Principal, now: datetime
@@ -257,7 +257,7 @@ class SessionService:
         done = await self.log.append(session_id, person, None, now, decided)
         certificate = done.state.members[person].certificate(key.key_id)
         assert certificate is not None
-        kept = {
+        values = {
             "key_id": key.key_id,
             "session_id": session_id,
             "member_id": caller.member_id,
@@ -266,11 +266,11 @@ class SessionService:
             "label": body.label,
             "certified_at": certificate.at,
         }
-        await self._database.write(store.add_device_key, kept)
+        await self._database.write(store.add_device_key, values)
         await self.hub.gather_now(session_id)
         return sign_device_certificate(self.keys, done.state, person, certificate)
 
-    # ---- what other parts of the application tell
+    # ---- input from other parts of the application
 
     async def _end_leaderless(self, session_id: str) -> None:
         """Ends it without a resolution, unless somebody entitled to the chair came meanwhile."""
@@ -284,7 +284,7 @@ class SessionService:
                 notify_session_ending(conn, Actor(None, now, self._new_id), state)
 
         done = await self.log.append(session_id, e.SYSTEM, None, now, decided, tell)
-        self.media.apply_events(session_id, [line.logged().event for line in done.lines])
+        self.media.apply_events(session_id, [entry.logged().event for entry in done.lines])
 
     async def revoke_keys(
         self,
@@ -340,7 +340,7 @@ class SessionService:
         done = await self.log.append(
             session_id, actor, None, now, lambda state, _: decided(state, actor), beside
         )
-        self.media.apply_events(session_id, [line.logged().event for line in done.lines])
+        self.media.apply_events(session_id, [entry.logged().event for entry in done.lines])
         await self.hub.gather_now(session_id)
         return done.state
 
@@ -353,12 +353,12 @@ class SessionService:
         body: bytes = b"",
         signature: str = "",
     ) -> None:
-        """Keeps a statement of the recorder as posted, and logs what it changes.
+        """Stores a statement of the recorder as posted, and logs what it changes.
 
         `body` are the bytes that the recorder signed.
         """
         posted = body or checkpoint.model_dump_json().encode()
-        kept = {
+        values = {
             "session_id": session_id,
             "received_at": now,
             "seq": checkpoint.seq,
@@ -369,7 +369,7 @@ class SessionService:
         }
         facts = recorder_facts(posted.decode(), now)
         self._said[session_id] = facts
-        await self._database.write(store.add_checkpoint, kept)
+        await self._database.write(store.add_checkpoint, values)
         point, gaps = checkpoint_events(checkpoint, hashlib.sha256(posted).hexdigest(), key_id)
 
         def decided(state: State, _now: datetime) -> Events:
@@ -382,7 +382,7 @@ class SessionService:
     ) -> bool:
         """Logs head-witnessed, recording-finished, report-sealed, report-received.
 
-        False when the log has it already or need not hear it so often. Raises Unlawful when it
+        False when the log has it already or does not need it so often. Raises Unlawful when it
         contradicts the log, ValueError for a malformed payload.
         """
         event = e.from_data(event_type, payload)
@@ -404,12 +404,12 @@ def session_service(services: Services) -> SessionService:
     return services.session
 
 
-def _asked(conn: Connection, asks: frozenset[Lookup], state: State) -> ExternalFacts:
+def _external_facts(conn: Connection, asks: frozenset[Lookup], state: State) -> ExternalFacts:
     """What a law asks beside the log."""
     facts = ExternalFacts()
     if Lookup.RECORDING in asks:
-        said = last_recorder_facts(conn, state.session)
-        facts = replace(facts, recorder=said)
+        recorder_status = last_recorder_facts(conn, state.session)
+        facts = replace(facts, recorder=recorder_status)
     if Lookup.ROSTER in asks:
         facts = replace(facts, changed=roster_changes_since_convening(conn, state))
     if Lookup.EXCUSES in asks:
@@ -418,7 +418,7 @@ def _asked(conn: Connection, asks: frozenset[Lookup], state: State) -> ExternalF
 
 
 def _standing_seq(state: State, actor: str, body: Any) -> int:
-    """Where that which a command asked for already stands; the head if nowhere in particular."""
+    """The seq of the entry that already holds the command's effect, or else the head."""
     if isinstance(body, cm.CastBallot):
         motion = state.motions[body.ballot.motion]
         return motion.ballots[actor].seq

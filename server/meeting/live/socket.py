@@ -28,8 +28,8 @@ HEARTBEAT_INTERVAL = 5.0  # seconds
 MIN_RENEWAL_INTERVAL = (
     1.0  # seconds between leases written out of turn, however often a device flickers
 )
-HEARTBEAT_TIMEOUT = 20.0  # seconds without a word from the device: the line is dead
-SLOW_SEND_SECONDS = 0.02  # seconds: a send that took longer waited for the line and cost us nothing
+HEARTBEAT_TIMEOUT = 20.0  # seconds without a message from the device: the connection is dead
+SLOW_SEND_SECONDS = 0.02  # seconds: a send that took longer waited for the network and used no CPU
 CLOSE_REMOVED = 4403  # close codes: as HTTP 403
 CLOSE_TIMED_OUT = 4408
 
@@ -41,7 +41,7 @@ class Beat(Model):
     camera: bool = False
 
 
-_BEAT = TypeAdapter(Beat)
+_HEARTBEAT_ADAPTER = TypeAdapter(Beat)
 
 
 async def serve_websocket(call: Call, socket: WebSocket, service: SessionService) -> None:
@@ -69,7 +69,7 @@ class LiveConnection:
         self.heard = DeviceHeartbeat(time.monotonic())
         self.shown: ViewVersion | None = None
         self.shown_as = viewer
-        self.sending = asyncio.Lock()  # beats and updates share one socket
+        self.sending = asyncio.Lock()  # heartbeats and updates share one socket
 
     async def run(self) -> None:
         device = device_id_of(self.viewer.sign_in_id or "")
@@ -104,18 +104,18 @@ class LiveConnection:
         written, bucket = time.monotonic(), None
         while True:
             bucket, wait = take_token(bucket, SOCKET_MESSAGE_RATE, time.monotonic())
-            if wait:  # nothing more is read from a device that says so much
+            if wait:  # backpressure: stop reading from a device that sends too much
                 await asyncio.sleep(wait)
             message = await self.socket.receive()
             if message["type"] == "websocket.disconnect":
                 return
             try:
-                beat = _BEAT.validate_json(message.get("text") or "")
+                heartbeat = _HEARTBEAT_ADAPTER.validate_json(message.get("text") or "")
             except ValidationError:
-                continue  # a newer page may say more than we know
-            told = (beat.line, beat.microphone, beat.camera)
-            changed = told != (self.heard.line, self.heard.microphone, self.heard.camera)
-            self.heard.line, self.heard.microphone, self.heard.camera = told
+                continue  # a newer page may send unknown messages
+            device_state = (heartbeat.line, heartbeat.microphone, heartbeat.camera)
+            changed = device_state != (self.heard.line, self.heard.microphone, self.heard.camera)
+            self.heard.line, self.heard.microphone, self.heard.camera = device_state
             self.heard.at = now = time.monotonic()
             at_once = changed and now - written >= MIN_RENEWAL_INTERVAL
             written = now if at_once else written
@@ -140,20 +140,20 @@ class LiveConnection:
         `_send` checks too, because a view version from after the removal may be ready before
         this task runs.
         """
-        with self.service.subscribe(self.session) as watch:
+        with self.service.subscribe(self.session) as subscription:
             while True:
-                await watch.dirty.wait()
-                watch.dirty.clear()
+                await subscription.dirty.wait()
+                subscription.dirty.clear()
                 state = self.service.log.cached(self.session)
                 if state is not None and self._removed(state):
                     return CLOSE_REMOVED
 
     async def _send(self) -> int:
-        with self.service.subscribe(self.session) as watch:
-            watch.dirty.set()
+        with self.service.subscribe(self.session) as subscription:
+            subscription.dirty.set()
             while True:
-                await watch.dirty.wait()
-                watch.dirty.clear()
+                await subscription.dirty.wait()
+                subscription.dirty.clear()
                 edition = await self.service.screens.newest(self.session)
                 if self._removed(edition.state):
                     return CLOSE_REMOVED
@@ -177,8 +177,8 @@ class LiveConnection:
         state = edition.state
         after = self.socket.query_params.get("after", "")
         since = int(after) if after.isdecimal() and len(after) < 10 else state.seq - 1
-        # A device that has seen more than there is, or other lines, must be told the whole log
-        # from where it stands: it finds the break itself, and never takes our word for it.
+        # A device that has seen more than there is, or other entries, must be sent the whole log
+        # from its position: it detects the break itself instead of trusting the server.
         first = max(0, min(since, state.seq - 1))
         if after and state.ledger.head_hash(since) != self.socket.query_params.get("hash"):
             first = 0
@@ -186,8 +186,8 @@ class LiveConnection:
 
     async def _say(self, text: str, edition: ViewVersion | None = None) -> None:
         async with self.sending:
-            begun = time.perf_counter()
+            started_at = time.perf_counter()
             await self.socket.send_text(text)
-            took = time.perf_counter() - begun
+            took = time.perf_counter() - started_at
             if edition is not None and took < SLOW_SEND_SECONDS:
                 edition.cost += took

@@ -62,7 +62,7 @@ class _PendingCommand:
     answer: asyncio.Future[AppendResult]
 
     def end(self, outcome: AppendResult | Exception) -> None:
-        if self.answer.done():  # whoever asked has gone away
+        if self.answer.done():  # the caller was cancelled
             return
         if isinstance(outcome, Exception):
             self.answer.set_exception(outcome)
@@ -75,7 +75,7 @@ class SessionLog:
 
     def __init__(self, database: Database, changed: Callable[[str], None]) -> None:
         self._database = database
-        self._changed = changed  # called with the session id after each growth
+        self._changed = changed  # called with the session id after each append
         self._hot: dict[str, CachedLog] = {}
 
     async def state(self, session_id: str) -> State:
@@ -118,25 +118,25 @@ class SessionLog:
         """Decides on the fresh fold and appends, again if another writer came first.
 
         `decide` may raise; then nothing was written. `beside` writes what belongs to the same
-        transaction. When this returns, the lines are durable.
+        transaction. When this returns, the entries are durable.
         """
         hot = self._find(session_id)
         answer: asyncio.Future[AppendResult] = asyncio.get_running_loop().create_future()
         hot.waiting.append(_PendingCommand(actor, command, now, decide, beside, answer))
         if hot.writing is None:
-            # Not in the caller's task: others' commands must not end when this caller goes away.
+            # Not in the caller's task: others' commands must not end when this caller is cancelled.
             hot.writing = asyncio.create_task(self._write_waiting(hot))
         return await answer
 
     async def _write_waiting(self, hot: CachedLog) -> None:
         while hot.waiting:
             async with hot.lock:
-                together = _together(hot.waiting)
+                together = _next_batch(hot.waiting)
                 try:
                     await self._write(hot, together)
                 except Exception as error:
-                    for wish in together:
-                        wish.end(error)
+                    for pending in together:
+                        pending.end(error)
         hot.writing = None
 
     async def _write(self, hot: CachedLog, wishes: list[_PendingCommand]) -> None:
@@ -144,8 +144,8 @@ class SessionLog:
             state = await self._catch_up(hot)
             lines: list[Entry] = []
             outcomes: list[AppendResult | Exception] = []
-            for wish in wishes:
-                outcome = _outcome(state, wish)
+            for pending in wishes:
+                outcome = _outcome(state, pending)
                 outcomes.append(outcome)
                 if isinstance(outcome, AppendResult):
                     state = outcome.state
@@ -156,8 +156,8 @@ class SessionLog:
                 except store.HeadMoved:
                     continue
                 self._grown(hot, lines, state)
-            for wish, outcome in zip(wishes, outcomes, strict=True):
-                wish.end(outcome)
+            for pending, outcome in zip(wishes, outcomes, strict=True):
+                pending.end(outcome)
             return
         raise Unavailable("log_busy")
 
@@ -177,14 +177,14 @@ class SessionLog:
                 raise NotFound
             if head[0] != 0:
                 raise Conflict("already_convened")
-            line = _line(session_id, 1, GENESIS, first, actor, None, to_millisecond(now))
-            state = initial_state(session_id, line.logged())
+            entry = _salted_entry(session_id, 1, GENESIS, first, actor, None, to_millisecond(now))
+            state = initial_state(session_id, entry.logged())
             try:
-                await self._database.write(_append, state, [line], beside)
+                await self._database.write(_append, state, [entry], beside)
             except store.HeadMoved:
                 raise Conflict("already_convened") from None
-            self._grown(hot, [line], state)
-            return AppendResult(state, (line,))
+            self._grown(hot, [entry], state)
+            return AppendResult(state, (entry,))
 
     def is_behind(self, session_id: str, seq: int) -> bool:
         """Whether the session is cached here and the cache has not reached `seq`."""
@@ -211,10 +211,10 @@ class SessionLog:
 
     async def _catch_up(self, hot: CachedLog) -> State:
         seq = hot.state.seq if hot.state else 0
-        lines = await self._database.read(_news, hot.session, seq)
+        lines = await self._database.read(_new_entries, hot.session, seq)
         state = hot.state
-        for line in lines:
-            logged = line.logged()
+        for entry in lines:
+            logged = entry.logged()
             state = initial_state(hot.session, logged) if state is None else apply(state, logged)
         if state is None:
             raise NotFound
@@ -228,7 +228,7 @@ class SessionLog:
         self._changed(hot.session)
 
 
-def _news(conn: Connection, session_id: str, seq: int) -> list[Entry]:
+def _new_entries(conn: Connection, session_id: str, seq: int) -> list[Entry]:
     head = store.head(conn, session_id)
     if head is None or head[0] == seq:
         return []
@@ -241,7 +241,7 @@ def _append(
     lines: list[Entry],
     beside: TransactionHook | None = None,
 ) -> None:
-    """The lines, and the copy of the fold that lists read."""
+    """Write the entries, and the copy of the folded state that lists read."""
     appointed = {
         "starts_at": state.starts_at,
         "place": state.place,
@@ -253,7 +253,7 @@ def _append(
         beside(conn, state)
 
 
-def _together(waiting: "deque[_PendingCommand]") -> list[_PendingCommand]:
+def _next_batch(waiting: "deque[_PendingCommand]") -> list[_PendingCommand]:
     """The next batch. A command with a transaction hook goes alone: the hook may fail."""
     found = [waiting.popleft()]
     while waiting and len(found) < MAX_BATCH and not (found[0].beside or waiting[0].beside):
@@ -269,24 +269,24 @@ def _outcome(state: State, wish: _PendingCommand) -> AppendResult | Exception:
         events = wish.decide(state, time)
         if not events:
             return AppendResult(state, ())
-        lines, new = _extended(state, events, wish.actor, wish.command, time)
+        lines, new = _apply_events(state, events, wish.actor, wish.command, time)
         return AppendResult(new, tuple(lines))
     except Exception as error:
         return error
 
 
-def _extended(
+def _apply_events(
     state: State, events: Events, actor: str, command: str | None, time: datetime
 ) -> tuple[list[Entry], State]:
     lines = []
     for event in events:
-        line = _line(state.session, state.seq + 1, state.head, event, actor, command, time)
-        lines.append(line)
-        state = apply(state, line.logged())
+        entry = _salted_entry(state.session, state.seq + 1, state.head, event, actor, command, time)
+        lines.append(entry)
+        state = apply(state, entry.logged())
     return lines, state
 
 
-def _line(
+def _salted_entry(
     session: str,
     seq: int,
     prev: str,

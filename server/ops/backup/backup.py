@@ -96,14 +96,14 @@ def restore_backup(config: Config, source: Path, passphrase_file: Path | None) -
     """Unpacks into an empty installation, checking every file; nothing is left when one fails."""
     if not is_empty(config.data_dir):
         raise BackupFailed(f"{config.data_dir} không trống; khôi phục vào một thư mục mới.")
-    # Never into a folder that the operator keeps: a root taken out there must not come back.
+    # Never into a folder that the operator maintains: a root removed there must not come back.
     trust = (config.data_dir / TRUST).resolve()
     try:
         with RestoreWriter(config.data_dir) as unpacking, open_archive(source) as archive:
             listed = archive.listed
             work = config.data_dir / ".restoring"
             folders = dict(copied_folders(config)) | {TRUST: trust}
-            # Keys first, for a mistyped passphrase not to cost hours of copying.
+            # Keys first, so that a mistyped passphrase does not cost hours of copying.
             for name in sorted(listed, key=lambda name: name != KEYS):
                 kind, _, rest = name.partition("/")
                 path = folders.get(kind, work) / (rest or name)
@@ -122,11 +122,11 @@ def restore_backup(config: Config, source: Path, passphrase_file: Path | None) -
     except (OSError, tarfile.TarError, BackupFailed) as error:
         why = explain_error(error) or str(error)
         raise BackupFailed(f"Chưa khôi phục được: {why}") from error
-    told = "" if passphrase_file and KEYS in listed else f" Chép khóa vào {config.keys_dir}."
+    hint = "" if passphrase_file and KEYS in listed else f" Chép khóa vào {config.keys_dir}."
     if trust.exists() and trust != config.signing.trust_dir:
-        told += f" {say('backup.trust', here=trust, used=config.signing.trust_dir)}"
+        hint += f" {say('backup.trust', here=trust, used=config.signing.trust_dir)}"
     asks = "" if config.demo else f" {say('copy.next', command=start_command())}"
-    return f"Đã khôi phục {len(listed)} tệp vào {config.data_dir}.{told}{asks}"
+    return f"Đã khôi phục {len(listed)} tệp vào {config.data_dir}.{hint}{asks}"
 
 
 def _mark(config: Config, made_at: datetime) -> None:
@@ -197,7 +197,7 @@ def _files(folder: Path, keys: Path | None = None, above: tuple[Path, ...] = ())
 
 
 def _add(archive: tarfile.TarFile, name: str, path: Path, listed: dict[str, str]) -> None:
-    """The file as long as it is now: a recording may be growing while we read it."""
+    """Add the file at its current length: a recording may be growing while we read it."""
     try:
         file = path.open("rb")
     except FileNotFoundError:
@@ -233,15 +233,15 @@ def _add_keys(
     deepest_first = sorted(_files(config.keys_dir), key=lambda path: -len(path.parts))
     found = {path.name: path for path in deepest_first}
     if missing := sorted(set(FILES) - found.keys()):
-        told = {"folder": config.keys_dir, "missing": ", ".join(missing)}
-        raise BackupFailed(say("backup.no_keys", **told))
+        params = {"folder": config.keys_dir, "missing": ", ".join(missing)}
+        raise BackupFailed(say("backup.no_keys", **params))
     inner = io.BytesIO()
     with tarfile.open(fileobj=inner, mode="w") as keys:
         for name, path in found.items():
             _add_bytes(keys, name, path.read_bytes())
-    sealed = encrypt_keys(passphrase_file, inner.getvalue())
-    _add_bytes(archive, KEYS, sealed)
-    listed[KEYS] = hashlib.sha256(sealed).hexdigest()
+    encrypted = encrypt_keys(passphrase_file, inner.getvalue())
+    _add_bytes(archive, KEYS, encrypted)
+    listed[KEYS] = hashlib.sha256(encrypted).hexdigest()
 
 
 def _restore_keys(config: Config, packed: bytes, unpacking: RestoreWriter) -> None:

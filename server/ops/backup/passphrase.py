@@ -18,8 +18,8 @@ MARK = "\ufeff"
 
 
 def encrypt_keys(file: Path, keys: bytes) -> bytes:
-    sealed: bytes = pyrage.passphrase.encrypt(keys, _spellings(file)[0])
-    return sealed
+    encrypted: bytes = pyrage.passphrase.encrypt(keys, _spellings(file)[0])
+    return encrypted
 
 
 def decrypt_keys(sealed: bytes, file: Path) -> bytes:
@@ -31,7 +31,7 @@ def decrypt_keys(sealed: bytes, file: Path) -> bytes:
 
 
 def _spellings(file: Path) -> list[str]:
-    """Ours first; then those of earlier versions, which took the file as it was."""
+    """Ours first; then those of earlier releases, which took the file as it was."""
     try:
         text = decode_text(file.read_bytes(), file)
     except BadSettings as error:

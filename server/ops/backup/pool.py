@@ -25,10 +25,10 @@ class BackupPool:
         """The digest if the last backup had this file as it is now, by size and time; else ''."""
         if digest := self._known.get(name, ""):
             try:
-                kept, now = self.path(digest).stat(), path.stat()
+                pooled, now = self.path(digest).stat(), path.stat()
             except FileNotFoundError:
                 return ""
-            if (kept.st_size, int(kept.st_mtime)) == (now.st_size, int(now.st_mtime)):
+            if (pooled.st_size, int(pooled.st_mtime)) == (now.st_size, int(now.st_mtime)):
                 return digest
         return ""
 

@@ -47,7 +47,7 @@ def _take_over(conn: Connection, config: Config, now: datetime) -> str:
     require_keys(conn, config)
     key_values.forget(conn, "copy")
     people.write_audit(conn, now, None, "copy.take_over", "")
-    said = say("copy.taken_over", command=start_command())
+    message = say("copy.taken_over", command=start_command())
     if titles := sessions.due(conn, now):
-        return f"{say('copy.held_meanwhile', titles='; '.join(titles))}\n{said}"
-    return said
+        return f"{say('copy.held_meanwhile', titles='; '.join(titles))}\n{message}"
+    return message

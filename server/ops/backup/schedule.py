@@ -55,12 +55,12 @@ def backups_to_keep(made: Iterable[datetime], days: int) -> set[datetime]:
 
 
 def backup_status(conn: Connection) -> BackupStatus:
-    kept = key_values.get(conn, "backup")
-    said = kept[0] if kept else {}
-    good, tried = said.get("good_at"), said.get("tried_at")
+    stored = key_values.get(conn, "backup")
+    record = stored[0] if stored else {}
+    good, tried = record.get("good_at"), record.get("tried_at")
     return BackupStatus(
         datetime.fromisoformat(good) if good else None,
-        said.get("problem", ""),
+        record.get("problem", ""),
         datetime.fromisoformat(tried) if tried else None,
     )
 
@@ -68,12 +68,12 @@ def backup_status(conn: Connection) -> BackupStatus:
 def record_outcome(conn: Connection, problem: str, now: datetime) -> None:
     """Stores the outcome of the attempt that began at `now`."""
     good_at = backup_status(conn).good_at if problem else now
-    said = {
+    fields = {
         "good_at": good_at.isoformat() if good_at else None,
         "problem": problem,
         "tried_at": now.isoformat(),
     }
-    key_values.put(conn, "backup", said, now)
+    key_values.put(conn, "backup", fields, now)
 
 
 async def back_up_when_due(services: CoreServices) -> None:
@@ -97,16 +97,16 @@ async def back_up_when_due(services: CoreServices) -> None:
         preexec_fn=background_child(),
     )
     try:
-        said = (await process.communicate())[0].decode().strip()
+        output = (await process.communicate())[0].decode().strip()
     finally:
         if process.returncode is None:
             with suppress(ProcessLookupError):
                 os.killpg(process.pid, signal.SIGTERM)  # and its pg_dump
             await process.wait()
     if process.returncode:
-        log.error("backup_failed", reason=said)
+        log.error("backup_failed", reason=output)
         if (await services.database.read(backup_status)).tried_at == last.tried_at:
-            problem = said or f"exit status {process.returncode}"  # it could not say so itself
+            problem = output or f"exit status {process.returncode}"  # it could not say so itself
             await services.database.write(record_outcome, problem[-300:], now)
     else:
-        log.info("backed_up", result=said)
+        log.info("backed_up", result=output)

@@ -24,25 +24,25 @@ from server.store.database import Connection, Database
 from server.store.schema import current, head
 
 STAMPS = ("%Y%m%d-%H%M", "%Y%m%d-%H%M%S")  # the second for another one in the same minute
-SPARE = 1024**3  # bytes that a backup leaves on its disk
+SPARE = 1024**3  # bytes that a backup leaves free on its disk
 
 
 def back_up(config: Config, now: datetime) -> str:
-    """What was done, as a sentence. Raises BackupFailed, which the alarms then tell of."""
+    """What was done, as a sentence. Raises BackupFailed, which the alarms then report."""
     if config.upkeep.backup_dir is None:
         raise BackupFailed(say("backup.no_folder"))
-    with closing(Database(config.database_url)) as database, _alone(config):
+    with closing(Database(config.database_url)) as database, _backup_lock(config):
         row = database.write_blocking(accounts.installation_row)
         if row is None:
             raise BackupFailed(say("backup.empty"))
         try:
-            said = _Series(config, database, config.upkeep.backup_dir, str(row.id)).add(now)
+            message = _Series(config, database, config.upkeep.backup_dir, str(row.id)).add(now)
         except (BackupFailed, OSError, tarfile.TarError) as error:
             why = explain_error(error) or str(error)
             database.write_blocking(record_outcome, why, now)
             raise BackupFailed(why) from error
         database.write_blocking(record_outcome, "", now)
-        return said
+        return message
 
 
 def record_manual_backup(config: Config, now: datetime) -> None:
@@ -57,7 +57,7 @@ def _note(conn: Connection, now: datetime) -> None:
 
 
 @contextmanager
-def _alone(config: Config) -> Iterator[None]:
+def _backup_lock(config: Config) -> Iterator[None]:
     with (config.data_dir / ".backup").open("w") as file:
         try:
             fcntl.flock(file, fcntl.LOCK_EX | fcntl.LOCK_NB)
@@ -86,17 +86,17 @@ class _Series:
         self._require_room(pool)
         first, second = (f"{self.name}-{now.astimezone(VIETNAM):{one}}.tar" for one in STAMPS)
         target = self.folder / (second if (self.folder / first).exists() else first)
-        said = make_backup(config, target, passphrase, pool)
+        message = make_backup(config, target, passphrase, pool)
         try:
             check_backup(target, passphrase, pool.folder)
         except BaseException:
             target.unlink()
             raise
-        if unreadable:  # told once, and only now: the old ones must not cost us a new one
+        if unreadable:  # reported once, last: a bad old backup must not prevent a new one
             aside = [path.replace(path.with_suffix(".damaged")).name for path in unreadable]
             raise BackupFailed(say("backup.old_damaged", files=", ".join(aside)))
         self._require_folders(target, earlier)
-        return f"{said} {say('backup.checked', left=self._thin(pool, now))}"
+        return f"{message} {say('backup.checked', left=self._thin(pool, now))}"
 
     def made(self) -> dict[datetime, Path]:
         """Under any other name than we gave it, a file is the operator's."""

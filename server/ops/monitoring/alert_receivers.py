@@ -33,7 +33,7 @@ class AlertReceiver(Protocol):
     async def send(
         self, found: Sequence[AlertNotification], standing: Sequence[Alarm] = ()
     ) -> None:
-        """Returns once the other side has taken it; raises whatever kept it from that."""
+        """Returns once the receiver has accepted it; raises the error otherwise."""
         ...
 
 
@@ -61,8 +61,10 @@ def format_alert(
         dated = any(isinstance(value, datetime) for value in one.alarm.params.values())
         line = say("alarm_mail.line", title=words.title, since=hour_vi(one.since))
         parts.append(f"{f'{words.title}.' if dated else line}\n{words.todo}")
-    told = {one.code for one in found}
-    if others := [describe_alarm(alarm).title for alarm in standing if alarm.code not in told]:
+    notified_codes = {one.code for one in found}
+    if others := [
+        describe_alarm(alarm).title for alarm in standing if alarm.code not in notified_codes
+    ]:
         parts.append("\n".join(say("alarm_mail.still_line", title=title) for title in others))
     parts.append(say("alarm_mail.page", url=f"{config.public_url}/quan-tri?phan=health"))
     return say(f"alarm_mail.{kind}", name=config.name), "\n\n".join(parts)
@@ -88,7 +90,7 @@ class WebhookReceiver:
             "text": f"{subject}\n\n{text}",
             "installation": self._config.name,
             "url": self._config.public_url,
-            "alarms": [_told(one) for one in found],
+            "alarms": [_alert_payload(one) for one in found],
         }
         trusted = httpx.create_ssl_context(trust_env=False)  # the public authorities
         trusted.load_default_certs()  # and those of this machine, SSL_CERT_FILE among them
@@ -122,7 +124,7 @@ class WebhookRefused(Exception):
     """The address answered, and did not take the alarm."""
 
 
-def _told(one: AlertNotification) -> dict[str, Any]:
+def _alert_payload(one: AlertNotification) -> dict[str, Any]:
     words = {"title": title_of(one), "todo": describe_alarm(one.alarm).todo if one.alarm else ""}
     urgent = one.alarm.urgent if one.alarm else False
     since = one.since.isoformat()

@@ -11,24 +11,22 @@ from typing import Literal
 
 from server.ops.condition import OF_FULL_DISK, Alarm
 
-PENDING_FOR = timedelta(
-    seconds=60
-)  # what passes sooner, a process that is started again, is no news
+PENDING_FOR = timedelta(seconds=60)  # a shorter alarm, such as a process restart, is not notified
 REPEAT_INTERVAL = timedelta(days=1)
 _BACKUPS = ("backup_none", "backup_late", "backup_bad")
-_KEPT = (  # what only the database can tell
+_DATABASE_ALARMS = (  # alarms that can be determined only from the database
     *_BACKUPS,
     *("worker_away", "scribe_away", "scribe_fails", "upload_waits", "disk_short", "alarm_unsent"),
     *("report_waiting", "committee_away", "history_differs", "archive_damaged", "overloaded"),
     *("committee_older", "cell_newer", "outbox_fault"),
 )
-# While the first stands the others are not raised, and are not over for that.
+# While the first is active the others are suppressed, but not resolved.
 HIDES = {
     "disk_full": (*OF_FULL_DISK, "disk_low", "disk_short"),
     "disk_low": ("disk_short",),
     "certificate_expired": ("certificate_soon",),
     "backup_bad": _BACKUPS,
-    "database_away": _KEPT,
+    "database_away": _DATABASE_ALARMS,
 }
 
 
@@ -64,18 +62,18 @@ def due_notifications(
     standing = {alarm.code: alarm for alarm in alarms}
     for code, alarm in standing.items():
         one = told.get(code) or AlertState(now)
-        told_at = one.told_at
-        if told_at is None and abs(now - one.since) >= PENDING_FOR:
+        notified_at = one.told_at
+        if notified_at is None and abs(now - one.since) >= PENDING_FOR:
             found.append(AlertNotification(code, "began", one.since, alarm))
-            told_at = now
-        elif told_at is not None and abs(now - told_at) >= REPEAT_INTERVAL:
+            notified_at = now
+        elif notified_at is not None and abs(now - notified_at) >= REPEAT_INTERVAL:
             found.append(AlertNotification(code, "stands", one.since, alarm))
-            told_at = now
-        after[code] = AlertState(one.since, told_at)
+            notified_at = now
+        after[code] = AlertState(one.since, notified_at)
     hidden = {other for code in standing for other in HIDES.get(code, ())}
     for code, one in told.items():
         if code in standing or one.told_at is None:
-            continue  # nobody heard that it began
+            continue  # its start was never notified
         gone_at = None if code in hidden else one.gone_at or now
         if gone_at and abs(now - gone_at) >= PENDING_FOR:
             found.append(AlertNotification(code, "over", one.since))

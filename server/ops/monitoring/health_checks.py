@@ -35,14 +35,12 @@ from signaling.client.localhost import tls_context
 from signaling.shared import overload
 
 TIMEOUT = 2.0  # seconds; a probe must never wait longer than its caller
-RECORDER_STATUS_LASTS = timedelta(
-    seconds=25
-)  # by another process, which writes it down now and then
+RECORDER_STATUS_LASTS = timedelta(seconds=25)  # by another process, which records it periodically
 STORAGE_EVERY = timedelta(seconds=15)
 CERTIFICATES_EVERY = timedelta(minutes=1)  # also when no file changed: what we trust may have
 STORAGE_WORDS = {"disk_full": "full", "storage_refused": "refused"}
 log = structlog.get_logger()
-# Reading the authorities holds up the process, and anybody may ask /readyz.
+# Loading the CA certificates blocks the process, and anybody may request /readyz.
 _tls = cache(tls_context)
 
 
@@ -60,41 +58,41 @@ async def check_health(services: CoreServices, probes: ProbeState, now: datetime
         _storage(services, probes, now),
         _certificates(config, probes, now),
     )
-    kept = _Kept()
+    stored = _StoredHealth()
     if database != "away":
         with suppress(Exception):  # gone meanwhile, or of another schema
             async with asyncio.timeout(TIMEOUT):
-                kept = await services.database.read(_kept, config, now)
-    told = [receiver.name for receiver in receivers(config)]
-    seen = max((t for t in (probes.recorder_seen, kept.recorder_at) if t), default=None)
-    scribe = kept.scribe or transcription_health.TranscriberHeartbeat(now)
+                stored = await services.database.read(_read_stored_health, config, now)
+    receiver_names = [receiver.name for receiver in receivers(config)]
+    seen = max((t for t in (probes.recorder_seen, stored.recorder_at) if t), default=None)
+    heartbeat = stored.scribe or transcription_health.TranscriberHeartbeat(now)
     return HealthStatus(
         database=database,
         media=media,
         storage=storage,
-        recorder=_recorder(probes, kept, now) if cell else "ok",
+        recorder=_recorder(probes, stored, now) if cell else "ok",
         recorder_silent=now - (seen or probes.listening_since),
-        scribe_silent=now - max(scribe.at, probes.listening_since),
-        scribe_problem=scribe.text or scribe.captions,
-        worker=kept.worker,
+        scribe_silent=now - max(heartbeat.at, probes.listening_since),
+        scribe_problem=heartbeat.text or heartbeat.captions,
+        worker=stored.worker,
         disks=_free(config),
-        disk_needed=kept.disk_needed,
-        upload_waits=kept.upload_waits,
+        disk_needed=stored.disk_needed,
+        upload_waits=stored.upload_waits,
         certificate_ends=min(
             (one.expires_at for one in certificates if one.expires_at), default=None
         ),
         certificate_faults=dict(fault for one in certificates for fault in one.faults(now)),
-        backups=None if config.demo else kept.backups,
-        damaged=kept.damaged,
-        waiting_since=kept.waiting_since,
-        unsendable=kept.unsendable,
-        committee_away=kept.committee_away,
-        history_differs=kept.history_differs,
-        older_committees=kept.formats.older_committees,
-        newer_cells=kept.formats.newer_cells,
-        unsent={name: kept.unsent[name] for name in told if name in kept.unsent},
+        backups=None if config.demo else stored.backups,
+        damaged=stored.damaged,
+        waiting_since=stored.waiting_since,
+        unsendable=stored.unsendable,
+        committee_away=stored.committee_away,
+        history_differs=stored.history_differs,
+        older_committees=stored.formats.older_committees,
+        newer_cells=stored.formats.newer_cells,
+        unsent={name: stored.unsent[name] for name in receiver_names if name in stored.unsent},
         clock_jumped=probes.jumped,
-        overloaded_at=max(filter(None, (probes.overloaded_at, kept.overloaded_at)), default=None),
+        overloaded_at=max(filter(None, (probes.overloaded_at, stored.overloaded_at)), default=None),
     )
 
 
@@ -102,7 +100,10 @@ async def are_processes_well(services: CoreServices, probes: ProbeState, now: da
     """Whether worker and recorder are certainly at work: a fraction of `check_health`'s cost."""
     probes.listening_since = probes.listening_since or now
     probes.detect_clock_step(services.clock(), time.monotonic())
-    if services.config.installation_kind == "cell" and _recorder(probes, _Kept(), now) == "away":
+    if (
+        services.config.installation_kind == "cell"
+        and _recorder(probes, _StoredHealth(), now) == "away"
+    ):
         return False
     with suppress(Unavailable, TimeoutError):
         async with asyncio.timeout(TIMEOUT):
@@ -111,7 +112,7 @@ async def are_processes_well(services: CoreServices, probes: ProbeState, now: da
 
 
 @dataclass(frozen=True, slots=True)
-class _Kept:
+class _StoredHealth:
     """Health data from the database. The defaults apply while it is unreachable."""
 
     worker: str = "unknown"
@@ -131,11 +132,11 @@ class _Kept:
     unsent: Mapping[str, datetime] = field(default_factory=dict)
 
 
-def _kept(conn: Connection, config: Config, now: datetime) -> _Kept:
+def _read_stored_health(conn: Connection, config: Config, now: datetime) -> _StoredHealth:
     recorder, committee = key_values.get(conn, "recorder"), key_values.get(conn, "committee_away")
     waiting = [t for t in (outbox.waiting_since(conn), key_values.unsealed_since(conn)) if t]
     upload, overloaded = key_values.get(conn, "upload_waits"), key_values.get(conn, "overloaded")
-    return _Kept(
+    return _StoredHealth(
         worker=_worker(conn, now),
         recorder_at=recorder[1] if recorder else None,
         recorder_problem=recorder[0]["problem"] if recorder else "",
@@ -179,20 +180,20 @@ async def _storage(services: CoreServices, probes: ProbeState, now: datetime) ->
     """
     if probes.storage and now - probes.storage[0] < STORAGE_EVERY:
         return probes.storage[1]
-    word = "ok"
+    status = "ok"
     try:
         async with asyncio.timeout(TIMEOUT):
             await services.blobs.check()
     except Unavailable as refusal:
-        word = STORAGE_WORDS.get(refusal.code, "away")
+        status = STORAGE_WORDS.get(refusal.code, "away")
     except TimeoutError:
-        word = "away"
-    probes.storage = (now, word)
-    return word
+        status = "away"
+    probes.storage = (now, status)
+    return status
 
 
-def _recorder(probes: ProbeState, kept: _Kept, now: datetime) -> str:
-    """Heard by this process, or lately by another."""
+def _recorder(probes: ProbeState, kept: _StoredHealth, now: datetime) -> str:
+    """The recorder's last report to this process, or a recent one to another."""
     if probes.recorder_seen and now - probes.recorder_seen < RECORDER_SILENCE:
         return "refused" if probes.recorder_problem() else "ok"
     if (
@@ -227,7 +228,7 @@ async def _media(config: Config, probes: ProbeState, now: datetime) -> str:
 
 
 def _free(config: Config) -> dict[str, int]:
-    """Bytes left where the data and, in a cell's installation, the recordings lie."""
+    """Free bytes on the disks of the data and, in a cell's installation, the recordings."""
     places = {"data": config.data_dir}
     if config.installation_kind == "cell":
         places["recordings"] = config.recording_dir
@@ -243,7 +244,7 @@ async def _certificates(
 ) -> list[CertificateReport]:
     """Examined anew when a file has changed."""
     all_met = served_certificates(config)
-    times = [_changed(file) for one in all_met for file in (one.cert, one.key) if file]
+    times = [_modified_ns(file) for one in all_met for file in (one.cert, one.key) if file]
     known = probes.certificates
     if known and known[1] == times and now - known[0] < CERTIFICATES_EVERY:
         return known[2]
@@ -252,7 +253,7 @@ async def _certificates(
     return found
 
 
-def _changed(file: Path) -> int:
+def _modified_ns(file: Path) -> int:
     try:
         return file.stat().st_mtime_ns
     except OSError:

@@ -20,7 +20,7 @@ log = structlog.get_logger()
 def sending_heartbeats(config: Config, role: str) -> Iterator[None]:
     """Renews this process's lease from a thread of its own until the block ends."""
     ended = threading.Event()
-    thread = threading.Thread(target=_beat, args=(config, role, ended), daemon=True)
+    thread = threading.Thread(target=_send_heartbeats, args=(config, role, ended), daemon=True)
     thread.start()
     try:
         yield
@@ -29,7 +29,7 @@ def sending_heartbeats(config: Config, role: str) -> Iterator[None]:
         thread.join(2)
 
 
-def _beat(config: Config, role: str, ended: threading.Event) -> None:
+def _send_heartbeats(config: Config, role: str, ended: threading.Event) -> None:
     database = Database(config.database_url)
     while True:
         try:

@@ -58,7 +58,7 @@ class Monitor:
         self._told: dict[str, dict[str, AlertState]] | None = (
             None  # by receiver; None: not read yet
         )
-        self._unsent: dict[str, datetime] = {}  # receivers that news did not reach, since when
+        self._unsent: dict[str, datetime] = {}  # receivers that alerts did not reach, since when
         self._unkept = False
         self._task: asyncio.Task[None] | None = None
 
@@ -94,11 +94,11 @@ class Monitor:
         await self.send_alerts(evaluate_alarms(seen, now), now)
 
     async def _take_turn(self, now: datetime) -> None:
-        """Also tries whether the database takes writes, which `/readyz` then knows."""
+        """Also tests whether the database accepts writes, which `/readyz` then reports."""
         try:
             speaks = await self.services.database.write(self._beat, now)
         except Unavailable:
-            return  # nobody can take over either: whoever spoke goes on
+            return  # nobody can take over either: the current sender continues
         if speaks and not self._speaks:
             self._told = None  # another has spoken meanwhile
         self._speaks = speaks
@@ -108,17 +108,17 @@ class Monitor:
         if seen := self.probes.recorder_seen:
             key_values.put(conn, "recorder", {"problem": self.probes.recorder_problem()}, seen)
         if overloaded := self.probes.overloaded_at:
-            kept = key_values.get(conn, "overloaded")
-            if kept is None or kept[1] < overloaded:
+            stored = key_values.get(conn, "overloaded")
+            if stored is None or stored[1] < overloaded:
                 key_values.put(conn, "overloaded", {}, overloaded)
         config = self.services.config
         return leases.acquire(conn, "watchman", self._holder, LEASE, config.seat)
 
     async def send_alerts(self, alarms: list[Alarm], now: datetime) -> None:
         """Sends the due alerts to each receiver. A failed one is retried in a later run."""
-        told = await self._known()
+        states = await self._known()
         for receiver in self.receivers:
-            before = told.get(receiver.name, {})
+            before = states.get(receiver.name, {})
             found, after = due_notifications(before, alarms, now)
             missed = self._unsent.get(receiver.name)
             if found and await self._sent(receiver, found, alarms):
@@ -127,10 +127,10 @@ class Monitor:
                 self._unsent.setdefault(receiver.name, now)
                 after = state_after_failed_send(before, after)
             if after != before or self._unsent.get(receiver.name) != missed:
-                told[receiver.name], self._unkept = after, True
+                states[receiver.name], self._unkept = after, True
         if self._unkept:
             try:
-                await self.services.database.write(self._keep, told, now)
+                await self.services.database.write(self._keep, states, now)
                 self._unkept = False
             except Unavailable:
                 log.warning("alarms_not_kept")  # remembered here until it can be written
@@ -155,12 +155,12 @@ class Monitor:
     async def _known(self) -> dict[str, dict[str, AlertState]]:
         if self._told is None:
             try:
-                kept = await self.services.database.read(key_values.get, "alarms")
+                stored = await self.services.database.read(key_values.get, "alarms")
                 self._unsent = await self.services.database.read(unsent_alerts.failed_receivers)
             except Unavailable:
-                self._told = {}  # told again rather than not at all
+                self._told = {}  # better to notify twice than not at all
                 return self._told
-            self._told = _from_json(kept[0]) if kept else {}
+            self._told = _from_json(stored[0]) if stored else {}
         return self._told
 
 

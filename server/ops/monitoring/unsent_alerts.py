@@ -13,11 +13,11 @@ from server.store.database import Connection
 def record_failed_receivers(
     conn: Connection, unsent: Mapping[str, datetime], now: datetime
 ) -> None:
-    told = {receiver: since.isoformat() for receiver, since in unsent.items()}
-    key_values.put(conn, "unsent", told, now)
+    stored_times = {receiver: since.isoformat() for receiver, since in unsent.items()}
+    key_values.put(conn, "unsent", stored_times, now)
 
 
 def failed_receivers(conn: Connection) -> dict[str, datetime]:
     found = key_values.get(conn, "unsent")
-    told = found[0] if found else {}
-    return {receiver: datetime.fromisoformat(since) for receiver, since in told.items()}
+    stored_times = found[0] if found else {}
+    return {receiver: datetime.fromisoformat(since) for receiver, since in stored_times.items()}

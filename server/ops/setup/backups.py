@@ -13,57 +13,62 @@ from server.ops.settings_file import BadSettings, decode_text
 from server.ops.setup.finding import FAULT, CheckResult, fault, good, note
 from server.ops.setup.timeouts import run_with_timeout
 
-ANSWERS = 10.0  # seconds; backups often lie on another machine's disk
+ANSWERS = 10.0  # seconds; backups are often on another machine's disk
 # What chibo.service may not write, or has a private one of, whatever the rights are.
 KEPT_FROM_SERVICE = ("/boot", "/etc", "/home", "/root", "/tmp", "/usr", "/var/tmp")
 
 
 def check_backups(config: Config) -> Iterator[CheckResult]:
     user, upkeep = machine.service_user(config.data_dir), config.upkeep
-    for look, path in ((_folder, upkeep.backup_dir), (_passphrase, upkeep.backup_passphrase_file)):
+    for check_path, path in (
+        (_folder, upkeep.backup_dir),
+        (_passphrase, upkeep.backup_passphrase_file),
+    ):
         if path is None:
             continue
         try:
-            yield run_with_timeout(ANSWERS, partial(look, path, user))
+            yield run_with_timeout(ANSWERS, partial(check_path, path, user))
         except TimeoutError:
             yield fault("disk_silent", path=path)
 
 
 def _folder(folder: Path, user: str) -> CheckResult:
     there = next(each for each in (folder, *folder.parents) if os.path.exists(each))
-    told = {"folder": folder, "user": user, "quoted": shlex.quote(str(folder))}
+    params = {"folder": folder, "user": user, "quoted": shlex.quote(str(folder))}
     if not there.is_dir():
         return fault("backup_no_folder", file=there)
     if os.statvfs(there).f_flag & os.ST_RDONLY:
-        return fault("backup_read_only", **told)
-    if closed := _closed_above(folder, user):
+        return fault("backup_read_only", **params)
+    if closed := _inaccessible_parent(folder, user):
         return fault("closed_above", name="CHIBO_BACKUP_DIR", path=folder, above=closed, user=user)
     if not all(machine.has_permission(user, right, there) for right in "wx"):
-        return fault("backup_unwritable" if there == folder else "backup_unmakable", **told)
+        return fault("backup_unwritable" if there == folder else "backup_unmakable", **params)
     if machine.has_service() and any(map(folder.is_relative_to, KEPT_FROM_SERVICE)):
-        return note("backup_kept_from_service", **told)  # unless somebody changed the unit
-    return good("backup_folder", **told)
+        return note("backup_kept_from_service", **params)  # unless somebody changed the unit
+    return good("backup_folder", **params)
 
 
 def _passphrase(file: Path, user: str) -> CheckResult:
-    told = {"file": file, "user": user, "quoted": shlex.quote(str(file)), "least": MIN_LENGTH}
-    if closed := _closed_above(file, user):
+    params = {"file": file, "user": user, "quoted": shlex.quote(str(file)), "least": MIN_LENGTH}
+    if closed := _inaccessible_parent(file, user):
         name = "CHIBO_BACKUP_PASSPHRASE_FILE"
         return fault("closed_above", name=name, path=file, above=closed, user=user)
     if not os.path.isfile(file):
-        return fault("passphrase_missing", **told)
+        return fault("passphrase_missing", **params)
     if not machine.has_permission(user, "r", file):
-        return fault("passphrase_unreadable", **told)
+        return fault("passphrase_unreadable", **params)
     try:
         typed = decode_text(file.read_bytes(), file).strip()
     except BadSettings as error:
         return CheckResult(FAULT, str(error))
     return (
-        fault("passphrase_short", **told) if len(typed) < MIN_LENGTH else good("passphrase", **told)
+        fault("passphrase_short", **params)
+        if len(typed) < MIN_LENGTH
+        else good("passphrase", **params)
     )
 
 
-def _closed_above(path: Path, user: str) -> Path | None:
+def _inaccessible_parent(path: Path, user: str) -> Path | None:
     """The first folder on the way that this user cannot enter: no right below it would help."""
     folders = filter(os.path.isdir, reversed(path.parents))
     return next((each for each in folders if not machine.has_permission(user, "x", each)), None)

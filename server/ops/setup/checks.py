@@ -36,7 +36,7 @@ from signaling.client.localhost import local_address
 from signaling.config import SOCKET_BUFFER
 
 CAMERAS = 25  # of the session that the operating manual and DISK_LOW reckon with
-# Alarms of the running server about what `of_machine` has looked at itself.
+# Alarms of the running server about what `check_machine` has already checked.
 MACHINE_ALARMS = ("disk_full", "disk_low", "certificate_")
 
 
@@ -48,8 +48,11 @@ def check_machine(config: Config) -> Iterator[CheckResult]:
         yield from _certificate(one, user, datetime.now(UTC))
     if not machine.is_clock_synchronised():
         yield note("clock", now=stamp_vi(datetime.now(UTC)))
-    if config.installation_kind == "cell" and (kept := machine.media_buffer()) < SOCKET_BUFFER:
-        yield note("media_buffer", kilobytes=kept >> 10, bytes=SOCKET_BUFFER)
+    if (
+        config.installation_kind == "cell"
+        and (buffer_bytes := machine.media_buffer()) < SOCKET_BUFFER
+    ):
+        yield note("media_buffer", kilobytes=buffer_bytes >> 10, bytes=SOCKET_BUFFER)
     if not receivers(config):
         yield note("no_alarms")
     yield from _data(config.data_dir)
@@ -72,10 +75,10 @@ def _name(config: Config) -> CheckResult:
     found = machine.resolve_host(config.hostname)
     if not found:
         return CheckResult(FAULT, str(Unreachable("no_name", config.public_url)))
-    told = {"host": config.hostname, "addresses": ", ".join(found)}
+    params = {"host": config.hostname, "addresses": ", ".join(found)}
     if machine.has_local_address(found):
-        return good("name", **told)
-    return note("name_elsewhere", own=local_address(), **told)
+        return good("name", **params)
+    return note("name_elsewhere", own=local_address(), **params)
 
 
 def _data(folder: Path) -> Iterator[CheckResult]:
@@ -91,8 +94,8 @@ def _certificate(one: ServedCertificate, user: str, now: datetime) -> Iterator[C
     """The files, as the server will read them."""
     for file in filter(None, (one.cert, one.key)):
         if file.exists() and not machine.has_permission(user, "r", file):
-            told = {"file": file, "user": user, "name": file.name}
-            yield CheckResult(FAULT, say("answer.not_for_service", **told))
+            params = {"file": file, "user": user, "name": file.name}
+            yield CheckResult(FAULT, say("answer.not_for_service", **params))
             return
     found = inspect_certificate(one)
     faults = list(found.faults(now))
@@ -103,10 +106,10 @@ def _certificate(one: ServedCertificate, user: str, now: datetime) -> Iterator[C
     if len(found.chain) == 1 and own.issuer != own.subject:
         yield note("alone", file=one.cert)
     if own.not_valid_before_utc <= now < own.not_valid_after_utc:
-        yield _lasting(own, now)
+        yield _check_expiry(own, now)
 
 
-def _lasting(own: x509.Certificate, now: datetime) -> CheckResult:
+def _check_expiry(own: x509.Certificate, now: datetime) -> CheckResult:
     left, until = validation.days_left(own, now), validation.last_day(own)
     if left < CERTIFICATE_SOON.days:
         return note("ends_soon", days=left, until=until)
@@ -114,7 +117,7 @@ def _lasting(own: x509.Certificate, now: datetime) -> CheckResult:
 
 
 def _disks(config: Config) -> Iterator[CheckResult]:
-    """How long a disk lasts is said only of the one that is recorded on."""
+    """The remaining time is estimated only for the disk that holds the recordings."""
     data, recordings = config.data_dir, config.recording_dir
     records, inside = config.installation_kind == "cell", recordings.is_relative_to(data)
     yield _disk(data, recorded_on=records and inside)
@@ -124,14 +127,14 @@ def _disks(config: Config) -> Iterator[CheckResult]:
 
 def _disk(folder: Path, *, recorded_on: bool) -> CheckResult:
     free = machine.free_bytes(folder)
-    told = {
+    params = {
         "folder": folder,
         "free": format_size(free),
         "lasts": _lasts(free) if recorded_on else "",
     }
     if free < MIN_DISK_FREE:
-        return fault("disk_full", **told)
-    return note("disk_low", **told) if free < DISK_LOW else good("disk", **told)
+        return fault("disk_full", **params)
+    return note("disk_low", **params) if free < DISK_LOW else good("disk", **params)
 
 
 def _lasts(free: int) -> str:
@@ -157,7 +160,7 @@ def check_components(config: Config, said: dict[str, Any]) -> Iterator[CheckResu
     if set(said["checks"].values()) == {"ok"}:
         yield good("parts")
     if config.tls:
-        yield from _shown(config)
+        yield from _check_served_certificate(config)
 
 
 def _alarm(config: Config, code: str) -> str:
@@ -170,8 +173,8 @@ def _alarm(config: Config, code: str) -> str:
     return describe_code(code)
 
 
-def _shown(config: Config) -> Iterator[CheckResult]:
-    """A certificate that was renewed on disk, and not taken up by whoever ends TLS."""
+def _check_served_certificate(config: Config) -> Iterator[CheckResult]:
+    """A certificate that was renewed on disk, and not loaded by whatever terminates TLS."""
     parts = urlsplit(config.public_url)
     try:
         place = (parts.hostname or "", parts.port or 443)
@@ -181,20 +184,26 @@ def _shown(config: Config) -> Iterator[CheckResult]:
     now, own = datetime.now(UTC), x509.load_pem_x509_certificate(pem.encode())
     files = served_certificates(config)
     if not files:
-        told = {"file": config.public_url} | validation.message_params(own, config.hostname)
+        params = {"file": config.public_url} | validation.message_params(own, config.hostname)
         codes = list(validation.faults(own, config.hostname, now))
-        yield from (CheckResult(FAULT, say(f"answer.certificate_{code}", **told)) for code in codes)
+        yield from (
+            CheckResult(FAULT, say(f"answer.certificate_{code}", **params)) for code in codes
+        )
         if not codes:
-            yield _lasting(own, now)
+            yield _check_expiry(own, now)
     elif own not in [cert for one in files for cert in inspect_certificate(one).chain[:1]]:
         yield note("renewed", until=validation.last_day(own))
 
 
 def check_media_room(config: Config, said: dict[str, Any]) -> CheckResult:
-    """As a browser would come, and hear. Whether that is enough for a session, /readyz says."""
+    """Join and receive audio as a browser would. /readyz says if a session can be held."""
     try:
-        heard = asyncio.run(probe_installation(config))
-        told = describe_test(config, heard) if said.get("why") else ready_message(config, heard)
-        return CheckResult(GOOD, told.replace("\n", "\n  "))
+        probe_result = asyncio.run(probe_installation(config))
+        message = (
+            describe_test(config, probe_result)
+            if said.get("why")
+            else ready_message(config, probe_result)
+        )
+        return CheckResult(GOOD, message.replace("\n", "\n  "))
     except Unreachable as problem:
         return CheckResult(FAULT, str(problem))

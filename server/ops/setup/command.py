@@ -38,7 +38,7 @@ def add_flags(command: argparse.ArgumentParser) -> None:
 
 
 def set_up(options: argparse.Namespace) -> int:
-    """Writes the settings file when every answer will do; 1 if something else is left to mend."""
+    """Writes the settings file when every answer is valid; 1 if something else is left to fix."""
     named = getattr(options, "settings", None) or os.environ.get("CHIBO_SETTINGS")
     file = Path(named or DEFAULT).resolve()
     text = decode_text(file.read_bytes(), file) if file.exists() else f"# {say('setup.head')}\n"
@@ -47,7 +47,7 @@ def set_up(options: argparse.Namespace) -> int:
     # The server starts in another folder than this command.
     more |= {name: os.path.abspath(v) for name, v in more.items() if v and is_path(name)}
     given = {each.flag: getattr(options, each.flag.replace("-", "_")) for each in QUESTIONS}
-    ask = _typed if sys.stdin.isatty() else None
+    ask = _prompt if sys.stdin.isatty() else None
     if ask:
         print(say("setup.intro", file=file))
     after = {**collect_answers({**before, **more}, given, ask), **more}
@@ -64,13 +64,13 @@ def set_up(options: argparse.Namespace) -> int:
     print(say("setup.written", file=file))
     plan = plan_from_environment(after, at_work=False)
     findings = [*checks.check_settings_file(file, after), *run_offline_checks(config)]
-    runs = _has_begun(config) or fetch_readiness(config.app_url, ANSWERS) is not None
+    runs = _is_running(config) or fetch_readiness(config.app_url, ANSWERS) is not None
     if not runs:
         findings += checks.check_free_ports(plan)
     well = print_findings(findings)
     print(say("setup.open_ports", ports=firewall_ports(plan)))
     start = start_command(file, runs)
-    copy = _of_copy(config, file, start)
+    copy = _restored_copy_hint(config, file, start)
     print(copy or say("setup.start" if well else "setup.mend", command=start))
     return 0 if well else 1
 
@@ -82,7 +82,7 @@ def run_offline_checks(config: Config) -> Iterator[CheckResult]:
     yield from messages.check_mail_server(config)
 
 
-def _typed(question: str, usual: str) -> str:
+def _prompt(question: str, usual: str) -> str:
     try:
         return input(f"{question}{f' [{usual}]' if usual else ''}: ")
     except EOFError:  # Ctrl-D
@@ -105,7 +105,7 @@ def save(file: Path, text: str, user: str) -> None:
 
 
 def _share(path: Path, user: str, mode: int) -> None:
-    """Root's, and readable by the server's user."""
+    """Make it owned by root and readable by the server's user."""
     who = pwd.getpwnam(user)
     if who.pw_uid != os.geteuid():
         os.chown(path, -1, who.pw_gid)
@@ -161,46 +161,46 @@ def start_command(file: Path, runs: bool) -> str:
 
 
 def check(environ: Mapping[str, str], file: Path | None) -> int:
-    """The machine, and the installation if it runs. 1 if something is to be mended."""
+    """Check the machine, and the installation if it runs. Returns 1 if something needs fixing."""
     config = Config.load(environ, at_work=False)
     well = print_findings(
         checks.check_settings_file(file, environ) if file and file.is_file() else ()
     )
     well = print_findings(run_offline_checks(config)) and well
-    said = fetch_readiness(config.app_url, ANSWERS)
-    if said is None:
-        print_findings(_why_silent(config, environ, file))
+    readiness = fetch_readiness(config.app_url, ANSWERS)
+    if readiness is None:
+        print_findings(_explain_no_answer(config, environ, file))
         return 1
-    well = print_findings(checks.check_components(config, said)) and well
+    well = print_findings(checks.check_components(config, readiness)) and well
     (config.keys_dir / "installation.id").read_bytes()  # or `planned` would make new keys
     well = (
-        print_findings([checks.check_media_room(plan_from_environment(environ).config, said)])
+        print_findings([checks.check_media_room(plan_from_environment(environ).config, readiness)])
         and well
     )
     return 0 if well else 1
 
 
-def _has_begun(config: Config) -> bool:
-    """Then the ports that are taken are its own."""
+def _is_running(config: Config) -> bool:
+    """Whether the installation is running; if so, the ports in use are its own."""
     return machine.is_serving(config.recording_dir, machine.service_user(config.data_dir))
 
 
-def _why_silent(
+def _explain_no_answer(
     config: Config, environ: Mapping[str, str], file: Path | None
 ) -> Iterator[CheckResult]:
-    if _has_begun(config):
+    if _is_running(config):
         yield fault("starting", url=config.app_url)
         return
     yield from checks.check_free_ports(plan_from_environment(environ, at_work=False))
     usual = file in (None, DEFAULT)
     start = machine.start_command() if usual else _with_settings("serve", file)
-    if copy := _of_copy(config, file, start):
+    if copy := _restored_copy_hint(config, file, start):
         yield CheckResult(FAULT, copy)
     else:
         yield fault("not_running", url=config.app_url, command=start)
 
 
-def _of_copy(config: Config, file: Path | None, start: str) -> str:
+def _restored_copy_hint(config: Config, file: Path | None, start: str) -> str:
     """What comes before the start of a restored copy; empty for an original."""
     if (made := read_stored_status(config).copy_of) is None:
         return ""

@@ -30,7 +30,7 @@ RETRY_SECONDS = 3.0  # seconds between two tries
 CLOCK, FRAME = 48_000, 960  # Opus: 20 ms
 FRAMES = 50
 OPUS_FRAME = 0xF8  # RFC 6716 §3.1: one frame of 20 ms; what follows decodes to noise
-AUDIBLE = 30  # -dBov: an engine may keep silence to itself
+AUDIBLE = 30  # -dBov: an engine may not forward silence
 
 
 @dataclass(frozen=True, slots=True)
@@ -46,20 +46,20 @@ class EchoTestResult:
 
 async def retry_until_success(config: Config) -> None:
     """Retries the test until it succeeds. Prints each new failure, then the success."""
-    said = ""
+    last_reason = ""
     while True:
         try:
-            heard = await probe_installation(config)
+            probe_result = await probe_installation(config)
             answer = await asyncio.to_thread(fetch_readiness, config.app_url, TIMEOUT_SECONDS) or {}
             if not (why := answer.get("why")):
-                print(ready_message(config, heard), flush=True)
+                print(ready_message(config, probe_result), flush=True)
                 return
             reason = " ".join(map(describe_code, why))
         except Unreachable as problem:
             reason = str(problem)
-        if reason != said:
+        if reason != last_reason:
             print(say("serve.not_ready", reason=reason), flush=True)
-            said = reason
+            last_reason = reason
         await asyncio.sleep(RETRY_SECONDS)
 
 
@@ -114,12 +114,12 @@ async def _pages(url: str) -> None:
     except (httpx.TransportError, OSError) as error:
         raise explain(error, url) from error
     except ValueError:
-        raise _not_ours(answer.status_code, url) from None
+        raise _unexpected_page_error(answer.status_code, url) from None
     if not ours:
-        raise _not_ours(answer.status_code, url)
+        raise _unexpected_page_error(answer.status_code, url)
 
 
-def _not_ours(number: int, url: str) -> Unreachable:
+def _unexpected_page_error(number: int, url: str) -> Unreachable:
     problem = explain_status(number, url)
     return problem if problem.code == "proxy_alone" else Unreachable("other_pages", url)
 
@@ -128,24 +128,24 @@ async def run_echo_test(config: Config, url: str) -> None:
     """Publishes sound in a room of its own and waits until it comes back. Raises Unreachable."""
     room = f"chibo-check-{secrets.token_hex(8)}"
     sound = Asset("audio", CLOCK, FRAMES * FRAME, 0, 0, tuple(_noise()))
-    ear = _Ear({frame.data for frame in sound.frames})
+    receiver = _EchoReceiver({frame.data for frame in sound.frames})
     speaker = Connection(
         QuietHandler(),
         [Publication(sound, "microphone", muted=False)],
         now_ns(),
         auto_subscribe=False,
     )
-    listener = Connection(ear, [], now_ns(), auto_subscribe=True)
-    heard = asyncio.create_task(ear.heard.wait())
+    listener = Connection(receiver, [], now_ns(), auto_subscribe=True)
+    audio_received = asyncio.create_task(receiver.heard.wait())
     joined = [
         asyncio.create_task(each.run(url, member_token(config, room, name)))
         for name, each in (("speaker", speaker), ("listener", listener))
     ]
     try:
         done, _ = await asyncio.wait(
-            [heard, *joined], timeout=TIMEOUT_SECONDS, return_when=asyncio.FIRST_COMPLETED
+            [audio_received, *joined], timeout=TIMEOUT_SECONDS, return_when=asyncio.FIRST_COMPLETED
         )
-        if heard in done:
+        if audio_received in done:
             return
         for task in done:
             await task
@@ -155,12 +155,12 @@ async def run_echo_test(config: Config, url: str) -> None:
             raise Unreachable("no_sound", url) from error
         raise explain(error, url) from error
     finally:
-        for each in (heard, *joined):
+        for each in (audio_received, *joined):
             each.cancel()
-        await asyncio.gather(heard, *joined, return_exceptions=True)
+        await asyncio.gather(audio_received, *joined, return_exceptions=True)
 
 
-class _Ear(QuietHandler):
+class _EchoReceiver(QuietHandler):
     def __init__(self, expected: set[bytes]) -> None:
         self.heard = asyncio.Event()
         self._expected = expected

@@ -29,8 +29,8 @@ def check_mail_server(config: Config) -> Iterator[CheckResult]:
 
 
 def _log_in(server: MailServer) -> None:
-    with mail.SmtpConnection(server) as line:
-        line.open()
+    with mail.SmtpConnection(server) as connection:
+        connection.open()
 
 
 def _place(server: MailServer) -> str:

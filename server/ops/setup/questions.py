@@ -60,14 +60,14 @@ def collect_answers(
             continue
         usual = found.get(question.setting) or question.usual(found)
         if flag is None and ask is not None:
-            value = _asked(question, found, usual, ask)
+            value = _ask_until_valid(question, found, usual, ask)
         else:
             value = _read(question, usual if flag is None else flag, found)
-        found = _with(found, question.setting, value)
+        found = _with_answer(found, question.setting, value)
     return found
 
 
-def _asked(question: Question, found: Settings, usual: str, ask: Ask) -> str:
+def _ask_until_valid(question: Question, found: Settings, usual: str, ask: Ask) -> str:
     """Asks until the answer will do."""
     while True:
         text = ask(say(f"ask.{question.flag}"), usual).strip() or usual
@@ -90,8 +90,8 @@ def _read(question: Question, text: str, found: Settings) -> str:
     return ""
 
 
-def _with(found: Settings, name: str, value: str) -> dict[str, str]:
-    """Who ends TLS decides where we listen, so that the former place does not stay."""
+def _with_answer(found: Settings, name: str, value: str) -> dict[str, str]:
+    """The listen address follows from who terminates TLS, so the former one is not kept."""
     changed = bool(value) != bool(found.get(name))
     left = OF_HTTPS if name == "CHIBO_TRUSTED_PROXIES" and changed else ()
     new = {key: old for key, old in found.items() if key not in left} | {name: value}
@@ -181,7 +181,7 @@ def _outside(found: Settings) -> str:
     return "" if machine.has_local_address(addresses) else ",".join(addresses)
 
 
-def _issued(file: str) -> Callable[[Settings], str]:
+def _letsencrypt_default(file: str) -> Callable[[Settings], str]:
     """Where Let's Encrypt's client puts them."""
 
     def usual(found: Settings) -> str:
@@ -215,9 +215,16 @@ QUESTIONS = (
     ),
     Question("proxy", "CHIBO_TRUSTED_PROXIES", _proxies),
     Question(
-        "cert", "CHIBO_TLS_CERT", _certificate, _issued("fullchain.pem"), _own_tls, needed=True
+        "cert",
+        "CHIBO_TLS_CERT",
+        _certificate,
+        _letsencrypt_default("fullchain.pem"),
+        _own_tls,
+        needed=True,
     ),
-    Question("key", "CHIBO_TLS_KEY", _key, _issued("privkey.pem"), _own_tls, needed=True),
+    Question(
+        "key", "CHIBO_TLS_KEY", _key, _letsencrypt_default("privkey.pem"), _own_tls, needed=True
+    ),
     Question("port", "CHIBO_PORT", _port, _usual_port, needed=True),
     Question(
         "seen-at",

@@ -32,7 +32,7 @@ SENDS = 45.0  # seconds for one message, all in all; more than any sender waits 
 
 def send_test_messages(config: Config, named: Iterable[str]) -> Iterator[CheckResult]:
     """Once to each, however often and in whichever spelling they are named."""
-    for way, to in dict.fromkeys(map(_way, named)):
+    for way, to in dict.fromkeys(map(_parse_destination, named)):
         if way == ALARM:
             yield from _alarms(config)
         elif way:
@@ -41,7 +41,7 @@ def send_test_messages(config: Config, named: Iterable[str]) -> Iterator[CheckRe
             yield CheckResult(FAULT, say("trial.nobody", to=to))
 
 
-def _way(text: str) -> tuple[str, str]:
+def _parse_destination(text: str) -> tuple[str, str]:
     if text.strip().lower() == ALARM:
         return ALARM, ""
     if address := mail_address(text):
@@ -64,8 +64,8 @@ def _message(config: Config, way: str, to: str) -> CheckResult:
 def _letter(config: Config, to: str) -> None:
     if config.mail is None:
         raise NotSent("email_unset")
-    told = {"name": config.name, "url": config.public_url}
-    words = say("trial.subject", **told), say("trial.letter", **told)
+    params = {"name": config.name, "url": config.public_url}
+    words = say("trial.subject", **params), say("trial.letter", **params)
     for error in run_with_timeout(SENDS, partial(mail.send, config.mail, [to], *words)).values():
         raise error
 

@@ -16,7 +16,7 @@ from server.ops.tls import validation
 from server.ops.tls.connection_errors import UNKNOWN_ISSUER
 
 UNUSABLE = "certificate_unusable"  # new files that no server could start with: ours goes on
-ANY_TIME = 0x200000  # X509_V_FLAG_NO_CHECK_TIME: ends are judged by our own clock
+ANY_TIME = 0x200000  # X509_V_FLAG_NO_CHECK_TIME: expiry is checked by our own clock
 
 
 @dataclass(frozen=True, slots=True)
@@ -60,9 +60,9 @@ class CertificateReport:
         codes = list(validation.faults(own, host, now))
         if host and not self.issuer_known:
             codes.append("unknown_issuer")
-        told = {"file": self.one.cert} | validation.message_params(own, host)
+        params = {"file": self.one.cert} | validation.message_params(own, host)
         for code in codes:
-            yield f"certificate_{code}", say(f"answer.certificate_{code}", **told)
+            yield f"certificate_{code}", say(f"answer.certificate_{code}", **params)
 
 
 def inspect_certificate(one: ServedCertificate) -> CertificateReport:
@@ -78,8 +78,8 @@ def inspect_certificate(one: ServedCertificate) -> CertificateReport:
         return CertificateReport(one, chain)
     try:
         if not validation.matches_key(chain[0], key):
-            said = say("answer.other_key", file=one.key, certificate=one.cert)
-            return CertificateReport(one, unusable=said)
+            message = say("answer.other_key", file=one.key, certificate=one.cert)
+            return CertificateReport(one, unusable=message)
         return CertificateReport(one, chain, issuer_known=_issuer_known(one.cert, one.key))
     except (ValueError, ssl.SSLError):
         return CertificateReport(one, unusable=say("answer.no_key", file=one.key))

@@ -14,7 +14,7 @@ from signaling.client.localhost import is_local
 # OpenSSL's X509_V_ERR_*: what it says of a certificate that it does not accept.
 NOT_YET, EXPIRED, OTHER_NAME, OTHER_ADDRESS = 9, 10, 62, 64
 UNKNOWN_ISSUER = (2, 18, 19, 20, 21)
-PROXY_ALONE = (502, 503, 504)  # it is there, and what it should pass us on to is not
+PROXY_ALONE = (502, 503, 504)  # the proxy answers, but its upstream does not
 
 
 class Unreachable(Exception):
@@ -35,17 +35,17 @@ def explain(error: BaseException, url: str) -> Unreachable:
             case socket.gaierror():
                 return Unreachable("no_name", url)
             case ssl.SSLCertVerificationError():
-                return Unreachable(_of_certificate(cause.verify_code), url)
+                return Unreachable(_certificate_error_code(cause.verify_code), url)
             case ssl.SSLError():
                 return Unreachable("no_tls", url)
             case InvalidStatus():
                 return explain_status(cause.response.status_code, url)
             case InvalidMessage():
                 return Unreachable("no_media_server", url)
-            case OSError() if _refused(cause):
-                return Unreachable("closed", url, only_here=not _here(url))
+            case OSError() if _is_refused(cause):
+                return Unreachable("closed", url, only_here=not _is_local_url(url))
             case TimeoutError() | OSError():
-                return Unreachable("silent", url, only_here=not _here(url))
+                return Unreachable("silent", url, only_here=not _is_local_url(url))
     return Unreachable("broken", url, reason=str(error))
 
 
@@ -58,7 +58,7 @@ def explain_status(number: int, url: str) -> Unreachable:
     return Unreachable("no_media_server", url)
 
 
-def _of_certificate(code: int) -> str:
+def _certificate_error_code(code: int) -> str:
     if code in (OTHER_NAME, OTHER_ADDRESS):
         return "other_name"
     if code in UNKNOWN_ISSUER:
@@ -66,12 +66,12 @@ def _of_certificate(code: int) -> str:
     return {EXPIRED: "expired", NOT_YET: "not_yet"}.get(code, "unknown_issuer")
 
 
-def _refused(error: OSError) -> bool:
+def _is_refused(error: OSError) -> bool:
     """asyncio makes one error of those of several addresses, and keeps the numbers in its text."""
     return error.errno == errno.ECONNREFUSED or f"[Errno {errno.ECONNREFUSED}]" in str(error)
 
 
-def _here(url: str) -> bool:
+def _is_local_url(url: str) -> bool:
     """Whether the address is this machine's own, so that no router stands before it."""
     host = urlsplit(url).hostname or ""
     try:

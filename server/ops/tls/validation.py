@@ -43,7 +43,7 @@ def matches_key(certificate: x509.Certificate, key: bytes) -> bool:
 
 
 def faults(certificate: x509.Certificate, host: str, now: datetime) -> Iterator[str]:
-    """Codes of what keeps browsers out; without a host, whatever it names will do."""
+    """Codes of the faults that browsers reject; without a host, any name is accepted."""
     if host and not covers_host(certificate, host):
         yield "other_name"
     if now >= certificate.not_valid_after_utc:

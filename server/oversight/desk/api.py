@@ -34,11 +34,11 @@ _PERIOD = re.compile(r"(2[0-9]{3})(?:-(0[1-9]|1[0-2]))?")
 
 async def show_cell(call: Call) -> History:
     cell = call.path["peer_id"], call.path["cell_id"]
-    return await call.services.database.read(_of_cell, call, cell)
+    return await call.services.database.read(_cell_history, call, cell)
 
 
 async def show_period(call: Call) -> History:
-    return await call.services.database.read(_of_period, call)
+    return await call.services.database.read(_period_history, call)
 
 
 async def show_session(call: Call) -> History:
@@ -49,7 +49,7 @@ async def show_session(call: Call) -> History:
     )
     cell = await read(assignments.cell_of, session_id)
     assert cell is not None
-    whole = await read(_of_cell, call, cell)
+    whole = await read(_cell_history, call, cell)
     return History(
         name=whole.name, sessions=[one for one in whole.sessions if one.session_id == session_id]
     )
@@ -76,25 +76,25 @@ async def _sheet(call: Call, history: History, name: str) -> Response:
     return Response(data, headers=headers, media_type=kind)
 
 
-def _sight(conn: Connection, call: Call) -> AccessScope:
+def _access_scope(conn: Connection, call: Call) -> AccessScope:
     return assignments.access_scope(conn, call.principal.account_id or "", call.actor.today)
 
 
-def _of_cell(conn: Connection, call: Call, cell: Cell) -> History:
+def _cell_history(conn: Connection, call: Call, cell: Cell) -> History:
     if (name := assignments.cells(conn, cell[0]).get(cell)) is None:
         raise NotFound
-    rows = summaries.cell_summaries(conn, _sight(conn, call), cell)
+    rows = summaries.cell_summaries(conn, _access_scope(conn, call), cell)
     return History(name=name, sessions=_summarise(conn, call, rows))
 
 
-def _of_period(conn: Connection, call: Call) -> History:
+def _period_history(conn: Connection, call: Call) -> History:
     if not (named := _PERIOD.fullmatch(call.path["period"])):
         raise BadInput("period_unknown")
     year, first, last = int(named[1]), int(named[2] or 1), int(named[2] or 12)
     begin = datetime(year, first, 1, tzinfo=VIETNAM)
     end = datetime(year + last // 12, last % 12 + 1, 1, tzinfo=VIETNAM)
     rows = summaries.summaries_between(
-        conn, _sight(conn, call), begin - BASELINE_PERIOD, end, MAX_SESSIONS + 1
+        conn, _access_scope(conn, call), begin - BASELINE_PERIOD, end, MAX_SESSIONS + 1
     )
     if len(rows) > MAX_SESSIONS:
         raise BadInput("period_too_large")
@@ -111,9 +111,9 @@ def _summarise(conn: Connection, call: Call, rows: Sequence[SummaryRow]) -> list
     for row in rows:
         figures, found = None, unreadable
         if row.figures is not None:
-            kept = Kept.model_validate(row.figures)
+            stored = Kept.model_validate(row.figures)
             before = earlier[row.peer_id, row.cell_id]
-            figures, found = kept.figures, find_anomalies(kept, before, limits)
-            before.append(kept)
+            figures, found = stored.figures, find_anomalies(stored, before, limits)
+            before.append(stored)
         shown.append(SessionSummary.from_row(row, figures=figures, anomalies=found))
     return shown

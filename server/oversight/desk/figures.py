@@ -36,16 +36,16 @@ def compute_figures(state: State) -> Kept:
     opened, ended = state.opened_at, state.ended_at
     assert opened is not None
     assert ended is not None
-    own = [member for member in state.members.values() if _expected(member)]
+    own = [member for member in state.members.values() if _is_expected(member)]
     came = {member.line.id for member in own if member.attended}
     paused = sum(((one.end or ended) - one.start for one in state.recesses), timedelta())
-    last_paper = max((from_text(one.uploaded_at) for one in state.documents), default=None)
+    last_upload = max((from_text(one.uploaded_at) for one in state.documents), default=None)
     figures = SessionFigures(
         expected=len(own),
         attended=len(came),
         minutes=(ended - opened - paused) // timedelta(minutes=1),
-        speakers=len(came & {person for person, _ in _spoken(state)}),
-        lead_hours=(state.starts_at - last_paper) // timedelta(hours=1) if last_paper else None,
+        speakers=len(came & {person for person, _ in _contributions(state)}),
+        lead_hours=(state.starts_at - last_upload) // timedelta(hours=1) if last_upload else None,
         **_outcome(state, ended),
     )
     return Kept(
@@ -82,13 +82,13 @@ def _outcome(state: State, ended: datetime) -> dict[str, int]:
     return found
 
 
-def _expected(member: Member) -> bool:
+def _is_expected(member: Member) -> bool:
     line = member.line
     excused = line.exempt or line.temporary == "elsewhere" or member.barred is not None
     return line.temporary != "here" and (member.attended or not excused)
 
 
-def _spoken(state: State) -> list[tuple[str | None, datetime]]:
+def _contributions(state: State) -> list[tuple[str | None, datetime]]:
     """In a meeting room people speak without asking for the floor; the secretary writes it down."""
     noted = [(one.person, one.at) for one in state.notes if one.kind not in ("task", "conclusion")]
     return [*noted, *((turn.person, turn.began_at) for turn in state.turns)]
@@ -96,7 +96,7 @@ def _spoken(state: State) -> list[tuple[str | None, datetime]]:
 
 def _undiscussed(state: State) -> list[tuple[datetime, int, int]]:
     """Votes before anybody had spoken: a matter is often discussed under an item before its own."""
-    first = min((at for _, at in _spoken(state)), default=None)
+    first = min((at for _, at in _contributions(state)), default=None)
     found = []
     for motion in state.motions.values():
         item, at = state.items.get(motion.item), motion.opened_at

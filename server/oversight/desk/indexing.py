@@ -39,7 +39,7 @@ from server.store.oversight.rows import UnsummarisedSession
 
 INDEX_VERSION = 3  # raised when figures or passages are made otherwise: all are then made again
 BATCH_SIZE = 20  # sessions, before the worker's other jobs have it to themselves again
-RETRY_DELAY = timedelta(minutes=10)  # until a report whose file was away is looked for again
+RETRY_DELAY = timedelta(minutes=10)  # until a report whose file was unavailable is retried
 RECEIPT_PRIORITY = timedelta(seconds=10)  # after a session's end
 log = structlog.get_logger()
 
@@ -55,7 +55,7 @@ class IndexEntry:
 class Indexer:
     def __init__(self, services: CoreServices) -> None:
         self.services = services
-        self._after, self._since = 0, services.clock()  # receipts up to that one were looked at
+        self._after, self._since = 0, services.clock()  # receipts up to that one were processed
 
     async def run(self) -> datetime | None:
         """Indexes a batch, and is due again at once while there may be more.
@@ -95,7 +95,7 @@ class Indexer:
 
     async def _keep(self, row: UnsummarisedSession, entries: Iterable[Entry]) -> None:
         session_id = row.session_id
-        found = await in_thread_pool(_derived, session_id, entries)
+        found = await in_thread_pool(_build_index_entry, session_id, entries)
 
         def write(conn: Connection) -> None:
             summaries.put(conn, row, INDEX_VERSION, found.figures)
@@ -109,15 +109,18 @@ class Indexer:
         await self.services.database.write(write)
 
 
-def _derived(session_id: str, entries: Iterable[Entry]) -> IndexEntry:
+def _build_index_entry(session_id: str, entries: Iterable[Entry]) -> IndexEntry:
     try:
         lines = [entry.logged() for entry in entries]
-        told = fold_ended_log(session_id, lines)
-        state, owed = told.whole, required_documents(SessionHistory(told.whole, told.ended))
+        history = fold_ended_log(session_id, lines)
+        state, owed = (
+            history.whole,
+            required_documents(SessionHistory(history.whole, history.ended)),
+        )
         asked = {one_line(one.id)[:40]: one_line(one.text) for one in state.work.petitions.values()}
         return IndexEntry(
             compute_figures(state).model_dump(mode="json"), passages_of(state, lines), asked, owed
         )
-    except Exception as error:  # another server wrote it; the desk says that it cannot be read
+    except Exception as error:  # another server wrote it; oversight shows it as unreadable
         log.warning("log_not_indexed", session=session_id, reason=type(error).__name__)
         return IndexEntry()

@@ -20,7 +20,7 @@ class SessionFigures(Model):
     attended: int
     minutes: int  # from opening to end, without recesses
     speakers: int  # of those who attended: had the floor, or an opinion written down
-    lead_hours: int | None  # of the last paper before the summoned hour; below 0 after it
+    lead_hours: int | None  # of the last attachment before the summoned hour; below 0 after it
     score_claimed: int | None = None
     score_reckoned: int | None = None
     tasks_due: int | None = None

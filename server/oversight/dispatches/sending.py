@@ -22,15 +22,15 @@ from server.store.federation import dispatch_envelopes, peers
 from server.store.federation import dispatch_models as m
 from server.store.federation import dispatches as store
 
-MAX_ENCLOSURE_BYTES = 10 * 1024 * 1024  # bytes: a cell's line has two minutes to fetch it
+MAX_ENCLOSURE_BYTES = 10 * 1024 * 1024  # bytes: a cell has two minutes to fetch it
 MOMENT_MARGIN = timedelta(days=1)  # a recording begins in the waiting room, and by another clock
 
 
 async def list_tasks(call: Call) -> m.DeskTasks:
     def read(conn: Connection) -> m.DeskTasks:
-        sight = assignments.access_scope(conn, call.principal.account_id or "", call.actor.today)
+        scope = assignments.access_scope(conn, call.principal.account_id or "", call.actor.today)
         return m.DeskTasks(
-            tasks=[m.DeskTask.from_row(row) for row in store.awaiting_answer(conn, sight)]
+            tasks=[m.DeskTask.from_row(row) for row in store.awaiting_answer(conn, scope)]
         )
 
     return await call.services.database.read(read)
@@ -38,10 +38,10 @@ async def list_tasks(call: Call) -> m.DeskTasks:
 
 def followed_cells(conn: Connection, call: Call) -> dict[Cell, str]:
     """Return the cells the officer may send to. A grant allows reading, but not sending."""
-    sight = assignments.access_scope(conn, call.principal.account_id or "", call.actor.today)
+    scope = assignments.access_scope(conn, call.principal.account_id or "", call.actor.today)
     enrolled = {row.id for row in peers.peers(conn) if row.confirmed_at}
     cells = assignments.cells(conn)
-    return {one: cells[one] for one in cells if one[0] in enrolled and sight.assigned_to(one)}
+    return {one: cells[one] for one in cells if one[0] in enrolled and scope.assigned_to(one)}
 
 
 async def list_cells(call: Call) -> m.Addressees:
@@ -52,7 +52,7 @@ async def list_cells(call: Call) -> m.Addressees:
 
 async def list_of_cell(call: Call) -> m.Threads:
     def read(conn: Connection) -> m.Threads:
-        # What is about a session is read in its dossier, where each look is on record.
+        # What is about a session is read in its dossier, where each access is logged.
         return m.Threads(
             threads=dispatch_envelopes.build_threads(store.find(conn, **call.path, session_id=""))
         )
@@ -62,10 +62,10 @@ async def list_of_cell(call: Call) -> m.Threads:
 
 async def list_of_session(call: Call) -> m.Threads:
     row = await dossiers.access_dossier(call)
-    return await call.services.database.read(_of_session, row.session_id)
+    return await call.services.database.read(_session_threads, row.session_id)
 
 
-def _of_session(conn: Connection, session_id: str) -> m.Threads:
+def _session_threads(conn: Connection, session_id: str) -> m.Threads:
     threads = dispatch_envelopes.build_threads(store.find(conn, session_id=session_id))
     answered = {one.dispatch.about for one in threads}
     asked = store.petitions(conn, session_id)
@@ -74,7 +74,7 @@ def _of_session(conn: Connection, session_id: str) -> m.Threads:
 
 
 async def upload_enclosure(call: Call) -> m.Enclosure:
-    """A PDF, or photographs that become one, checked as a session's papers are."""
+    """A PDF, or photographs that become one, checked as a session's attachments are."""
     assert isinstance(call.request, Request)
     async with parse_upload(call.request) as upload:
         pdf, _ = await render_attachment([await file.read() for file in upload.files])
@@ -86,23 +86,23 @@ async def upload_enclosure(call: Call) -> m.Enclosure:
 async def send(call: Call[m.SendBody]) -> Done:
     """To all of those cells, or to none."""
     body = call.body
-    await _require_whole(call, body)
+    await _require_complete(call, body)
     cells = {(one.peer_id, one.cell_id) for one in body.cells}
-    said = body.model_dump(exclude={"cells"})
+    fields = body.model_dump(exclude={"cells"})
 
     def write(conn: Connection) -> None:
         names = followed_cells(conn, call)
         if cells - names.keys():
             raise Forbidden("dispatch_cell")
         for cell in sorted(cells):
-            if queue_dispatch(conn, call, cell, **said) and body.kind == "permit":
+            if queue_dispatch(conn, call, cell, **fields) and body.kind == "permit":
                 call.actor.audit(conn, "permit.issue", f"{names[cell]}: {body.number}")
 
     await call.services.database.write(write)
     return Done()
 
 
-async def _require_whole(call: Call, body: m.SendBody) -> None:
+async def _require_complete(call: Call, body: m.SendBody) -> None:
     if not body.title:
         raise BadInput("dispatch_empty")
     if body.kind == "permit":
@@ -134,16 +134,16 @@ async def send_remark(call: Call[m.RemarkBody]) -> m.Threads:
         first, last = session.starts_at - MOMENT_MARGIN, row.received_at + MOMENT_MARGIN
         if body.moment and not first <= body.moment <= last:
             raise BadInput("dispatch_moment")
-        said = body.model_dump(include={"kind", "text", "moment"})
-        said |= {"session_id": session_id, "title": session.title, "report": row.sha256}
+        fields = body.model_dump(include={"kind", "text", "moment"})
+        fields |= {"session_id": session_id, "title": session.title, "report": row.sha256}
         if body.kind == "conclusion":
-            said["rests_on"] = _grounds(conn, session_id, body.seen)
+            fields["rests_on"] = _grounds(conn, session_id, body.seen)
         if body.kind == "petition_answer":
             if (asked := store.petitions(conn, session_id).get(body.petition)) is None:
                 raise NotFound
-            said |= {"about": body.petition, "title": asked}
-        queue_dispatch(conn, call, (row.peer_id, session.cell_id), **said)
-        return _of_session(conn, session_id)
+            fields |= {"about": body.petition, "title": asked}
+        queue_dispatch(conn, call, (row.peer_id, session.cell_id), **fields)
+        return _session_threads(conn, session_id)
 
     return await call.services.database.write(write)
 

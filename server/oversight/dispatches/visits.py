@@ -43,7 +43,7 @@ class GuestBody(Model):
 
 
 class GuestScreen(Model):
-    stage: str  # unknown: the committee's word has not come; then asking, in, out, ended
+    stage: str  # unknown: the committee's answer has not arrived; then asking, in, out, ended
     cell_name: str = ""
     title: str = ""
     item: str = ""
@@ -76,8 +76,8 @@ async def announce_visit(call: Call[VisitBody]) -> VisitLink:
             raise Conflict("visit_not_running")
         if not store.reported_cells(conn, cell[0]):
             raise Conflict("visit_older_version")
-        said = {"session_id": session_id, "title": session.title, "about": _guest(key)}
-        sending.queue_dispatch(conn, call, cell, kind="visit", **said)
+        fields = {"session_id": session_id, "title": session.title, "about": _guest(key)}
+        sending.queue_dispatch(conn, call, cell, kind="visit", **fields)
         return VisitLink(url=f"{peer.url}/du-hop#{key}")
 
     return await call.services.database.write(write)

@@ -62,7 +62,7 @@ async def write_export(
         files = {
             "export.json": canonical_bytes(about),
             "keys.json": canonical_bytes(keys),
-            "log.jsonl": json_lines(_log_line(entry) for entry in entries),
+            "log.jsonl": json_lines(_exported_entry(entry) for entry in entries),
             "statements.jsonl": json_lines(_statement(row) for row in statements),
             **({"report.zip": report} if report else {}),
         }
@@ -105,17 +105,17 @@ def _keys(conn: Connection, services: Services) -> dict[str, Any]:
 
 async def _report(services: Services, entries: Sequence[Entry]) -> bytes | None:
     """The last version that this log says was sealed."""
-    sealed = max((one.seq for one in entries if one.type == "report-sealed"), default=0)
-    if not sealed:
+    last_report_seq = max((one.seq for one in entries if one.type == "report-sealed"), default=0)
+    if not last_report_seq:
         return None
-    version = 1 + sum(one.type == "report-corrected" for one in entries[:sealed])
+    version = 1 + sum(one.type == "report-corrected" for one in entries[:last_report_seq])
     try:
         return await services.blobs.get(package_blob(entries[0].session, version))
     except BlobMissing:
         return None
 
 
-def _log_line(entry: Entry) -> dict[str, Any]:
+def _exported_entry(entry: Entry) -> dict[str, Any]:
     return {**entry.header(), "hash": entry.hash, "salt": entry.salt, "body": entry.body}
 
 

@@ -56,10 +56,10 @@ async def receive_attachment(call: Call) -> Done:
         raise Conflict("issued_before_report")
     data = await read_upload(call)
     sha256 = await in_thread_pool(committee_copies.digest_of, data)
-    if all(one.sha256 != sha256 for one in await _logged(services, report)):
+    if all(one.sha256 != sha256 for one in await _logged_attachments(services, report)):
         raise BadInput("paper_unknown")
     blob = f"paper/{report.session_id}/{sha256}.pdf"
-    if not await _destroyed(call):  # else it is only noted, so that it is not sent again
+    if not await _are_destroyed(call):  # else it is only noted, so that it is not sent again
         await committee_copies.require_disk_space(services, data)
         await services.blobs.put(blob, data)
     await services.database.write(store.add, *of, sha256, blob)
@@ -70,20 +70,24 @@ async def receive_attachment(call: Call) -> Done:
 async def list_reported_attachments(call: Call) -> ReportedPapers:
     report, read = await dossiers.access_dossier(call), call.services.database.read
     here = await read(store.received, report.peer_id, report.session_id)
-    kept = {"state": "destroyed" if await _destroyed(call) else "here"}
-    logged = await _logged(call.services, report)
+    state_update = {"state": "destroyed" if await _are_destroyed(call) else "here"}
+    logged = await _logged_attachments(call.services, report)
     return ReportedPapers(
-        papers=[one.model_copy(update=kept) if one.sha256 in here else one for one in logged]
+        papers=[
+            one.model_copy(update=state_update) if one.sha256 in here else one for one in logged
+        ]
     )
 
 
 async def read_reported_attachment(call: Call) -> Response:
     report, services, sha256 = await dossiers.access_dossier(call), call.services, call.path["name"]
     here = await services.database.read(store.received, report.peer_id, report.session_id)
-    paper = next((one for one in await _logged(services, report) if one.sha256 == sha256), None)
-    if paper is None or sha256 not in here:
+    attachment = next(
+        (one for one in await _logged_attachments(services, report) if one.sha256 == sha256), None
+    )
+    if attachment is None or sha256 not in here:
         raise NotFound
-    if await _destroyed(call):
+    if await _are_destroyed(call):
         raise NotFound("disposal_done")
     try:
         data = await services.blobs.get(here[sha256])
@@ -91,17 +95,17 @@ async def read_reported_attachment(call: Call) -> Response:
         data = b""
     if await in_thread_pool(committee_copies.digest_of, data) != sha256:
         raise Unavailable("paper_damaged")
-    await audit_log.log_access_once(call, "read", about=f"“{paper.name}”")
-    return Response(data, 200, download_headers(paper.name), "application/pdf")
+    await audit_log.log_access_once(call, "read", about=f"“{attachment.name}”")
+    return Response(data, 200, download_headers(attachment.name), "application/pdf")
 
 
-async def _destroyed(call: Call) -> bool:
+async def _are_destroyed(call: Call) -> bool:
     return bool(
         await call.services.database.read(disposals.destroyed, call.path["session_id"], "papers")
     )
 
 
-async def _logged(services: CoreServices, report: InboxRow) -> list[ReportedPaper]:
+async def _logged_attachments(services: CoreServices, report: InboxRow) -> list[ReportedPaper]:
     """None of a log that cannot be read; the verdict says why."""
     log = (await load_received_package(services, report.blob)).files.get(LOG, b"")
     try:

@@ -16,14 +16,14 @@ from server.session.log.stages import ENDED, GATHERING, RUNNING, Stage
 from server.store.federation.rows import BoardSession
 
 ORDER = ("late", "returned", "in_session", "due", "reported", "idle")
-# A running session that has not been heard of for so long is shown as it was, without counts.
+# A running session without an update for this long is shown as it was, without counts.
 STALE_AFTER = timedelta(seconds=60)
 UNSIGNED_LIST_PERIOD = timedelta(
     days=60
 )  # an accepted dossier stays among the tasks for its signatures
 MAX_DOSSIERS = 12  # listed with each cell
 
-# A tile without a session, or with one whose content is not for who looks.
+# A tile without a session, or with one whose content the viewer may not see.
 EMPTY_TILE: dict[str, Any] = {
     "session_id": None,
     "title": "",
@@ -93,9 +93,11 @@ def build_board(
     for key, name in names.items():
         if key not in tiles and key[0] in known:
             tiles[key] = _idle(*key, name)
-    heard = {peer_id for peer_id, _ in tiles}
+    peers_with_tiles = {peer_id for peer_id, _ in tiles}
     silent = [
-        _idle(peer.peer_id, "", peer.name) for peer in known.values() if peer.peer_id not in heard
+        _idle(peer.peer_id, "", peer.name)
+        for peer in known.values()
+        if peer.peer_id not in peers_with_tiles
     ]
     shown = [
         _with_contact(_with_dossiers(tile, dossiers), known).model_copy(
@@ -108,7 +110,7 @@ def build_board(
         committee=committee,
         month=f"{local.month:02d}/{local.year}",
         tiles=sorted(shown, key=lambda tile: _rank(tile, now)),
-        waiting=sorted((_with_contact(tile, known) for tile in waiting), key=_turn),
+        waiting=sorted((_with_contact(tile, known) for tile in waiting), key=_review_order),
         unsigned=tuple(unsigned),
         updated_at=now,
     )
@@ -126,8 +128,8 @@ def _rank(tile: CellTile, now: datetime) -> tuple[int, float, str]:
     return ORDER.index(tile.state), within, tile.name
 
 
-def _turn(tile: CellTile) -> tuple[int, float]:
-    """What nobody has looked at comes first, and of each kind the oldest."""
+def _review_order(tile: CellTile) -> tuple[int, float]:
+    """Unreviewed dossiers come first, and of each kind the oldest."""
     at = tile.received_at or tile.starts_at
     return (0 if tile.to_review else ORDER.index(tile.state) + 1), at.timestamp() if at else 0.0
 
@@ -190,8 +192,8 @@ def _tile(row: BoardSession, deadline_days: int, now: datetime) -> CellTile:
 
 
 def _signatures(row: BoardSession, now: datetime) -> Any:
-    word = row.signatures or ""
-    return "" if word == "missing" and row.sign_by and now <= row.sign_by else word
+    status = row.signatures or ""
+    return "" if status == "missing" and row.sign_by and now <= row.sign_by else status
 
 
 def _state(row: BoardSession, stage: Stage, deadline: datetime, now: datetime) -> Any:
@@ -208,5 +210,5 @@ def _state(row: BoardSession, stage: Stage, deadline: datetime, now: datetime) -
 
 
 def _idle(peer_id: str, cell_id: str, name: str) -> CellTile:
-    told = {"peer_id": peer_id, "cell_id": cell_id, "name": name, "state": "idle"}
-    return CellTile.model_validate(EMPTY_TILE | told)
+    values = {"peer_id": peer_id, "cell_id": cell_id, "name": name, "state": "idle"}
+    return CellTile.model_validate(EMPTY_TILE | values)

@@ -43,13 +43,13 @@ MOST_RECORD, MOST_FILES = 512 << 10, 300  # bytes; of one session, renewed ones 
 
 
 async def take_issued(call: Call) -> Done:
-    """One line with the sealed record, then the PDF. It is checked afterwards, and kept whatever
+    """One line with the signed record, then the PDF. It is checked afterwards, and stored whatever
     comes of that. The same again changes nothing; a file may only grow."""
     services, peer_id = call.services, call.principal.peer_id or ""
     read = services.database.read
-    sealed, _, pdf = (await read_upload(call)).partition(b"\n")
+    signed_json, _, pdf = (await read_upload(call)).partition(b"\n")
     record = await in_thread_pool(
-        _opened, sealed, pdf, await read(peer_keys.keys_of, peer_id), call.now
+        _verify_record, signed_json, pdf, await read(peer_keys.keys_of, peer_id), call.now
     )
     await _require_report(call, record)
     if record.name in DISPOSABLE_DOCUMENTS:
@@ -69,7 +69,7 @@ async def take_issued(call: Call) -> Done:
     if sum(row.attempts for row in rows) >= MOST_FILES:
         raise Conflict("issued_too_many")
     await services.blobs.put(record.blob_name(), pdf)
-    values = record.columns(peer_id, sealed.decode()) | {"findings": [], "look_at": call.now}
+    values = record.columns(peer_id, signed_json.decode()) | {"findings": [], "look_at": call.now}
     values |= {"attempts": old.attempts + 1} if old else {"attempts": 1, "received_at": call.now}
 
     def keep(conn: Connection) -> None:
@@ -81,13 +81,16 @@ async def take_issued(call: Call) -> Done:
     return Done()
 
 
-def _opened(sealed: bytes, pdf: bytes, keys: Sequence[str], now: datetime) -> Record:
+def _verify_record(sealed: bytes, pdf: bytes, keys: Sequence[str], now: datetime) -> Record:
     try:
-        told, record = (
+        signed_record, record = (
             Sealed.model_validate_json(sealed[:MOST_RECORD]),
             Record.from_signed_json(sealed),
         )
-        theirs = any(PublicKey.from_text(key).verify(told.record, told.signature) for key in keys)
+        theirs = any(
+            PublicKey.from_text(key).verify(signed_record.record, signed_record.signature)
+            for key in keys
+        )
         record.signature_expectations(now, None)
         known = bool(title_of(record.name)) and abs(record.issued_at.year - now.year) < 200
     except (ValueError, KeyError, VotingError):
@@ -114,7 +117,7 @@ def _among(rows: Sequence[IssuedDocumentRow], name: str, version: str) -> Issued
     return next((row for row in rows if (row.name, str(row.version)) == (name, version)), None)
 
 
-async def _received(call: Call) -> tuple[ReceivedReport, Sequence[IssuedDocumentRow]]:
+async def _received_versions(call: Call) -> tuple[ReceivedReport, Sequence[IssuedDocumentRow]]:
     report = await dossiers.access_dossier(call)
     of = report.peer_id, report.session_id
     return report, await call.services.database.read(store.versions, *of)
@@ -122,7 +125,7 @@ async def _received(call: Call) -> tuple[ReceivedReport, Sequence[IssuedDocument
 
 async def list_received(call: Call) -> IssuedDocuments:
     """What has come with its findings, and what is still owed."""
-    report, rows = await _received(call)
+    report, rows = await _received_versions(call)
     package = await load_received_package(call.services, report.blob)
     try:
         course = await in_thread_pool(lambda: fold_history(entries_of(package)))
@@ -134,12 +137,14 @@ async def list_received(call: Call) -> IssuedDocuments:
     for row in rows:
         found.setdefault(row.name, []).append(DocumentVersion.from_row(row))
     base = f"/api/officer/sessions/{report.session_id}"
-    documents = [listing.document_listing(course, name, kept, base) for name, kept in found.items()]
+    documents = [
+        listing.document_listing(course, name, versions, base) for name, versions in found.items()
+    ]
     return listing.session_listing(course, documents, call.now)
 
 
-async def _named(call: Call) -> IssuedDocumentRow:
-    row = _among((await _received(call))[1], call.path["name"], call.path["version"])
+async def _requested_version(call: Call) -> IssuedDocumentRow:
+    row = _among((await _received_versions(call))[1], call.path["name"], call.path["version"])
     if row is None:
         raise NotFound
     return row
@@ -147,12 +152,12 @@ async def _named(call: Call) -> IssuedDocumentRow:
 
 async def check_again(call: Call) -> IssuedDocuments:
     """Now, as after a root was put into the trust folder."""
-    await verify_received_document(call.services, await _named(call))
+    await verify_received_document(call.services, await _requested_version(call))
     return await list_received(call)
 
 
 async def read_received(call: Call) -> Response:
-    record = Record.from_signed_json((await _named(call)).sealed)
+    record = Record.from_signed_json((await _requested_version(call)).sealed)
     data = await files.read_issued_blob(call.services, record.blob_name())
     if not record.matches_pdf(data):
         raise Unavailable("issued_missing")

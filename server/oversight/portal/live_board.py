@@ -19,8 +19,8 @@ from server.store.database import Connection
 from server.store.federation import peers as store
 
 NORMAL_CLOSURE = 1000  # close code
-POLL_INTERVAL = 1.0  # seconds between two looks at what was heard
-PAUSE_FACTOR = 4  # times as long as a look took: a large board takes a fifth of the process at most
+POLL_INTERVAL = 1.0  # seconds between polls of the reported statuses
+PAUSE_FACTOR = 4  # times as long as a poll took: a large board takes a fifth of the process at most
 
 
 async def current_board(services: Services, account_id: str) -> CellBoard:
@@ -35,11 +35,11 @@ async def current_board(services: Services, account_id: str) -> CellBoard:
             if row.kind == "cell" and row.confirmed_at is not None
         ]
         days = rules_on(conn, today).number("report.deadline_days")
-        sight = assignments.access_scope(conn, account_id, today)
-        sessions = store.all_followed(conn, month_start(now), sight)
+        scope = assignments.access_scope(conn, account_id, today)
+        sessions = store.all_followed(conn, month_start(now), scope)
         whole = build_board(services.config.name, cells, sessions, days, now)
         of = {row.session_id: (row.peer_id, row.cell_id) for row in sessions}
-        return filter_board(whole, sight, of)
+        return filter_board(whole, scope, of)
 
     return await services.database.read(read)
 

@@ -36,12 +36,12 @@ def _filter_tile(tile: CellTile, sight: AccessScope, hidden: Collection[str]) ->
     dossiers = [one for one in tile.dossiers if one.session_id not in hidden]
     if sight.covers_cell(cell):
         return tile.model_copy(update={"dossiers": dossiers})
-    told = {
+    values = {
         "dossiers": dossiers,
         "followed": False,
         "followers": tuple(sorted(sight.assigned[cell].values())),
     }
     if tile.session_id is not None and tile.session_id not in hidden:
-        return tile.model_copy(update=told)
+        return tile.model_copy(update=values)
     stands = {name: getattr(tile, name) for name in PUBLIC_TILE_FIELDS}
-    return CellTile.model_validate(EMPTY_TILE | stands | told)
+    return CellTile.model_validate(EMPTY_TILE | stands | values)

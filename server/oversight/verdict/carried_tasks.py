@@ -49,7 +49,7 @@ def check_carried_tasks(log: Log, earlier: Sequence[Log]) -> Iterator[Finding]:
         and task.of_committee == (kind == "committee")
         and (kind != "group" or task.member_id in summoned)
     ]
-    # Only a monthly session tells all that was open before it.
+    # Only a monthly session lists all tasks that were open before it.
     all_known = kind != "committee" and any(session_kind(one) in REGULAR for one in ended)
     changed, unfounded = [], []
     for name, row in brought.items():
@@ -65,21 +65,21 @@ def check_carried_tasks(log: Log, earlier: Sequence[Log]) -> Iterator[Finding]:
 
 
 def _tasks(logs: Sequence[Log]) -> tuple[dict[str, Task], set[str]]:
-    """Those that the logs tell of, and which of them are done, dropped or withdrawn."""
+    """The tasks in the logs, and which of them are done, dropped or withdrawn."""
     known: dict[str, Task] = {}
     settled: set[str] = set()
     for log in logs:
         first, of_committee = log[0].data or {}, session_kind(log) == "committee"
         members = {row["id"]: row["member_id"] for row in first["roster"]}
         rows, reviews = list(first.get("tasks", ())), {}
-        for line in log:
-            data = line.data
-            if data and line.type == "task-given":
-                name = f"{line.session}:{data['id']}"
+        for entry in log:
+            data = entry.data
+            if data and entry.type == "task-given":
+                name = f"{entry.session}:{data['id']}"
                 rows.append({**data, "id": name, "member_id": members[data["person"]]})
-            elif data and line.type == "task-withdrawn":
-                settled.add(f"{line.session}:{data['task']}")
-            elif data and line.type == "task-reviewed":
+            elif data and entry.type == "task-withdrawn":
+                settled.add(f"{entry.session}:{data['task']}")
+            elif data and entry.type == "task-reviewed":
                 reviews[data["task"]] = data
         for row in rows:
             task = known.setdefault(row["id"], Task(row["text"], row["member_id"], of_committee))

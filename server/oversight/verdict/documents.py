@@ -36,10 +36,10 @@ _MARKUP = re.compile(r"<[^<>]*>")  # in time that grows with the page
 def check_documents_against_log(
     package: ReportPackage, log: Sequence[VerifiedEntry]
 ) -> Iterator[Finding]:
-    """`log` are the package's own lines, as far as they hold."""
-    emptied = [line.seq for line in log if line.data is None]
+    """`log` are the package's own entries, as far as they verify."""
+    emptied = [entry.seq for entry in log if entry.data is None]
     if emptied:  # no report can be written from such a log
-        yield Finding("broken", _say("emptied", count=len(emptied), line=emptied[0]))
+        yield Finding("broken", _finding_text("emptied", count=len(emptied), line=emptied[0]))
         return
     yield from _read_otherwise(log)
     try:
@@ -52,21 +52,21 @@ def check_documents_against_log(
                 files = files | {name: before[name] for name in same}
         found = list(_faults(package, manifest, files))
     except (*MALFORMED_LOG_ERRORS, VotingError):
-        yield Finding("unchecked", _say("not_made"))
+        yield Finding("unchecked", _finding_text("not_made"))
         return
-    yield from found or [Finding("ok", _say("same"))]
+    yield from found or [Finding("ok", _finding_text("same"))]
 
 
 def _read_otherwise(log: Sequence[VerifiedEntry]) -> Iterator[Finding]:
     """Find conclusions of a closed session that were missing from the minutes read out."""
-    ending = [line for line in log if line.type in ("minutes-read", "closed")]
+    ending = [entry for entry in log if entry.type in ("minutes-read", "closed")]
     if len(ending) < 2 or ending[-1].type != "closed":
         return
     read = ending[-2]
     text = str((read.data or {}).get("text", ""))
     for seq, what, words in logged_remarks(log[: read.seq]):
         if what == CONCLUSION and words not in text:
-            yield Finding("broken", _say("read_otherwise", text=quoted(words), line=seq))
+            yield Finding("broken", _finding_text("read_otherwise", text=quoted(words), line=seq))
 
 
 @lru_cache(maxsize=4)  # an officer who has files checked asks again and again
@@ -90,20 +90,26 @@ def _faults(
     if found := _first_difference(package.manifest, manifest):
         yield _finding("broken", "other_facts", MANIFEST, *found)
     for name in _differing(package, files):
-        said, ours = package.files.get(name, b""), files.get(name, b"")
+        reported_bytes, ours = package.files.get(name, b""), files.get(name, b"")
         if name.endswith(".json"):
-            if found := _first_difference(json.loads(said or b"{}"), json.loads(ours or b"{}")):
+            if found := _first_difference(
+                json.loads(reported_bytes or b"{}"), json.loads(ours or b"{}")
+            ):
                 yield _finding("broken", "other_facts", name, *found)
-        elif name.endswith(".pdf") and ours and _reads_alike(name[:-4], said, package.files[LOG]):
-            yield Finding("ok", _say("other_setting", name=name))
-        elif name.endswith(".pdf") or not (found := _other_words(said, ours)):
-            yield Finding("unchecked", _say("other_form", name=name))
+        elif (
+            name.endswith(".pdf")
+            and ours
+            and _reads_alike(name[:-4], reported_bytes, package.files[LOG])
+        ):
+            yield Finding("ok", _finding_text("other_setting", name=name))
+        elif name.endswith(".pdf") or not (found := _first_text_difference(reported_bytes, ours)):
+            yield Finding("unchecked", _finding_text("other_form", name=name))
         else:
             yield _finding("unchecked", "other_words", name, *found)
 
 
 def _finding(level: Any, key: str, name: str, said: str, made: str) -> Finding:
-    return Finding(level, _say(key, name=name, said=quoted(said), made=quoted(made)))
+    return Finding(level, _finding_text(key, name=name, said=quoted(said), made=quoted(made)))
 
 
 def _first_difference(said: Any, made: Any) -> tuple[str, str] | None:
@@ -123,16 +129,16 @@ def _text(value: Any) -> str:
     return value if isinstance(value, str) else json.dumps(value, ensure_ascii=False)
 
 
-def _other_words(said: bytes, made: bytes) -> tuple[str, str] | None:
+def _first_text_difference(said: bytes, made: bytes) -> tuple[str, str] | None:
     """Where the text of two pages begins to differ."""
-    pairs = zip_longest(_words(said), _words(made), fillvalue="")
+    pairs = zip_longest(_page_lines(said), _page_lines(made), fillvalue="")
     return next((pair for pair in pairs if pair[0] != pair[1]), None)
 
 
-def _words(page: bytes) -> list[str]:
+def _page_lines(page: bytes) -> list[str]:
     lines = unescape(_MARKUP.sub("\n", page.decode(errors="replace"))).split("\n")
     return [line.strip() for line in lines if line.strip()]
 
 
-def _say(key: str, /, **params: object) -> str:
+def _finding_text(key: str, /, **params: object) -> str:
     return say(f"portal.documents.{key}", **params)

@@ -25,7 +25,7 @@ BROKEN_OFF = ("adjourned", "abandoned")
 
 @dataclass(frozen=True, slots=True)
 class SameDaySession:
-    """Another session of the cell that was opened on the same day, as last heard of."""
+    """Another session of the cell that was opened on the same day, as last reported."""
 
     title: str
     starts_at: datetime
@@ -44,31 +44,34 @@ def check_against_other_sessions(
     log: Sequence[VerifiedEntry], beside: RelatedSessions
 ) -> Iterator[Finding]:
     for other in beside.others:
-        told = _say("other", title=other.title, at=stamp_vi(other.starts_at))
-        yield Finding("note" if other.stage in BROKEN_OFF else "unchecked", told)
+        message = _finding_text("other", title=other.title, at=stamp_vi(other.starts_at))
+        yield Finding("note" if other.stage in BROKEN_OFF else "unchecked", message)
     if not beside.earlier or log[0].data is None:
         return
     if whole := next((one for one in beside.earlier if session_kind(one) not in PARTIAL), None):
         yield from _people(log, whole)
     last = beside.earlier[0]
-    yield from _numbers(_register(last), _register(log), _then(last))
+    yield from _numbers(_register(last), _register(log), _start_time_params(last))
 
 
 def _people(log: Sequence[VerifiedEntry], whole: Sequence[VerifiedEntry]) -> Iterator[Finding]:
     """Against the last session of the whole cell, whatever parts of it have met since."""
     before, now = _roster(whole), _roster(log)
     if session_kind(log) in PARTIAL:
-        said = (log[0].data or {}).get("cell_members", 0)
+        claimed_size = (log[0].data or {}).get("cell_members", 0)
         had = sum(one.temporary != "here" for one in before)
-        if said != had:
-            yield Finding("note", _say("size", **_then(whole), said=said, had=had))
+        if claimed_size != had:
+            yield Finding(
+                "note",
+                _finding_text("size", **_start_time_params(whole), said=claimed_size, had=had),
+            )
         summoned = {one.member_id for one in now}
         before = [one for one in before if one.member_id in summoned]
     if changes := "; ".join(_describe_changes(compare_rosters(before, now))):
-        yield Finding("note", _say("roster", **_then(whole), changes=changes))
+        yield Finding("note", _finding_text("roster", **_start_time_params(whole), changes=changes))
 
 
-def _then(log: Sequence[VerifiedEntry]) -> dict[str, str]:
+def _start_time_params(log: Sequence[VerifiedEntry]) -> dict[str, str]:
     return {"at": stamp_vi(datetime.fromisoformat((log[0].data or {})["starts_at"]))}
 
 
@@ -82,14 +85,14 @@ def _describe_changes(changes: RosterChanges) -> Iterator[str]:
     for kind, names in kinds:
         if names:
             more = len(names) - MAX_LISTED
-            rest = _say("more", count=more) if more > 0 else ""
-            yield _say(kind, names=", ".join(names[:MAX_LISTED]) + rest)
+            rest = _finding_text("more", count=more) if more > 0 else ""
+            yield _finding_text(kind, names=", ".join(names[:MAX_LISTED]) + rest)
 
 
 def _register(log: Iterable[VerifiedEntry]) -> dict[tuple[int, str], int]:
-    """The number that each kind of paper got, by year."""
-    told = [line.data for line in log if line.type == "documents-numbered" and line.data]
-    return {(data["year"], kind): number for data in told for kind, number in data["numbers"]}
+    """The number that each kind of document got, by year."""
+    payloads = [entry.data for entry in log if entry.type == "documents-numbered" and entry.data]
+    return {(data["year"], kind): number for data in payloads for kind, number in data["numbers"]}
 
 
 def _numbers(
@@ -102,12 +105,14 @@ def _numbers(
         if last is not None and number != last + 1:
             how = "again" if number == last else "back" if number < last else "missing"
             named = say(f"portal.beside.{kind}")
-            found[how].append(_say("number", kind=named, number=number, last=last))
+            found[how].append(_finding_text("number", kind=named, number=number, last=last))
     levels: Mapping[str, Level] = {"again": "broken", "back": "unchecked", "missing": "note"}
-    for how, papers in found.items():
-        if papers:
-            yield Finding(levels[how], _say(f"number_{how}", papers="; ".join(papers), **told))
+    for how, labels in found.items():
+        if labels:
+            yield Finding(
+                levels[how], _finding_text(f"number_{how}", papers="; ".join(labels), **told)
+            )
 
 
-def _say(key: str, /, **params: object) -> str:
+def _finding_text(key: str, /, **params: object) -> str:
     return say(f"portal.beside.{key}", **params)

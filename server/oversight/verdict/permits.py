@@ -13,7 +13,7 @@ def check_permit(log: Sequence[VerifiedEntry], sent: Sequence[Dispatch]) -> Iter
     """`sent` went to any cell of that installation. Where none had by the convening, permits are
     on paper, and there is nothing to compare."""
     first = log[0].data or {}
-    appointed = (line.data or {} for line in log if line.type in ("convened", "rescheduled"))
+    appointed = (entry.data or {} for entry in log if entry.type in ("convened", "rescheduled"))
     cited = [data["authorisation"] for data in appointed if data.get("authorisation")]
     if not cited or not cited[-1]["number"] or first.get("mode") == ONE_ROOM:
         return
@@ -24,7 +24,7 @@ def check_permit(log: Sequence[VerifiedEntry], sent: Sequence[Dispatch]) -> Iter
         if any(one.at < log[0].time for one in sent):
             yield Finding("note", say("portal.permit.unknown", number=number))
     elif cited[-1]["valid_until"] > until.isoformat():
-        told = say("portal.permit.longer", number=number, until=f"{until:%d/%m/%Y}")
-        yield Finding("unchecked", told)
+        message = say("portal.permit.longer", number=number, until=f"{until:%d/%m/%Y}")
+        yield Finding("unchecked", message)
     else:
         yield Finding("ok", say("portal.permit.ours", number=number))

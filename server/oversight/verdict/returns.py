@@ -7,7 +7,7 @@ from server.base.times import from_text
 from server.federation.protocol.statements import review
 from server.session.law.report import unanswered_parts
 from server.verify.chain import VerifiedEntry
-from server.verify.enclosed import payloads_of as said_in
+from server.verify.enclosed import payloads_of
 from server.verify.findings import Finding
 from voting.signing import PublicKey
 
@@ -18,21 +18,21 @@ def check_returned_reports(
     """`notes` are ours of each report by its SHA-256; `ours` are our keys. An officer may have
     written anew: what we signed once stands as well."""
     by_id = {key.key_id: key for key in ours}
-    for correction in said_in(log, "report-corrected")[-1:]:
+    for correction in payloads_of(log, "report-corrected")[-1:]:
         for name in unanswered_parts(notes.get(correction["corrects"], ""), correction["text"]):
             yield Finding("note", say("portal.returns.unanswered", section=name))
-    for line in log:
-        if line.type != "report-reviewed" or line.data is None:
+    for entry in log:
+        if entry.type != "report-reviewed" or entry.data is None:
             continue
-        data = line.data
-        told = (data["sha256"], data["state"], data["note"])
+        data = entry.data
+        review_fields = (data["sha256"], data["state"], data["note"])
         key = by_id.get(data["key_id"])
         if key is not None:
-            said = review(line.session, *told, from_text(data["reviewed_at"]))
-            if key.verify(said, data["signature"]):
+            statement = review(entry.session, *review_fields, from_text(data["reviewed_at"]))
+            if key.verify(statement, data["signature"]):
                 continue
         true = notes.get(data["sha256"])
         if true is None:
-            yield Finding("broken", say("portal.returns.unknown", line=line.seq))
+            yield Finding("broken", say("portal.returns.unknown", line=entry.seq))
         elif true != data["note"]:
-            yield Finding("broken", say("portal.returns.other", line=line.seq, true=true))
+            yield Finding("broken", say("portal.returns.other", line=entry.seq, true=true))

@@ -25,21 +25,20 @@ from server.documents.reports.bundle import (
     verify_report_package,
 )
 from server.federation.committee.document_check import entries_of
-from server.federation.committee.key_directory import DeviceKeyEvent
-from server.federation.committee.key_directory import check_device_keys as findings_of_keys
+from server.federation.committee.key_directory import DeviceKeyEvent, check_device_keys
 from server.federation.protocol.client import PeerClient
 from server.http.services import Services
 from server.oversight.verdict import carried_tasks, permits
-from server.oversight.verdict.arrivals import check_arrival_times as findings_of_lines
-from server.oversight.verdict.arrivals import classify_arrivals
-from server.oversight.verdict.documents import MALFORMED_LOG_ERRORS as ODD_LOG
-from server.oversight.verdict.documents import check_documents_against_log as findings_of_documents
-from server.oversight.verdict.other_sessions import RelatedSessions, SameDaySession
-from server.oversight.verdict.other_sessions import check_against_other_sessions as findings_beside
-from server.oversight.verdict.returns import check_returned_reports as findings_of_returns
+from server.oversight.verdict.arrivals import check_arrival_times, classify_arrivals
+from server.oversight.verdict.documents import MALFORMED_LOG_ERRORS, check_documents_against_log
+from server.oversight.verdict.other_sessions import (
+    RelatedSessions,
+    SameDaySession,
+    check_against_other_sessions,
+)
+from server.oversight.verdict.returns import check_returned_reports
 from server.recordings.committee import decryption_check
-from server.recordings.committee.assessment import RecordingEvidence
-from server.recordings.committee.assessment import check_recording_evidence as findings_of_recording
+from server.recordings.committee.assessment import RecordingEvidence, check_recording_evidence
 from server.recordings.committee.evidence import (
     MALFORMED_DATA_ERRORS,
     FetchBudget,
@@ -49,7 +48,7 @@ from server.recordings.committee.evidence import (
     refresh_manifest,
 )
 from server.recordings.models import Verdict
-from server.session.law.replay import replay_findings as findings_of_law
+from server.session.law.replay import replay_findings
 from server.store.blobs import BlobMissing
 from server.store.documents import issuing
 from server.store.federation import dispatch_envelopes, dispatches, peer_keys
@@ -87,14 +86,14 @@ CONTINUE_BUDGET = FetchBudget(seconds=20, bytes=512 * 1024 * 1024, again=timedel
 class CommitteeEvidence:
     """What this committee has of the session beside its report."""
 
-    hashes: Mapping[int, str]  # of its lines
+    hashes: Mapping[int, str]  # of its entries
     times: Mapping[int, datetime | None] = field(default_factory=dict)  # when each of them came
     keys: Sequence[DeviceKeyEvent] = ()  # its device keys
-    keys_elsewhere: frozenset[str] = frozenset()  # those of them that another session told too
+    keys_elsewhere: frozenset[str] = frozenset()  # those of them that another session reported too
     senders: Sequence[PublicKey] = ()  # the installation's key, and those before it
     recording: RecordingEvidence = field(default_factory=RecordingEvidence)
     notes: Mapping[str, str] = field(default_factory=dict)  # by the SHA-256 of the report
-    results: Sequence[str] = ()  # as told in the session, where the report has others
+    results: Sequence[str] = ()  # as reported live, if the report differs
     others: Sequence[SameDaySession] = ()
     earlier: Sequence[
         Sequence[VerifiedEntry]
@@ -120,7 +119,7 @@ async def verify_received_report(
         return build_verdict([failed_check("package_missing")], now)
     read, session = services.database.read, (row.peer_id, row.session_id)
     keys = await read(directory.keys_of, *session)
-    # A key was told in one message with its line.
+    # A key arrived in the same message as its entry.
     times: dict[int, datetime | None] = {key.seq: key.told_at for key in keys}
     arrivals = await read(store.arrivals, *session)
     for seq, at in arrivals.items():
@@ -141,27 +140,35 @@ async def verify_received_report(
             SameDaySession(one.title, one.starts_at, one.stage)
             for one in await read(store.opened_around, *session, SAME_DAY)
         ],
-        await _earlier(services, *session),
+        await _earlier_logs(services, *session),
         services.web_bundle,
         [dispatch_envelopes.parse_dispatch(one) for one in sent],
     )
     ours = services.keys.public_keys
     checks = await in_long_task_pool(package_checks, data, row, known, ours)
     issued = await read(issuing.versions, *session)
-    late = overdue_findings(await in_long_task_pool(_owed, data), issued, now)
+    late = overdue_findings(await in_long_task_pool(_required_documents, data), issued, now)
     checks += [CheckResult(one.level, one.sentence) for one in (*document_faults(issued), *late)]
     return build_verdict(checks, now).model_copy(update={"unsigned": bool(late)})
 
 
-def _owed(data: bytes) -> RequiredDocuments | None:
+def _required_documents(data: bytes) -> RequiredDocuments | None:
     """None of a log that cannot be read, which the other checks say."""
     try:
         return required_documents(fold_history(entries_of(unpack_report(data))))
-    except (*MALFORMED_DATA_ERRORS, *ODD_LOG, IndexError, VotingError, PackageUnusable):
+    except (
+        *MALFORMED_DATA_ERRORS,
+        *MALFORMED_LOG_ERRORS,
+        IndexError,
+        VotingError,
+        PackageUnusable,
+    ):
         return None
 
 
-async def _earlier(services: Services, peer_id: str, session_id: str) -> list[list[VerifiedEntry]]:
+async def _earlier_logs(
+    services: Services, peer_id: str, session_id: str
+) -> list[list[VerifiedEntry]]:
     """Back to the second monthly session: the last may have been convened before that one ended."""
     logs: list[list[VerifiedEntry]] = []
     read = services.database.read
@@ -251,11 +258,13 @@ def package_checks(
     found += [CheckResult(one.level, one.sentence) for one in findings.found]
     if log:
         more = Findings()
-        more.found += findings_of_documents(package, log)
-        more.found += findings_of_law(package.files[LOG])
+        more.found += check_documents_against_log(package, log)
+        more.found += replay_findings(package.files[LOG])
         try:
             _compare(log, known, ours, row.received_at, more)
-            more.found += findings_beside(log, RelatedSessions(known.others, known.earlier))
+            more.found += check_against_other_sessions(
+                log, RelatedSessions(known.others, known.earlier)
+            )
             more.found += carried_tasks.check_carried_tasks(log, known.earlier)
             more.found += permits.check_permit(log, known.permits)
         except MALFORMED_DATA_ERRORS as error:
@@ -271,38 +280,38 @@ def _compare(
     received_at: datetime,
     findings: Findings,
 ) -> None:
-    """The delivered log with what came here by itself: lines, keys, recording."""
-    told = {seq: known.times.get(seq) for seq in known.hashes}
-    found = classify_arrivals(log, told, ours, received_at)
+    """The delivered log with what arrived separately: entries, keys, recording."""
+    arrival_times = {seq: known.times.get(seq) for seq in known.hashes}
+    found = classify_arrivals(log, arrival_times, ours, received_at)
     differs = next(_differences(log, known.hashes), None)
     if differs is not None:
         findings.broken(say("portal.verdict.history_differs", line=differs))
     else:
-        findings.found += findings_of_lines(found)
+        findings.found += check_arrival_times(found)
     if known.results:
         findings.broken(say("portal.verdict.told_otherwise", told="; ".join(known.results)))
     served = (log[0].data or {}).get("web_bundle", known.pages)
     if known.pages and served != known.pages:
         findings.note(say("portal.verdict.other_pages"))
-    findings.found += findings_of_keys(log, known.keys, known.keys_elsewhere, found.behind)
-    findings.found += findings_of_returns(log, known.notes, ours)
+    findings.found += check_device_keys(log, known.keys, known.keys_elsewhere, found.behind)
+    findings.found += check_returned_reports(log, known.notes, ours)
     recording = known.recording
     if recording.last_told_at:
         recording = replace(recording, last_told_at=recording.last_told_at - found.slow)
-    findings.found += findings_of_recording(log, recording, found.times)
+    findings.found += check_recording_evidence(log, recording, found.times)
 
 
 def verify_source(
     source: Source, findings: Findings, ours: Sequence[PublicKey], later: Collection[str]
 ) -> list[VerifiedEntry]:
-    """The independent verifier's checks; the log's lines as far as they hold."""
+    """The independent verifier's checks; the log's entries as far as they verify."""
     lines = source.read(LOG).split(b"\n")
     try:
         log = read_log(lines[:-1] if not lines[-1] else lines, findings)
         if not log:
             return []
         account = read_session(log, findings)
-        check_report(source, log, account, findings, _followed(source, log, later))
+        check_report(source, log, account, findings, _successor_key_ids(source, log, later))
         check_witness(log, ours, findings)
     except (ValueError, KeyError, TypeError, VotingError) as error:
         # It was signed by the sender; what it says is still only what the sender says.
@@ -311,16 +320,16 @@ def verify_source(
     return log
 
 
-def _followed(
+def _successor_key_ids(
     source: Source, log: Sequence[VerifiedEntry], known: Collection[str]
 ) -> Collection[str]:
-    """The keys that may seal in the place of the one that line 1 names: all that we know of the
+    """The keys that may seal in the place of the one that entry 1 names: all that we know of the
     sender if that is one of them, else only those that it signed for."""
     first = log[0].data
     if first is None or first["seal_key"] in known:
         return known
-    told = read_json(source, SIGNATURE) or {}
-    changes = [Rotation(**row) for row in told.get("rotations", ())]
+    signature_file = read_json(source, SIGNATURE) or {}
+    changes = [Rotation(**row) for row in signature_file.get("rotations", ())]
     named = PublicKey.from_text(first["seal_spki"])
     return {key.key_id for key in successors(named, first["installation"], changes)}
 

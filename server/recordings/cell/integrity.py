@@ -50,13 +50,13 @@ async def verify_stored_session(services: Services, session_id: str, now: dateti
     statements = await database.read(sessions.checkpoints, session_id)
     committees = await database.read(peer_keys.committees)
     key = await asyncio.to_thread(enrolled_key, services.config.recorder_spki_file)
-    kept = StoredEvidence(entries, statements, recording_directory(services, session_id))
+    evidence = StoredEvidence(entries, statements, recording_directory(services, session_id))
     if certificates := await database.read(retention.certificates, session_id):
-        kept.add(DESTRUCTION, canonical_bytes(certificates))
+        evidence.add(DESTRUCTION, canonical_bytes(certificates))
     elif services.config.recording_url:
-        await _hash_stored_files(services, session_id, kept)
+        await _hash_stored_files(services, session_id, evidence)
     witnesses = [PublicKey.from_text(row.spki) for row in committees]
-    findings = await in_long_task_pool(verify_evidence, kept, head, key, witnesses)
+    findings = await in_long_task_pool(verify_evidence, evidence, head, key, witnesses)
     return Verdict(
         intact=findings.intact,
         erased=any(finding.level == "erased" for finding in findings.found)
@@ -72,7 +72,7 @@ async def verify_stored_session(services: Services, session_id: str, now: dateti
 
 
 async def _hash_stored_files(services: Services, session_id: str, kept: "StoredEvidence") -> None:
-    """Each file where it lies at that moment: they move while we look."""
+    """Hash each file where it is at that moment: files may move during the check."""
     try:
         listed = await asyncio.to_thread(load_manifest_index, kept.recording)
     except NotFound:
@@ -132,7 +132,7 @@ def verify_evidence(
     recorder: PublicKey | None,
     witnesses: list[PublicKey],
 ) -> Findings:
-    """Recomputes everything; `head` is the one kept beside the log. Blocks: it reads all files."""
+    """Recomputes all; `head` is the one stored beside the log. Blocks: it reads all files."""
     findings = Findings()
     log = read_log(kept.read(LOG).split(b"\n")[:-1], findings)
     if log:
@@ -140,7 +140,7 @@ def verify_evidence(
             findings.broken(say("verdict.head_differs"))
         read_session(log, findings)
         check_witness(log, witnesses, findings)
-    if any(line.type in ("checkpointed", "recording-finished") for line in log):
+    if any(entry.type in ("checkpointed", "recording-finished") for entry in log):
         if MANIFEST not in kept.names():
             findings.broken(say("verdict.recording_missing"))
             return findings
@@ -158,7 +158,7 @@ def _verify_recording(
     check_recording(kept, log, recorder, findings, home=home)
     if home.unasked:
         findings.unchecked(say("vault.store_away", count=len(home.unasked)))
-    if all(line.type != "recording-finished" for line in log):
+    if all(entry.type != "recording-finished" for entry in log):
         findings.note(say("verdict.recording_running"))
     try:
         found = playback.timeline(kept.recording).gaps

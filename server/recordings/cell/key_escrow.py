@@ -68,12 +68,12 @@ class KeyEscrowSender:
         Raises PeerUnavailable or PeerRefused.
         """
         nonce, to = secrets.token_hex(16), address(committee)
-        told = await self.client.get(to, f"{PATH}?nonce={nonce}", AuditKey)
-        _require_signed(committee, audit_statement(told.recipient, nonce), told.signature)
-        encryptor(told.recipient)  # one that is none must not keep sessions from getting their keys
-        known, now = {"recipient": told.recipient}, self.services.clock()
+        audit_key = await self.client.get(to, f"{PATH}?nonce={nonce}", AuditKey)
+        _require_signed(committee, audit_statement(audit_key.recipient, nonce), audit_key.signature)
+        encryptor(audit_key.recipient)  # an invalid key must not block the creation of session keys
+        known, now = {"recipient": audit_key.recipient}, self.services.clock()
         await self.services.database.write(key_values.put, session_keys.AUDIT, known, now)
-        return told.recipient
+        return audit_key.recipient
 
     async def deposit(self, committee: Peer, audit: str, session_id: str) -> None:
         """Deposit one session's key and statements, and merge in the key that comes back.
@@ -82,19 +82,19 @@ class KeyEscrowSender:
         """
         services, between = self.services, self._recipient_pair(audit)
         ours = await session_keys.segment_key(services, session_id)
-        # A file that we can open no more may still be wrapped to the committee.
+        # A key file that we can no longer decrypt may still be encrypted to the committee.
         file = (
             ours.wrap_for(audit) if ours else await session_keys.read_key_file(services, session_id)
         )
         recorder = await asyncio.to_thread(enrolled_key, services.config.recorder_spki_file)
-        told = Deposit(
+        deposit_body = Deposit(
             key=to_base64url(file),
             recipient=age_key.recipient(services),
             recorder=to_base64url(recorder.spki) if recorder else "",
             statements=await services.database.read(_statements, session_id),
         )
         to = address(committee)
-        back = await self.client.post_model(to, f"{PATH}/{session_id}", told, Deposited)
+        back = await self.client.post_model(to, f"{PATH}/{session_id}", deposit_body, Deposited)
         _require_signed(committee, deposit_statement(session_id, back.key), back.signature)
         theirs = session_keys.unwrap_key(
             services, session_id, from_base64url(back.key) if back.key else b""
@@ -128,7 +128,7 @@ def _statements(conn: Connection, session_id: str) -> list[RecorderStatement]:
         for row in rows
         if row is rows[-1] or hashlib.sha256(row.body.encode()).hexdigest() in named
     ]
-    kept = retention.get_row(conn, session_id)
-    if kept and kept.end_statement:
-        found.append(RecorderStatement(**json.loads(kept.end_statement)))
+    retention_row = retention.get_row(conn, session_id)
+    if retention_row and retention_row.end_statement:
+        found.append(RecorderStatement(**json.loads(retention_row.end_statement)))
     return found

@@ -28,7 +28,7 @@ from server.verify.recordings import (
 from server.verify.session_times import session_timeline
 from voting.signing import PublicKey
 
-# Why the cell gives no manifest: it is away, has none, or does not know that we may ask.
+# Why the cell gives no manifest: it is unreachable, has none, or does not know that we may ask.
 ManifestFetchResult = Literal["given", "away", "gone", "unasked", "garbled"]
 MAX_LISTED = 8  # of each kind of fault; one is enough to ask
 Record = Mapping[str, Any]
@@ -53,14 +53,14 @@ class RecordingEvidence:
     answer: ManifestFetchResult = "unasked"
     copies: Sequence[ManifestCopy] = ()  # the oldest first
     files: Mapping[str, Mapping[str, datetime]] = field(default_factory=dict)
-    last_head: str = ""  # of the finished manifest, told when the session ended
+    last_head: str = ""  # of the finished manifest, reported when the session ended
     last_told_at: datetime | None = None
     earlier: bool = False  # followed by a version of ours that did not ask for the end
     # The SHA-256 of each file in our own store, and since when, by the last part of its name.
     held: Mapping[str, tuple[str, datetime]] = field(default_factory=dict)
     destroyed: Sequence[Certificate] = ()  # the cell's copy, or ours
-    seals: Sequence[PublicKey] = ()  # our own, with which those were signed
-    unsealing: Sequence[Finding] = ()  # what came of opening some of our copy
+    seals: Sequence[PublicKey] = ()  # our keys, which signed those
+    unsealing: Sequence[Finding] = ()  # results of decrypting a sample of our copy
 
 
 def trusted_manifest(
@@ -100,31 +100,33 @@ def segments_to_verify(
     """
 
     def turn(record: Record) -> tuple[int, float]:
-        came = _of(received, record)
-        if came.keys() - {""}:
-            return 3, max(came.values()).timestamp()
-        return 2 if came else int(record["kind"] != "audio"), record["start_utc_ms"]
+        arrivals = _arrivals_by_digest(received, record)
+        if arrivals.keys() - {""}:
+            return 3, max(arrivals.values()).timestamp()
+        return 2 if arrivals else int(record["kind"] != "audio"), record["start_utc_ms"]
 
     turns = sorted(((turn(one), one) for one in manifest.segments), key=lambda one: one[0])
     return [one for (rank, at), one in turns if rank < 3 or at <= before.timestamp()]
 
 
-def _of(received: RecordingEvidence, record: Record) -> Mapping[str, datetime]:
-    came = received.files.get(record["file"], {})
+def _arrivals_by_digest(received: RecordingEvidence, record: Record) -> Mapping[str, datetime]:
+    arrivals = received.files.get(record["file"], {})
     if not has_replica(received, record):
-        return came
+        return arrivals
     digest, at = received.held[segment_basename(record)]
-    others = {other: then for other, then in came.items() if other}  # lost there, it is still here
-    return others | {digest: max(at, came.get(digest, at))}
+    others = {
+        other: then for other, then in arrivals.items() if other
+    }  # lost there, it is still here
+    return others | {digest: max(at, arrivals.get(digest, at))}
 
 
 def has_replica(received: RecordingEvidence, record: Record) -> bool:
     """Return whether we have a replica of the segment with the recorded hash."""
-    kept = received.held.get(segment_basename(record))
-    return kept is not None and kept[0] == record["sha256"]
+    replica = received.held.get(segment_basename(record))
+    return replica is not None and replica[0] == record["sha256"]
 
 
-def _all_held(received: RecordingEvidence, copy: ManifestCopy) -> bool:
+def _has_all_replicas(received: RecordingEvidence, copy: ManifestCopy) -> bool:
     manifest = read_manifest(copy.lines)
     return isinstance(manifest, Manifest) and all(
         has_replica(received, record) for record in manifest.segments
@@ -141,26 +143,26 @@ def check_recording_evidence(
 ) -> Iterator[Finding]:
     """Every check of the recording as a sentence; none for a session that was not recorded.
 
-    `times` tell when each line was here.
+    `times` holds the arrival time of each entry.
     """
     points = logged_heads(log)
     copy = trusted_manifest(log, received)
-    if not points and not received.last_head:  # nothing that the recorder itself has told
-        if copy is not None or _recorded(log):
-            yield Finding("unchecked", _say("unbound"))
+    if not points and not received.last_head:  # the recorder itself has reported nothing
+        if copy is not None or _was_recorded(log):
+            yield Finding("unchecked", _finding_text("unbound"))
         if copy is None:
             return
     gone = any(one["statement"]["side"] == "cell" for one in received.destroyed)
     if received.answer == "gone" and (points or received.last_head) and not gone:
-        if copy and _all_held(received, copy):
-            yield Finding("note", _say("gone_there"))
+        if copy and _has_all_replicas(received, copy):
+            yield Finding("note", _finding_text("gone_there"))
         else:
             yield _broken("gone", count=len(points) or 1)
     elif received.answer == "garbled":
         yield _broken("garbled")
     if copy is None:
         if received.answer in ("away", "unasked"):
-            yield Finding("unchecked", _say(received.answer))
+            yield Finding("unchecked", _finding_text(received.answer))
         return
     manifest = read_manifest(copy.lines)
     if isinstance(manifest, int):
@@ -175,7 +177,7 @@ def check_recording_evidence(
     for certificate in received.destroyed:
         check_certificate(certificate, log, manifest.heads, received.seals, certified)
     for one in certified.found:  # with all of it here, nothing is left that cannot be recomputed
-        whole = one.level == "erased" and _all_held(received, copy)
+        whole = one.level == "erased" and _has_all_replicas(received, copy)
         yield replace(one, level="note") if whole else one
 
 
@@ -195,19 +197,19 @@ def _heads(
             yield _broken("without_voice", names=", ".join(silent))
         return
     if points:
-        yield Finding("ok", _say("heads", count=len(points)))
+        yield Finding("ok", _finding_text("heads", count=len(points)))
     if received.last_head and received.last_told_at:
         at = stamp_vi(received.last_told_at)
         if received.last_head in manifest.heads:
-            yield Finding("ok", _say("end", at=at))
+            yield Finding("ok", _finding_text("end", at=at))
         elif received.answer == "given":
             yield _broken("end_altered", at=at)
         else:  # all we have is what the cell gave before the recording was finished
-            yield Finding("unchecked", _say("end_away"))
+            yield Finding("unchecked", _finding_text("end_away"))
     elif points:
         last = max(line.time for line, _ in points)
-        told = _say("end_untold", time=_clock(last), at=stamp_vi(copy.at))
-        yield Finding("note" if received.earlier else "unchecked", told)
+        message = _finding_text("end_untold", time=_clock(last), at=stamp_vi(copy.at))
+        yield Finding("note" if received.earlier else "unchecked", message)
 
 
 def _coverage(
@@ -225,7 +227,7 @@ def _coverage(
     found = list(coverage.interruption_findings(session, manifest.records)) if session else []
     yield from found
     if session:
-        ends = [times[line.seq] for line in log if line.type == "recording-finished"]
+        ends = [times[entry.seq] for entry in log if entry.type == "recording-finished"]
         ends += [received.last_told_at] if received.last_told_at else []
         yield from coverage.late_manifest_findings(session, min(ends, default=None))
         yield from coverage.silent_turn_findings(session, manifest.records)
@@ -237,7 +239,7 @@ def _coverage(
 def _changes(
     received: RecordingEvidence, kept: ManifestCopy, manifest: Manifest, people: "TrackNames"
 ) -> Iterator[Finding]:
-    """What the cell gave otherwise at another time, by whom it is about."""
+    """What the cell has delivered differently at different times, per person."""
     for copy in received.copies:
         if _continues(kept, copy) or (_continues(copy, kept) and not _media_after(kept, copy)):
             continue
@@ -251,7 +253,7 @@ def _changes(
 def manifest_differences(
     kept: Manifest, other: Manifest, people: "TrackNames"
 ) -> Iterator[Finding]:
-    """What of the kept manifest the other one tells otherwise, each track once."""
+    """Where the other manifest differs from the stored one, once per track."""
     then, now = _by_track(kept.segments), _by_track(other.segments)
     for track, records in then.items():
         first, named = records[0], people.track(records[0])
@@ -277,42 +279,42 @@ def _files(
     }
     good = []
     for record in manifest.segments:
-        came = _of(received, record)
-        if not came:
+        arrivals = _arrivals_by_digest(received, record)
+        if not arrivals:
             continue
-        last = max(came, key=lambda digest: came[digest])
-        if came.keys() - {"", record["sha256"]}:
+        last = max(arrivals, key=lambda digest: arrivals[digest])
+        if arrivals.keys() - {"", record["sha256"]}:
             faults["file_altered"][people.track(record)].append(record)
         elif last:
-            good.append(came[last])
+            good.append(arrivals[last])
         else:
-            kind = "file_gone" if record["sha256"] in came else "file_missing"
+            kind = "file_gone" if record["sha256"] in arrivals else "file_missing"
             faults[kind][people.track(record)].append(record)
     for kind, found in faults.items():
         for track, records in list(found.items())[:MAX_LISTED]:
             time = _clock(_start(records[0]))
             yield _broken(kind, track=track, time=time, count=len(records))
     total = len(manifest.segments)
-    left = sum(not _of(received, record) for record in manifest.segments)
+    left = sum(not _arrivals_by_digest(received, record) for record in manifest.segments)
     here = sum(has_replica(received, record) for record in manifest.segments)
     if received.destroyed and here < total:
         if here:
-            yield Finding("ok", _say("files_some", count=here, total=total))
+            yield Finding("ok", _finding_text("files_some", count=here, total=total))
     elif left:
-        away = "files_away" if received.answer == "away" else "files_left"
-        yield Finding("unchecked", _say(away, left=left, total=total))
+        text_key = "files_away" if received.answer == "away" else "files_left"
+        yield Finding("unchecked", _finding_text(text_key, left=left, total=total))
         if good:
-            yield Finding("ok", _say("files_some", count=len(good), total=total))
+            yield Finding("ok", _finding_text("files_some", count=len(good), total=total))
     elif good and len(good) == total:
         times = {"first": stamp_vi(min(good)), "last": stamp_vi(max(good))}
-        yield Finding("ok", _say("files", count=total, **times))
+        yield Finding("ok", _finding_text("files", count=total, **times))
     if any(one["file"].endswith(".age") and not decrypted_name(one) for one in manifest.segments):
-        yield Finding("note", _say("sealed"))
+        yield Finding("note", _finding_text("sealed"))
     yield from received.unsealing
 
 
 class TrackNames:
-    """Who a track is of, as the log's first line names them."""
+    """Whose each track is, by the names in the log's first entry."""
 
     def __init__(self, log: Sequence[VerifiedEntry]) -> None:
         roster = (log[0].data or {}).get("roster", ())
@@ -320,20 +322,24 @@ class TrackNames:
 
     def of(self, record: Record) -> str:
         name = self.by_id.get(person_of(record))
-        return _say("person", name=name) if name else say("recordings.room")
+        return _finding_text("person", name=name) if name else say("recordings.room")
 
     def track(self, record: Record) -> str:
-        return _say("voice" if record["kind"] == "audio" else "picture", name=self.of(record))
+        return _finding_text(
+            "voice" if record["kind"] == "audio" else "picture", name=self.of(record)
+        )
 
     def without_voice(self, log: Iterable[VerifiedEntry], manifest: Manifest) -> list[str]:
         """Those who were given the floor and are not heard in the recording at all."""
-        heard = {person_of(one) for one in manifest.segments if one["kind"] == "audio"}
-        given = [line.data["person"] for line in log if line.type == "floor-given" and line.data]
-        return [self.by_id[one] for one in dict.fromkeys(given) if one not in heard]
+        recorded_people = {person_of(one) for one in manifest.segments if one["kind"] == "audio"}
+        given = [
+            entry.data["person"] for entry in log if entry.type == "floor-given" and entry.data
+        ]
+        return [self.by_id[one] for one in dict.fromkeys(given) if one not in recorded_people]
 
 
 def _by_track(segments: Iterable[Record]) -> dict[str, list[Record]]:
-    """Without what only tells a record's place in its chain."""
+    """Without the fields that only give a record's position in the chain."""
     found = defaultdict[str, list[Record]](list)
     for record in segments:
         content = {key: value for key, value in record.items() if key not in ("seq", "prev")}
@@ -346,17 +352,19 @@ def _continues(later: ManifestCopy, earlier: ManifestCopy) -> bool:
 
 
 def _media_after(kept: ManifestCopy, longer: ManifestCopy) -> bool:
-    """A recorder that starts again once all is told adds that it did, and no picture or sound."""
+    """A recorder that restarts after its final report records the restart, but no media."""
     manifest = read_manifest(longer.lines)
     records = manifest.records[len(kept.lines) :] if isinstance(manifest, Manifest) else ()
     return not records or recording_continues(records)
 
 
-def _recorded(log: Iterable[VerifiedEntry]) -> bool:
+def _was_recorded(log: Iterable[VerifiedEntry]) -> bool:
     """Whether the log says that a recorder was at work."""
-    told = {"opened": "recorder", "recorder-changed": "state"}
+    state_field = {"opened": "recorder", "recorder-changed": "state"}
     return any(
-        line.data[told[line.type]] == "recording" for line in log if line.type in told and line.data
+        entry.data[state_field[entry.type]] == "recording"
+        for entry in log
+        if entry.type in state_field and entry.data
     )
 
 
@@ -369,8 +377,8 @@ def _clock(time: datetime) -> str:
 
 
 def _broken(key: str, /, **params: object) -> Finding:
-    return Finding("broken", _say(key, **params))
+    return Finding("broken", _finding_text(key, **params))
 
 
-def _say(key: str, /, **params: object) -> str:
+def _finding_text(key: str, /, **params: object) -> str:
     return say(f"portal.recording.{key}", **params)

@@ -25,7 +25,7 @@ from server.verify.chain import VerifiedEntry
 from server.verify.findings import Finding, Level
 from server.verify.recordings import decrypted_name, read_manifest
 
-AUDIO_SAMPLE, VIDEO_SAMPLE = 32, 8  # files that are opened for one verdict
+AUDIO_SAMPLE, VIDEO_SAMPLE = 32, 8  # files that are decrypted for one verdict
 
 
 async def check_decryption(
@@ -35,9 +35,9 @@ async def check_decryption(
     received: RecordingEvidence,
 ) -> list[Finding]:
     """`row` is the report's."""
-    sealed = await in_thread_pool(_encrypted_segments, log, received)
-    here = [one for one in sealed if has_replica(received, one)]
-    if not sealed or (received.destroyed and not here):
+    encrypted = await in_thread_pool(_encrypted_segments, log, received)
+    here = [one for one in encrypted if has_replica(received, one)]
+    if not encrypted or (received.destroyed and not here):
         return []
     identities = await session_keys.decryption_identities(services, row.session_id)
     opened = shut = other = 0
@@ -59,8 +59,8 @@ async def check_decryption(
     if opened and shut:
         return [Finding("unchecked", say("portal.unsealing.shut", count=shut, tried=opened + shut))]
     if opened:
-        return [Finding("ok", say("portal.unsealing.opened", count=opened, total=len(sealed)))]
-    # Key and files follow the report by themselves, and are given the time to.
+        return [Finding("ok", say("portal.unsealing.opened", count=opened, total=len(encrypted)))]
+    # Key and files follow the report automatically, and get a grace period.
     level: Level = (
         "note" if services.clock() < row.received_at + RECORDING_FINISH_DELAY else "unchecked"
     )

@@ -37,7 +37,7 @@ from server.verify.recordings import read_manifest
 
 MAX_MANIFEST_COPIES = 20  # of one manifest: a recording is finished soon after its report comes
 CONCURRENT_DOWNLOADS = 4  # files on the way
-COLLECTION_PERIOD = timedelta(days=2)  # the cell's line may be away for a while after its report
+COLLECTION_PERIOD = timedelta(days=2)  # the cell may be unreachable for a while after its report
 RECORDING_FINISH_DELAY = timedelta(minutes=10)  # a recording is finished by then
 MALFORMED_DATA_ERRORS = (
     ValueError,
@@ -66,7 +66,7 @@ class FetchBudget:
 async def refresh_manifest(
     services: CoreServices, client: PeerClient, row: ReceivedReport
 ) -> ManifestFetchResult:
-    """Asks the cell for its manifest, and keeps it when it is another than before.
+    """Asks the cell for its manifest, and stores it if it has changed.
 
     `row` has `peer_id`, `url` and `session_id`.
     """
@@ -83,7 +83,7 @@ async def refresh_manifest(
 async def store_manifest(services: CoreServices, row: ReceivedReport, data: bytes) -> bool:
     """A copy of what the cell gave as its manifest; False when it cannot be read."""
     session_id = row.session_id
-    data = data[: data.rfind(b"\n") + 1]  # what is being written was told to nobody yet
+    data = data[: data.rfind(b"\n") + 1]  # the line being written has not been reported yet
     if not await in_thread_pool(_usable, data):
         return False
     known = await services.database.read(store.files, row.peer_id, session_id, MANIFEST)
@@ -111,7 +111,7 @@ class ManifestCollector:
             if row.session_id in self.done:
                 continue
             answer = await refresh_manifest(self.services, self.client, row)
-            # While the recorder is at work the manifest grows; then it has been told as finished.
+            # The manifest grows while the recorder runs; then it is reported as finished.
             finished = (
                 "recorded" in row.status
                 or row.received_at < since + COLLECTION_PERIOD - RECORDING_FINISH_DELAY
@@ -126,7 +126,7 @@ def _usable(data: bytes) -> bool:
     try:
         manifest = read_manifest(lines_of(data))
         if isinstance(manifest, int):
-            return manifest > 1  # a chain that breaks later is kept, and named
+            return manifest > 1  # a chain that breaks later is stored, and reported
         for one in manifest.segments:
             datetime.fromtimestamp(one["start_utc_ms"] / 1000)
             if len(one["file"]) > 200 or not isinstance(one["bytes"], int):
@@ -144,7 +144,7 @@ async def load_recording_evidence(
     """All that we have of the recording."""
     peer_id, session_id = row.peer_id, row.session_id
     rows = await services.database.read(store.files, peer_id, session_id)
-    head, told_at = await last_head(services, row)
+    head, head_received_at = await last_head(services, row)
     files = defaultdict[str, dict[str, datetime]](dict)
     for one in rows:
         files[one.name][one.sha256] = one.received_at
@@ -157,7 +157,7 @@ async def load_recording_evidence(
         ),
         files,
         head,
-        told_at,
+        head_received_at,
         held={one.name: (one.sha256, one.kept_at) for one in handed if one.kept_at},
         destroyed=await services.database.read(retention.certificates, session_id),
         seals=services.keys.public_keys,
@@ -235,9 +235,9 @@ async def hash_segments(
 
 
 async def _hash(client: PeerClient, row: ReceivedReport, record: Record) -> str | None:
-    """The SHA-256 of what the cell gives for that file; empty if it has none, None if it is away.
+    """The SHA-256 of the cell's copy of that file; empty if it has none, None if unreachable.
 
-    More than the manifest tells is another file, and not read to its end.
+    A file longer than the manifest states is not read to its end.
     """
     digest, size = hashlib.sha256(), 0
     try:

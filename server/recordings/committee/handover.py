@@ -14,8 +14,12 @@ from server.federation.protocol.client import PeerClient
 from server.federation.protocol.models import RecordingCopy, RecordingsWanted, WantedFiles
 from server.http.services import Services
 from server.recordings.committee.assessment import segment_basename
-from server.recordings.committee.evidence import last_head, refresh_manifest, store_manifest
-from server.recordings.committee.evidence import store_file_hashes as note_file
+from server.recordings.committee.evidence import (
+    last_head,
+    refresh_manifest,
+    store_file_hashes,
+    store_manifest,
+)
 from server.recordings.committee.received import RecordingIndex, load_recording_index
 from server.recordings.committee.selection import RULE
 from server.recordings.storage import committee_copies
@@ -29,9 +33,7 @@ from server.store.recordings import retention
 from server.store.recordings.received_files import File
 
 BATCH_SIZE = 50  # names in one answer
-RETRY_DELAY = timedelta(
-    days=1
-)  # what was not as recorded is asked for again, for a disk may be back
+RETRY_DELAY = timedelta(days=1)  # a file that did not match is requested again: a disk may be back
 
 
 async def requested_recordings(services: Services, peer_id: str, now: datetime) -> RecordingsWanted:
@@ -77,7 +79,7 @@ async def accept_recording_file(
     if known.kept_at is not None:
         return
     if name == MANIFEST:
-        await _take_manifest(services, row, data, now)
+        await _receive_manifest(services, row, data, now)
         return
     digest = await in_thread_pool(committee_copies.digest_of, data) if data else ""
     if (digest, len(data)) == (known.sha256, known.bytes):
@@ -88,17 +90,17 @@ async def accept_recording_file(
     ours = await load_recording_index(services, row)
     records = ours.records.values() if ours else ()
     full = next((str(one["file"]) for one in records if segment_basename(one) == name), name)
-    await note_file(services, row, [(full, digest)])
+    await store_file_hashes(services, row, [(full, digest)])
     if data:
         raise Conflict("recording_file_altered")
 
 
-async def _take_manifest(
+async def _receive_manifest(
     services: Services, row: ReceivedReport, data: bytes, now: datetime
 ) -> None:
-    """It comes packed. Whatever it is worth, what we want follows from the copy that we believe."""
+    """The manifest arrives gzipped. The wanted files follow from the copy that we trust."""
     ours = None
-    if data and await store_manifest(services, row, await in_thread_pool(_unpacked, data)):
+    if data and await store_manifest(services, row, await in_thread_pool(_decompress, data)):
         ours = await load_recording_index(services, row)
     if ours is not None:
         await _want(services, row, ours, now)
@@ -108,7 +110,7 @@ async def _take_manifest(
         raise BadInput("recording_manifest_unusable")
 
 
-def _unpacked(data: bytes) -> bytes:
+def _decompress(data: bytes) -> bytes:
     try:
         unpacking = zlib.decompressobj(wbits=31)
         found = unpacking.decompress(data, MAX_FILE_BYTES)
@@ -120,7 +122,7 @@ def _unpacked(data: bytes) -> bytes:
 async def _want(
     services: Services, row: ReceivedReport, ours: RecordingIndex, now: datetime
 ) -> None:
-    """What the rules of today choose. A manifest without the end that was told is asked for again
+    """What the rules of today choose. A manifest without the reported end is asked for again
     in time."""
     key = row.peer_id, row.session_id
     end, _ = await last_head(services, row)
@@ -176,14 +178,14 @@ async def replica_status(services: Services, row: ReceivedReport, now: datetime)
     files = files_to_transfer(ours, everything=True) if ours else []
     rows = await services.database.read(store.list_files, *key)
     here = {one.name: one.kept_at for one in rows if one.kept_at}
-    kept = [file for file in files if file.name in here]
+    stored = [file for file in files if file.name in here]
     left = await services.database.read(store.count_remaining, *key, now - RETRY_DELAY)
     return RecordingCopy(
         files=len(files),
-        files_here=len(kept),
+        files_here=len(stored),
         bytes=sum(file.bytes for file in files),
-        bytes_here=sum(file.bytes for file in kept),
+        bytes_here=sum(file.bytes for file in stored),
         coming=left.files,
         destroyed=bool(await services.database.read(retention.certificates, row.session_id)),
-        last_at=max((here[file.name] for file in kept), default=None),
+        last_at=max((here[file.name] for file in stored), default=None),
     )

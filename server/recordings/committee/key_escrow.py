@@ -47,7 +47,7 @@ async def store_deposit(services: CoreServices, session_id: str, told: Deposit) 
         recorder = PublicKey.from_text(told.recorder) if told.recorder else None
     except (VotingError, BadConfig):
         raise BadInput("deposit_unusable") from None
-    await _keep_statements(services, session_id, told, recorder)
+    await _store_statements(services, session_id, told, recorder)
     had = await session_keys.segment_key(services, session_id)
     key = merge_session_keys(had, given)
     if key and key != had:
@@ -78,7 +78,7 @@ async def load_recorder_statements(
     return b"", None
 
 
-async def _keep_statements(
+async def _store_statements(
     services: CoreServices, session_id: str, told: Deposit, recorder: PublicKey | None
 ) -> None:
     """Store only the first statements that arrive.

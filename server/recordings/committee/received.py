@@ -49,7 +49,7 @@ class RecordingIndex:
     timeline: Timeline
     records: Mapping[str, Record]  # segments by the name under which they are played
     shown: Sequence[SpeakerInterval]
-    whole: bool  # the copy goes to the end that the recorder told
+    whole: bool  # the copy reaches the end that the recorder reported
 
     @property
     def files(self) -> Mapping[str, str]:
@@ -64,7 +64,7 @@ class RecordingIndex:
         return select_segments(list(self.records.values()), self.shown, everything)
 
 
-_opened: OrderedDict[tuple[str, ...], RecordingIndex] = (
+_index_cache: OrderedDict[tuple[str, ...], RecordingIndex] = (
     OrderedDict()
 )  # a player asks for many files
 
@@ -76,24 +76,28 @@ async def load_recording_index(
     rows = await services.database.read(store.files, row.peer_id, row.session_id, MANIFEST)
     end, _ = await last_head(services, row)
     key = (row.session_id, row.sha256, end, *(one.sha256 for one in rows))
-    if key not in _opened:
+    if key not in _index_cache:
         package = await load_received_package(services, row.blob)
         copies = await load_manifest_copies(services, row.session_id, list(rows))
         received = RecordingEvidence("given", copies, last_head=end)
-        found = await in_thread_pool(_open, row.session_id, package.files.get(LOG, b""), received)
+        found = await in_thread_pool(
+            _build_index, row.session_id, package.files.get(LOG, b""), received
+        )
         if found is None:
             return None
-        _opened[key] = found
-        while len(_opened) > CACHE_SIZE:
-            _opened.popitem(last=False)
-    return _opened[key]
+        _index_cache[key] = found
+        while len(_index_cache) > CACHE_SIZE:
+            _index_cache.popitem(last=False)
+    return _index_cache[key]
 
 
-def _open(session_id: str, data: bytes, received: RecordingEvidence) -> RecordingIndex | None:
+def _build_index(
+    session_id: str, data: bytes, received: RecordingEvidence
+) -> RecordingIndex | None:
     log = read_log(lines_of(data), Findings())
     copy = trusted_manifest(log, received) if log else None
     manifest = read_manifest(copy.lines) if copy else 0
-    state = _folded(session_id, lines_of(data))
+    state = _fold_readable_log(session_id, lines_of(data))
     if isinstance(manifest, int) or state is None:
         return None
     records = {segment_name(one["track"], one["index"]): one for one in manifest.segments}
@@ -102,8 +106,8 @@ def _open(session_id: str, data: bytes, received: RecordingEvidence) -> Recordin
     return RecordingIndex(state, timeline, records, speaker_intervals(log), whole)
 
 
-def _folded(session_id: str, lines: list[bytes]) -> State | None:
-    """As far as the log can be read: where content was destroyed, what follows is not marked."""
+def _fold_readable_log(session_id: str, lines: list[bytes]) -> State | None:
+    """Fold the log as far as it is readable: nothing after destroyed content is marked."""
     state: State | None = None
     for raw in lines:
         try:

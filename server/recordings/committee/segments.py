@@ -22,14 +22,14 @@ log = structlog.get_logger()
 async def load_verified_segment(
     services: CoreServices, row: ReceivedReport, record: Record
 ) -> bytes:
-    """The segment as the recorder made it: ours, or the cell's, which is then kept.
+    """The segment as the recorder made it: ours, or the cell's, which is then stored.
 
     Raises Unavailable, NotFound or Conflict.
     """
     file = File(segment_basename(record), record["sha256"], record["bytes"])
     data = await committee_copies.read_replica(services, row, file.name, file.sha256)
     if data is None:
-        data = await _fetched(services, row, record)
+        data = await _fetch_segment(services, row, record)
         try:
             await committee_copies.store_replica(services, row, file, data)
         except Unavailable as refusal:  # it can be played all the same
@@ -37,8 +37,8 @@ async def load_verified_segment(
     return data
 
 
-async def _fetched(services: CoreServices, row: ReceivedReport, record: Record) -> bytes:
-    data = await _asked(
+async def _fetch_segment(services: CoreServices, row: ReceivedReport, record: Record) -> bytes:
+    data = await _request_from_cell(
         services, row, record, evidence_path(row.session_id, segment_basename(record))
     )
     digest = committee_copies.digest_of(data)
@@ -57,13 +57,15 @@ async def fetch_decrypted_segment(
     """
     name = quote(segment_name(record["track"], record["index"]), safe="")
     path = f"/api/peer/sessions/{row.session_id}/recording/{name}"
-    data = await _asked(services, row, record, path)
+    data = await _request_from_cell(services, row, record, path)
     if committee_copies.digest_of(data) != record["clear_sha256"]:
         raise Conflict("recording_file_altered")
     return data
 
 
-async def _asked(services: CoreServices, row: ReceivedReport, record: Record, path: str) -> bytes:
+async def _request_from_cell(
+    services: CoreServices, row: ReceivedReport, record: Record, path: str
+) -> bytes:
     if await services.database.read(retention.certificates, row.session_id):
         raise Conflict("recording_destroyed")
     if record["bytes"] > MAX_FILE_BYTES:

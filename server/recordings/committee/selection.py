@@ -15,7 +15,7 @@ from server.verify.session import ENDS
 
 RULE = "recording.handed_over_whole"
 ROOM = "room"  # whose picture the meeting room's own device sends
-_GONE = ("floor-ended", "left", "removed", "check-in-struck")
+_FLOOR_ENDING_EVENTS = ("floor-ended", "left", "removed", "check-in-struck")
 
 
 class SpeakerInterval(NamedTuple):
@@ -38,21 +38,21 @@ def speaker_intervals(log: Sequence[VerifiedEntry]) -> list[SpeakerInterval]:
 
 def _on_stage(log: Sequence[VerifiedEntry]) -> Iterator[tuple[int, set[str]]]:
     chair, floor, in_room = "", "", set[str]()
-    for line in log:
-        data = line.data or {}
+    for entry in log:
+        data = entry.data or {}
         person = str(data.get("person", ""))
-        if line.type == "convened":
+        if entry.type == "convened":
             chair = str(data.get("chair", ""))
-        elif line.type in ("chair-taken", "chair-handed"):
+        elif entry.type in ("chair-taken", "chair-handed"):
             chair = person
-        elif line.type == "floor-given":
+        elif entry.type == "floor-given":
             floor = person
-        elif line.type in ENDS or (line.type in _GONE and person == floor):
+        elif entry.type in ENDS or (entry.type in _FLOOR_ENDING_EVENTS and person == floor):
             floor = ""
-        elif line.type == "checked-in":
+        elif entry.type == "checked-in":
             (in_room.add if data.get("place") == "in_room" else in_room.discard)(person)
         people = {chair, floor} - {""}
-        yield round(line.time.timestamp() * 1000), people | ({ROOM} if people & in_room else set())
+        yield round(entry.time.timestamp() * 1000), people | ({ROOM} if people & in_room else set())
 
 
 def select_segments(

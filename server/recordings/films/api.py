@@ -60,7 +60,7 @@ async def request_film(call: Call) -> Films:
 
 
 async def stop_film(call: Call) -> Films:
-    """What is made of it so far is kept."""
+    """The parts rendered so far are kept."""
     if row := await _row(call, "making"):
         await call.services.database.write(store.change, row, {"state": "stopped"})
     return await list_films(call)
@@ -95,7 +95,7 @@ async def _purpose(call: Call) -> dict[str, str]:
 
 
 async def _rows(call: Call) -> dict[str, FilmRow]:
-    """An officer's look at them is on record."""
+    """An officer's access to them is written to the access log."""
     if not session_keys.is_cell(call.services):
         await access_dossier(call)
     return await call.services.database.read(store.films_by_kind, call.path["session_id"])

@@ -42,7 +42,7 @@ class FilmRenderJob:
                 await self._make()
         except Refused as refusal:
             await self._update_row(failed | {"why": refusal.message})
-        except BlobMissing:  # a part that was kept
+        except BlobMissing:  # a part that was stored
             await self._update_row({**failed, **store.ANEW})
         except Exception:
             log.exception("film_failed", session=self.session)
@@ -82,7 +82,7 @@ class FilmRenderJob:
         for number in range(footage.script.parts):
             data = await derived.get(self.services, self.session, film_file_name(self.kind, number))
             size += await to_thread_uninterrupted((self.folder / f"{number}.mkv").write_bytes, data)
-            self._require_disk_space(2 * size)  # for the film, and the same sealed
+            self._require_disk_space(2 * size)  # for the film, and its encrypted copy
         return await render.join_parts(footage.script, self.kind == "video", self.folder)
 
     def _provenance(self, footage: Footage, film: Path) -> str:
@@ -100,8 +100,11 @@ class FilmRenderJob:
             "asked_by": self.row.asked_by,
             "made_at": to_text(self.services.clock()),
         }
-        seal = self.services.keys.seal
-        signed = {"spki": to_base64url(seal.public.spki), "signature": seal.sign(record)}
+        signing_key = self.services.keys.seal
+        signed = {
+            "spki": to_base64url(signing_key.public.spki),
+            "signature": signing_key.sign(record),
+        }
         return canonical_bytes({"record": record, **signed}).decode()
 
     def _require_disk_space(self, more: int) -> None:

@@ -9,7 +9,7 @@ from server.store.recordings import films as store
 from server.store.recordings.rows import FilmRow
 
 POLL_INTERVAL = 0.5  # seconds; ffmpeg ends this soon after somebody has stopped the film
-FOLDER = "film-work"  # the one place where a sealed recording is in the clear, while ffmpeg works
+FOLDER = "film-work"  # the only plaintext copy of an encrypted recording, while ffmpeg runs
 
 
 async def render_next_film(services: CoreServices) -> datetime | None:
@@ -28,7 +28,7 @@ async def render_next_film(services: CoreServices) -> datetime | None:
 
     work = asyncio.create_task(FilmRenderJob(services, row, folder).run())
     try:
-        while not work.done() and await _wanted(services, row):
+        while not work.done() and await _is_still_wanted(services, row):
             await asyncio.wait([work], timeout=POLL_INTERVAL)
     finally:
         work.cancel()
@@ -37,6 +37,6 @@ async def render_next_film(services: CoreServices) -> datetime | None:
     return services.clock()
 
 
-async def _wanted(services: CoreServices, row: FilmRow) -> bool:
+async def _is_still_wanted(services: CoreServices, row: FilmRow) -> bool:
     now = (await services.database.read(store.films_by_kind, row.session_id)).get(row.kind)
     return now is not None and now.state != "stopped" and now.asked_at == row.asked_at

@@ -77,13 +77,13 @@ def _graph(planned: Part, files: Mapping[str, bytes], scale: int, folder: Path) 
         (folder / name).write_bytes(files[clip.file])
         return ffmpeg.input(name, **_READ_AS[kind])[f"{kind}:0"]
 
-    heard = [clip for clip in planned.voices if clip.file in files]
-    voices = [_voice(read(one, "a", n), one.start - planned.start) for n, one in enumerate(heard)]
-    sound = _mixed(voices, planned.end - planned.start)
+    audible = [clip for clip in planned.voices if clip.file in files]
+    voices = [_voice(read(one, "a", n), one.start - planned.start) for n, one in enumerate(audible)]
+    sound = _mix_audio(voices, planned.end - planned.start)
     how = {"acodec": "flac", "sample_fmt": "s16", "threads": 1}
     if not planned.shots:
         return ffmpeg.output(sound, "part.mkv", **how)
-    unheard = ", ".join(dict.fromkeys(one.who for one in planned.voices if one not in heard))
+    unheard = ", ".join(dict.fromkeys(one.who for one in planned.voices if one not in audible))
     warning, shots = unheard and say("film.unheard", names=unheard), []
     for n, shot in enumerate(planned.shots):
         if shot.picture and shot.picture.file not in files:
@@ -124,7 +124,7 @@ def _voice(stream: Any, after: int) -> Any:
     return stream.filter("asetpts", "N/SR/TB")
 
 
-def _mixed(voices: list[Any], length: int) -> Any:
+def _mix_audio(voices: list[Any], length: int) -> Any:
     silence = ffmpeg.input(f"anullsrc=r={RATE}:cl=mono", f="lavfi")
     whole = [silence.filter("atrim", end_sample=length * RATE // 1000), *voices]
     return ffmpeg.filter(whole, "amix", inputs=len(whole), duration="first", normalize=0)
@@ -141,7 +141,7 @@ async def _decodes(data: bytes, kind: str, folder: Path) -> bool:
 
 
 async def _run(graph: Any, folder: Path) -> None:
-    """Whoever cancels this ends ffmpeg."""
+    """Run ffmpeg. Cancelling the task terminates it."""
     if shutil.which("ffmpeg") is None:
         raise Unavailable("film_no_ffmpeg")
     program = ["ffmpeg", "-nostdin", "-y", "-v", "error", "-filter_complex_threads", "1"]
@@ -153,17 +153,17 @@ async def _run(graph: Any, folder: Path) -> None:
     )
     try:
         async with asyncio.timeout(FFMPEG_TIMEOUT):
-            _, said = await process.communicate()
+            _, stderr = await process.communicate()
     except TimeoutError:
         raise Unavailable("film_failed") from None
     finally:
         if process.returncode is None:
             process.kill()
             await process.wait()
-    if b"No space left" in said:  # of which some versions tell only here
+    if b"No space left" in stderr:  # some ffmpeg versions report this only on stderr
         raise Unavailable("disk_full")
-    if b"Unknown encoder" in said or b"Unrecognized option" in said:
+    if b"Unknown encoder" in stderr or b"Unrecognized option" in stderr:
         raise Unavailable("film_no_ffmpeg")
     if process.returncode:
-        log.warning("ffmpeg_failed", reason=said[-500:].decode(errors="replace"))
+        log.warning("ffmpeg_failed", reason=stderr[-500:].decode(errors="replace"))
         raise Conflict("film_failed")

@@ -16,7 +16,7 @@ from server.base.times import VIETNAM
 from server.recordings.models import Recording, SegmentListed, TimelineMark, TrackListed
 
 FRAME_MS = 50
-PART_MS = 30_000  # made and kept at once: no more is lost when the work is broken off
+PART_MS = 30_000  # rendered and stored in one step: an interruption loses no more
 MIN_SPEECH_MS = 2000  # whoever is heard for less, without the floor, is not cut to
 SEGMENT_GAP_MS = 500  # between two files of a camera, its last picture stands
 RESULT_MS = 8000  # for which the result of a vote is read
@@ -39,7 +39,7 @@ class Shot:
     name: str
     matter: str  # the vote or the item
     hour: str
-    instead: str  # said where there is no picture
+    instead: str  # shown where there is no picture
 
 
 @dataclass(frozen=True, slots=True)
@@ -58,7 +58,7 @@ class EditList:
 
     def __init__(self, recording: Recording) -> None:
         self.recording = recording
-        self.length = _on_frame(recording.duration_ms)
+        self.length = _round_up_to_frame(recording.duration_ms)
         self.parts = -(-self.length // PART_MS)
         pictures = [track for track in recording.tracks if track.kind == "video"]
         self.screens = [track for track in pictures if track.source != "camera"]
@@ -72,7 +72,7 @@ class EditList:
     def part(self, number: int) -> Part:
         start = number * PART_MS
         end = min(start + PART_MS, self.length)
-        cuts = {at for at in map(_on_frame, self._changes(start)) if start < at < end}
+        cuts = {at for at in map(_round_up_to_frame, self._changes(start)) if start < at < end}
         shots: list[Shot] = []
         for begins, ends in pairwise(sorted({start, end, *cuts})):
             shot = self._shot(begins, ends)
@@ -185,7 +185,7 @@ def _clip(track: TrackListed, segment: SegmentListed) -> Clip:
     return Clip(segment.url.rpartition("/")[2], segment.start_ms, track.name)
 
 
-def _on_frame(ms: int) -> int:
+def _round_up_to_frame(ms: int) -> int:
     return ms + -ms % FRAME_MS
 
 
@@ -204,5 +204,5 @@ def _metadata(text: str) -> str:
 
 
 def _cue(text: str) -> str:
-    """Between braces subtitles have their styles."""
+    """In subtitles, text between braces is read as styling."""
     return html.escape(_line(text, 400), quote=False).replace("{", "｛").replace("}", "｝")

@@ -21,7 +21,7 @@ from server.store.recordings import received_files
 
 MAX_HOURS = 24
 RECORDER_GRACE_PERIOD = timedelta(minutes=10)  # a recorder that has not finished by then never may
-_LOST = ("recording_damaged", "recording_altered", "recording_file_altered")
+_DAMAGE_CODES = ("recording_damaged", "recording_altered", "recording_file_altered")
 
 
 @dataclass(slots=True)
@@ -53,7 +53,7 @@ class Footage:
                 if refusal.code == "recording_file_elsewhere":  # the cell is waited for once
                     for other in self.at_the_cell:
                         self.within_reach.pop(other, None)
-                elif refusal.code not in _LOST:
+                elif refusal.code not in _DAMAGE_CODES:
                     raise
         return found
 
@@ -65,8 +65,11 @@ async def load_footage(services: CoreServices, session_id: str) -> Footage:
     state: State | None
     if row and (ours := await load_recording_index(services, row)):
         handed = await read(received_files.list_files, row.peer_id, session_id)
-        kept = {one.name for one in handed if one.kept_at}
-        state, elsewhere = ours.state, {ours.files[name] for name in ours.files.keys() - kept}
+        handed_over = {one.name for one in handed if one.kept_at}
+        state, elsewhere = (
+            ours.state,
+            {ours.files[name] for name in ours.files.keys() - handed_over},
+        )
     else:
         entries = await read(events.entries_after, session_id, 0)
         state, elsewhere = (
@@ -85,5 +88,5 @@ async def load_footage(services: CoreServices, session_id: str) -> Footage:
 
 
 def film_file_name(kind: str, part: int | None = None) -> str:
-    """The name under which the film, or a part of it, is kept."""
+    """The name under which the film, or a part of it, is stored."""
     return f"film-{kind}.mp4" if part is None else f"film-{kind}-{part}.mkv"

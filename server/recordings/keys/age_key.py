@@ -24,7 +24,11 @@ _GENERATOR = (0x3B6A57B2, 0x26508E6D, 0x1EA119FA, 0x3D4233DD, 0x2A1462B3)
 def identities(services: CoreServices) -> list[str]:
     """Every private key that is here, today's first."""
     config, first = services.config, _first(services.keys)
-    return [*_in_file(config.keys_dir / FILE), first, *_in_file(config.recording_identity_file)]
+    return [
+        *_read_identities(config.keys_dir / FILE),
+        first,
+        *_read_identities(config.recording_identity_file),
+    ]
 
 
 def recipient(services: CoreServices) -> str:
@@ -85,8 +89,8 @@ def _first(keys: Keyring) -> str:
     return encode_identity(bytes.fromhex(keys.mac("archive", b"age")))
 
 
-def _in_file(file: Path) -> list[str]:
+def _read_identities(file: Path) -> list[str]:
     try:
         return parse_identities(file.read_bytes())
-    except OSError:  # whoever plays is told that no key here opens it
+    except OSError:  # playback reports that no key here decrypts it
         return []

@@ -24,4 +24,6 @@ class RecipientCache:
         return recipient
 
     def evict_except(self, running: Collection[str]) -> None:
-        self._told = {session: told for session, told in self._told.items() if session in running}
+        self._told = {
+            session: recipients for session, recipients in self._told.items() if session in running
+        }

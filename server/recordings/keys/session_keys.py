@@ -22,7 +22,7 @@ from server.store.core import Blobs, CoreServices
 from server.store.recordings import retention
 
 OWN_KEY_FILE, ESCROWED_KEY_FILE = "key.age", "handed.age"
-AUDIT = "audit_key"  # in the upkeep: the public key that our committee has signed for
+AUDIT = "audit_key"  # key-value store: the public key that our committee has signed
 log = structlog.get_logger()
 
 
@@ -105,7 +105,7 @@ async def recipient_for(services: CoreServices, session_id: str) -> str:
 
 @lru_cache(maxsize=256)
 def _warn(session_id: str, reason: str) -> None:
-    """Once: the recorder asks every second."""
+    """Warn only once, because the recorder polls every second."""
     log.warning("no_session_key", session=session_id, reason=reason)
 
 

@@ -24,7 +24,7 @@ _HEADERS = {"Cache-Control": "private, no-store", "X-Content-Type-Options": "nos
 async def build_recording(services: Services, session_id: str, base: str = "") -> Recording:
     """The session's recording as players take it, its files under `base`.
 
-    Raises NotFound when nothing of it is on disk, or it is sealed and no key is here; Conflict
+    Raises NotFound when nothing of it is on disk, or it is encrypted and no key is here; Conflict
     when the key here does not open it.
     """
     reader = await open_recording(services, session_id)
@@ -54,7 +54,7 @@ def media_response(data: bytes, kind: str) -> Response:
 
 async def open_evidence(services: Services, session_id: str, file: str) -> Response:
     """The manifest, or a segment under its name there, as the recorder left it: hashes hold of
-    these bytes, also where a segment is sealed. Raises NotFound for any other name."""
+    these bytes, also where a segment is encrypted. Raises NotFound for any other name."""
     data = await read_raw(services, session_id, file)
     kind = "text/plain" if file == MANIFEST else "application/octet-stream"
     return RangeResponse(data, headers=_HEADERS, media_type=kind)
@@ -74,7 +74,7 @@ async def thumbnail_of(reader: RecordingReader, among: Container[tuple[str, int]
 
 
 async def _require_key(services: Services, reader: RecordingReader) -> None:
-    """Before a player lists sealed segments: does a key here open the first of them? What else is
+    """Before a player lists encrypted segments: does a key here decrypt the first? What else is
     wrong with that one shows when it is played."""
     first = next((place for place, one in reader.records.items() if is_encrypted(one)), None)
     if first is None:

@@ -31,7 +31,7 @@ from server.store.federation.rows import ReceivedReport
 from server.store.recordings import received_files as store
 from server.store.recordings import retention
 
-PROBE_TIMEOUT = 5.0  # seconds; an officer who could play what is here waits no longer for the rest
+PROBE_TIMEOUT = 5.0  # seconds; the longest wait for the cell when our own copy can be played
 # What a player needs of the other side's answer; nothing else of it reaches the officer's browser.
 PROXIED_HEADERS = ("content-type", "content-length", "content-range", "accept-ranges", "etag")
 # What a recorder makes, and nothing that a browser would run in our origin, as it does SVG.
@@ -45,36 +45,36 @@ async def describe_recording(call: Call, row: ReceivedReport) -> HandedRecording
     is unreachable only local files are listed. If the cell gives no manifest, its own
     description is used, and the verdict says so.
     """
-    services, away = call.services, False
+    services, cell_unreachable = call.services, False
     await session_keys.require_not_destroyed(services, row.session_id)
-    ours, here = await load_recording_index(services, row), await _kept(services, row)
+    ours, here = await load_recording_index(services, row), await _stored_file_names(services, row)
     gone = await services.database.read(retention.certificates, row.session_id)  # at the cell
     if ours is None or not ours.whole:
         async with PeerClient(services.keys, services.clock) as client:
-            away = await refresh_manifest(services, client, row) == "away"
+            cell_unreachable = await refresh_manifest(services, client, row) == "away"
         ours = await load_recording_index(services, row)
     elif not gone and not ours.files.keys() <= here:
-        away = not await _probe_cell(services, row)
+        cell_unreachable = not await _probe_cell(services, row)
     base = f"/api/officer/sessions/{row.session_id}/recording"
     if ours is None or (
         ours.encrypted and not await session_keys.has_key(services, row.session_id)
     ):
-        told = await _fetch_from_cell(
+        description = await _fetch_from_cell(
             services, row
-        )  # it alone can open the files, so that it must be there
+        )  # only the cell can decrypt the files, so it must be reachable
         if ours is None:
-            return _shown(rebase_urls(told, base))
-    found = _shown(await in_thread_pool(recording_of, ours.state, ours.timeline, base))
+            return _recording_view(rebase_urls(description, base))
+    found = _recording_view(await in_thread_pool(recording_of, ours.state, ours.timeline, base))
     if gone:
-        return _of_these(found, ours, here).model_copy(update={"elsewhere": ()})
-    return _of_these(found, ours, here) if away else found
+        return _only_local_files(found, ours, here).model_copy(update={"elsewhere": ()})
+    return _only_local_files(found, ours, here) if cell_unreachable else found
 
 
-def _shown(found: Recording) -> HandedRecording:
+def _recording_view(found: Recording) -> HandedRecording:
     return HandedRecording(**dict(found))
 
 
-async def _kept(services: Services, row: ReceivedReport) -> set[str]:
+async def _stored_file_names(services: Services, row: ReceivedReport) -> set[str]:
     """Names of the files in our own store."""
     files = await services.database.read(store.list_files, row.peer_id, row.session_id)
     return {one.name for one in files if one.kept_at}
@@ -95,7 +95,7 @@ async def _probe_cell(services: Services, row: ReceivedReport) -> bool:
 
 
 async def _fetch_from_cell(services: Services, row: ReceivedReport) -> Recording:
-    """As the cell tells it. Raises Unavailable or NotFound."""
+    """As the cell describes it. Raises Unavailable or NotFound."""
     path = f"/api/peer/sessions/{row.session_id}/recording"
     async with PeerClient(services.keys, services.clock) as client:
         try:
@@ -106,7 +106,7 @@ async def _fetch_from_cell(services: Services, row: ReceivedReport) -> Recording
             raise NotFound("no_recording") from None
 
 
-def _of_these(
+def _only_local_files(
     found: HandedRecording, ours: RecordingIndex, here: Collection[str]
 ) -> HandedRecording:
     """Without the files that are only at the cell, and with the names of those whom they show."""
@@ -195,7 +195,7 @@ async def _proxy_file(call: Call, row: ReceivedReport, record: Record | None) ->
 
 
 async def _decrypt_locally(services: Services, row: ReceivedReport, record: Record) -> bytes | None:
-    """The segment in the clear; None when it is sealed and no key here opens it."""
+    """The segment as plaintext; None if it is encrypted and no key here decrypts it."""
     if is_encrypted(record) and not await session_keys.has_key(services, row.session_id):
         return None
     data = await segments.load_verified_segment(services, row, record)
@@ -210,7 +210,10 @@ async def _decrypt_locally(services: Services, row: ReceivedReport, record: Reco
 
 
 async def _thumbnail(services: Services, row: ReceivedReport) -> Response:
-    """Of what is here. Raises NotFound."""
-    reader, here = await open_recording(services, row.session_id), await _kept(services, row)
+    """A thumbnail from our own copy. Raises NotFound."""
+    reader, here = (
+        await open_recording(services, row.session_id),
+        await _stored_file_names(services, row),
+    )
     held = {place for place, one in reader.records.items() if segment_basename(one) in here}
     return await thumbnail_of(reader, held)

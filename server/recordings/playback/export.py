@@ -49,7 +49,7 @@ async def recording_files(
         if data is None:
             continue
         if key and decrypted_name(record):
-            with suppress(Conflict):  # it goes as it lies, and the verifier says what it is
+            with suppress(Conflict):  # exported as stored; the verifier reports on it
                 data = await asyncio.to_thread(verify_and_decrypt, record, data, key.identities)
                 name = decrypted_name(record)
         yield FOLDER + name, data

@@ -18,7 +18,7 @@ from server.recordings.transcription.protocol import (
 )
 from signaling.client.localhost import tls_context
 
-LOST = ("recording_damaged", "recording_altered")  # no waiting brings such a segment back
+LOST = ("recording_damaged", "recording_altered")  # no retry brings such a segment back
 
 
 class AppRequestFailed(Exception):

@@ -16,7 +16,7 @@ from server.recordings.recogniser.voice_activity import FRAME, SILENT
 from server.recordings.transcription.protocol import MAX_UTTERANCE_CHARS, HeardLine
 
 MAX_SPEAKERS = 3  # speakers of a session
-LINES = 6  # that are kept for readers
+LINES = 6  # captions retained for readers
 TOO_LATE_NS = 3_000_000_000  # older sound is left to the transcript
 SKIPPED = "…"
 STOPPED_NS = 600_000_000  # without a packet
@@ -28,7 +28,7 @@ LONG, LONGEST = 15.0, 60.0  # seconds
 
 
 @dataclass(slots=True)
-class _Line:
+class _OpenCaption:
     stream: RecognitionStream
     id: str
     text: str = ""
@@ -38,7 +38,7 @@ class _Line:
 class _Microphone:
     def __init__(self, participant: str) -> None:
         self.participant, self.heard_ns = participant, 0
-        self.line: _Line | None = None
+        self.line: _OpenCaption | None = None
         self.skipped = False  # sound before the next line
         self._decoder, self._ticks = Decoder(), 0
         self._before: Samples = np.zeros(EDGE, np.float32)
@@ -68,9 +68,9 @@ class _Microphone:
 
     def hear(
         self, sound: Samples, model: Callable[[], EmbeddedRecogniser]
-    ) -> tuple[_Line, list[str]]:
+    ) -> tuple[_OpenCaption, list[str]]:
         if self.line is None:
-            self.line = _Line(
+            self.line = _OpenCaption(
                 RecognitionStream(model()), secrets.token_hex(4), SKIPPED * self.skipped
             )
             self.skipped = False
@@ -116,30 +116,30 @@ class LiveCaptioner:
         if microphone.line is None and (not loud or speaking >= MAX_SPEAKERS):
             microphone.remember(sound)
             return
-        line, syllables = microphone.hear(sound, self._model)
-        self._add(microphone, line, syllables)
-        seconds, blanks = line.stream.seconds, line.stream.blanks
+        caption, syllables = microphone.hear(sound, self._model)
+        self._add(microphone, caption, syllables)
+        seconds, blanks = caption.stream.seconds, caption.stream.blanks
         paused = not loud and blanks >= (BREATH if seconds > LONG else PAUSE)
         if paused or blanks >= 3 * PAUSE or seconds > LONGEST:  # noise makes way for a speaker
             self._end(microphone)
 
     def _skip(self, microphone: _Microphone) -> None:
         """Readers must see that something is missing: two halves would read as one sentence."""
-        line, microphone.line, microphone.skipped = microphone.line, None, True
-        if line is not None and line.id in self.lines:
-            self._add(microphone, line, [SKIPPED])
+        caption, microphone.line, microphone.skipped = microphone.line, None, True
+        if caption is not None and caption.id in self.lines:
+            self._add(microphone, caption, [SKIPPED])
 
     def _end(self, microphone: _Microphone) -> None:
-        line, microphone.line = microphone.line, None
-        if line is not None:
-            self._add(microphone, line, line.stream.flush())
+        caption, microphone.line = microphone.line, None
+        if caption is not None:
+            self._add(microphone, caption, caption.stream.flush())
 
-    def _add(self, microphone: _Microphone, line: _Line, syllables: Sequence[str]) -> None:
+    def _add(self, microphone: _Microphone, line: _OpenCaption, syllables: Sequence[str]) -> None:
         if syllables:
             overtaken = line.text.strip(SKIPPED) and line.id != next(reversed(self.lines))
             if overtaken and line.stream.seconds - line.begun > OVERTAKEN:
                 # Screens show the last lines only: up there nobody would see it grow.
                 line.id, line.text, line.begun = secrets.token_hex(4), "", line.stream.seconds
             line.text = " ".join([line.text, *syllables]).strip()[:MAX_UTTERANCE_CHARS]
-            heard = HeardLine(id=line.id, participant=microphone.participant, text=line.text)
-            self.lines = dict(list((self.lines | {line.id: heard}).items())[-LINES:])
+            caption_line = HeardLine(id=line.id, participant=microphone.participant, text=line.text)
+            self.lines = dict(list((self.lines | {line.id: caption_line}).items())[-LINES:])

@@ -48,7 +48,7 @@ class EmbeddedRecogniser:
             raise ModelUnavailable(f"{library} cannot be read") from error
         if hashlib.sha256(model).hexdigest() != SHA256:
             raise ModelUnavailable(f"{library} holds another model")
-        os.environ["ORT_DISABLE_TELEMETRY"] = "1"  # else it reports to its maker once it is loaded
+        os.environ["ORT_DISABLE_TELEMETRY"] = "1"  # otherwise it sends telemetry once loaded
         import onnxruntime
 
         options = onnxruntime.SessionOptions()

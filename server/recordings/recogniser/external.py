@@ -80,8 +80,8 @@ def load_sherpa_safely(folder: Path) -> SherpaRecogniser:
 def _refusal(folder: Path, _stamps: object) -> str:
     command = [sys.executable, "-P", "-m", __name__, str(folder)]
     done = subprocess.run(command, capture_output=True, text=True, errors="replace", check=False)
-    said = done.stderr.strip().rpartition("\n")[2][-MAX_ERROR_CHARS:]
-    return (said or f"status {done.returncode}") if done.returncode else ""
+    stderr = done.stderr.strip().rpartition("\n")[2][-MAX_ERROR_CHARS:]
+    return (stderr or f"status {done.returncode}") if done.returncode else ""
 
 
 class RemoteRecogniser:

@@ -19,7 +19,7 @@ class RecordingTranscriber:
         self._manifest, self._application, self._ears = directory / manifest.NAME, application, ears
         self._read = 0  # bytes
         self._left: dict[str, list[Record]] = {}  # by track
-        self._heard: dict[str, TrackPosition] = {}  # beyond what is kept, where nothing was said
+        self._heard: dict[str, TrackPosition] = {}  # unstored progress through silence
         self._kept: dict[str, TrackPosition] = {}
         self._waiting: set[str] = set()
 
@@ -36,8 +36,8 @@ class RecordingTranscriber:
             return False
         track = min(ready, key=lambda one: self._left[one][0]["start_utc_ms"])
         left = self._left[track]
-        kept = max(job.places.get(track, START), self._kept.get(track, START))
-        place = max(kept, self._heard.get(track, START))
+        resume_at = max(job.places.get(track, START), self._kept.get(track, START))
+        place = max(resume_at, self._heard.get(track, START))
         load = partial(self._application.fetch_segment, job.session_id)
         made = transcribe_batch(left, place, job, load, self._ears.configured_recogniser)
         if made.utterances or made.unread:
@@ -45,7 +45,7 @@ class RecordingTranscriber:
                 track=track,
                 participant=left[0]["participant"],
                 recogniser=self._ears.configured_recogniser().name[:200] if made.utterances else "",
-                after=kept,
+                after=resume_at,
                 until=made.until,
                 utterances=made.utterances,
                 unread=made.unread,

@@ -26,10 +26,10 @@ if TYPE_CHECKING:
     from server.recordings.recogniser.captioning import LiveCaptioner
     from server.recordings.recogniser.progress import RecordingTranscriber
 
-IDLE, POLL, LISTEN = 4.0, 1.0, 0.05  # seconds between looks: without a session, with, for captions
+IDLE, POLL, LISTEN = 4.0, 1.0, 0.05  # seconds between polls: without a session, with, for captions
 RETRY = 5.0
 STARVED = 5.0  # seconds for one turn of captions
-FAILURES_TO_REPORT = 3  # failures in a row, of which people are told
+FAILURES_TO_REPORT = 3  # consecutive failures before the problem is reported
 log = structlog.get_logger()
 
 
@@ -78,7 +78,7 @@ class TranscriptionService:
         _forever(self.poll_jobs)
 
     def poll_jobs(self) -> float:
-        jobs = []  # without the application's word nothing is listened to
+        jobs = []  # without an answer from the application nothing is transcribed
         with self._trying("jobs", ""):
             starved = time.monotonic() - self._listened > STARVED
             jobs = self._application.jobs(starved, **self._lasting())

@@ -24,7 +24,7 @@ class CpuLoad:
 
 
 def _spare_seconds() -> float:
-    """Idle, waiting for a disk, or ours. Where the system does not say, a core is taken as free."""
+    """CPU time that is idle, in I/O wait, or ours. If unknown, one core counts as free."""
     try:
         idle, waiting = Path("/proc/stat").read_text().split(maxsplit=6)[4:6]
     except OSError:

@@ -22,7 +22,7 @@ from server.recordings.transcription.protocol import (
 
 BATCH_SIZE = 6  # segments
 JOINS_MS = 500  # segments nearer than this are one sound
-OPEN_END_MS = 400  # what is heard this near to the end of what is recorded may go on
+OPEN_END_MS = 400  # speech this close to the end of the recorded audio may continue
 SHORTEST_MS = 200
 PER_MS = RATE // 1000
 
@@ -47,28 +47,30 @@ def transcribe_batch(
     wanted = [one for one in left if _may_contain_speech(one, job.spans)]
     if not wanted:
         return TranscribedBatch((left[-1]["index"] + 1, 0) if left else place, waits=True)
-    run = list(_joined(wanted[: BATCH_SIZE + 1]))
+    run = list(_contiguous_segments(wanted[: BATCH_SIZE + 1]))
     run, more = run[:BATCH_SIZE], len(run) > BATCH_SIZE
     newest = run[-1] is left[-1]
     goes_on = more or (newest and run[-1]["closed"] == "cut" and not job.finished)
-    heard = _Sound(run, load)
+    audio = _Sound(run, load)
     begins = place[1] if run[0]["index"] == place[0] else 0
-    cuts = detect_speech(heard.samples[begins * PER_MS :])
+    cuts = detect_speech(audio.samples[begins * PER_MS :])
     found = [(begins + first // PER_MS, begins + last // PER_MS) for first, last in cuts]
     made = TranscribedBatch((run[-1]["index"] + 1, 0), newest)
     if goes_on:
-        edge = max(begins, heard.length - OPEN_END_MS)
+        edge = max(begins, audio.length - OPEN_END_MS)
         held = min([edge, *(first for first, last in found if last > edge)])
         if newest or held > begins:
-            found, made.until = [one for one in found if one[1] <= edge], heard.place(held)
-    made.unread = sum(index < made.until[0] for index in heard.unread)
+            found, made.until = [one for one in found if one[1] <= edge], audio.place(held)
+    made.unread = sum(index < made.until[0] for index in audio.unread)
     for first, last in found:
-        shift = heard.time(first) - first
+        shift = audio.time(first) - first
         for start, end in _within((first + shift, last + shift), job.spans):
-            sound = heard.samples[(start - shift) * PER_MS : (end - shift) * PER_MS]
-            if end - start >= SHORTEST_MS and (said := recogniser().recognise(sound, job.phrases)):
-                text = " ".join(one.text for one in said)[:MAX_UTTERANCE_CHARS]
-                sure = [one.sure for one in said if one.sure is not None]
+            sound = audio.samples[(start - shift) * PER_MS : (end - shift) * PER_MS]
+            if end - start >= SHORTEST_MS and (
+                recognised := recogniser().recognise(sound, job.phrases)
+            ):
+                text = " ".join(one.text for one in recognised)[:MAX_UTTERANCE_CHARS]
+                sure = [one.sure for one in recognised if one.sure is not None]
                 made.utterances.append(Recognised(from_ms=start, to_ms=end, text=text, sure=sure))
     return made
 
@@ -102,8 +104,8 @@ def _may_contain_speech(segment: Record, spans: Sequence[Span]) -> bool:
     return segment["packets"] > length // 400 + 5 and bool(_within((start, start + length), spans))
 
 
-def _joined(segments: Sequence[Record]) -> Iterator[Record]:
-    """The first, and those that follow it without a hole."""
+def _contiguous_segments(segments: Sequence[Record]) -> Iterator[Record]:
+    """The first segment, and those that follow it without a gap."""
     end = segments[0]["start_utc_ms"]
     for one in segments:
         if abs(one["start_utc_ms"] - end) > JOINS_MS:

@@ -37,7 +37,7 @@ async def show_replica_retention(call: Call) -> m.Keeping:
 
 
 async def change_replica_retention(call: Call[m.KeepingBody]) -> m.Keeping:
-    """The same for the committee's copy. Its hold also keeps the cell from destroying its own."""
+    """The same for the committee's copy. Its hold also stops the cell from destroying its own."""
     await dossiers.access_dossier(call)
     return await change_retention(call)
 
@@ -69,7 +69,7 @@ async def show_audit_key(call: Call) -> m.AuditKey:
 
 async def receive_key_deposit(call: Call[m.Deposit]) -> m.Deposited:
     return await key_escrow.store_deposit(
-        call.services, (await _theirs(call)).session_id, call.body
+        call.services, (await _reported_by_caller(call)).session_id, call.body
     )
 
 
@@ -77,12 +77,12 @@ async def approve_cell_destruction(
     call: Call[m.DestructionCertificate],
 ) -> m.DestructionCertificate:
     whole = await countersign_destruction(
-        call.services, await _theirs(call), call.body.model_dump(), call.now
+        call.services, await _reported_by_caller(call), call.body.model_dump(), call.now
     )
     return m.DestructionCertificate(**whole)
 
 
-async def _theirs(call: Call) -> ReceivedReport:
+async def _reported_by_caller(call: Call) -> ReceivedReport:
     return await require_reported(
         call.services, call.principal.peer_id or "", call.path["session_id"]
     )

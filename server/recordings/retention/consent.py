@@ -35,21 +35,21 @@ async def countersign_destruction(
     """The certificate with our signature. `row` is the report's. Raises BadInput or Conflict."""
     session_id, today = row.session_id, now.astimezone(VIETNAM).date()
     received = await load_recording_evidence(services, row, "unasked")
-    _require_theirs(asked, row, received.last_head, now)
+    _require_cell_certificate(asked, row, received.last_head, now)
     ours = await load_recording_index(services, row)
 
     def write(conn: Connection) -> Certificate | None:
-        kept = retention.lock_row(conn, session_id)
+        retention_row = retention.lock_row(conn, session_id)
         if obstacle := retention_status.load_retention_state(conn, session_id, today)[
             0
         ].destruction_blocker(today):
             raise obstacle
-        settled = kept.certificate or kept.cells_certificate
+        settled = retention_row.certificate or retention_row.cells_certificate
         if ours is None or (not settled and _wants_more(conn, services, row, ours, received)):
             return None
-        lost = _lost(ours, received)
-        if kept.cells_certificate:  # asked again: what it owned to then stays known
-            before = json.loads(kept.cells_certificate)
+        lost = _lost_segments(ours, received)
+        if retention_row.cells_certificate:  # a repeat: losses admitted earlier stay known
+            before = json.loads(retention_row.cells_certificate)
             lost |= {*before["statement"]["lost"], *before["consent"]["lost"]}
         given = {"time": to_text(now), "lost": sorted(lost)}
         signed = sign_with_key_history(
@@ -66,13 +66,21 @@ async def countersign_destruction(
     return whole
 
 
-def _require_theirs(asked: Certificate, row: ReceivedReport, head: str, now: datetime) -> None:
+def _require_cell_certificate(
+    asked: Certificate, row: ReceivedReport, head: str, now: datetime
+) -> None:
     if signed_certificate_fault(asked):
         raise BadInput("certificate_unusable")
-    said = asked["statement"]
-    told = said["session"], said["installation"], said["side"], said["head"], asked["seal"]["spki"]
-    known = row.session_id, row.peer_id, "cell", head or said["head"], row.spki
-    if told != known or abs(now - datetime.fromisoformat(said["time"])) > 2 * SKEW:
+    statement = asked["statement"]
+    claimed = (
+        statement["session"],
+        statement["installation"],
+        statement["side"],
+        statement["head"],
+        asked["seal"]["spki"],
+    )
+    known = row.session_id, row.peer_id, "cell", head or statement["head"], row.spki
+    if claimed != known or abs(now - datetime.fromisoformat(statement["time"])) > 2 * SKEW:
         raise BadInput("certificate_unusable")
 
 
@@ -98,12 +106,12 @@ def _wants_more(
     return bool(wanted.keys() - answered or received_files.count_remaining(conn, *key, EVER).files)
 
 
-def _lost(ours: RecordingIndex, received: RecordingEvidence) -> set[int]:
+def _lost_segments(ours: RecordingIndex, received: RecordingEvidence) -> set[int]:
     """Lines of the manifest whose file the cell last gave otherwise, or not at all."""
     lost = set()
     for record in ours.records.values():
-        came = received.files.get(record["file"], {})
-        last = max(came, key=came.__getitem__, default=record["sha256"])
+        arrivals = received.files.get(record["file"], {})
+        last = max(arrivals, key=arrivals.__getitem__, default=record["sha256"])
         if last != record["sha256"] and not has_replica(received, record):
             lost.add(record["seq"])
     return lost

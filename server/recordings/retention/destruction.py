@@ -46,7 +46,12 @@ FIRST_RETRY_DELAY, MAX_RETRY_DELAY = (
     10.0,
     3600.0,
 )  # seconds before the first and the later tries; each reads all files
-_OF_COMMITTEE = ("recording_held", "recording_not_due", "recording_not_accepted", "files_wanted")
+_COMMITTEE_REFUSALS = (
+    "recording_held",
+    "recording_not_due",
+    "recording_not_accepted",
+    "files_wanted",
+)
 log = structlog.get_logger()
 
 
@@ -87,13 +92,13 @@ class RecordingDestroyer:
             except (Refused, PeerUnavailable, PeerRefused) as error:
                 log.info("destruction_waits", session=session_id, reason=str(error))
                 await self.services.database.write(
-                    retention.set_wait_reason, session_id, _why(error)
+                    retention.set_wait_reason, session_id, _failure_reason(error)
                 )
         return bool(approved)
 
     async def _certify(self, session_id: str) -> None:
         services, cell = self.services, session_keys.is_cell(self.services)
-        counted = await (_at_cell if cell else _at_committee)(services, session_id)
+        counted = await (_cell_inventory if cell else _committee_inventory)(services, session_id)
         decided = await services.database.read(self._decided, session_id)
         statement = {
             "purpose": PURPOSE,
@@ -119,14 +124,14 @@ class RecordingDestroyer:
                 conn, session_id, {"certificate": json.dumps(certificate), "waits": ""}
             )
             received_files.forget(conn, session_id, kept_too=True)
-            for forget in derived.ROW_DELETERS:
-                forget(conn, session_id)
+            for delete_rows in derived.ROW_DELETERS:
+                delete_rows(conn, session_id)
             people.write_audit(conn, services.clock(), None, "recording.destroy", session_id)
 
         await services.database.write(write)
 
     def _decided(self, conn: Connection, session_id: str) -> dict[str, Any]:
-        """By whom and under which rule, if that still holds. Raises Conflict."""
+        """Who decided the destruction and under which rule, if still valid. Raises Conflict."""
         today = self.services.clock().astimezone(VIETNAM).date()
         now, _ = retention_status.load_retention_state(conn, session_id, today)
         if obstacle := now.destruction_blocker(today):
@@ -161,7 +166,7 @@ class RecordingDestroyer:
         return whole
 
 
-async def _at_cell(services: CoreServices, session_id: str) -> dict[str, Any]:
+async def _cell_inventory(services: CoreServices, session_id: str) -> dict[str, Any]:
     """Reads every file: what is missing or altered now was lost, and is certified as that."""
     manifest = await _manifest(services, session_id)
     row = await services.database.read(status_store.by_session, session_id)
@@ -172,8 +177,8 @@ async def _at_cell(services: CoreServices, session_id: str) -> dict[str, Any]:
     return {"head": row.head, "files": len(manifest.segments) - len(lost), "lost": lost}
 
 
-async def _at_committee(services: CoreServices, session_id: str) -> dict[str, Any]:
-    """Of the files that were to be here."""
+async def _committee_inventory(services: CoreServices, session_id: str) -> dict[str, Any]:
+    """Inventory of the files to be handed over."""
     manifest, read = await _manifest(services, session_id), services.database.read
     row = await read(peers.received, session_id)
     if row is None:
@@ -199,7 +204,7 @@ async def _manifest(services: CoreServices, session_id: str) -> Manifest:
 
 
 async def _wipe(services: CoreServices, session_id: str) -> None:
-    """All but the manifest, which holds no picture or sound and shows what there was."""
+    """Delete all but the manifest, which holds no picture or sound and shows what existed."""
     await session_keys.destroy_keys(services, session_id)
     if session_keys.is_cell(services):
         with translate_os_errors():
@@ -222,7 +227,7 @@ def _empty(folder: Path) -> None:
         half_written.unlink()
 
 
-def _why(error: Refused | PeerUnavailable | PeerRefused) -> str:
+def _failure_reason(error: Refused | PeerUnavailable | PeerRefused) -> str:
     match error:
         case Refused():
             return error.message
@@ -231,4 +236,6 @@ def _why(error: Refused | PeerUnavailable | PeerRefused) -> str:
         case PeerRefused(status=404 | 405):
             return say("vault.waits.old")
         case _:
-            return say(f"vault.waits.{error.code if error.code in _OF_COMMITTEE else 'refused'}")
+            return say(
+                f"vault.waits.{error.code if error.code in _COMMITTEE_REFUSALS else 'refused'}"
+            )

@@ -16,8 +16,8 @@ from voting.ruleset import RuleSet
 MONTHS, FOR_TERM = "recording.kept_months", "recording.kept_for_term"
 REASON_MIN = 5  # characters
 ActionRecord = Mapping[str, str]  # account, name, time, reason
-# Keepers are the cell's leaders, or the officers who follow it. An administrator can be the second
-# person, for many cells have no deputy; a reader only looks.
+# `keeper` is a leader of the cell, or an officer who follows it. An administrator can be the second
+# person, for many cells have no deputy; a reader changes nothing.
 RetentionRole = Literal["keeper", "administrator", "reader"]
 
 

@@ -56,10 +56,10 @@ def apply_retention_action(
         load_retention_state(conn, session_id, actor.today),
         actor.account_id or "",
     )
-    deed, role = build_action_record(conn, actor, body), retention_role(conn, row, account, admin)
-    retention.change(conn, session_id, changes_for_action(now, body.act, role, deed, actor.today))
+    action, role = build_action_record(conn, actor, body), retention_role(conn, row, account, admin)
+    retention.change(conn, session_id, changes_for_action(now, body.act, role, action, actor.today))
     audit_and_notify(
-        conn, actor, row, f"recording.{body.act}", f"{row.cell_name}, {row.title}", deed
+        conn, actor, row, f"recording.{body.act}", f"{row.cell_name}, {row.title}", action
     )
     return describe_retention(conn, session_id, actor, admin)
 
@@ -81,7 +81,10 @@ def audit_and_notify(
     """Write to the audit log, and notify the administrators and others who may decide."""
     reason = deed["reason"]
     actor.audit(conn, what, f"{subject}: {reason}" if reason else subject)
-    others = {*_keepers(conn, row), *(p.id for p in people.holders(conn, "administrator", None))}
+    others = {
+        *_responsible_accounts(conn, row),
+        *(p.id for p in people.holders(conn, "administrator", None)),
+    }
     words = {"name": deed["name"], "title": row.title, "cell": row.cell_name}
     words |= {"subject": subject, "reason": reason}
     notice = {"code": what.replace(".", "_"), "params": words, "created_at": actor.now}
@@ -145,10 +148,16 @@ def list_pending_and_due(conn: Connection, actor: Actor) -> Keepings:
 def retention_role(
     conn: Connection, row: RetainedSession, account: str, admin: bool
 ) -> RetentionRole:
-    return "keeper" if account in _keepers(conn, row) else "administrator" if admin else "reader"
+    return (
+        "keeper"
+        if account in _responsible_accounts(conn, row)
+        else "administrator"
+        if admin
+        else "reader"
+    )
 
 
-def _keepers(conn: Connection, row: RetainedSession) -> set[str]:
+def _responsible_accounts(conn: Connection, row: RetainedSession) -> set[str]:
     if not row.peer_id:
         held = (people.holders(conn, role, row.cell_id) for role in permissions.LEADERS)
         return {one.id for holders in held for one in holders}
@@ -179,6 +188,6 @@ def _rule(term: RetentionPeriod) -> str:
 
 
 def describe_actions(now: RetentionState) -> Iterator[str]:
-    for what, deed in (("hold", now.hold), ("asked", now.asked), ("approved", now.approved)):
-        if deed:
-            yield say(f"vault.{what}", day=date_vi(from_text(deed["time"])), **deed)
+    for what, action in (("hold", now.hold), ("asked", now.asked), ("approved", now.approved)):
+        if action:
+            yield say(f"vault.{what}", day=date_vi(from_text(action["time"])), **action)

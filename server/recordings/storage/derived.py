@@ -23,7 +23,7 @@ from server.store.database import Connection
 from server.store.recordings import films, transcripts
 
 CHUNK_BYTES = 4 * 1024 * 1024  # bytes
-# Rows that tell what was said. Each is called with the session in the transaction that destroys.
+# Delete rows that reveal what was said. Each gets the session, in the destroying transaction.
 ROW_DELETERS: tuple[Callable[[Connection, str], object], ...] = (films.forget, transcripts.forget)
 
 
@@ -53,8 +53,8 @@ async def read(
 
     async def chunks() -> AsyncIterator[bytes]:
         for at in range(start - start % step, end, step):
-            sealed = await services.blobs.get(f"{base}/{listed['edition']}/{at}.age")
-            yield (await asyncio.to_thread(key.decrypt, sealed))[max(start - at, 0) : end - at]
+            encrypted = await services.blobs.get(f"{base}/{listed['edition']}/{at}.age")
+            yield (await asyncio.to_thread(key.decrypt, encrypted))[max(start - at, 0) : end - at]
 
     return BlobStream(listed["bytes"], chunks())
 

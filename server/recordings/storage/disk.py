@@ -21,7 +21,7 @@ _SESSION = re.compile(r"[a-z0-9]{1,40}")
 
 
 def recording_directory(services: CoreServices, session_id: str) -> Path:
-    """Where the recorder keeps that session. Raises NotFound for what is no session's id."""
+    """Where the recorder stores that session. Raises NotFound for what is no session's id."""
     if not _SESSION.fullmatch(session_id):
         raise NotFound()
     return services.config.recording_dir / session_id

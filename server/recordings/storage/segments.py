@@ -16,14 +16,14 @@ from server.store.blobs import NAME, BlobMissing, open_blobs, translate_os_error
 from server.store.core import Blobs, CoreServices
 
 CONCURRENT_READS = 8  # files being read
-_opened = lru_cache(maxsize=4)(open_blobs)
+_cached_blob_store = lru_cache(maxsize=4)(open_blobs)
 
 
 def recording_store(services: CoreServices) -> Blobs | None:
     """None: recordings stay in the recorder's folder."""
     url = services.config.recording_url
     with translate_os_errors():
-        return _opened(url) if url else None
+        return _cached_blob_store(url) if url else None
 
 
 async def read_raw(services: CoreServices, session_id: str, name: str) -> bytes:

@@ -78,7 +78,7 @@ class SegmentUploader:
             left = await asyncio.to_thread(
                 _local_segments, folder, 0 if ended else row.uploaded or 0
             )
-        except NotFound:  # nothing yet, or a manifest that the verdict will speak of
+        except NotFound:  # nothing yet, or a manifest that the verdict will report on
             return
         if (
             ended

@@ -58,11 +58,11 @@ async def show_transcription_status(call: Call) -> m.WordsOffered:
     services = call.services
     state = await services.session.state(call.path["session_id"])
     on = await consent.transcription_allowed(services, state, call.now)
-    scribe = await services.database.read(transcription_health.last_heartbeat)
+    heartbeat = await services.database.read(transcription_health.last_heartbeat)
     return m.WordsOffered(
         recognised=on,
         captions=on and services.config.words.captions,
-        stopped=on and (scribe.is_overdue(call.now) or bool(scribe.text)),
+        stopped=on and (heartbeat.is_overdue(call.now) or bool(heartbeat.text)),
     )
 
 
@@ -97,7 +97,7 @@ async def show_received_transcript(call: Call) -> m.SessionWords | Response:
 
 
 async def correct_utterance(call: Call[m.MendBody]) -> m.SessionWords | Response:
-    """Corrects one utterance. What the machine heard stays beside it, and who changed it."""
+    """Corrects one utterance. The recognised text and who changed it are kept beside it."""
     body = call.body
     by = await call.services.database.read(name_of, call.principal.account_id or "")
 
@@ -105,8 +105,8 @@ async def correct_utterance(call: Call[m.MendBody]) -> m.SessionWords | Response
         one = _utterance(call, text)
         if one.mended_by and one.said not in (body.before, body.text):
             raise Conflict("words_changed")
-        mended = one.model_copy(update={"mended": body.text, "mended_by": by})
-        return apply_correction(text, mended), {"hand_at": call.now}
+        corrected = one.model_copy(update={"mended": body.text, "mended_by": by})
+        return apply_correction(text, corrected), {"hand_at": call.now}
 
     await transcription_storage.update_transcript(call.services, call.path["session_id"], correct)
     return await show_transcript(call)

@@ -13,8 +13,8 @@ from server.recordings.transcription.models import CaptionLine, CaptionLines
 from server.store.recordings import transcripts as store
 
 POLL_INTERVAL = 0.1  # seconds
-STATUS_INTERVAL = 2.0  # seconds between looks at rules and scribe
-DEMAND_TTL = timedelta(seconds=60)  # recorder and scribe go on so long: the last reader may be back
+STATUS_INTERVAL = 2.0  # seconds between checks of the rules and the recogniser
+DEMAND_TTL = timedelta(seconds=60)  # captioning continues this long, in case a reader returns
 STALE = timedelta(seconds=30)
 
 
@@ -48,8 +48,8 @@ class CaptionFeed:
         state = await services.session.state(self._key.session_id)
         if not await consent.transcription_allowed(services, state, now):
             raise Conflict("no_words")
-        scribe = await services.database.read(transcription_health.last_heartbeat)
-        self.stopped = scribe.is_overdue(now) or scribe.starved or bool(scribe.captions)
+        heartbeat = await services.database.read(transcription_health.last_heartbeat)
+        self.stopped = heartbeat.is_overdue(now) or heartbeat.starved or bool(heartbeat.captions)
 
     async def _poll(self) -> None:
         database, now, session = (

@@ -27,12 +27,12 @@ from server.session.log.state import Attendance, Member, State
 from server.store.recordings import transcripts as store
 
 HEARTBEAT_INTERVAL = (
-    5.0  # seconds between two messages at most, so that a page can tell silence from a dead line
+    5.0  # seconds between messages at most, so that a page can tell silence from a dead connection
 )
-CATCH_UP_WINDOW = timedelta(minutes=15)  # this is no way to the whole transcript
-DROP_DETECTION_DELAY = timedelta(seconds=30)  # a line may be dead so long before the log says it
+CATCH_UP_WINDOW = timedelta(minutes=15)  # must not expose the whole transcript
+DROP_DETECTION_DELAY = timedelta(seconds=30)  # until a dead connection is logged, at most
 MAX_DROPS = 20
-UNSUPPORTED_DATA = 1003  # close code (RFC 6455 §7.4.1): nothing is said to this socket
+UNSUPPORTED_DATA = 1003  # close code (RFC 6455 §7.4.1): this socket accepts no messages
 _feeds = WeakValueDictionary[
     tuple[str, str], CaptionFeed
 ]()  # each lives as long as a socket holds it
@@ -42,21 +42,21 @@ async def receive_captions(call: Call[HeardLines]) -> Done:
     """Replace the session's stored captions with the transcription service's latest."""
     services = call.services
     state = await services.session.state(call.path["session_id"])
-    told = call.body
+    body = call.body
     named = [
         CaptionLine(id=one.id, name=speaker(state, one.participant)[1], text=one.text)
-        for one in told.lines
+        for one in body.lines
     ]
     key = await session_key(services, state.session)
-    sealed = key.encrypt(CaptionLines(lines=named).model_dump_json().encode())
-    values = {"sealed": sealed, "heard_at": call.now}
+    encrypted = key.encrypt(CaptionLines(lines=named).model_dump_json().encode())
+    values = {"sealed": encrypted, "heard_at": call.now}
     await services.database.write(store.set_captions, state.session, values)
     return Done()
 
 
 async def live_captions(call: Call, socket: WebSocket) -> None:
     """Sends `{"lines": [{id, name, text}]}`: those that are new or have grown; with
-    `"stopped": true` while the scribe is away or fails."""
+    `"stopped": true` while the recogniser is down or failing."""
     await socket.accept()
     parts = (_send(call, socket), _listen(socket), wait_for_revocation(call, socket))
     tasks = [asyncio.create_task(part) for part in parts]
@@ -88,10 +88,10 @@ async def _send(call: Call, socket: WebSocket) -> int:
             while True:
                 newest = await feed.lines()
                 _require_in_room(call, session_service(services).log.cached(state.session) or state)
-                news = [one for one in newest if one not in sent]
-                if news or time.monotonic() - sent_at > HEARTBEAT_INTERVAL:
-                    told = CaptionLines(lines=news, stopped=feed.stopped)
-                    await socket.send_text(told.model_dump_json(exclude_defaults=True))
+                new_captions = [one for one in newest if one not in sent]
+                if new_captions or time.monotonic() - sent_at > HEARTBEAT_INTERVAL:
+                    update = CaptionLines(lines=new_captions, stopped=feed.stopped)
+                    await socket.send_text(update.model_dump_json(exclude_defaults=True))
                     sent, sent_at = newest, time.monotonic()
     except Refused as refusal:
         return 4000 + refusal.status
@@ -105,11 +105,11 @@ async def show_missed_speech(call: Call) -> MissedWords:
     """
     state = await call.services.session.state(call.path["session_id"])
     member = state.members[_require_in_room(call, state)]
-    told = [_span(one) for one in call.request.query_params.getlist("down")[-MAX_DROPS:]]
+    outages = [_span(one) for one in call.request.query_params.getlist("down")[-MAX_DROPS:]]
     gone = [
         (max(since, first), min(until, last))
-        for since, until in (*_drops(member), *told)
-        for first, last in _entitled(member, call.now)
+        for since, until in (*_drops(member), *outages)
+        for first, last in _attended_spans(member, call.now)
         if max(since, first) < min(until, last)
     ]
     text = (
@@ -143,12 +143,14 @@ def _drops(member: Member) -> list[Span]:
     ]
 
 
-def _entitled(member: Member, now: datetime) -> list[Span]:
-    """Since they came, and not while they had left: who left may have been asked to."""
-    away = (edge for one in member.returns for edge in (one.start, one.end))
+def _attended_spans(member: Member, now: datetime) -> list[Span]:
+    """The spans since the member came, without absences: they may have been asked to leave."""
+    absence_edges = (edge for one in member.returns for edge in (one.start, one.end))
     last = member.since if member.attendance is Attendance.LEFT else now
     earliest = max(member.came_at or now, now - CATCH_UP_WINDOW)
-    edges = [consent.epoch_ms(max(edge or now, earliest)) for edge in (earliest, *away, last)]
+    edges = [
+        consent.epoch_ms(max(edge or now, earliest)) for edge in (earliest, *absence_edges, last)
+    ]
     return list(zip(edges[::2], edges[1::2], strict=True))
 
 

@@ -10,10 +10,10 @@ _KINDS: tuple[Likely, ...] = ("petition", "task", "opinion")  # "đề nghị c�
 
 
 def classify_utterance(text: str) -> Likely | None:
-    said = _spaced(text)
+    spaced = _spaced(text)
     for calling in _cues("calling"):  # "xin mời các đồng chí cho ý kiến" is no opinion
-        said = said.replace(calling, " ")
-    return next((kind for kind in _KINDS if any(cue in said for cue in _cues(kind))), None)
+        spaced = spaced.replace(calling, " ")
+    return next((kind for kind in _KINDS if any(cue in spaced for cue in _cues(kind))), None)
 
 
 @cache

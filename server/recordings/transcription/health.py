@@ -27,8 +27,8 @@ class TranscriberHeartbeat:
 
 
 def last_heartbeat(conn: Connection) -> TranscriberHeartbeat:
-    kept = key_values.get(conn, NAME)
-    return TranscriberHeartbeat(kept[1], **kept[0]) if kept else TranscriberHeartbeat()
+    stored = key_values.get(conn, NAME)
+    return TranscriberHeartbeat(stored[1], **stored[0]) if stored else TranscriberHeartbeat()
 
 
 async def record_heartbeat(database: Database, told: ScribeTroubles, now: datetime) -> None:

@@ -83,7 +83,7 @@ def _job(row: TranscriptProgress, state: State, captions: bool, now: datetime) -
 
 async def read_audio_segment(call: Call[SegmentAsked]) -> Response:
     """Return a segment's plaintext, only while its session is being transcribed."""
-    services, session_id = call.services, (await _open(call)).session_id
+    services, session_id = call.services, (await _require_open_job(call)).session_id
     asked = call.body
     data = await segments.read_raw_by_path(services, session_id, asked.file)
     openers = await session_keys.decryption_identities(services, session_id)
@@ -93,20 +93,20 @@ async def read_audio_segment(call: Call[SegmentAsked]) -> Response:
 
 async def receive_track_text(call: Call[TrackText]) -> Done:
     """Append a track's new utterances to the transcript. Idempotent."""
-    services, known = call.services, await _open(call)
-    told = call.body
+    services, known = call.services, await _require_open_job(call)
+    body = call.body
     state = await services.session.state(known.session_id)
     names = {} if known.places else await _names_so_far(services, known.cell_id)
 
     def extend(row: TranscriptRow, text: Transcript) -> tuple[Transcript, Values] | None:
-        place = tuple(row.places.get(told.track, START))
-        if place == told.until:
+        place = tuple(row.places.get(body.track, START))
+        if place == body.until:
             return None
-        if row.stage != "open" or place != told.after:
+        if row.stage != "open" or place != body.after:
             raise Conflict("words_changed")
         text = text.model_copy(update={"names": names | text.names})
-        return append_utterances(text, told, state), {
-            "places": row.places | {told.track: told.until}
+        return append_utterances(text, body, state), {
+            "places": row.places | {body.track: body.until}
         }
 
     await transcription_storage.update_transcript(services, state.session, extend)
@@ -114,12 +114,12 @@ async def receive_track_text(call: Call[TrackText]) -> Done:
 
 
 async def finish_transcription(call: Call) -> Done:
-    """The scribe has heard all of a recording that has ended."""
-    await _end(call.services, await _open(call))
+    """The recogniser has processed all of a recording that has ended."""
+    await _end(call.services, await _require_open_job(call))
     return Done()
 
 
-async def _open(call: Call) -> TranscriptProgress:
+async def _require_open_job(call: Call) -> TranscriptProgress:
     for row in await call.services.database.read(store.unfinished):
         if (row.session_id, row.stage) == (call.path["session_id"], "open"):
             return row

@@ -1,6 +1,6 @@
 """Requests suggestions from the body's language model (LLM) when a user asks for them.
 
-Every answer is validated before it is kept.
+Every answer is validated before it is stored.
 """
 
 import asyncio
@@ -40,7 +40,7 @@ MAX_CONCURRENT_REQUESTS = 2  # questions of this process
 MONTHS = 12  # sessions that are compared
 Prompt = tuple[str, Callable[[object], Suggestion | None]]  # the material, and its guard
 log = structlog.get_logger()
-_asking: set[asyncio.Task[None]] = set()
+_running_queries: set[asyncio.Task[None]] = set()
 
 
 async def request_suggestions(
@@ -57,23 +57,25 @@ async def request_suggestions(
     questions = await _questions(services, session_id, body)
     if not questions:
         raise Conflict(f"nothing_for_{body.about}")
-    if len(_asking) >= MAX_CONCURRENT_REQUESTS:
+    if len(_running_queries) >= MAX_CONCURRENT_REQUESTS:
         raise TooMany("language_model_busy", retry_after=30)
     item = body.item if body.about == "summary" else None
     asked = Advice(
         about=body.about, item=item, asked_at=now, state="waiting", suggestions=[], dropped=0
     )
-    await _keep(services, session_id, asked)
+    await _store_advice(services, session_id, asked)
 
     async def wait() -> None:
         try:
-            await _keep(services, session_id, await query_language_model(server, asked, questions))
+            await _store_advice(
+                services, session_id, await query_language_model(server, asked, questions)
+            )
         except Refused as refusal:
             log.warning("advice_not_kept", session=session_id, reason=refusal.code)
 
     task = asyncio.create_task(wait())
-    _asking.add(task)
-    task.add_done_callback(_asking.discard)
+    _running_queries.add(task)
+    task.add_done_callback(_running_queries.discard)
 
 
 def expire_if_stale(advice: Advice, now: datetime) -> Advice:
@@ -94,8 +96,11 @@ async def query_language_model(
     except (ModelUnavailable, TimeoutError) as error:
         log.warning("language_model", reason=str(error) or "too slow")
         return asked.model_copy(update={"state": "failed"})
-    kept = {(one.text, *one.cites): one for one in judged if one}.values()
-    found = {"suggestions": sorted(kept, key=lambda one: one.topic), "dropped": judged.count(None)}
+    unique = {(one.text, *one.cites): one for one in judged if one}.values()
+    found = {
+        "suggestions": sorted(unique, key=lambda one: one.topic),
+        "dropped": judged.count(None),
+    }
     return asked.model_copy(update={"state": "done", **found})
 
 
@@ -130,12 +135,12 @@ async def _questions(services: CoreServices, session_id: str, body: AdviceBody) 
             if len(months) > 1
             else []
         )
-    said = await asyncio.to_thread(
+    utterances = await asyncio.to_thread(
         display_lines, text, (one for one in text.utterances if one.said)
     )
     if body.about == "petitions":
-        return list(build_prompts([one for one in said if one.likely == "petition"], True))
-    return list(build_prompts([one for one in said if one.item == body.item], False))
+        return list(build_prompts([one for one in utterances if one.likely == "petition"], True))
+    return list(build_prompts([one for one in utterances if one.item == body.item], False))
 
 
 async def _months(services: CoreServices, last: TranscriptRow) -> list[model_output.SessionCounts]:
@@ -143,15 +148,15 @@ async def _months(services: CoreServices, last: TranscriptRow) -> list[model_out
     for row in reversed([one for one in rows if one.held_at <= last.held_at][:MONTHS]):
         if text := await transcription_storage.try_load_transcript(services, row.session_id):
             day = f"{row.held_at.astimezone(VIETNAM):%d/%m/%Y}"
-            found.append((day, await asyncio.to_thread(_counted, text)))
+            found.append((day, await asyncio.to_thread(_session_counts, text)))
     return list(found)
 
 
-def _counted(text: Transcript) -> dict[str, int]:
-    said = display_lines(text, (one for one in text.utterances if one.said))
-    counts = Counter[str](one.likely for one in said if one.likely)
-    counts["speakers"] = len({one.person for one in said})
-    counts["minutes"] = round(sum(one.to_ms - one.from_ms for one in said) / 60_000)
+def _session_counts(text: Transcript) -> dict[str, int]:
+    utterances = display_lines(text, (one for one in text.utterances if one.said))
+    counts = Counter[str](one.likely for one in utterances if one.likely)
+    counts["speakers"] = len({one.person for one in utterances})
+    counts["minutes"] = round(sum(one.to_ms - one.from_ms for one in utterances) / 60_000)
     return {measure: counts[measure] for measure in model_output.MEASURES}
 
 
@@ -169,7 +174,7 @@ async def _reply(server: ModelServer, task: str, material: str) -> str:
 
 
 def _answers(reply: str) -> list[object]:
-    """Each flat JSON object in it, whatever chatter stands around; None for what is none."""
+    """Each flat JSON object in it, ignoring surrounding text; None for an invalid one."""
     found: list[object] = []
     for piece in reply.split("}")[:-1][:MAX_ANSWERS]:
         if "{" in piece:
@@ -180,7 +185,7 @@ def _answers(reply: str) -> list[object]:
     return found or [None]
 
 
-async def _keep(services: CoreServices, session_id: str, new: Advice) -> None:
+async def _store_advice(services: CoreServices, session_id: str, new: Advice) -> None:
     def put(_row: TranscriptRow, text: Transcript) -> tuple[Transcript, Values]:
         others = [one for one in text.advice if (one.about, one.item) != (new.about, new.item)]
         return text.model_copy(update={"advice": [*others, new]}), {}

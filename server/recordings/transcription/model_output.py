@@ -27,10 +27,10 @@ def validate_excerpt(answer: object, said: Mapping[int, SpokenLine]) -> Suggesti
             parts = said[cited].text.split()
         case _:
             return None
-    kept = _found(syllables(text), [normalise_syllable(one) for one in parts])
-    if len(kept) < MIN_SYLLABLES or not _vital(parts) <= kept:
+    matched = _matched_positions(syllables(text), [normalise_syllable(one) for one in parts])
+    if len(matched) < MIN_SYLLABLES or not _vital(parts) <= matched:
         return None
-    runs = groupby(range(len(parts)), kept.__contains__)
+    runs = groupby(range(len(parts)), matched.__contains__)
     shown = (" ".join(parts[n] for n in run) if stays else OMITTED for stays, run in runs)
     return Suggestion(text=" ".join(shown), cites=[said[cited].id], topic="")
 
@@ -60,18 +60,18 @@ def validate_comparison(answer: object, months: Sequence[SessionCounts]) -> Sugg
     return Suggestion(text=text, cites=[], topic="")
 
 
-def _found(wanted: Sequence[str], said: Sequence[str]) -> set[int]:
+def _matched_positions(wanted: Sequence[str], said: Sequence[str]) -> set[int]:
     """Where in what was said they stand, piece after piece; nowhere if any is missing."""
-    kept, start = set[int](), 0
+    matched, start = set[int](), 0
     while wanted:
         lengths = [_common(wanted, said[at:]) for at in range(start, len(said))]
         length = max(lengths, default=0)
         if length < MIN_RUN_SYLLABLES:
             return set()
         at = start + lengths.index(length)
-        kept.update(range(at, at + length))
+        matched.update(range(at, at + length))
         wanted, start = wanted[length:], at + length
-    return kept
+    return matched
 
 
 def _common(one: Iterable[str], other: Iterable[str]) -> int:

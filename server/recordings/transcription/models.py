@@ -14,7 +14,7 @@ Help = Literal["summary", "petitions", "months"]
 
 
 class Utterance(Recognised):
-    """`text` stays as the machine heard it; `mended` is what a person, or a name that a person
+    """`text` stays as it was recognised; `mended` is what a person, or a name that a person
     once put right, made of it."""
 
     id: int
@@ -103,7 +103,7 @@ class SessionWords(Model):
 class WordsOffered(Model):
     recognised: bool
     captions: bool
-    stopped: bool  # the scribe is away or fails; the transcript will catch up
+    stopped: bool  # the recogniser is down or failing; the transcript will catch up
 
 
 class MendBody(Model):
@@ -140,7 +140,7 @@ class SpeechSearch(Model):
 class SpeechHit(Model):
     name: str
     at_ms: int
-    pieces: list[str]  # of the text; every second one was looked for
+    pieces: list[str]  # of the text; every second one is a match
     link: str  # to that moment of the recording
 
 

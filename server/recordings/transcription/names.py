@@ -42,8 +42,8 @@ def apply_name_corrections(text: str, names: Mapping[str, str]) -> str | None:
     """Apply the learnt name corrections; None if none applies."""
     parts = text.split()
     keys = [normalise_syllable(one) for one in parts]
-    for heard, written in names.items():
-        wrong = heard.split()
+    for misheard, written in names.items():
+        wrong = misheard.split()
         for n in reversed(find_phrase(wrong, keys)):
             parts[n : n + len(wrong)] = written.split()
             keys[n : n + len(wrong)] = [""] * len(written.split())  # nothing is put right twice
@@ -56,17 +56,18 @@ def apply_correction(text: Transcript, mended: Utterance) -> Transcript:
     Corrections learnt earlier from the same syllables are dropped, which undoes a wrong
     one.
     """
-    heard, said = syllables(mended.text), syllables(mended.said)
-    kept = {
+    recognised_syllables, corrected_syllables = syllables(mended.text), syllables(mended.said)
+    still_valid = {
         wrong: right
         for wrong, right in text.names.items()
-        if not find_phrase(wrong.split(), heard) or find_phrase(syllables(right), said)
+        if not find_phrase(wrong.split(), recognised_syllables)
+        or find_phrase(syllables(right), corrected_syllables)
     }
     # One member mistaken for another, once, must not rename them everywhere.
     members = Capitaliser(text.roster)
-    taught = learn_name_corrections(mended.text, mended.said).items()
-    new = {wrong: right for wrong, right in taught if not members.is_member_name(wrong.split())}
-    names = dict(list((kept | new).items())[-MAX_NAMES:])
+    learned = learn_name_corrections(mended.text, mended.said).items()
+    new = {wrong: right for wrong, right in learned if not members.is_member_name(wrong.split())}
+    names = dict(list((still_valid | new).items())[-MAX_NAMES:])
 
     def anew(one: Utterance) -> Utterance:
         if one.id == mended.id:

@@ -33,14 +33,14 @@ async def post_to_model_server(
     """The answer's JSON. Raises ModelUnavailable, also for a redirect."""
     try:
         async with asyncio.timeout(patience):
-            return json.loads(await _posted(server, httpx.URL(f"{server.url}/{route}"), content))
+            return json.loads(await _post(server, httpx.URL(f"{server.url}/{route}"), content))
     except (httpx.HTTPError, httpx.InvalidURL, OSError, ValueError, RecursionError) as error:
         raise ModelUnavailable(type(error).__name__) from None
 
 
-async def _posted(server: ModelServer, url: httpx.URL, content: dict[str, Any]) -> bytes:
+async def _post(server: ModelServer, url: httpx.URL, content: dict[str, Any]) -> bytes:
     found = await asyncio.get_running_loop().getaddrinfo(url.host, None, type=socket.SOCK_STREAM)
-    # To the very address that was judged: asked again, the name might lead elsewhere.
+    # Connect to the address that was checked: a second DNS lookup might return another.
     to = url.copy_with(host=pick_private_address([str(one[4][0]) for one in found]))
     headers = {"host": url.netloc.decode(), "accept-encoding": "identity"}
     if server.key:

@@ -22,7 +22,7 @@ class ScribeTroubles(Model):
 
     text: Name = ""
     captions: Name = ""
-    starved: bool = False  # captions get no processor; readers are told, and nobody is alarmed
+    starved: bool = False  # captions get no processor; readers are informed, and no alarm is raised
 
 
 class ScribeJob(Model):
@@ -32,7 +32,7 @@ class ScribeJob(Model):
     finished: bool  # the recorder has closed its files
     captions: bool  # somebody reads them now
     phrases: list[str]
-    places: dict[str, TrackPosition]  # by track: up to where its text is kept
+    places: dict[str, TrackPosition]  # by track: the position up to which its text is stored
 
 
 class ScribeJobs(Model):
@@ -40,7 +40,7 @@ class ScribeJobs(Model):
 
 
 class SegmentAsked(Model):
-    """As the manifest has it. The scribe follows that, so that the application need not."""
+    """As the manifest has it. The recogniser reads that, so the application need not."""
 
     file: str = Field(pattern=r"^segments/[A-Za-z0-9_-]{1,100}\.webm(\.age)?$")
     sha256: Name

@@ -29,12 +29,12 @@ async def receive_transcript(call: Call[HandedTranscript]) -> Done:
         raise Conflict("recording_before_report")
     await require_not_destroyed(services, session_id)
     await services.database.write(store.begin, session_id, *cell, report.received_at)
-    told = Transcript(**dict(call.body))
+    transcript = Transcript(**dict(call.body))
 
     def keep(_row: TranscriptRow, text: Transcript) -> tuple[Transcript, Values]:
-        if text.utterances and transcript_digest(text) != transcript_digest(told):
+        if text.utterances and transcript_digest(text) != transcript_digest(transcript):
             raise Conflict("words_changed")
-        return told, {}
+        return transcript, {}
 
     await transcription_storage.update_transcript(services, session_id, keep)
     return Done()

@@ -65,8 +65,8 @@ def _within_reach(conn: Connection, call: Call) -> list[TranscriptProgress]:
 def _hits(
     row: TranscriptProgress, text: Transcript, phrases: Sequence[Phrase]
 ) -> SpeechOfSession | None:
-    said = [one for one in text.utterances if matches(one.said, phrases)]
-    if not said:
+    matching = [one for one in text.utterances if matches(one.said, phrases)]
+    if not matching:
         return None
     session_id = row.session_id
     page = f"/ho-so/{session_id}" if row.peer_id else f"/phien/{session_id}/ban-ghi"
@@ -77,12 +77,12 @@ def _hits(
             pieces=excerpt(one.text, phrases),
             link=f"{page}?luc={one.from_ms}",
         )
-        for one in display_lines(text, said[:MAX_HITS_PER_SESSION])
+        for one in display_lines(text, matching[:MAX_HITS_PER_SESSION])
     ]
     return SpeechOfSession(
         session_id=session_id,
         cell_name=text.cell_name,
         title=text.title,
         hits=hits,
-        others=len(said) - len(hits),
+        others=len(matching) - len(hits),
     )

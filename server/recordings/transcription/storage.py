@@ -16,7 +16,7 @@ from server.store.recordings import transcripts as store
 from server.store.recordings.rows import TranscriptRow
 from server.store.rows import Values
 
-MAX_ATTEMPTS = 8  # scribe, secretary and chair may write at the same time
+MAX_ATTEMPTS = 8  # recogniser, secretary and chair may write at the same time
 Change = Callable[[TranscriptRow, Transcript], tuple[Transcript, Values] | None]
 
 
@@ -57,8 +57,8 @@ async def update_transcript(services: CoreServices, session_id: str, how: Change
         if changed is None:
             return
         key = await session_key(services, session_id)
-        sealed = await asyncio.to_thread(_encrypt, key, changed[0])
-        if await services.database.write(store.replace, row, {**changed[1], "sealed": sealed}):
+        encrypted = await asyncio.to_thread(_encrypt, key, changed[0])
+        if await services.database.write(store.replace, row, {**changed[1], "sealed": encrypted}):
             return
     raise Unavailable("words_busy")
 

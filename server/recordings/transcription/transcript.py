@@ -50,8 +50,8 @@ def speaker(state: State, participant: str) -> tuple[str | None, str]:
 
 def transcript_digest(text: Transcript) -> str:
     """Hash the recogniser's original output, which later corrections do not change."""
-    heard = [[one.from_ms, one.to_ms, one.person, one.text] for one in text.utterances]
-    return hashlib.sha256(canonical_bytes({"utterances": heard})).hexdigest()
+    utterances = [[one.from_ms, one.to_ms, one.person, one.text] for one in text.utterances]
+    return hashlib.sha256(canonical_bytes({"utterances": utterances})).hexdigest()
 
 
 def display_lines(text: Transcript, utterances: Iterable[Utterance]) -> list[SpokenLine]:

@@ -101,13 +101,13 @@ class Law:
         None  # screens offer it only then; None: always
     )
     asks: frozenset[Lookup] = frozenset()
-    makes: type[Event] | None = None  # its last event, if that tells all that it carried
-    vital: bool = False  # heard even from a device that sends too much
+    makes: type[Event] | None = None  # its last event, if that contains all of its arguments
+    vital: bool = False  # accepted even from a device that sends too much
     most_bytes: int = 64 * 1024  # of what it carries
 
 
 Laws = Mapping[str, Law]
-_AWAY = (Attendance.LEFT, Attendance.ABSENT_REASON, Attendance.ABSENT)
+_NOT_PRESENT = (Attendance.LEFT, Attendance.ABSENT_REASON, Attendance.ABSENT)
 
 
 def check_preconditions(law: Law, case: CommandContext) -> None:
@@ -142,7 +142,7 @@ def check_role(role: RequiredRole, case: CommandContext) -> None:
                 raise Unlawful("not_secretary")
             if actor not in (state.chair, state.secretary):
                 raise Unlawful("not_chair_or_secretary")
-            if state.stage in COUNTED and member.attendance in _AWAY:
+            if state.stage in COUNTED and member.attendance in _NOT_PRESENT:
                 raise Unlawful("not_checked_in", name=member.line.name)
         case RequiredRole.DEPUTY:
             # Whoever was convened to preside may do so again when the chair has passed on.

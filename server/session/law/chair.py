@@ -15,7 +15,7 @@ from voting.errors import RuleMissing
 
 
 def chair_away_since(state: State) -> datetime | None:
-    """Since when the chair's line is gone; None while it stands.
+    """Since when the chair's connection is lost; None while connected.
 
     Before the chair has come at all it counts from the summoned hour, or the first arrival if
     that is later.
@@ -30,7 +30,7 @@ def chair_away_since(state: State) -> datetime | None:
 def answer_due(state: State) -> datetime | None:
     """When a chair who was asked and does nothing counts as gone; None while nothing is asked.
 
-    A device on the table keeps its line for hours after its owner has left.
+    A device on the table keeps its connection for hours after its owner has left.
     """
     if state.question is None:
         return None
@@ -41,9 +41,9 @@ def answer_due(state: State) -> datetime | None:
 
 def takeover_allowed_at(state: State) -> datetime | None:
     """From when on the chair may be taken; None while its holder is here and was not asked."""
-    away = chair_away_since(state)
+    absent_since = chair_away_since(state)
     takeover = timedelta(seconds=state.rules.number("chair.takeover_seconds"))
-    times = (away and away + takeover, answer_due(state))
+    times = (absent_since and absent_since + takeover, answer_due(state))
     return min((time for time in times if time is not None), default=None)
 
 
@@ -102,8 +102,8 @@ def ready_to_take_chair(case: CommandContext) -> None:
 def take_chair(case: CommandContext) -> Events:
     state = case.state
     asked = state.question.at if state.question else case.now
-    away = chair_away_since(state) or asked
-    return [e.ChairTaken(case.actor, int((case.now - away).total_seconds()))]
+    absent_since = chair_away_since(state) or asked
+    return [e.ChairTaken(case.actor, int((case.now - absent_since).total_seconds()))]
 
 
 def hand_chair(case: CommandContext) -> Events:

@@ -415,7 +415,7 @@ def _has(role: RequiredRole, case: CommandContext) -> bool:
 
 
 def allowed_commands(case: CommandContext, commands: Iterable[str] = LAWS) -> list[str]:
-    """The commands this actor may give now to some purpose, as far as can be told without a body.
+    """The commands this actor may give now to some purpose, as far as can be known without a body.
 
     Who gives another one all the same is refused in words, or changes nothing.
     """
@@ -424,7 +424,7 @@ def allowed_commands(case: CommandContext, commands: Iterable[str] = LAWS) -> li
     for command in commands:
         law = LAWS[command]
         if law.role not in roles or case.state.stage not in law.stages:
-            continue  # most of them, at each look of each member: cheaper than a refusal
+            continue  # most of them, for every view of every member: cheaper than a refusal
         try:
             check_preconditions(law, case)
         except Unlawful:

@@ -36,10 +36,10 @@ def require_convenable(convened: e.Convened, now: datetime) -> None:
             raise Unlawful("authorisation_expired", number=permit.number)
         if date.fromisoformat(permit.date) > starts_at.astimezone(VIETNAM).date():
             raise Unlawful("authorisation_later", number=permit.number)
-    for paper in convened.documents:
-        late = needs_late_reason(rules, starts_at, from_text(paper.uploaded_at))
-        if late and not paper.late_reason:
-            raise Unlawful("document_late", name=paper.name)
+    for attachment in convened.documents:
+        late = needs_late_reason(rules, starts_at, from_text(attachment.uploaded_at))
+        if late and not attachment.late_reason:
+            raise Unlawful("document_late", name=attachment.name)
 
 
 def needs_late_reason(rules: RuleSet, starts_at: datetime, uploaded_at: datetime) -> bool:
@@ -72,7 +72,7 @@ def cancel(state: State, actor: str, reason: str) -> Events:
 def add_document(
     state: State, actor: str, document: e.DocumentLine, replaces: str | None, reason: str
 ) -> Events:
-    """A further paper, or one that takes the place of another."""
+    """A further attachment, or one that replaces another."""
     _leader(state, actor)
     _before_opening(state)
     if any(known.id == document.id for known in state.documents):

@@ -23,7 +23,7 @@ def require_not_revoked(certificate: Certificate | None) -> None:
 
 def require_below_key_limit(known: Collection[Certificate]) -> None:
     """Raises Unlawful when a member has had as many keys as anybody needs in one session: each is a
-    line of the log for ever."""
+    log entry for ever."""
     if len(known) >= MAX_DEVICE_KEYS:
         raise Unlawful("device_keys_too_many", most=MAX_DEVICE_KEYS)
 

@@ -26,7 +26,7 @@ def kind_bars(kind: str, mode: str, rules: RuleSet) -> tuple[OnlineBar, ...]:
 
 def require_fit_kind(convened: e.Convened, rules: RuleSet) -> None:
     declared = [name for item in convened.items for name in item.contents]
-    declared += [name for paper in convened.documents for name in paper.contents]
+    declared += [name for attachment in convened.documents for name in attachment.contents]
     mode = convened.mode
     if bars := (*kind_bars(convened.kind, mode, rules), *content_bars(mode, declared, rules)):
         raise Unlawful("barred_online", why=bars[0].text_vi)

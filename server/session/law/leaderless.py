@@ -50,15 +50,15 @@ def leaderless_since(state: State) -> datetime | None:
     unanswered = answer_due(state)
     members = [state.members[person] for person in entitled_to_chair(state)]
     idle = [m for m in members if m.connected]
-    away = chair_away_since(state) or unanswered
-    if state.stage in ENDED or away is None:
+    absent_since = chair_away_since(state) or unanswered
+    if state.stage in ENDED or absent_since is None:
         return None
     if idle and (unanswered is None or any(m.line.id in heard for m in idle)):
         return None
     cut_off = [m.cut_off_at for m in members if not m.connected and m.cut_off_at is not None]
     waited = [unanswered] if idle and unanswered else []
     due = [state.starts_at] if state.stage in GATHERING else []  # nobody is late before the hour
-    return max([away, *cut_off, *waited, *due])
+    return max([absent_since, *cut_off, *waited, *due])
 
 
 def leaderless_deadlines(

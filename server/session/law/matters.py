@@ -72,14 +72,14 @@ def propose_matter(case: CommandContext) -> Events:
         body.of if purpose in PROCEDURE else None,
     )
     require_lawful(state, matter)
-    before = _mended(state, matter)
+    before = _replaced_proposal(state, matter)
     newest = before is not None and waiting_motions(state)[-1:] == [before]
     if before and newest and (before.matter, before.stage) == (matter, MotionStage.PROPOSED):
         return []
     return [_proposal(state, body.item, matter, before.id if before else None)]
 
 
-def _mended(state: State, matter: Matter) -> Motion | None:
+def _replaced_proposal(state: State, matter: Matter) -> Motion | None:
     """The proposal, not voted yet, that this one takes the place of."""
     if matter.purpose in ABOUT_ONE and (before := question_waiting(state)):
         return before  # or a name picked by mistake would come up for the vote next
@@ -166,11 +166,11 @@ def require_settled(state: State, motion: Motion) -> None:
     require_lawful(state, matter)
     if matter.purpose in ELECTIONS:
         fewest, most = list_sizes(matter, state.rules)
-        told = {"found": len(matter.names), "seats": matter.seats}
+        params = {"found": len(matter.names), "seats": matter.seats}
         if len(matter.names) < fewest:
-            raise Unlawful("list_too_short", **told, fewest=fewest)
+            raise Unlawful("list_too_short", **params, fewest=fewest)
         if most is not None and len(matter.names) > most:
-            raise Unlawful("list_too_long", **told, most=most)
+            raise Unlawful("list_too_long", **params, most=most)
 
 
 def require_in_order(state: State, matter: Matter) -> None:

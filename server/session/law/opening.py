@@ -52,7 +52,7 @@ def may_open_at(state: State) -> datetime:
 
 
 def ready_to_open(case: CommandContext) -> None:
-    # First what only a new convening mends: nobody should gather for nothing.
+    # First what only a new convening fixes: nobody should gather for nothing.
     if names := case.facts.changed:
         raise Unlawful("roster_changed", count=len(names), names=abbreviate_names(list(names)))
     require_fit_cell(case.state)
@@ -68,12 +68,14 @@ def ready_to_open(case: CommandContext) -> None:
 
 
 def open_session(case: CommandContext) -> Events:
-    said = recording.require_recording(case)
+    recorder_status = recording.require_recording(case)
     version = case.state.rules.version
     arrived: Events = [e.WaitingOpened()] if case.state.stage is Stage.CONVENED else []
-    if said is None:
+    if recorder_status is None:
         return [*arrived, e.Opened("", 0, "", version)]
-    confirmed = e.Opened("recording", len(said.tracks), to_text(said.at), version)
+    confirmed = e.Opened(
+        "recording", len(recorder_status.tracks), to_text(recorder_status.at), version
+    )
     return [*arrived, confirmed]
 
 
@@ -121,9 +123,9 @@ def check_in(case: CommandContext) -> Events:
 
 
 def _goes_remote(member: Member, said: CheckInStatement) -> bool:
-    """Whether who was counted in the meeting room has left it and attends over the line now.
+    """Whether who was counted in the meeting room has left it and attends remotely now.
 
-    Only their own device tells so, and knowing of the check-in at the room: one that was on its
+    Only their own device says so, and knowing of the check-in at the room: one that was on its
     way when the secretary called the roll in the room says nothing about it.
     """
     return member.place is Place.IN_ROOM and said.seen_seq >= member.arrivals[-1].seq

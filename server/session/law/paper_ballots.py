@@ -102,7 +102,7 @@ def may_count(case: CommandContext) -> bool:
 
 
 def _counted(case: CommandContext) -> tuple[Motion, Slip]:
-    """The motion whose papers this member is counting now."""
+    """The motion whose ballots this member is counting now."""
     motion = motion_of(case.state, case.body.motion)
     if motion.slip is None or motion.stage is not MotionStage.CLOSED:
         raise Unlawful("nothing_to_count")
@@ -155,30 +155,30 @@ def _picture(text: str) -> bytes:
 
 def confirm_count(case: CommandContext) -> Events:
     body: ConfirmCount = case.body
-    state, said = case.state, body.statement
+    state, statement = case.state, body.statement
     motion, slip = _counted(case)
     counting = motion.counting
     _require_entered(motion)
-    about = (said.installation, said.session, said.motion, tuple(said.names))
+    about = (statement.installation, statement.session, statement.motion, tuple(statement.names))
     if (
         about != (state.convened.installation, state.session, motion.id, slip.names)
-        or (said.sheet.counted(), said.photo) != (counting.sheet, counting.photo)
-        or said.seen_seq < counting.changed_seq
+        or (statement.sheet.counted(), statement.photo) != (counting.sheet, counting.photo)
+        or statement.seen_seq < counting.changed_seq
     ):
         raise Unlawful("count_changed")
-    certificate = state.members[case.actor].certificate(said.device)
-    if said.member != case.actor or certificate is None:
+    certificate = state.members[case.actor].certificate(statement.device)
+    if statement.member != case.actor or certificate is None:
         raise Unlawful("device_not_certified")
     require_not_revoked(certificate)
-    if state.ledger.head_hash(said.seen_seq) != said.seen_head:
+    if state.ledger.head_hash(statement.seen_seq) != statement.seen_head:
         raise Unlawful("history_differs")
-    if not PublicKey(certificate.spki).verify(said.model_dump(), body.signature):
+    if not PublicKey(certificate.spki).verify(statement.model_dump(), body.signature):
         raise Unlawful("count_signature_invalid")
     if case.actor in counting.confirmed:
         return []
-    if said.device in counting.confirmed.values():
+    if statement.device in counting.confirmed.values():
         raise Unlawful("count_same_device")
-    return [e.CountConfirmed(motion.id, case.actor, said.model_dump(), body.signature)]
+    return [e.CountConfirmed(motion.id, case.actor, statement.model_dump(), body.signature)]
 
 
 def _require_entered(motion: Motion) -> None:

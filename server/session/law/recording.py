@@ -38,19 +38,19 @@ def require_recording(case: CommandContext) -> RecorderFacts | None:
 
 
 def recording_obstacle(state: State, facts: ExternalFacts, now: datetime) -> Unlawful | None:
-    said = facts.recorder
+    recorder_status = facts.recorder
     limit = timedelta(seconds=state.rules.number("recording.confirm_seconds")) + LATENESS
-    if said is None:
+    if recorder_status is None:
         return Unlawful("recorder_absent")
-    if now - said.at > limit:
-        return Unlawful("recorder_silent", seconds=int((now - said.at).total_seconds()))
-    if said.disk_free < MIN_DISK_FREE:
-        return Unlawful("recorder_disk_full", megabytes=said.disk_free // (1024 * 1024))
+    if now - recorder_status.at > limit:
+        return Unlawful("recorder_silent", seconds=int((now - recorder_status.at).total_seconds()))
+    if recorder_status.disk_free < MIN_DISK_FREE:
+        return Unlawful("recorder_disk_full", megabytes=recorder_status.disk_free // (1024 * 1024))
     # The log must say so too: nothing may stand in it as decided during a gap.
     stopped = state.stage in RUNNING and state.recorder.stage is RecorderStage.STOPPED
-    if said.state != "recording" or stopped:
+    if recorder_status.state != "recording" or stopped:
         return Unlawful("recorder_not_recording")
-    return _tracks_obstacle(state, facts, said)
+    return _tracks_obstacle(state, facts, recorder_status)
 
 
 def _tracks_obstacle(state: State, facts: ExternalFacts, said: RecorderFacts) -> Unlawful | None:
@@ -61,18 +61,18 @@ def _tracks_obstacle(state: State, facts: ExternalFacts, said: RecorderFacts) ->
     still = {(t.person, t.source) for t in sent if t.source == "camera" and not t.fresh}
     wanted = {(t.person, t.source) for t in sent} | facts.switched_on
     for person, source in sorted((wanted - fresh) | still):
-        told = {"name": state.name(person) or "phòng họp", "person": person, "source": source}
+        params = {"name": state.name(person) or "phòng họp", "person": person, "source": source}
         if source == "camera":
-            return Unlawful("camera_not_recorded", **told)
+            return Unlawful("camera_not_recorded", **params)
         if source == "microphone" and person == speaker:
-            return Unlawful("voice_not_recorded", **told)
+            return Unlawful("voice_not_recorded", **params)
     return None
 
 
 def checkpoint_events(
     checkpoint: Checkpoint, posted: str, key_id: str
 ) -> tuple[e.Checkpointed, list[e.RecordingGap]]:
-    """A statement as events: itself, of the hash `posted`, and each gap that it tells."""
+    """A statement as events: itself, of the hash `posted`, and each gap that it reports."""
     point = e.Checkpointed(
         hash=posted,
         key_id=key_id,
@@ -111,8 +111,8 @@ def statement_events(
     """
     if state.stage not in RUNNING:
         return []
-    told = state.recorder.gaps_told
-    new = sorted((gap for gap in gaps if gap.number > told), key=lambda gap: gap.number)
+    logged_gaps = state.recorder.gaps_told
+    new = sorted((gap for gap in gaps if gap.number > logged_gaps), key=lambda gap: gap.number)
     changes: Events = list(new)
     # In an open session whatever is not recording is a gap, also "waiting" to get back in.
     if said.state == "recording":

@@ -84,9 +84,9 @@ def _findings(log: bytes) -> Iterator[Finding]:
         return
     ours = isinstance(first, e.Convened) and _is_conclusive(first)
     for one in found:
-        told = say("session.replay.breach", line=one.seq, type=one.type, why=one.why)
+        message = say("session.replay.breach", line=one.seq, type=one.type, why=one.why)
         other = "" if ours else " " + say("session.replay.other_version")
-        yield Finding("broken" if ours else "unchecked", told + other)
+        yield Finding("broken" if ours else "unchecked", message + other)
     if not found:
         yield Finding("ok", say("session.replay.lawful"))
 
@@ -125,15 +125,18 @@ def _miscounted(state: State) -> str:
 
     Who cannot come to one place is what the cell says; how many must is not.
     """
-    said = state.eligibility
+    logged_eligibility = state.eligibility
     people = [MemberCircumstance(member.standing) for member in state.members.values()]
     day = state.starts_at.astimezone(VIETNAM).date()
     counted = eligibility(people, state.rules, day).arithmetic
-    same = (said.denominator, said.needed) == (counted.base, counted.needed)
+    same = (logged_eligibility.denominator, logged_eligibility.needed) == (
+        counted.base,
+        counted.needed,
+    )
     if same or not state.convened.under_law(1):
         return ""
-    told = {"needed": counted.needed, "base": counted.base}
-    return say("session.replay.miscounted", **told, said=said.needed)
+    params = {"needed": counted.needed, "base": counted.base}
+    return say("session.replay.miscounted", **params, said=logged_eligibility.needed)
 
 
 def _breach(state: State, lines: Sequence[LoggedEvent]) -> str:
@@ -173,7 +176,7 @@ def _facts(now: datetime, events: Sequence[Event]) -> ExternalFacts:
 
 
 def _sure(event: Event) -> Event:
-    """Without what the recorder told at that moment."""
+    """Without what the recorder reported at that moment."""
     if isinstance(event, e.Opened):
         return replace(event, tracks=0, confirmed_at="")
     return event
@@ -193,8 +196,8 @@ def _command(state: State, actor: str, now: datetime, events: Sequence[Event]) -
         fields = LAWS[name].carries.model_fields
         return name, {key: getattr(last, key) for key in fields if hasattr(last, key)}
     for part in (_about_people, _about_items, _about_votes, _about_the_course):
-        if told := part(state, actor, now, events):
-            return told
+        if command := part(state, actor, now, events):
+            return command
     raise KeyError(last.TYPE)
 
 
@@ -219,8 +222,8 @@ def _about_people(
         case e.Left(person, "") if person == actor:
             return "leave", {}
         case e.Left(person, reason):
-            told = {"person": person, "with_reason": bool(reason), "reason": reason}
-            return "mark-absent", told
+            body = {"person": person, "with_reason": bool(reason), "reason": reason}
+            return "mark-absent", body
         case _:
             return None
 
@@ -258,15 +261,15 @@ def _about_votes(
         case e.CountEntered(motion, sheet):
             return "enter-count", {"motion": motion, "sheet": asdict(sheet)}
         case e.VoteOpened() as opened:
-            told = {
+            vote_fields = {
                 "seconds": round((from_text(opened.closes_at) - now).total_seconds()),
                 "why_ordinary": opened.why_ordinary or None,
                 "why_unheard": opened.why_unheard or None,
             }
             first = events[0]
             if isinstance(first, e.MotionProposed):
-                return "repeat-vote", {"motion": first.repeats, **told}
-            return "open-vote", {"motion": opened.motion, **told}
+                return "repeat-vote", {"motion": first.repeats, **vote_fields}
+            return "open-vote", {"motion": opened.motion, **vote_fields}
         case e.VoteExtended(motion, closes_at):
             before = state.motions[motion].closes_at or now
             seconds = round((from_text(closes_at) - max(now, before)).total_seconds())

@@ -43,8 +43,8 @@ def score_sheet(state: State, now: datetime, claimed: Mapping[str, int]) -> tupl
     # In a meeting room people speak without asking for the floor; the secretary writes it down.
     noted = {note.person for note in state.notes if note.kind not in ("task", "conclusion")}
     late = [
-        needs_late_reason(state.rules, state.starts_at, from_text(paper.uploaded_at))
-        for paper in state.documents
+        needs_late_reason(state.rules, state.starts_at, from_text(attachment.uploaded_at))
+        for attachment in state.documents
     ]
     minutes = (now - duration_counted_from(state)) // timedelta(minutes=1)
     measures = {

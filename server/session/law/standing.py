@@ -26,14 +26,14 @@ def note_standing(case: CommandContext) -> Events:
     if body.person == case.state.chair:
         raise Unlawful("standing_of_chair", name=member.line.name)
     if body.standing == "as_convened":
-        told = e.StandingNoted(body.person, body.standing, None, body.document.strip())
-        return [told] if member.noted else []
+        event = e.StandingNoted(body.person, body.standing, None, body.document.strip())
+        return [event] if member.noted else []
     if body.since is None or body.since > case.now.astimezone(VIETNAM).date():
         raise Unlawful("standing_since_when", name=member.line.name)
     since = body.since.isoformat()
-    told = e.StandingNoted(body.person, body.standing, since, body.document.strip())
+    event = e.StandingNoted(body.person, body.standing, since, body.document.strip())
     as_convened = member.noted is None and getattr(member.standing, body.standing)
-    return [] if as_convened or member.noted == told else [told]
+    return [] if as_convened or member.noted == event else [event]
 
 
 def require_fit_cell(state: State) -> None:

@@ -13,7 +13,7 @@ from voting.threshold import Threshold
 
 
 def present(state: State) -> tuple[str, ...]:
-    """Those checked in and reachable now: by their line, or in the meeting room."""
+    """Those checked in and reachable now: connected, or in the meeting room."""
     return tuple(person for person, m in state.members.items() if m.present)
 
 
@@ -141,10 +141,10 @@ class AttendanceCounts:
 def count_attendance(state: State) -> AttendanceCounts:
     """Over the whole sitting: whoever was present at some time attended."""
     members = state.members.values()
-    away = [m for m in members if not m.attended]
+    absentees = [m for m in members if not m.attended]
 
     def those(kind: Attendance) -> tuple[str, ...]:
-        return tuple(m.line.id for m in away if m.attendance is kind)
+        return tuple(m.line.id for m in absentees if m.attendance is kind)
 
     return AttendanceCounts(
         members=len(members),
@@ -152,7 +152,7 @@ def count_attendance(state: State) -> AttendanceCounts:
         probationary=sum(not m.line.official for m in members),
         exempt=sum(m.line.exempt for m in members),
         guests=sum(m.line.temporary == "here" for m in members),
-        attended=len(members) - len(away),
+        attended=len(members) - len(absentees),
         absent_with_reason=those(Attendance.ABSENT_REASON),
         absent=those(Attendance.ABSENT),
         uncalled=those(Attendance.EXPECTED),
@@ -162,15 +162,15 @@ def count_attendance(state: State) -> AttendanceCounts:
 
 
 def _figures(members: Sequence[Member]) -> AttendanceFigures:
-    away = [m.attendance for m in members if not m.attended]
+    absentees = [m.attendance for m in members if not m.attended]
     return AttendanceFigures(
         members=len(members),
         official=sum(m.line.official for m in members),
         probationary=sum(not m.line.official for m in members),
         exempt=sum(m.line.exempt for m in members),
-        attended=len(members) - len(away),
-        absent_with_reason=away.count(Attendance.ABSENT_REASON),
-        absent=away.count(Attendance.ABSENT),
+        attended=len(members) - len(absentees),
+        absent_with_reason=absentees.count(Attendance.ABSENT_REASON),
+        absent=absentees.count(Attendance.ABSENT),
     )
 
 

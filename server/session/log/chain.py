@@ -17,7 +17,7 @@ GENESIS = "0" * 64  # `prev` of the first event
 
 @dataclass(frozen=True, slots=True)
 class Entry:
-    """One line of the log: header, salt, and the payload's canonical JSON exactly as hashed."""
+    """One log entry: header, salt, and the payload's canonical JSON exactly as hashed."""
 
     session: str
     seq: int
@@ -64,7 +64,7 @@ def make_entry(
     command: str | None,
     salt: bytes,
 ) -> Entry:
-    """The log line of an event. `salt` is 32 random bytes, so that a hash tells no short text."""
+    """The log entry of an event. `salt` is 32 random bytes, so a hash reveals no short text."""
     body = canonical_bytes({"command": command, "data": to_data(event)})
     payload_hash = hashlib.sha256(salt + body).hexdigest()
     line = Entry(

@@ -12,7 +12,7 @@ class PaperCountProgress:
     board: tuple[str, ...] = ()
     sheet: Sheet | None = None
     photo: str = ""  # SHA-256
-    photo_seq: int = 0  # the line that holds it
+    photo_seq: int = 0  # the log entry that holds it
     photos: int = 0  # taken so far
     changed_seq: int = 0  # of the last figures or photograph: a confirmation must have seen it
     confirmed: Mapping[str, str] = field(default_factory=dict)  # key id, by person

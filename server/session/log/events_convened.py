@@ -129,7 +129,7 @@ class Convened:
 
     @property
     def one_room(self) -> bool:
-        """Nobody takes part over a line, and nothing is recorded."""
+        """Nobody takes part remotely, and nothing is recorded."""
         return self.mode == ONE_ROOM
 
     @property
@@ -139,7 +139,7 @@ class Convened:
 
 @dataclass(frozen=True, slots=True)
 class DocumentAdded:
-    """A paper that came after the convening, with its reason when it came late."""
+    """An attachment that came after the convening, with its reason when it came late."""
 
     TYPE: ClassVar[str] = "document-added"
     document: DocumentLine
@@ -148,9 +148,9 @@ class DocumentAdded:
 
 @dataclass(frozen=True, slots=True)
 class DocumentWithdrawn:
-    """A paper that was a mistake, before the opening. Its content is destroyed; this line stays.
+    """An attachment withdrawn before the opening. Its content is destroyed; this entry stays.
 
-    `replaced_by` is the id of the paper that takes its place, if one does.
+    `replaced_by` is the id of the attachment that replaces it, if one does.
     """
 
     TYPE: ClassVar[str] = "document-withdrawn"

@@ -36,7 +36,7 @@ class DeviceCertified:
 
 @dataclass(frozen=True, slots=True)
 class DeviceKeyRevoked:
-    """Nothing signed by that key after this line counts; what stands before it stays valid.
+    """Nothing signed by that key after this entry counts; what stands before it stays valid.
 
     `by`: the member on a device of theirs, or the two people who reset the member's factors.
     """
@@ -106,7 +106,7 @@ class Removed:
 
 @dataclass(frozen=True, slots=True)
 class StandingNoted:
-    """From this line on the person takes no part and is in no base; `prosecuted` also means
+    """From this entry on the person takes no part and is in no base; `prosecuted` also means
     indicted or detained. `as_convened` takes the last note back, `document` then tells why."""
 
     TYPE: ClassVar[str] = "standing-noted"

@@ -6,7 +6,7 @@ from typing import ClassVar, Literal
 
 @dataclass(frozen=True, slots=True)
 class RecorderChanged:
-    """`since`: when it was last heard, if that is earlier than this was noticed; else empty."""
+    """`since`: its last report, if that is earlier than the change was noticed; else empty."""
 
     TYPE: ClassVar[str] = "recorder-changed"
     state: Literal["recording", "stopped"]

@@ -12,7 +12,7 @@ Choice = Literal["approve", "disapprove", "abstain"]
 
 @dataclass(frozen=True, slots=True)
 class MotionProposed:
-    """`repeats` names the void motion that this one puts again, or the proposal that it mends."""
+    """`repeats` names the void motion that this one puts again, or the proposal that it amends."""
 
     TYPE: ClassVar[str] = "motion-proposed"
     motion: str

@@ -52,7 +52,7 @@ class TaskWithdrawn:
 
 @dataclass(frozen=True, slots=True)
 class TaskReviewed:
-    """What became of a task that was brought back; the last such line counts."""
+    """What became of a task that was brought back; the last such entry counts."""
 
     TYPE: ClassVar[str] = "task-reviewed"
     task: str

@@ -89,7 +89,7 @@ def apply(state: State, logged: LoggedEvent) -> State:
     return replace(
         changed,
         chair_acted_at=logged.time if presides else changed.chair_acted_at,
-        question=None if presides else _heard(changed.question, logged.actor),
+        question=None if presides else _with_actor_seen(changed.question, logged.actor),
         seq=logged.seq,
         head=logged.hash,
         time=logged.time,
@@ -99,7 +99,7 @@ def apply(state: State, logged: LoggedEvent) -> State:
     )
 
 
-def _heard(question: ChairQuestion | None, actor: str) -> ChairQuestion | None:
+def _with_actor_seen(question: ChairQuestion | None, actor: str) -> ChairQuestion | None:
     return question and replace(question, heard=question.heard | {actor})
 
 
@@ -173,14 +173,14 @@ def _course(state: State, logged: LoggedEvent) -> State | None:
         case e.ChairAnswered():
             return state
         case e.ChairTaken(person) | e.ChairHanded(person):
-            away = None if state.members[person].connected else logged.time
+            absent_since = None if state.members[person].connected else logged.time
             both = person == state.secretary
             left = _succeeded(state, chair=True, secretary=both)
             secretary = None if both else state.secretary
             return replace(
                 left,
                 chair=person,
-                chair_away_since=away,
+                chair_away_since=absent_since,
                 chair_acted_at=logged.time,
                 question=None,
                 secretary=secretary,
@@ -194,7 +194,7 @@ def _with_recess_over(state: State, at: datetime) -> State:
 
 
 def _succeeded(state: State, *, chair: bool = False, secretary: bool = False) -> State:
-    """An office passes on. Minutes tell who held it while the session was held, so minutes that
+    """An office passes on. Minutes name who held it while the session was held, so minutes that
     were read and not yet agreed are read again."""
     if chair and state.opened_at is not None:
         state = replace(state, chairs=(*state.chairs, state.chair))
@@ -217,7 +217,7 @@ def _ended(state: State, stage: Stage, logged: LoggedEvent) -> State:
 
 
 def _record(state: State, logged: LoggedEvent) -> State | None:
-    """Papers, the appointed time, notes, chat, and what recorder and upper committee said."""
+    """Attachments, the appointed time, notes, chat, and events of recorder and committee."""
     match logged.event:
         case e.DocumentAdded(document):
             return replace(state, added=(*state.added, document))
@@ -305,7 +305,7 @@ def _recorder(old: Recorder, new: str, reason: str, at: datetime) -> Recorder:
 
 def _with_gap(old: Recorder, told: e.RecordingGap) -> Recorder:
     """The recorder knows from when to when media of everybody are missing, the application only
-    when it heard nothing of it: its word replaces what was seen of the same gap."""
+    when it heard nothing of it: its report replaces what was seen of the same gap."""
     new = replace(old, gaps_told=told.number)
     if told.track:
         return new

@@ -30,10 +30,10 @@ def apply_people_event(state: State, logged: LoggedEvent) -> State | None:
                 _with(state, person, _connected(state.members[person], now)), chair_away_since=back
             )
         case e.Disconnected(person):
-            away = now if person == state.chair else state.chair_away_since
+            absent_since = now if person == state.chair else state.chair_away_since
             return replace(
                 _with(state, person, _disconnected(state.members[person], now)),
-                chair_away_since=away,
+                chair_away_since=absent_since,
             )
         case e.DeviceCertified(person, key_id, spki, label):
             certificate = Certificate(key_id, from_base64url(spki), now, logged.seq, label)
@@ -42,17 +42,17 @@ def apply_people_event(state: State, logged: LoggedEvent) -> State | None:
             return _with(state, person, replace(member, certificates=(*others, certificate)))
         case e.DeviceKeyRevoked(person, key_id):
             member = state.members[person]
-            kept = tuple(
+            certificates = tuple(
                 replace(c, revoked_at=now) if c.key_id == key_id else c for c in member.certificates
             )
-            return _with(state, person, replace(member, certificates=kept))
+            return _with(state, person, replace(member, certificates=certificates))
         case e.CheckedIn():
             return _checked_in(state, logged.event, logged)
         case e.CheckInStruck(person):
             wrong = Interval(state.members[person].arrivals[-1].at, now)
-            told = state.struck if state.roll is None else (*state.struck, (person, wrong))
+            struck = state.struck if state.roll is None else (*state.struck, (person, wrong))
             after = _with(state, person, _unmarked(state.members[person], now))
-            return remove_from_floor(replace(after, struck=told, minutes_stale=True), person, now)
+            return remove_from_floor(replace(after, struck=struck, minutes_stale=True), person, now)
         case e.Vouched(person):
             member = state.members[person]
             return _with(
@@ -113,8 +113,8 @@ def _standing_noted(state: State, event: e.StandingNoted, now: datetime) -> Stat
         )
         why = Exclusion(event.standing)
         member = replace(member, line=line, barred=why, noted=event, connected=False)
-    told = (*state.standings, (now, event))
-    after = replace(_with(state, person, member), standings=told, minutes_stale=True)
+    standings = (*state.standings, (now, event))
+    after = replace(_with(state, person, member), standings=standings, minutes_stale=True)
     return remove_from_floor(after, person, now)
 
 

@@ -11,7 +11,7 @@ class Stage(StrEnum):
     WAITING = "waiting"  # people gather; nothing is discussed
     OPEN = "open"  # opened, purpose and guests; the session secretary is named
     ROLL_CALL = "roll_call"
-    AGENDA = "agenda"  # quorum told, agenda to be approved
+    AGENDA = "agenda"  # quorum announced, agenda to be approved
     ITEMS = "items"
     CONCLUDING = "concluding"
     MINUTES = "minutes"  # read out and agreed

@@ -38,7 +38,7 @@ from voting.tally import Tally
 class Attendance(StrEnum):
     EXPECTED = "expected"  # not heard of yet
     PRESENT = "present"
-    DROPPED = "dropped"  # checked in, line lost
+    DROPPED = "dropped"  # checked in, connection lost
     LEFT = "left"
     ABSENT_REASON = "absent_reason"
     ABSENT = "absent"
@@ -68,7 +68,7 @@ class Arrival:
 
 @dataclass(frozen=True, slots=True)
 class Correction:
-    """An addendum to a returned report, with the officer's reason; made in the log's line `seq`."""
+    """An addendum to a returned report, with the officer's reason; made in log entry `seq`."""
 
     version: int
     corrects: str
@@ -77,7 +77,7 @@ class Correction:
     person: str
     at: datetime
     seq: int
-    head: str  # hash of that line
+    head: str  # hash of that entry
 
 
 @dataclass(frozen=True, slots=True)
@@ -96,8 +96,8 @@ class Certificate:
 class Member:
     line: RosterLine
     connected: bool = False
-    came_at: datetime | None = None  # when the first line was opened
-    cut_off_at: datetime | None = None  # when the last line was lost
+    came_at: datetime | None = None  # when the first connection was opened
+    cut_off_at: datetime | None = None  # when the last connection was lost
     attendance: Attendance = Attendance.EXPECTED
     place: Place | None = None
     since: datetime | None = None  # of the present attendance
@@ -152,7 +152,7 @@ class Member:
 
 
 def standing(line: RosterLine) -> MemberStanding:
-    """The roster line as the rules see it."""
+    """The roster row as the rules see it."""
     return MemberStanding(
         line.id,
         Category.OFFICIAL if line.official else Category.PROBATIONARY,
@@ -322,7 +322,7 @@ class ScheduleChange:
 
 @dataclass(frozen=True, slots=True)
 class AttachmentWithdrawal:
-    """A paper taken back before the opening."""
+    """An attachment withdrawn before the opening."""
 
     document: DocumentLine
     by: str
@@ -410,12 +410,12 @@ class State:
     review: ReportReviewed | None = None  # the last one
     corrections: tuple[Correction, ...] = ()
     numbers: tuple[tuple[str, int], ...] = ()  # of the documents, by kind
-    numbered: tuple[int, str] | None = None  # that line's seq and hash
+    numbered: tuple[int, str] | None = None  # that entry's seq and hash
     commands: Mapping[tuple[str, str], int] = field(default_factory=dict)  # (actor, id) → seq
 
     @property
     def documents(self) -> tuple[DocumentLine, ...]:
-        """The papers that stand, in the order in which they came."""
+        """The current attachments, in the order in which they were added."""
         gone = {one.document.id for one in self.withdrawn}
         return tuple(d for d in (*self.convened.documents, *self.added) if d.id not in gone)
 
@@ -428,7 +428,7 @@ class State:
         )
 
     def absence_corrected_at(self, member: Member) -> datetime | None:
-        """When the roll's word that somebody was absent, who was there, was put right."""
+        """When the roll was corrected for somebody who was present but marked absent."""
         late = self.roll_at is not None and member.arrivals and member.arrivals[0].at > self.roll_at
         return member.arrivals[0].at if late and not self.came_late(member) else None
 

@@ -18,8 +18,10 @@ def kind_paragraphs(facts: SessionFacts) -> Iterable[Paragraph]:
     """Nothing for a monthly session without secrets."""
     course = facts.course
     if course.kind != "monthly":
-        told = text(f"kind.{course.kind}", summoned=facts.members, members=course.cell_members)
-        yield paragraph(f"{told} {text('quorum', share=course.quorum)}" if course.quorum else told)
+        wording = text(f"kind.{course.kind}", summoned=facts.members, members=course.cell_members)
+        yield paragraph(
+            f"{wording} {text('quorum', share=course.quorum)}" if course.quorum else wording
+        )
     if course.secretary_unelected:
         yield paragraph("", text("secretary_unelected"))
     if course.secret_items:
@@ -35,10 +37,10 @@ def on_behalf(kind: str) -> str:
 def step_paragraphs(facts: SessionFacts, item: int) -> Iterable[Paragraph]:
     for one in facts.course.steps:
         if one.item == item:
-            told = text(f"step.{one.step}", time=time_vi(one.at))
+            wording = text(f"step.{one.step}", time=time_vi(one.at))
             names = "; ".join(say("reports.comrade", name=name) for name in one.speakers)
             spoke = say("reports.minutes.spoke", names=names)
-            yield paragraph(f"{told} {spoke}" if names else told)
+            yield paragraph(f"{wording} {spoke}" if names else wording)
 
 
 def carried_over_paragraphs(facts: SessionFacts) -> Iterable[Paragraph]:
@@ -48,8 +50,8 @@ def carried_over_paragraphs(facts: SessionFacts) -> Iterable[Paragraph]:
     for number, one in enumerate(facts.course.reviewed, 1):
         task = {"text": one.text.rstrip(". "), "name": one.name, "due": _day(one.due)}
         yield paragraph(text("review", number=number, **task, outcome=_outcome(one)))
-    for said in facts.course.answers:
-        yield paragraph(text("answer", text=said.text.rstrip(". "), answer=said.answer))
+    for answer in facts.course.answers:
+        yield paragraph(text("answer", text=answer.text.rstrip(". "), answer=answer.answer))
 
 
 def follow_up_paragraphs(facts: SessionFacts) -> Iterable[Paragraph]:
@@ -57,8 +59,8 @@ def follow_up_paragraphs(facts: SessionFacts) -> Iterable[Paragraph]:
     if facts.course.tasks:
         yield paragraph("", text("tasks"))
     for number, one in enumerate(facts.course.tasks, 1):
-        told = text("task", number=number, name=one.name, text=one.text, due=_day(one.due))
-        yield paragraph(f"{told} {text('decided', item=one.item)}" if one.item else told)
+        wording = text("task", number=number, name=one.name, text=one.text, due=_day(one.due))
+        yield paragraph(f"{wording} {text('decided', item=one.item)}" if one.item else wording)
     yield from petition_paragraphs(facts)
     if score := facts.course.score:
         groups = "; ".join(
@@ -107,8 +109,8 @@ def _day(iso: str) -> str:
 
 def _outcome(task: ReviewFacts) -> str:
     later = text("new_due", due=_day(task.new_due)) if task.new_due else ""
-    told = (text(f"outcome.{task.outcome or 'none'}"), sentence(task.result), later)
-    return " ".join(filter(None, told))
+    pieces = (text(f"outcome.{task.outcome or 'none'}"), sentence(task.result), later)
+    return " ".join(filter(None, pieces))
 
 
 def _groups(score: ScoreFacts) -> Iterable[tuple[str, int, int]]:
@@ -119,8 +121,8 @@ def _groups(score: ScoreFacts) -> Iterable[tuple[str, int, int]]:
 
 def _sum(score: ScoreFacts) -> str:
     terms = " + ".join(str(points) for _, points, _ in _groups(score))
-    told = text("sum", terms=terms, total=score.total, grade=text(f"grade.{score.grade}"))
-    return f"{told} {text('agreed' if score.agreed else 'not_agreed')}"
+    wording = text("sum", terms=terms, total=score.total, grade=text(f"grade.{score.grade}"))
+    return f"{wording} {text('agreed' if score.agreed else 'not_agreed')}"
 
 
 def _ground(line: ScoreLine) -> str:

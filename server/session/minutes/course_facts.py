@@ -79,22 +79,22 @@ class CourseFacts:
 
 
 def course_facts(state: State) -> CourseFacts:
-    told, work = state.convened, state.work
+    convened, work = state.convened, state.work
     return CourseFacts(
-        kind=told.kind,
+        kind=convened.kind,
         quorum=str(state.rules.share("quorum.of_summoned") or ""),
-        cell_members=told.cell_members,
-        secret_items=tuple(item.number for item in told.items if item.secret),
+        cell_members=convened.cell_members,
+        secret_items=tuple(item.number for item in convened.items if item.secret),
         steps=tuple(_steps(state)),
-        reviewed=tuple(_review(line, work.reviews.get(line.id)) for line in told.tasks),
-        answers=told.answers,
+        reviewed=tuple(_review(line, work.reviews.get(line.id)) for line in convened.tasks),
+        answers=convened.answers,
         tasks=tuple(_task(state, task) for task in work.tasks.values()),
         petitions=tuple(
             PetitionFacts(one.id, state.name(one.person), one.text)
             for one in work.petitions.values()
         ),
         score=_score(work),
-        secretary_unelected=told.kind == "congress" and not elected(state, Purpose.SECRETARY),
+        secretary_unelected=convened.kind == "congress" and not elected(state, Purpose.SECRETARY),
     )
 
 

@@ -247,14 +247,14 @@ def session_facts(
     What only an ended session has, agreement and recording, comes of its `log` until then.
     """
     assert state.opened_at is not None
-    sums, told = count_attendance(state), state.convened
+    sums, convened = count_attendance(state), state.convened
     chair = state.members[state.chair].line
     return SessionFacts(
         session=state.session,
-        cell_name=told.cell_name,
-        committee=told.committee,
-        title=told.title,
-        mode=told.mode,
+        cell_name=convened.cell_name,
+        committee=convened.committee,
+        title=convened.title,
+        mode=convened.mode,
         place=state.place,
         authorisation=state.authorisation,
         eligibility=state.eligibility.sentence,
@@ -302,7 +302,7 @@ def session_facts(
         items=tuple(_item(state, item) for item in state.items.values()),
         recesses=tuple((pause.start, pause.end or ended_at) for pause in state.recesses),
         speakers=_speakers(state, None),
-        said=_said(state, None),
+        said=_remarks(state, None),
         conclusion=state.conclusion,
         minutes_read=state.minutes_text,
         minutes_hash=state.minutes_hash,
@@ -310,7 +310,7 @@ def session_facts(
         recording=_recording(state, log),
         course=course_facts(state),
         rule_version=state.rules.version,
-        web_bundle=told.web_bundle,
+        web_bundle=convened.web_bundle,
         head_seq=state.seq,
         head=state.head,
     )
@@ -335,7 +335,7 @@ def _attender(state: State, member: Member, ended_at: datetime) -> Attendee:
         official=member.line.official,
         came_at=member.intervals[0].start if state.came_late(member) else None,
         misnoted=state.absence_corrected_at(member),
-        returns=tuple((away.start, away.end or ended_at) for away in member.returns),
+        returns=tuple((absence.start, absence.end or ended_at) for absence in member.returns),
         place=member.place.value if member.place else "remote",
         moves=tuple((move.at, move.place.value) for move in member.moves),
         how=member.how,
@@ -358,7 +358,7 @@ def _item(state: State, item: Item) -> ItemFacts:
         started_at=item.started_at,
         ended_at=item.ended_at,
         speakers=_speakers(state, line.id),
-        said=_said(state, line.id),
+        said=_remarks(state, line.id),
         votes=tuple(
             vote_facts(state, m)
             for m in in_order_held(state.motions_on(line.id))
@@ -373,7 +373,7 @@ def _speakers(state: State, item: str | None) -> tuple[str, ...]:
     return tuple(dict.fromkeys(state.name(t.person) for t in state.turns if t.item == item))
 
 
-def _said(state: State, item: str | None) -> tuple[Remark, ...]:
+def _remarks(state: State, item: str | None) -> tuple[Remark, ...]:
     return tuple(
         Remark(n.kind, state.name(n.person), n.text) for n in state.notes if n.item == item
     )

@@ -56,8 +56,8 @@ def minutes_to_read_out(state: State) -> str:
     if state.opened_at is None:
         return ""
     with in_wording(state.convened.wording):
-        told = session_facts(state, state.opened_at)
-        lines = [f"{text('title')}\n{_subject(told)}", *map(plain, _course(told))]
+        facts = session_facts(state, state.opened_at)
+        lines = [f"{text('title')}\n{_subject(facts)}", *map(plain, _course(facts))]
     return "\n\n".join(lines) + "\n"
 
 
@@ -138,7 +138,7 @@ def _course(facts: SessionFacts) -> Iterable[Paragraph]:
     """Until now, while the session runs; read out, agreed and sealed in these words."""
     begun = {"date": date_vi(facts.opened_at), "begin": time_vi(facts.opened_at)}
     yield paragraph(text("opening", **begun, cell=facts.cell_name, manner=manner(facts)))
-    yield from _told(facts)
+    yield from _proceedings(facts)
     yield from _pauses(facts)
 
 
@@ -152,7 +152,7 @@ def _closing(facts: SessionFacts, read: SessionFacts) -> Iterable[Paragraph]:
 
 
 def _as_before(facts: SessionFacts) -> Iterable[Paragraph]:
-    """As the released version before arranged them, whose sealed minutes are compared with this."""
+    """The layout of wording 0; minutes sealed in that wording are compared with this."""
     yield paragraph(
         text(
             "opening_two_days" if facts.over_midnight else "opening_until",
@@ -164,7 +164,7 @@ def _as_before(facts: SessionFacts) -> Iterable[Paragraph]:
             manner=manner(facts),
         )
     )
-    yield from _told(facts)
+    yield from _proceedings(facts)
     yield from _numbered(facts)
     yield from _pauses(facts)
     yield from _end(facts)
@@ -184,7 +184,7 @@ def _permitted(facts: SessionFacts) -> str:
     )
 
 
-def _told(facts: SessionFacts) -> Iterable[Paragraph]:
+def _proceedings(facts: SessionFacts) -> Iterable[Paragraph]:
     yield paragraph(_permitted(facts))
     yield from course.kind_paragraphs(facts)
     yield paragraph(
@@ -202,17 +202,17 @@ def _told(facts: SessionFacts) -> Iterable[Paragraph]:
     yield from _attendance(facts)
     items = names(text("agenda_item", number=i.number, title=i.title) for i in facts.items)
     if facts.items:
-        told = text("agenda", count=len(facts.items), items=items)
+        wording = text("agenda", count=len(facts.items), items=items)
         at = facts.agenda_approved_at
         agreed = text("agenda_approved", time=time_vi(at)) if at else text("agenda_open")
-        yield paragraph(f"{told} {agreed}")
+        yield paragraph(f"{wording} {agreed}")
     yield from course.carried_over_paragraphs(facts)
     for item in facts.items:
         yield from _item(item, course.step_paragraphs(facts, item.number))
     if facts.speakers:
         yield paragraph(text("spoke_besides", names=names(map(comrade, facts.speakers))))
-    for said in facts.said:
-        yield paragraph(remark_text(said))
+    for remark in facts.said:
+        yield paragraph(remark_text(remark))
     if facts.conclusion:
         yield paragraph(sentence(facts.conclusion), text("chair_conclusion"))
     yield from course.follow_up_paragraphs(facts)
@@ -245,19 +245,19 @@ def _attendance(facts: SessionFacts) -> Iterable[Paragraph]:
         here, base = facts.roll
         yield paragraph(text("roll", present=here, base=base))
     for name, since, until in facts.struck:
-        told = {"since": time_vi(since), "until": time_vi(until)}
-        yield paragraph(text("struck", name=name, **told))
+        params = {"since": time_vi(since), "until": time_vi(until)}
+        yield paragraph(text("struck", name=name, **params))
     yield from map(paragraph, standing_sentences(facts))
     for name, committee, at in facts.officers:
         yield paragraph(say("desk.sat_in", name=name, committee=committee, time=time_vi(at)))
     if facts.in_room and facts.mode != ONE_ROOM:
         yield paragraph(text("in_room", count=facts.in_room))
     if facts.absent_with_reason:
-        away = names(map(_absence, facts.absent_with_reason))
-        yield paragraph(text("excused_names", names=away))
+        absent_names = names(map(_absence, facts.absent_with_reason))
+        yield paragraph(text("excused_names", names=absent_names))
     if facts.absent_without:
-        away = names(map(_absence, facts.absent_without))
-        yield paragraph(text("absent_names", names=away))
+        absent_names = names(map(_absence, facts.absent_without))
+        yield paragraph(text("absent_names", names=absent_names))
     if facts.roll_called and facts.uncalled:
         key = "not_yet_called" if facts.running else "uncalled"
         yield paragraph(text(key, names=names(map(comrade, facts.uncalled))))
@@ -271,8 +271,8 @@ def standing_sentences(facts: SessionFacts) -> Iterable[str]:
     """Who counts otherwise than when convened, since when and by which document."""
     for one in facts.standings:
         since = f"{date.fromisoformat(one.since):%d/%m/%Y}" if one.since else ""
-        told = {"time": time_vi(one.at), "name": one.name, "document": quoted(one.document)}
-        yield say(f"reports.standing.{one.standing}", **told, since=since)
+        params = {"time": time_vi(one.at), "name": one.name, "document": quoted(one.document)}
+        yield say(f"reports.standing.{one.standing}", **params, since=since)
 
 
 def _coming_and_going(facts: SessionFacts) -> Iterable[Paragraph]:
@@ -285,8 +285,8 @@ def _coming_and_going(facts: SessionFacts) -> Iterable[Paragraph]:
             until = time_vi(attender.misnoted)
             yield paragraph(text("misnoted", name=attender.name, time=until))
         for left, back in attender.returns:
-            told = text("back", name=attender.name, left=time_vi(left), back=time_vi(back))
-            yield paragraph(told)
+            wording = text("back", name=attender.name, left=time_vi(left), back=time_vi(back))
+            yield paragraph(wording)
         for at, place in attender.moves:
             yield paragraph(text(f"to_{place}", name=attender.name, time=time_vi(at)))
         if attender.left_at:
@@ -363,13 +363,13 @@ def _item(item: ItemFacts, steps: Iterable[Paragraph]) -> Iterable[Paragraph]:
     if item.started_at is None:
         yield paragraph(put_off or text("not_reached"), lead)
         return
-    told = text("started", begin=time_vi(item.started_at))
+    wording = text("started", begin=time_vi(item.started_at))
     if item.speakers:
-        told += " " + text("spoke", names=names(map(comrade, item.speakers)))
-    yield paragraph(told, lead)
+        wording += " " + text("spoke", names=names(map(comrade, item.speakers)))
+    yield paragraph(wording, lead)
     yield from steps
-    for said in item.said:
-        yield paragraph(remark_text(said))
+    for remark in item.said:
+        yield paragraph(remark_text(remark))
     for vote in item.votes:
         yield from vote_paragraphs(vote)
     if item.conclusion:
@@ -430,7 +430,7 @@ def vote_paragraphs(vote: VoteFacts) -> Iterable[Paragraph]:
         yield paragraph(voided_vote_text(vote))
         yield from _objections(vote)
         return
-    told = text(
+    wording = text(
         "vote",
         attempt=_attempt(vote),
         text=quoted(vote.text),
@@ -442,7 +442,7 @@ def vote_paragraphs(vote: VoteFacts) -> Iterable[Paragraph]:
         percent=percent_vi(vote.approve, vote.base),
         needed=vote.needed,
     )
-    yield Paragraph((Run(told), Run(text("passed" if vote.passed else "failed"), True)))
+    yield Paragraph((Run(wording), Run(text("passed" if vote.passed else "failed"), True)))
     for key, people in (
         ("against", vote.against),
         ("abstaining", vote.abstaining),
@@ -483,8 +483,8 @@ def _ending(facts: SessionFacts) -> str:
             return text("adjourned", end=end, until=when, reason=sentence(facts.end_reason))
         case "abandoned":
             key = "abandoned_resolved" if facts.resolved else "abandoned"
-            told = text(key, end=end, reason=sentence(facts.end_reason))
-            return " ".join(filter(None, (told, leaderless_text(facts))))
+            ending = text(key, end=end, reason=sentence(facts.end_reason))
+            return " ".join(filter(None, (ending, leaderless_text(facts))))
         case other:
             raise ValueError(f"{other} is no end")
 
@@ -494,7 +494,7 @@ def leaderless_text(facts: SessionFacts) -> str:
     if facts.leaderless_since is None:
         return ""
     since = facts.leaderless_since
-    told = {"since": f"{time_vi(since)}, {date_vi(since)}"}
+    params = {"since": f"{time_vi(since)}, {date_vi(since)}"}
     if facts.ended_by:
-        return say("reports.leaderless_secretary", **told, name=facts.ended_by)
-    return say("reports.leaderless_itself", **told)
+        return say("reports.leaderless_secretary", **params, name=facts.ended_by)
+    return say("reports.leaderless_itself", **params)

@@ -42,7 +42,7 @@ class PaperFacts:
     sentence: str
     effect: str
     photo: str  # SHA-256
-    photo_seq: int  # the line of the log that holds it
+    photo_seq: int  # the log entry that holds it
 
 
 def matter_facts(state: State, motion: Motion) -> MatterFacts | None:
@@ -117,11 +117,11 @@ def discarded_count_sentences(state: State, motion: Motion) -> Iterator[str]:
     for sheet in counting.shown:
         if sheet == counting.sheet and motion.stage is not MotionStage.VOID:
             continue
-        told = [_text("set_aside", text=motion.text.rstrip(".")), _papers(sheet)]
+        sentences = [_text("set_aside", text=motion.text.rstrip(".")), _papers(sheet)]
         for person, marks in zip(slip.names or ("",), sheet.marks, strict=True):
             key = "row_set_aside" if person else "question"
-            told.append(_text(key, name=state.name(person), marks=_marks(heads, marks)))
-        yield " ".join(told)
+            sentences.append(_text(key, name=state.name(person), marks=_marks(heads, marks)))
+        yield " ".join(sentences)
 
 
 def _marks(heads: Sequence[str], marks: Sequence[int]) -> str:
@@ -139,19 +139,24 @@ def paper_paragraphs(paper: PaperFacts) -> Iterator[Paragraph]:
     yield slip_count_paragraph(paper)
     for row in paper.rows:
         marks = _marks(paper.columns, row.marks)
-        told = {"name": row.name, "marks": marks, "verdict": row.verdict_vi.lower()}
-        yield paragraph(_text("row" if row.name else "question", **told))
+        params = {"name": row.name, "marks": marks, "verdict": row.verdict_vi.lower()}
+        yield paragraph(_text("row" if row.name else "question", **params))
     yield from paper_outcome(paper)
 
 
 def slip_count_paragraph(paper: PaperFacts) -> Paragraph:
-    away = paper.base - paper.in_room
-    told = (
+    not_in_room = paper.base - paper.in_room
+    sentences = (
         _text("board", names=", ".join(paper.board)),
-        _text("voters_away" if away else "voters", base=paper.base, here=paper.in_room, away=away),
+        _text(
+            "voters_away" if not_in_room else "voters",
+            base=paper.base,
+            here=paper.in_room,
+            away=not_in_room,
+        ),
         _papers(paper),
     )
-    return paragraph(" ".join(told))
+    return paragraph(" ".join(sentences))
 
 
 def paper_outcome(paper: PaperFacts) -> Iterator[Paragraph]:

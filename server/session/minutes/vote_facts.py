@@ -53,7 +53,7 @@ class VoteFacts:
 
 
 def in_order_held(motions: Sequence[Motion]) -> Sequence[Motion]:
-    """An election is proposed before the votes that prepare it, and told after them. Plain motions
+    """An election is proposed before the votes preparing it, and listed after them. Plain motions
     keep the order of their proposal, in which minutes have always been sealed."""
     prepared = any(motion.matter for motion in motions)
     return sorted(motions, key=lambda motion: motion.opened_seq) if prepared else motions
@@ -86,8 +86,8 @@ def vote_facts(state: State, motion: Motion) -> VoteFacts:
     result = tally_of(motion)
     hands = [v.member for v in result.by_member if v.origin is Origin.HAND]
     # Logs from before this rule were sealed with minutes that give every hand to the secretary.
-    told_apart = state.rules.flag("vote.hears_queue")
-    of_chair = [person for person in hands if told_apart and motion.hands[person].by_chair]
+    separate_queue = state.rules.flag("vote.hears_queue")
+    of_chair = [person for person in hands if separate_queue and motion.hands[person].by_chair]
 
     def named(choice: Choice) -> tuple[str, ...]:
         return tuple(state.name(v.member) for v in result.by_member if v.choice is choice)

@@ -37,14 +37,14 @@ def first_version_minutes(state: State) -> str:
 
 
 def _heading(state: State) -> list[str]:
-    told = state.convened
+    convened = state.convened
     begun = state.opened_at
-    manner = "trực tuyến" if told.mode == "online" else "trực tuyến kết hợp tại phòng họp"
+    manner = "trực tuyến" if convened.mode == "online" else "trực tuyến kết hợp tại phòng họp"
     permit = state.authorisation
     return [
         "BIÊN BẢN",
-        told.title,
-        f"{told.cell_name}, {told.committee}",
+        convened.title,
+        f"{convened.cell_name}, {convened.committee}",
         "",
         f"Thời gian bắt đầu: {clock_vi(begun)} ngày {date_vi(begun)}." if begun else "",
         f"Địa điểm: {state.place}. Hình thức: {manner}.",
@@ -102,7 +102,7 @@ def _absent(member: Member) -> str:
 
 
 def _peculiar(state: State, member: Member) -> list[str]:
-    """What of a member's attendance the minutes must tell beside the count."""
+    """What of a member's attendance the minutes must state beside the count."""
     name = member.line.name
     lines = []
     if member.vouched:
@@ -112,9 +112,9 @@ def _peculiar(state: State, member: Member) -> list[str]:
     if state.came_late(member):
         lines.append(f"Đồng chí {name} đến lúc {clock_vi(member.intervals[0].start)}.")
     lines += [
-        f"Đồng chí {name} rời buổi họp lúc {clock_vi(away.start)}, trở lại lúc "
-        f"{clock_vi(away.end or away.start)}."
-        for away in member.returns
+        f"Đồng chí {name} rời buổi họp lúc {clock_vi(absence.start)}, trở lại lúc "
+        f"{clock_vi(absence.end or absence.start)}."
+        for absence in member.returns
     ]
     for move in member.moves:
         now = "tại phòng họp" if move.place is Place.IN_ROOM else "trực tuyến"
@@ -192,8 +192,8 @@ def _motion(state: State, motion: Motion) -> list[str]:
     again = f" (lần {motion.attempt})" if motion.attempt > 1 else ""
     if motion.stage is MotionStage.VOID:
         why = _ended(motion.void_reason)
-        told = f"Biểu quyết{again}: “{motion.text}”. Đã hủy. Lý do: {why}"
-        return [told, *_objections(state, motion)]
+        wording = f"Biểu quyết{again}: “{motion.text}”. Đã hủy. Lý do: {why}"
+        return [wording, *_objections(state, motion)]
     result = motion.result
     if not isinstance(result, Tally):
         return []

@@ -20,7 +20,7 @@ from server.session.view.shared_parts import SharedViewParts
 from server.session.view.signed import header_of
 from server.session.view.view import view_of
 
-EntryReader = Callable[[int, int], list[Entry]]  # the log's lines after the first up to the second
+EntryReader = Callable[[int, int], list[Entry]]  # log entries after the first up to the second
 _CLOCK = "now"  # it comes with every message, and is no news by itself
 
 
@@ -38,7 +38,7 @@ class ViewVersion:
         self._lines = lines
         self._alike: dict[str, Any] | None = None
         self._views: dict[Viewer, dict[str, Any]] = {}
-        self._headers: dict[int, list[dict[str, Any]]] = {}  # of the lines after that one
+        self._headers: dict[int, list[dict[str, Any]]] = {}  # of the entries after that one
         self._alike_changed: dict[int, dict[str, Any]] = {}  # by the number of the older edition
         self._messages: dict[tuple[int, Viewer], str | None] = {}
 
@@ -63,7 +63,7 @@ class ViewVersion:
         return self._views[viewer]
 
     def snapshot(self, viewer: Viewer, after: int, now: datetime) -> str:
-        """The message with the whole view, and the headers of the lines after `after`."""
+        """The message with the whole view, and the headers of the entries after `after`."""
         view = self.view(viewer) | {_CLOCK: now}
         return _text({"kind": "snapshot", "view": view, "headers": self._told_after(after)})
 

@@ -42,7 +42,7 @@ class EventHeader(Model):
 
 
 class Person(Model):
-    """One roster line. `id` is the pseudonym of this session, the same in events."""
+    """One roster row. `id` is the pseudonym of this session, the same in events."""
 
     id: str
     name: str
@@ -346,7 +346,7 @@ class PairedRoom(Model):
 
     id: str
     at: datetime
-    by: str  # the name of who paired it; empty for pairings older than that was kept
+    by: str  # the name of who paired it; empty for pairings made before that was stored
 
 
 class PairedRooms(Model):

@@ -38,7 +38,7 @@ from server.session.view.models import Act, NextStep, Refusal
 from voting.matter import KINDS, Purpose
 
 MAX_OFFERED = 3  # items that were put off, as second buttons; the agenda has them all
-_TO_MEND = {
+_REMEDIES = {
     "board_without_devices": Purpose.BOARD,
     "list_too_short": Purpose.NOMINATE,
     "list_too_long": Purpose.WITHDRAW,
@@ -58,7 +58,7 @@ def next_step(case: CommandContext) -> NextStep:
 
 
 def _nobody_writes(state: State) -> bool:
-    """The session secretary took the chair or is gone; a lost line matters once minutes are due."""
+    """The session secretary took the chair or is gone; offline counts once minutes are due."""
     settled = state.minutes_agreed and not state.minutes_stale
     if state.stage not in CALLED or settled:
         return False
@@ -105,9 +105,9 @@ def _switching_off(refused: Unlawful) -> list[Act]:
     """No device that sends nothing holds everybody up: the chair may switch it off and go on."""
     if refused.code not in ("camera_not_recorded", "voice_not_recorded"):
         return []
-    told = refused.params
-    body = {"person": told["person"], "source": told["source"]}
-    return [make_act(f"mute_{told['source']}", "mute", body, name=told["name"])]
+    params = refused.params
+    body = {"person": params["person"], "source": params["source"]}
+    return [make_act(f"mute_{params['source']}", "mute", body, name=params["name"])]
 
 
 def _plain(case: CommandContext, code: str, command: str, *others: Act, **body: Any) -> NextStep:
@@ -265,18 +265,18 @@ def _vote_step(case: CommandContext, motion: Motion, others: list[Act]) -> NextS
     shown = make_act(code, f"{verb}-vote", {"motion": motion.id}, number=number)
     step = _step(case, shown, others, lambda: decide_votes.require_openable(case, motion))
     if step.blocked is None:
-        doubt = decide_votes.unexplained_wording_warning(state, motion)
+        warning = decide_votes.unexplained_wording_warning(state, motion)
         names = decide_votes.voters_to_confirm_in_room(state, motion)
         asked = {
             "recount": abbreviate_names(names) if names else "",
-            "doubt": doubt.reason if doubt else "",
+            "doubt": warning.reason if warning else "",
             "unheard": motions.queued_speaker_names(state),
         }
         shown.params.update({key: words for key, words in asked.items() if words})
     elif step.blocked.code == "board_missing":
         return NextStep(act=_matter(state, Purpose.BOARD), blocked=None, others=others)
-    elif step.blocked.code in _TO_MEND:
-        step.others.insert(0, _matter(state, _TO_MEND[step.blocked.code]))
+    elif step.blocked.code in _REMEDIES:
+        step.others.insert(0, _matter(state, _REMEDIES[step.blocked.code]))
     return step
 
 
@@ -321,8 +321,8 @@ def _if_lawful(case: CommandContext, shown: Act) -> list[Act]:
 
 
 def _what_for(state: State) -> Refusal | None:
-    away = state.stage not in (Stage.CONVENED, Stage.WAITING)
-    if away and not state.members[state.chair].connected:
+    under_way = state.stage not in (Stage.CONVENED, Stage.WAITING)
+    if under_way and not state.members[state.chair].connected:
         return waiting_for("chair", name=state.name(state.chair))
     match state.stage:
         case Stage.CONVENED | Stage.WAITING:

@@ -20,7 +20,7 @@ class PaperVote(Model):
     names: list[str]  # persons, one a row; none for a question
     seats: int
     columns: list[str]  # their heads
-    voters: list[str]  # who are given a paper
+    voters: list[str]  # who are given a ballot
     without: list[str]  # in the base, and not in the room
     board: list[str]
     entered: bool

@@ -43,11 +43,11 @@ def apply_patch(old: Any, patch: Patch) -> Any:
         lines = old.split(_LINES)
         lines[patch["line"] : patch["line"] + patch["cut"]] = patch["put"]
         return _LINES.join(lines)
-    kept = {name: value for name, value in old.items() if name not in patch.get(GONE, ())}
+    remaining = {name: value for name, value in old.items() if name not in patch.get(GONE, ())}
     changed = {
         name: apply_patch(old.get(name), part) for name, part in patch.items() if name != GONE
     }
-    return kept | changed
+    return remaining | changed
 
 
 def _object(old: dict[str, Any], new: dict[str, Any]) -> Patch:
@@ -72,12 +72,14 @@ def _list(old: list[Any], new: list[Any]) -> Patch:
         return _by_place(old, new)
     by, name = key
     before, after = {name(each): each for each in old}, {name(each): each for each in new}
-    kept = [each for each in before if each in after]
-    if kept != [each for each in after if each in before]:
-        return new  # another order: rare, and simplest said by the list itself
+    remaining = [each for each in before if each in after]
+    if remaining != [each for each in after if each in before]:
+        return new  # another order: rare, and simplest expressed by the list itself
     drop = [each for each in before if each not in after]
     change = {
-        each: part for each in kept if (part := diff(before[each], after[each])) is not UNCHANGED
+        each: part
+        for each in remaining
+        if (part := diff(before[each], after[each])) is not UNCHANGED
     }
     add = [[place, each] for place, each in enumerate(new) if name(each) not in before]
     return _smaller(new, by, drop, change, add)
@@ -111,15 +113,15 @@ def _by_place(old: list[Any], new: list[Any]) -> Patch:
     first = 0
     if old[0] != new[0] and len(old) <= len(new) + 1:
         first = next((n for n in range(1, len(old)) if old[n:] == new[: len(old) - n]), 0)
-    kept = old[first:]
-    if len(kept) > len(new):
+    remaining = old[first:]
+    if len(remaining) > len(new):
         return new
     change = {
         str(first + place): part
-        for place, each in enumerate(kept)
+        for place, each in enumerate(remaining)
         if (part := diff(each, new[place])) is not UNCHANGED
     }
-    add = [[place, new[place]] for place in range(len(kept), len(new))]
+    add = [[place, new[place]] for place in range(len(remaining), len(new))]
     return _smaller(new, BY_PLACE, [str(n) for n in range(first)], change, add)
 
 

@@ -27,7 +27,7 @@ from voting.electorate import may_vote
 
 _NOT_LIVE = PersonConnection(0, "none", False, False)
 _CHAT_SHOWN = 200
-_HEARD_LATELY = timedelta(seconds=15)
+_RECENT_REPORT_AGE = timedelta(seconds=15)
 _DISK_STEP = 100 * 1024 * 1024  # rounded down to this, or every checkpoint would change the view
 
 
@@ -41,14 +41,14 @@ class SharedViewParts:
     @cached_property
     def shared_fields(self) -> dict[str, Any]:
         """The fields of a view that do not depend on the viewer."""
-        state, around, told = self.state, self.around, self.state.convened
+        state, around, convened = self.state, self.around, self.state.convened
         return {
             "id": state.session,
-            "cell_name": told.cell_name,
-            "committee": told.committee,
-            "title": told.title,
-            "mode": told.mode,
-            "kind": told.kind,
+            "cell_name": convened.cell_name,
+            "committee": convened.committee,
+            "title": convened.title,
+            "mode": convened.mode,
+            "kind": convened.kind,
             "stage": enum_value(state.stage),
             "starts_at": state.starts_at,
             "opened_at": state.opened_at,
@@ -205,23 +205,28 @@ def _floor(state: State) -> m.Speaking | None:
 
 
 def _recorder(state: State, around: ViewContext, now: datetime) -> m.RecorderState:
-    said = around.recorder
-    kept = state.recorder
-    stage = enum_value(kept.stage)
-    if state.stage in GATHERING and said is not None and now - said.at < _HEARD_LATELY:
-        stage = said.state  # before the opening nothing of it is in the log yet
-    reason = kept.reason
-    if unlogged := recording.unlogged_outage_reason(state, said, now):
+    recorder_status = around.recorder
+    recorder_state = state.recorder
+    stage = enum_value(recorder_state.stage)
+    if (
+        state.stage in GATHERING
+        and recorder_status is not None
+        and now - recorder_status.at < _RECENT_REPORT_AGE
+    ):
+        stage = recorder_status.state  # before the opening nothing of it is in the log yet
+    reason = recorder_state.reason
+    if unlogged := recording.unlogged_outage_reason(state, recorder_status, now):
         stage, reason = "stopped", unlogged
     return m.RecorderState(
         state=stage,
-        since=kept.since,
+        since=recorder_state.since,
         reason=reason_text(reason),
         gaps=[
-            m.Gap(**{"from": g.start}, to=g.end, reason=reason_text(g.reason)) for g in kept.gaps
+            m.Gap(**{"from": g.start}, to=g.end, reason=reason_text(g.reason))
+            for g in recorder_state.gaps
         ],
-        tracks=len(said.tracks) if said else 0,
-        disk_free=said.disk_free // _DISK_STEP * _DISK_STEP if said else 0,
+        tracks=len(recorder_status.tracks) if recorder_status else 0,
+        disk_free=recorder_status.disk_free // _DISK_STEP * _DISK_STEP if recorder_status else 0,
     )
 
 

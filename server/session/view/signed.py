@@ -36,7 +36,7 @@ def header_of(line: Entry) -> EventHeader:
 
 
 def sign_ack(keys: Keyring, line: Entry, subject: str) -> Ack:
-    """To be given only once the line is durable."""
+    """To be given only once the entry is durable."""
     statement: dict[str, Any] = {
         "purpose": "ack",
         "session": line.session,

@@ -7,18 +7,18 @@ from server.session.law.scoring import duration_counted_from, score_sheet
 from server.session.log.events import AnswerLine, Step
 from server.session.log.stages import Stage
 from server.session.log.state import State
-from server.session.minutes import course_facts as told
+from server.session.minutes import course_facts
 from voting.kinds import MONTHLY, least_minutes
 from voting.score import ScoreLine
 
 
 class WorkShown(Model):
     step: Step  # of the item at hand
-    reviewed: list[told.ReviewFacts]
+    reviewed: list[course_facts.ReviewFacts]
     answers: list[AnswerLine]
-    tasks: list[told.TaskFacts]
-    petitions: list[told.PetitionFacts]
-    score: told.ScoreFacts | None
+    tasks: list[course_facts.TaskFacts]
+    petitions: list[course_facts.PetitionFacts]
+    score: course_facts.ScoreFacts | None
     sheet: list[ScoreLine]  # to be filled in, once the chair has concluded
     least_minutes: int  # that the session should last; 0: any length
     counted_from: datetime  # its length, which leaves out recesses
@@ -26,7 +26,7 @@ class WorkShown(Model):
 
 
 def work_view(state: State) -> WorkShown:
-    facts, kind = told.course_facts(state), state.convened.kind
+    facts, kind = course_facts.course_facts(state), state.convened.kind
     scoring = kind in MONTHLY and state.stage in (Stage.CONCLUDING, Stage.MINUTES)
     return WorkShown(
         step=state.work.step_of(state.current),

@@ -119,7 +119,7 @@ def request_reset(conn: Connection, values: Mapping[str, Any]) -> None:
 
 
 def was_reset(conn: Connection, account_id: str) -> bool:
-    """Whether two people have ever taken this account's password and factors away."""
+    """Whether two people have ever reset this account's password and factors."""
     done = select(reset.c.id).where(
         reset.c.account_id == account_id, reset.c.approved_at.is_not(None)
     )
@@ -200,7 +200,7 @@ def mark_notices_seen(
 
 
 def drop_unseen_notices(conn: Connection, session_id: str, codes: Sequence[str]) -> None:
-    """Those about that session which nobody has read yet: something newer is told instead."""
+    """Delete the unread notices about that session, which a newer one replaces."""
     conn.execute(
         delete(notice).where(
             notice.c.code.in_(codes),

@@ -47,7 +47,7 @@ def assign(conn: Connection, cell: Cell, accounts: Iterable[str], now: datetime)
 
 
 def cells(conn: Connection, peer_id: str | None = None) -> dict[Cell, str]:
-    """Every cell that was heard of, or those of one installation, by the name it had last."""
+    """Every known cell, or those of one installation, by the name it had last."""
     named = followed.c["peer_id", "cell_id", "cell_name"]
     met = select(*named).group_by(*named).order_by(func.max(followed.c.starts_at))
     of = {} if peer_id is None else {"peer_id": peer_id}
@@ -195,7 +195,7 @@ def state_purpose(conn: Connection, values: Values) -> None:
 
 
 def purpose(conn: Connection, session_id: str, account_id: str, since: datetime) -> str:
-    """What this officer said since then; empty if nothing."""
+    """The purpose that this officer has stated since then; empty if none."""
     query = select(stated_purpose.c.purpose).where(
         stated_purpose.c.session_id == session_id,
         stated_purpose.c.account_id == account_id,

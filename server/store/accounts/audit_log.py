@@ -36,7 +36,7 @@ def list_entries(conn: Connection, session_id: str) -> Sequence[AccessLineRow]:
 
 
 def entries_since(conn: Connection, when: datetime) -> Sequence[AccessLineRow]:
-    """Of every session. Lines from before their hour had a column are not among them."""
+    """Of every session. Entries older than the time column are left out."""
     return fetch_all(conn, AccessLineRow, select(access_line).where(access_line.c.at >= when))
 
 

@@ -13,7 +13,7 @@ from server.store.tables.main import agenda_item, member, message, session, summ
 
 AHEAD = tuple(map(str, GATHERING))  # stages in which somebody can still be called
 NEWS = ("summons", "moved", "cancelled")  # the others are reminders
-_UNSENT = message.c.state != "sent"  # one in a worker's hands may come back to be tried again
+_UNSENT = message.c.state != "sent"  # a message claimed by a worker may still be retried
 
 
 def summoned_member_ids(conn: Connection, session_id: str) -> Sequence[str]:
@@ -44,7 +44,7 @@ def drop_unsent(conn: Connection, session_id: str) -> None:
 
 
 def due(conn: Connection, way: str, now: datetime, most: int) -> Sequence[str]:
-    """Ids, the longest due first; also of those that a worker took and never told the end of."""
+    """Ids, the longest due first; also of those that a worker claimed and never finished."""
     query = select(message.c.id).where(*_due(way, now))
     return conn.execute(query.order_by(message.c.next_try_at).limit(most)).scalars().all()
 
@@ -140,7 +140,7 @@ def requeue_failed(conn: Connection, member_id: str, now: datetime) -> None:
 
 
 def latest_notifications(conn: Connection, session_id: str) -> Sequence[MessageRow]:
-    """What everybody was told last about the session, by each way."""
+    """Each member's latest notification about the session, per channel."""
     news = message.c.session_id == session_id, message.c.kind.in_(NEWS)
     newest = select(func.max(message.c.due_at)).where(*news).scalar_subquery()
     return fetch_all(conn, MessageRow, select(message).where(*news, message.c.due_at == newest))

@@ -14,7 +14,7 @@ from server.store.tables.main import session as session_table
 from server.store.tables.main import sign_in as sign_in_table
 
 LEADERS = ("secretary", "deputy")
-# The events that shut a person out of a session; the second one's last word counts.
+# The events that exclude a person from a session; of the second kind, the latest counts.
 REMOVED, STANDING = "removed", "standing-noted"
 
 _STAYS = member.c.left_at.is_(None)  # it is never set ahead
@@ -46,7 +46,7 @@ _SUMMONED = (
     .where(summons.c.session_id == bindparam("session"))
     .where(member.c.account_id == bindparam("account"), _STAYS)
 )
-_SHUTTING_OUT = (
+_EXCLUSION_EVENTS = (
     select(event.c.type, event_payload.c.body)
     .join(
         event,
@@ -66,7 +66,7 @@ class SessionRelation:
     stage: str
     member_id: str | None  # on its roster
     leads: bool
-    shut_out: str  # the refusal's code; empty for who may come in
+    shut_out: str  # the error code; empty if the person may join
 
 
 def sign_in_by_token(conn: Connection, token_hash: str, now: datetime) -> ActiveSignIn | None:
@@ -114,7 +114,7 @@ def cell_manages_account(conn: Connection, member_id: str) -> bool:
     whose name and phone it knows.
     """
     of = conn.execute(select(member.c.account_id).where(member.c.id == member_id)).scalar()
-    first = _keeping(conn, of) if of is not None else None
+    first = _managing_membership(conn, of) if of is not None else None
     return first is not None and first.id == member_id
 
 
@@ -126,11 +126,11 @@ def may_manage_account(conn: Connection, giver: str, account_id: str) -> bool:
     """
     if giver == account_id:
         return True
-    kept = _keeping(conn, account_id)
-    if kept is None:
+    account_facts = _managing_membership(conn, account_id)
+    if account_facts is None:
         return False
     own, held = roles_held(conn, giver), roles_held(conn, account_id)
-    secretary, deputy = ("secretary", kept.cell_id), ("deputy", kept.cell_id)
+    secretary, deputy = ("secretary", account_facts.cell_id), ("deputy", account_facts.cell_id)
     return (secretary in own and held <= {secretary, deputy}) or (
         deputy in own and held <= {deputy}
     )
@@ -158,16 +158,16 @@ def removed_from(conn: Connection, session_ids: Iterable[str], account_id: str) 
 
 def exclusion_reason(conn: Connection, session_id: str, person: str) -> str:
     """The refusal code if the person was removed (final) or is barred, else ""."""
-    told = conn.execute(_SHUTTING_OUT, {"session": session_id})
-    about = {kind: body for kind, body in told if f'"person":"{person}"' in body}
+    exclusions = conn.execute(_EXCLUSION_EVENTS, {"session": session_id})
+    about = {kind: body for kind, body in exclusions if f'"person":"{person}"' in body}
     if REMOVED in about:
         return "removed_from_session"
     barred = STANDING in about and '"standing":"as_convened"' not in about[STANDING]
     return "barred_from_session" if barred else ""
 
 
-def _keeping(conn: Connection, account_id: str) -> Any:
-    """The membership (id, cell) whose cell answers for the account."""
+def _managing_membership(conn: Connection, account_id: str) -> Any:
+    """The membership (id, cell) whose cell manages the account."""
     query = (
         select(member.c.id, member.c.cell_id)
         .where(member.c.account_id == account_id, _STAYS)

@@ -28,7 +28,7 @@ def permission_snapshots(
 
 def _marks(conn: Connection, ids: list[str], now: datetime) -> dict[str, PermissionSnapshot]:
     own = (sign_in.c.token_hash, sign_in.c.factor_at, sign_in.c.stepped_up_at)
-    living = conn.execute(
+    active = conn.execute(
         select(sign_in.c.id, sign_in.c.account_id, *own)
         .join(account, account.c.id == sign_in.c.account_id)
         .where(
@@ -38,7 +38,7 @@ def _marks(conn: Connection, ids: list[str], now: datetime) -> dict[str, Permiss
             account.c.disabled.is_(False),
         )
     ).all()
-    accounts = sorted({row.account_id for row in living})
+    accounts = sorted({row.account_id for row in active})
     held = defaultdict[str, set[tuple[str, ...]]](set)
     for account_id, *what in conn.execute(
         select(role.c.account_id, role.c.id).where(
@@ -52,4 +52,4 @@ def _marks(conn: Connection, ids: list[str], now: datetime) -> dict[str, Permiss
         )
     ):
         held[account_id].add(("member", *what))
-    return {row.id: (*row[2:], frozenset(held[row.account_id])) for row in living}
+    return {row.id: (*row[2:], frozenset(held[row.account_id])) for row in active}

@@ -30,21 +30,25 @@ _own = (
     .join(cell, cell.c.id == _s.cell_id)
     .where(_s.closed_at.is_not(None))
 )
-_kept = _received.union_all(_own).subquery()
-_with_checks = _kept.outerjoin(archive_check, _c.session_id == _kept.c.session_id)
-_ALL = select(_kept, _c.checked_at, _c.faults).select_from(_with_checks)
+_archived = _received.union_all(_own).subquery()
+_with_checks = _archived.outerjoin(archive_check, _c.session_id == _archived.c.session_id)
+_ALL = select(_archived, _c.checked_at, _c.faults).select_from(_with_checks)
 
 
 def sessions(conn: Connection, cell_id: str | None) -> Sequence[ArchivedSession]:
     query = (
-        _ALL if cell_id is None else _ALL.where(_kept.c.cell_id == cell_id, _kept.c.peer_id == "")
+        _ALL
+        if cell_id is None
+        else _ALL.where(_archived.c.cell_id == cell_id, _archived.c.peer_id == "")
     )
-    return fetch_all(conn, ArchivedSession, query.order_by(_kept.c.cell_name, _kept.c.starts_at))
+    return fetch_all(
+        conn, ArchivedSession, query.order_by(_archived.c.cell_name, _archived.c.starts_at)
+    )
 
 
 def get_session(conn: Connection, session_id: str) -> ArchivedSession | None:
     """None until it has ended."""
-    return fetch_first(conn, ArchivedSession, _ALL.where(_kept.c.session_id == session_id))
+    return fetch_first(conn, ArchivedSession, _ALL.where(_archived.c.session_id == session_id))
 
 
 def due_for_fixity_check(
@@ -52,7 +56,7 @@ def due_for_fixity_check(
 ) -> list[str]:
     """A few of those that came before `new` and were never read, or were last found sound before
     `sound`, or damaged before `bad`."""
-    never = _c.checked_at.is_(None) & (_kept.c.since < new)
+    never = _c.checked_at.is_(None) & (_archived.c.since < new)
     due = never | (_c.checked_at < sound) | (_c.damaged & (_c.checked_at < bad))
     return list(conn.execute(_ALL.where(due).limit(5)).scalars())
 
@@ -76,7 +80,7 @@ def witnessed(conn: Connection, peer_id: str, session_id: str) -> Sequence[Follo
 
 def damaged(conn: Connection) -> Sequence[ArchivedSession]:
     return fetch_all(
-        conn, ArchivedSession, _ALL.where(_c.damaged).order_by(_kept.c.since).limit(100)
+        conn, ArchivedSession, _ALL.where(_c.damaged).order_by(_archived.c.since).limit(100)
     )
 
 

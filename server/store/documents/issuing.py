@@ -30,8 +30,8 @@ OUTBOX_KIND = "document"
 KEY = ("peer_id", "session_id", "name", "version")
 
 
-def _added(conn: Connection, table: Table, values: Values) -> bool:
-    """False when somebody else was first."""
+def _insert_if_absent(conn: Connection, table: Table, values: Values) -> bool:
+    """Insert the row; False if a concurrent insert came first."""
     try:
         with conn.begin_nested():
             conn.execute(insert(table).values(**values))
@@ -49,7 +49,7 @@ def put_draft(conn: Connection, session_id: str, name: str, after: int, texts: V
     """False unless `after` is the revision that stands; 0 where there is none yet."""
     key, values = {"session_id": session_id, "name": name}, {"revision": after + 1, "texts": texts}
     if after == 0:
-        return _added(conn, issued_draft, {**key, **values})
+        return _insert_if_absent(conn, issued_draft, {**key, **values})
     changed = update(issued_draft).filter_by(**key, revision=after).values(**values)
     return conn.execute(changed).rowcount == 1
 
@@ -75,7 +75,7 @@ def put(
 ) -> bool:
     """Adds a version, or changes `old`. False when its file has become another meanwhile."""
     if old is None:
-        return _added(conn, document, values)
+        return _insert_if_absent(conn, document, values)
     same = {name: getattr(old, name) for name in (*KEY, "sha256")}
     return conn.execute(update(document).filter_by(**same).values(**values)).rowcount == 1
 
@@ -117,7 +117,9 @@ def delivered(conn: Connection, peer_id: str) -> Sequence[DeliveredDocument]:
 
 def put_owed(conn: Connection, session_id: str, names: Values, due: datetime) -> None:
     conn.execute(delete(signatures_owed).filter_by(session_id=session_id))
-    _added(conn, signatures_owed, {"session_id": session_id, "owed": names, "sign_by": due})
+    _insert_if_absent(
+        conn, signatures_owed, {"session_id": session_id, "owed": names, "sign_by": due}
+    )
 
 
 def owed(conn: Connection, session_id: str) -> SignaturesOwedRow | None:
@@ -147,29 +149,31 @@ def put_key(conn: Connection, account_id: str, certificate: bytes, locked: bytes
     """The one before is destroyed."""
     conn.execute(delete(signing_key).filter_by(account_id=account_id))
     values = {"account_id": account_id, "certificate": certificate, "locked": locked}
-    _added(conn, signing_key, values)
+    _insert_if_absent(conn, signing_key, values)
 
 
 def to_remind(conn: Connection, since: datetime, before: datetime) -> Sequence[str]:
     """Sessions that ended between those times and of which nobody was reminded after them."""
-    lately = select(signing_reminder.c.session_id).where(signing_reminder.c.reminded_at > before)
+    recently_reminded = select(signing_reminder.c.session_id).where(
+        signing_reminder.c.reminded_at > before
+    )
     query = select(session.c.id).where(
         session.c.opened_at.is_not(None),
         session.c.closed_at.between(since, before),
-        session.c.id.not_in(lately),
+        session.c.id.not_in(recently_reminded),
     )
     return conn.execute(query).scalars().all()
 
 
 def mark_reminded(conn: Connection, session_id: str, now: datetime) -> None:
     conn.execute(delete(signing_reminder).filter_by(session_id=session_id))
-    _added(conn, signing_reminder, {"session_id": session_id, "reminded_at": now})
+    _insert_if_absent(conn, signing_reminder, {"session_id": session_id, "reminded_at": now})
 
 
 def replace_notices(conn: Connection, ids: Sequence[str], notices: Sequence[Values]) -> None:
     conn.execute(delete(notice).where(notice.c.id.in_(ids)))
     for one in notices:
-        _added(conn, notice, one)
+        _insert_if_absent(conn, notice, one)
 
 
 def drop_messages(conn: Connection, session_id: str, but: Sequence[str]) -> None:

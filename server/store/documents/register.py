@@ -11,7 +11,7 @@ def assign(
     conn: Connection, session_id: str, cell_id: str, years: range, kinds: Sequence[str]
 ) -> tuple[tuple[str, int], ...]:
     """The session's numbers: those it has, or the next of each kind. Asked again, the same."""
-    _take_turn(conn, cell_id)
+    _lock_register(conn, cell_id)
     query = select(table.c.kind, table.c.number).where(table.c.session_id == session_id)
     had = {row.kind: row.number for row in conn.execute(query)}
     return tuple(
@@ -22,7 +22,7 @@ def assign(
 def take(conn: Connection, session_id: str, cell_id: str, years: range, kind: str) -> int:
     """The next number. `years` go from the register's first to this one: it goes on after the
     numbers that were given year by year in that time."""
-    _take_turn(conn, cell_id)
+    _lock_register(conn, cell_id)
     query = select(func.max(table.c.number)).where(
         table.c.cell_id == cell_id, table.c.year.between(years[0], years[-1]), table.c.kind == kind
     )
@@ -32,7 +32,7 @@ def take(conn: Connection, session_id: str, cell_id: str, years: range, kind: st
     return number
 
 
-def _take_turn(conn: Connection, cell_id: str) -> None:
-    """Until the transaction ends. An empty register has no row to lock; SQLite has one writer."""
+def _lock_register(conn: Connection, cell_id: str) -> None:
+    """Lock until commit. An empty register has no row to lock; SQLite has one writer."""
     if conn.dialect.name == "postgresql":
         conn.execute(select(func.pg_advisory_xact_lock(func.hashtext(f"register/{cell_id}"))))

@@ -24,7 +24,7 @@ class SearchScope:
 
     sight: AccessScope | None  # an officer's, over reported sessions
     leads: set[str]  # cells here: all of their sessions
-    summoned: set[str]  # sessions here: what the whole cell was told
+    summoned: set[str]  # sessions here: passages that are open to the whole cell
     shut_out: set[str]
 
 
@@ -38,14 +38,14 @@ def put(conn: Connection, session_id: str, found: Iterable[Passage], issued: boo
 
 
 def row_of(one: Passage) -> dict[str, Any]:
-    name, said = (part[:LONGEST].replace("\0", " ") for part in (one.name, one.text))
-    words = index_terms(f"{name} {said}")
+    name, body_text = (part[:LONGEST].replace("\0", " ") for part in (one.name, one.text))
+    words = index_terms(f"{name} {body_text}")
     return {
         "kind": one.kind,
         "told": one.told,
         "at": one.at,
         "name": name,
-        "text": said,
+        "text": body_text,
         "words": words,
     }
 
@@ -72,7 +72,7 @@ def find(
     query = (
         select(passage, *summary.c["peer_id", "cell_id", "cell_name", "title", "figures"])
         .join(summary, summary.c.session_id == passage.c.session_id)
-        .where(_having(conn, phrases), _reached(reach))
+        .where(_match_clause(conn, phrases), _access_filter(reach))
         .order_by(passage.c.at.desc(), passage.c.n)
     )
     if kind:
@@ -80,19 +80,19 @@ def find(
     return fetch_all(conn, FoundPassage, query.offset(skip).limit(most))
 
 
-def _having(conn: Connection, phrases: Sequence[Phrase]) -> Any:
+def _match_clause(conn: Connection, phrases: Sequence[Phrase]) -> Any:
     if conn.dialect.name == "sqlite":
         asked = " ".join('"' + " ".join(phrase) + '"' for phrase in phrases)
         match = "passage.n IN (SELECT rowid FROM passage_words WHERE passage_words MATCH :asked)"
     else:
-        # A rare word and a common one want different plans: none is to be kept for the next.
+        # A rare word and a common one want different plans: do not reuse a cached plan.
         conn.execute(text("SET LOCAL plan_cache_mode = force_custom_plan"))
         asked = " & ".join(" <-> ".join(phrase) for phrase in phrases)
         match = "to_tsvector('simple', passage.words) @@ to_tsquery('simple', :asked)"
     return text(match).bindparams(asked=asked)
 
 
-def _reached(reach: SearchScope) -> Any:
+def _access_filter(reach: SearchScope) -> Any:
     session_id, here = summary.c.session_id, summary.c.peer_id == ""
     written = session_id.in_(reach.summoned) & passage.c.told
     own = here & (summary.c.cell_id.in_(reach.leads) | written) & session_id.not_in(reach.shut_out)

@@ -75,7 +75,7 @@ def enclosure_blob(sha256: str) -> str:
 
 def build_threads(envelopes: Sequence[Envelope]) -> list[Thread]:
     """The newest first."""
-    every = sorted(map(_shown, envelopes), key=lambda one: one.at)
+    every = sorted(map(_dispatch_view, envelopes), key=lambda one: one.at)
     settled = {name for one in every if one.kind == "conclusion" for name in one.rests_on}
     replies = defaultdict[tuple[str, str], list[DispatchShown]](list)
     for one in every:
@@ -104,7 +104,7 @@ def has_valid_signature(envelope: Envelope) -> bool:
         return False
 
 
-def _shown(envelope: Envelope) -> DispatchShown:
+def _dispatch_view(envelope: Envelope) -> DispatchShown:
     key_id = PublicKey.from_text(envelope.spki).key_id
     return DispatchShown(
         **dict(parse_dispatch(envelope)), key_id=key_id, intact=has_valid_signature(envelope)

@@ -49,7 +49,7 @@ class Envelope(Model):
 
 
 class DispatchesHere(Model):
-    """A cell's installation tells whom it serves, and sums up the dispatches that it has."""
+    """The cells that an installation serves, and a digest of the dispatches that it has."""
 
     cells: dict[Ident, Annotated[OneLine, Field(max_length=500)]] = Field(max_length=5000)
     digest: Digest

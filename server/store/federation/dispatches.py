@@ -54,7 +54,7 @@ def put_cells(conn: Connection, peer_id: str, cells: Mapping[str, str]) -> None:
 
 
 def answers_to_petitions(conn: Connection, cell_id: str) -> dict[tuple[str, str], str]:
-    """The committee's last word on each, by session and petition."""
+    """The committee's latest answer to each, by session and petition."""
     found = map(parse_dispatch, find(conn, cell_id=cell_id, kind="petition_answer"))
     return {(one.session_id, one.about): one.text for one in found}
 

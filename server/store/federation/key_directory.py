@@ -11,7 +11,7 @@ from server.store.tables.federation import key_directory
 
 
 def put_keys(conn: Connection, rows: Sequence[Mapping[str, Any]]) -> int | None:
-    """Adds what is new; the line of the first key that stands here otherwise, and then nothing."""
+    """Add the new keys. If one conflicts with a stored key, add none and return its seq."""
     if not rows:
         return None
     known = {k.seq: k for k in keys_of(conn, rows[0]["peer_id"], rows[0]["session_id"])}
@@ -35,7 +35,7 @@ def keys_of(conn: Connection, peer_id: str, session_id: str) -> Sequence[KeyDire
 
 
 def reused_key_ids(conn: Connection, peer_id: str, session_id: str) -> frozenset[str]:
-    """Those of this session's key ids that some other session has told too."""
+    """Those of this session's key ids that another session has also reported."""
     here = select(key_directory.c.key_id).where(
         key_directory.c.peer_id == peer_id, key_directory.c.session_id == session_id
     )

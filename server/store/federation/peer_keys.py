@@ -41,8 +41,8 @@ def replace_key(
     if done.rowcount == 0:
         return False
     gone = {"peer_id": old.id, "key_id": old.key_id, "spki": old.spki}
-    said = {"rotation": rotation, "acceptance": acceptance}
-    conn.execute(insert(former_key).values(**gone, **said, ended_at=now, how=how))
+    proofs = {"rotation": rotation, "acceptance": acceptance}
+    conn.execute(insert(former_key).values(**gone, **proofs, ended_at=now, how=how))
     drop_proposal(conn, old.id)
     return True
 
@@ -92,7 +92,7 @@ def committees(conn: Connection) -> Sequence[CommitteeKey]:
 
 
 def propose(conn: Connection, peer_id: str, key_id: str, spki: str, now: datetime) -> None:
-    """Keeps the key until an administrator has judged it; an earlier proposal gives way."""
+    """Store the key for an administrator to decide on, replacing an earlier proposal."""
     drop_proposal(conn, peer_id)
     values = {"peer_id": peer_id, "key_id": key_id, "spki": spki, "proposed_at": now}
     conn.execute(insert(proposed_key).values(**values))

@@ -56,7 +56,7 @@ class WriteConflict(Exception):
     """Another process wrote the same row concurrently."""
 
 
-# Each other installation, and the codes by which they come.
+# Peer installations and their pairing codes.
 
 
 def peers(conn: Connection) -> Sequence[PeerRow]:
@@ -148,7 +148,7 @@ def report_message(conn: Connection, session_id: str) -> SentReport | None:
     return fetch_first(conn, SentReport, query.limit(1))
 
 
-# What we heard, as the upper committee's installation.
+# What the cells have reported to the upper committee's installation.
 
 
 def followed_row(conn: Connection, peer_id: str, session_id: str) -> FollowedRow | None:
@@ -159,16 +159,16 @@ def followed_row(conn: Connection, peer_id: str, session_id: str) -> FollowedRow
 
 
 def claimed_by_other_peer(conn: Connection, peer_id: str, session_id: str) -> bool:
-    """Whether another installation has told of that session, or reported it."""
-    told, reported = (
+    """Whether another installation has sent a status or a report of that session."""
+    announced, reported = (
         exists().where(table.c.session_id == session_id, table.c.peer_id != peer_id)
         for table in (followed, inbox)
     )
-    return bool(conn.execute(select(or_(told, reported))).scalar())
+    return bool(conn.execute(select(or_(announced, reported))).scalar())
 
 
 def put_followed(conn: Connection, values: Values) -> None:
-    """Adds or replaces what was last heard of a session."""
+    """Adds or replaces the latest status of a session."""
     key = and_(
         followed.c.peer_id == values["peer_id"], followed.c.session_id == values["session_id"]
     )
@@ -222,7 +222,7 @@ def all_followed(conn: Connection, since: datetime, seen: AccessScope) -> Sequen
 def hashes(
     conn: Connection, peer_id: str, session_id: str, first: int, last: int
 ) -> dict[int, str]:
-    """The hashes of the lines we have witnessed, by seq."""
+    """The hashes of the entries we have countersigned, by seq."""
     query = select(followed_header.c.seq, followed_header.c.hash).where(
         followed_header.c.peer_id == peer_id,
         followed_header.c.session_id == session_id,
@@ -232,7 +232,7 @@ def hashes(
 
 
 def arrivals(conn: Connection, peer_id: str, session_id: str) -> dict[int, datetime | None]:
-    """When each line came, by seq; None where that was not written down."""
+    """When each entry arrived, by seq; None where that was not recorded."""
     query = select(followed_header.c.seq, followed_header.c.told_at).where(
         followed_header.c.peer_id == peer_id, followed_header.c.session_id == session_id
     )
@@ -246,7 +246,7 @@ def put_headers(conn: Connection, rows: Sequence[Values]) -> None:
 
 
 def reported_live_results(conn: Connection, peer_id: str, session_id: str) -> list[str]:
-    """Results as they were told while the session ran, if its report has others."""
+    """The results reported during the session, if its report has different ones."""
     row = conn.execute(
         select(followed.c.status).where(
             followed.c.peer_id == peer_id, followed.c.session_id == session_id

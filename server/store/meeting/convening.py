@@ -167,10 +167,10 @@ def put_agenda(conn: Connection, session_id: str, items: Sequence[Mapping[str, A
     conn.execute(delete(agenda_item).where(agenda_item.c.session_id == session_id))
     if items:
         conn.execute(insert(agenda_item), [{**item, "session_id": session_id} for item in items])
-    kept = [item["id"] for item in items]
+    item_ids = [item["id"] for item in items]
     conn.execute(
         update(document)
-        .where(document.c.session_id == session_id, document.c.item_id.not_in(kept))
+        .where(document.c.session_id == session_id, document.c.item_id.not_in(item_ids))
         .values(item_id=None)
     )
 

@@ -32,11 +32,11 @@ def heads(conn: Connection, session_ids: Iterable[str]) -> dict[str, int]:
 
 
 def entries_after(conn: Connection, session_id: str, seq: int) -> list[Entry]:
-    """The log lines after `seq`, in order. A destroyed payload comes with an empty body."""
-    return [_entry(row) for row in conn.execute(_lines(session_id, seq))]
+    """The log entries after `seq`, in order. A destroyed payload comes with an empty body."""
+    return [_entry(row) for row in conn.execute(_entries_query(session_id, seq))]
 
 
-def _lines(session_id: str, seq: int) -> Any:
+def _entries_query(session_id: str, seq: int) -> Any:
     joined = event.outerjoin(
         event_payload,
         (event.c.session_id == event_payload.c.session_id) & (event.c.seq == event_payload.c.seq),
@@ -73,7 +73,7 @@ def append(
     closed_at: datetime | None,
     appointed: Mapping[str, Any] | None = None,
 ) -> None:
-    """Adds the lines to the head they were decided on. Raises HeadMoved if it is another now.
+    """Append entries to the head they were decided on. Raises HeadMoved if it has changed.
 
     `appointed` are further columns of the session's row that repeat the fold: time and place.
 
@@ -84,8 +84,8 @@ def append(
     if head(conn, session_id) != before:
         raise HeadMoved
     try:
-        conn.execute(insert(event), [_header_row(line) for line in lines])
-        conn.execute(insert(event_payload), [_payload_row(line) for line in lines])
+        conn.execute(insert(event), [_header_row(entry) for entry in lines])
+        conn.execute(insert(event_payload), [_payload_row(entry) for entry in lines])
         conn.execute(
             update(session)
             .where(session.c.id == session_id)
@@ -108,10 +108,10 @@ def append(
 
 
 def _header_row(line: Entry) -> dict[str, Any]:
-    return {**_named(line), "session_id": line.session, "hash": line.hash}
+    return {**_header_columns(line), "session_id": line.session, "hash": line.hash}
 
 
-def _named(line: Entry) -> dict[str, Any]:
+def _header_columns(line: Entry) -> dict[str, Any]:
     return {name: value for name, value in line.header().items() if name != "session"}
 
 

@@ -16,17 +16,17 @@ from server.store.tables.main import presence, reminder
 
 LEASE = timedelta(seconds=15)
 _KEY = ("session_id", "person", "device")
-_TOLD = ("instance", "line", "microphone", "camera", "expires_at")
-_PUT = {
+_UPDATED_COLUMNS = ("instance", "line", "microphone", "camera", "expires_at")
+_UPSERT = {
     dialect: new.on_conflict_do_update(
-        index_elements=_KEY, set_={name: new.excluded[name] for name in _TOLD}
+        index_elements=_KEY, set_={name: new.excluded[name] for name in _UPDATED_COLUMNS}
     )
     for dialect, new in (
         ("sqlite", sqlite.insert(presence)),
         ("postgresql", postgresql.insert(presence)),
     )
 }
-# Asked every second of every session, and dearer to build than to run.
+# Prebuilt: it runs every second per session, and costs more to build than to run.
 _DEVICES = select(*(presence.c[name] for name in (*_KEY, "line", "microphone", "camera"))).where(
     presence.c.session_id.in_(bindparam("sessions", expanding=True)),
     presence.c.expires_at > bindparam("now"),
@@ -36,7 +36,7 @@ _REMINDED = select(reminder).where(reminder.c.session_id == bindparam("session")
 
 @dataclass(frozen=True, slots=True)
 class Lease:
-    """A device last heard from `age` ago.
+    """A device whose last heartbeat was `age` ago.
 
     `line` is the connection quality: good, fair, poor or none. `microphone` and `camera`
     are as the device reports them.
@@ -63,15 +63,15 @@ class Device(NamedTuple):
 def database_now(conn: Connection) -> datetime:
     """The one clock that all instances share."""
     if conn.dialect.name == "sqlite":
-        told = conn.exec_driver_sql("SELECT strftime('%Y-%m-%dT%H:%M:%f', 'now')").scalar_one()
-        return datetime.fromisoformat(told).replace(tzinfo=UTC)
-    told = conn.execute(text("SELECT clock_timestamp()")).scalar_one()
-    assert isinstance(told, datetime)
-    return told.astimezone(UTC)
+        db_time = conn.exec_driver_sql("SELECT strftime('%Y-%m-%dT%H:%M:%f', 'now')").scalar_one()
+        return datetime.fromisoformat(db_time).replace(tzinfo=UTC)
+    db_time = conn.execute(text("SELECT clock_timestamp()")).scalar_one()
+    assert isinstance(db_time, datetime)
+    return db_time.astimezone(UTC)
 
 
 def renew(conn: Connection, instance: str, leases: Iterable[Lease]) -> None:
-    """Writes these devices as heard; whichever instance holds a device's socket owns its lease."""
+    """Renew these devices' leases; the instance that holds a device's socket owns its lease."""
     now = database_now(conn)
     rows = [
         {
@@ -86,8 +86,8 @@ def renew(conn: Connection, instance: str, leases: Iterable[Lease]) -> None:
         }
         for lease in leases
     ]
-    if rows:  # in one order, so that two who write at once cannot wait for each other
-        conn.execute(_PUT[conn.dialect.name], sorted(rows, key=itemgetter(*_KEY)))
+    if rows:  # in a fixed order, so that concurrent writers cannot deadlock
+        conn.execute(_UPSERT[conn.dialect.name], sorted(rows, key=itemgetter(*_KEY)))
 
 
 def drop_person(conn: Connection, session_id: str, person: str) -> None:

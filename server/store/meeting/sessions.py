@@ -35,7 +35,7 @@ from voting.kinds import ONE_ROOM
 GOING_ON = tuple(str(stage) for stage in (*RUNNING, Stage.WAITING))
 NOT_ENDED = tuple(str(stage) for stage in Stage if stage not in ENDED)
 
-# Asked every second of every session, and dearer to build than to run.
+# Prebuilt: it runs every second per session, and costs more to build than to run.
 _LAST_CHECKPOINT = (
     select(checkpoint)
     .where(checkpoint.c.session_id == bindparam("session"))
@@ -105,7 +105,7 @@ def read_marks(conn: Connection, session_id: str) -> list[ReadMark]:
 
 
 def report_delivery(conn: Connection, session_id: str) -> ReportDelivery | None:
-    """The outbox line of the session's report, or None before it is sealed."""
+    """The outbox row of the session's report, or None before it is sealed."""
     query = (
         select(outbox.c.state, outbox.c.attempts, outbox.c.next_try_at, outbox.c.error)
         .where(outbox.c.session_id == session_id, outbox.c.kind == "report")
@@ -121,7 +121,7 @@ def report_kinds(conn: Connection, session_id: str) -> list[str]:
 
 
 def add_device_key(conn: Connection, values: dict[str, Any]) -> None:
-    """Keeps whose sign-in holds a certified key. The same key certified again changes nothing."""
+    """Record which sign-in holds a certified key. Certifying it again changes nothing."""
     known = conn.execute(
         select(device_key.c.key_id).where(
             device_key.c.key_id == values["key_id"],

@@ -24,11 +24,13 @@ def _damage(conn: Connection) -> str:
                 return f"{pragma}: {row[0]}"
     for one in conn.execute(select(session.c.id, session.c.head_seq, session.c.head_hash)).all():
         seq, prev = 0, GENESIS
-        for line in entries_after(conn, one.id, 0):
+        for entry in entries_after(conn, one.id, 0):
             seq += 1
-            if (line.seq, line.prev) != (seq, prev) or statement_hash(line.header()) != line.hash:
+            if (entry.seq, entry.prev) != (seq, prev) or statement_hash(
+                entry.header()
+            ) != entry.hash:
                 return f"session {one.id}, line {seq}"
-            prev = line.hash
+            prev = entry.hash
         if one.head_seq != seq or (seq and one.head_hash != prev):
             return f"session {one.id}, head {one.head_seq}"
     return ""

@@ -18,7 +18,7 @@ from server.store.tables.oversight import petition, summary
 NAMED = ("session_id", "peer_id", "cell_id", "cell_name", "title", "starts_at")
 
 
-def _lacking(session_id: Any, version: Any, reckoning: int) -> Any:
+def _lacks_summary(session_id: Any, version: Any, reckoning: int) -> Any:
     return ~exists().where(
         summary.c.session_id == session_id,
         summary.c.version == version,
@@ -34,7 +34,9 @@ def reports_without_summary(
     query = (
         select(*followed.c[NAMED], inbox.c.number.label("version"), inbox.c.blob)
         .join_from(inbox, followed, same)
-        .where(inbox.c.number > after, _lacking(inbox.c.session_id, inbox.c.number, reckoning))
+        .where(
+            inbox.c.number > after, _lacks_summary(inbox.c.session_id, inbox.c.number, reckoning)
+        )
     )
     return fetch_all(conn, UnsummarisedReport, query.order_by(inbox.c.number).limit(most))
 
@@ -54,7 +56,7 @@ def own_sessions_without_summary(
         .where(
             session.c.stage.in_([stage.value for stage in ENDED]),
             session.c.opened_at.is_not(None),
-            _lacking(session.c.id, session.c.corrections, reckoning),
+            _lacks_summary(session.c.id, session.c.corrections, reckoning),
         )
     )
     return fetch_all(
@@ -75,18 +77,18 @@ def put_petitions(conn: Connection, session_id: str, texts: Mapping[str, str]) -
 
 
 def cell_summaries(conn: Connection, sight: AccessScope, which: Cell) -> Sequence[SummaryRow]:
-    query = _seen(sight).filter_by(peer_id=which[0], cell_id=which[1])
+    query = _visible_sessions(sight).filter_by(peer_id=which[0], cell_id=which[1])
     return fetch_all(conn, SummaryRow, query)
 
 
 def summaries_between(
     conn: Connection, sight: AccessScope, begin: datetime, end: datetime, most: int
 ) -> Sequence[SummaryRow]:
-    query = _seen(sight).where(summary.c.starts_at >= begin, summary.c.starts_at < end)
+    query = _visible_sessions(sight).where(summary.c.starts_at >= begin, summary.c.starts_at < end)
     return fetch_all(conn, SummaryRow, query.limit(most))
 
 
-def _seen(sight: AccessScope) -> Any:
+def _visible_sessions(sight: AccessScope) -> Any:
     """Reported sessions that this officer may see, the oldest first."""
     query = select(summary).where(summary.c.peer_id != "", scope_filter(sight, summary))
     return query.order_by(summary.c.starts_at, summary.c.session_id)

@@ -25,7 +25,7 @@ from server.store.tables.federation import handed_file
 @dataclass(frozen=True, slots=True)
 class File:
     """By the last part of its name in the manifest. The manifest itself has in `sha256` the head of
-    its last line, as the cell told it; empty before."""
+    its last line, as the cell sent it; empty before."""
 
     name: str
     sha256: str
@@ -39,12 +39,12 @@ class Remaining:
     bytes: int
 
 
-def _of(peer_id: str, session_id: str) -> ColumnElement[bool]:
+def _session_filter(peer_id: str, session_id: str) -> ColumnElement[bool]:
     return and_(handed_file.c.peer_id == peer_id, handed_file.c.session_id == session_id)
 
 
 def _wanted(before: datetime) -> ColumnElement[bool]:
-    """Not here, and not refused since `before`."""
+    """Files that are not stored here and were not refused since `before`."""
     refused = handed_file.c.refused_at
     return and_(handed_file.c.kept_at.is_(None), or_(refused.is_(None), refused < before))
 
@@ -58,30 +58,36 @@ def mark_wanted(conn: Connection, peer_id: str, session_id: str, files: Collecti
         conn.execute(insert(handed_file), [key | asdict(file) for file in new])
     for file in files:
         if known.get(file.name, file.sha256) != file.sha256:
-            told = {"sha256": file.sha256, "bytes": file.bytes, "turn": file.turn}
-            _change(conn, peer_id, session_id, file.name, **told, kept_at=None, refused_at=None)
+            values = {"sha256": file.sha256, "bytes": file.bytes, "turn": file.turn}
+            _change(conn, peer_id, session_id, file.name, **values, kept_at=None, refused_at=None)
 
 
 def list_files(conn: Connection, peer_id: str, session_id: str) -> Sequence[HandedFileRow]:
-    return fetch_all(conn, HandedFileRow, select(handed_file).where(_of(peer_id, session_id)))
+    return fetch_all(
+        conn, HandedFileRow, select(handed_file).where(_session_filter(peer_id, session_id))
+    )
 
 
 def get_file(conn: Connection, peer_id: str, session_id: str, name: str) -> HandedFileRow | None:
-    query = select(handed_file).where(_of(peer_id, session_id), handed_file.c.name == name)
+    query = select(handed_file).where(
+        _session_filter(peer_id, session_id), handed_file.c.name == name
+    )
     return fetch_first(conn, HandedFileRow, query)
 
 
 def next_names(
     conn: Connection, peer_id: str, session_id: str, before: datetime, most: int
 ) -> Sequence[str]:
-    query = select(handed_file.c.name).where(_of(peer_id, session_id), _wanted(before))
+    query = select(handed_file.c.name).where(_session_filter(peer_id, session_id), _wanted(before))
     ordered = query.order_by(handed_file.c.turn, handed_file.c.name).limit(most)
     return conn.execute(ordered).scalars().all()
 
 
 def count_remaining(conn: Connection, peer_id: str, session_id: str, before: datetime) -> Remaining:
     query = select(func.count(), func.coalesce(func.sum(handed_file.c.bytes), 0))
-    return Remaining(*conn.execute(query.where(_of(peer_id, session_id), _wanted(before))).one())
+    return Remaining(
+        *conn.execute(query.where(_session_filter(peer_id, session_id), _wanted(before))).one()
+    )
 
 
 def sessions(conn: Connection, peer_id: str, before: datetime) -> Sequence[str]:
@@ -94,8 +100,8 @@ def sessions(conn: Connection, peer_id: str, before: datetime) -> Sequence[str]:
 
 def mark_stored(conn: Connection, peer_id: str, session_id: str, file: File, now: datetime) -> None:
     """The file lies in our store, whether it had been wanted or not."""
-    kept = {"sha256": file.sha256, "kept_at": now, "refused_at": None}
-    if not _change(conn, peer_id, session_id, file.name, **kept):
+    values = {"sha256": file.sha256, "kept_at": now, "refused_at": None}
+    if not _change(conn, peer_id, session_id, file.name, **values):
         key = {"peer_id": peer_id, "session_id": session_id}
         with suppress(IntegrityError), conn.begin_nested():  # another process was as quick
             conn.execute(insert(handed_file).values(**key, **asdict(file), kept_at=now))
@@ -120,5 +126,7 @@ def forget(conn: Connection, session_id: str, kept_too: bool) -> None:
 
 
 def _change(conn: Connection, peer_id: str, session_id: str, name: str, **values: object) -> bool:
-    this = update(handed_file).where(_of(peer_id, session_id), handed_file.c.name == name)
+    this = update(handed_file).where(
+        _session_filter(peer_id, session_id), handed_file.c.name == name
+    )
     return conn.execute(this.values(**values)).rowcount == 1

@@ -150,7 +150,7 @@ def all_sessions(conn: Connection) -> Sequence[str]:
 
 
 def logged_payloads(conn: Connection, session_id: str, kind: str) -> list[Any]:
-    """What the lines of that type say in the log of a session of ours."""
+    """The payloads of the entries of that type in the log of a session of ours."""
     same = and_(
         event.c.session_id == event_payload.c.session_id, event.c.seq == event_payload.c.seq
     )

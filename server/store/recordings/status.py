@@ -18,7 +18,7 @@ def begin(conn: Connection, session_id: str, now: datetime) -> None:
 
 
 def finish(conn: Connection, session_id: str, values: Values, now: datetime) -> bool:
-    """Keeps `head`, `segments`, `duration_ms`, `bytes`; False when it had been told so before.
+    """Stores `head`, `segments`, `duration_ms`, `bytes`; False if that was already reported.
 
     From then on it is on its way to the upper committee.
     """

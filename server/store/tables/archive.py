@@ -34,7 +34,7 @@ stored_file = Table(  # each file of the blob store, as it was written
     text("fault"),  # damaged, lost; empty: none was found
 )
 
-received_paper = Table(  # upper committee; the row stays when the paper is destroyed
+received_paper = Table(  # upper committee; the row stays when the attachment is destroyed
     "received_paper",
     metadata,
     Column("peer_id", BoundedString(40), primary_key=True),

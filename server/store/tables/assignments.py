@@ -32,7 +32,7 @@ reading_grant = Table(  # what an officer who does not follow a cell asked to se
     at("ended_at", nullable=True),  # before its last day was over
 )
 
-stated_purpose = Table(  # what an officer last said a recording is opened for
+stated_purpose = Table(  # the purpose that an officer last stated for opening a recording
     "stated_purpose",
     metadata,
     Column("session_id", BoundedString(40), primary_key=True),

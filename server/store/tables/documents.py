@@ -5,7 +5,7 @@ from sqlalchemy import JSON, Column, Index, Integer, LargeBinary, Table
 from server.store.tables.columns import BoundedString, at, text
 from server.store.tables.federation import metadata
 
-issued_draft = Table(  # the secretary's words for the next version
+issued_draft = Table(  # the secretary's text for the next version
     "issued_draft",
     metadata,
     Column("session_id", BoundedString(40), primary_key=True),
@@ -23,7 +23,7 @@ issued_document = Table(  # each version; its file only grows, by signatures and
     Column("name", BoundedString(40), primary_key=True),
     Column("version", Integer, primary_key=True),
     Column("sha256", BoundedString(64), nullable=False),
-    text("sealed"),  # its record with the installation's seal, as JSON
+    text("sealed"),  # its record with the installation's signature, as JSON
     Column("findings", JSON, nullable=False),  # of the last check: level and sentence
     at("look_at", nullable=True),  # cell: to renew its stamp; committee: to check it again
     at("send_at", nullable=True),  # cell: since when it is to be sent

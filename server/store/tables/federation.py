@@ -43,7 +43,7 @@ former_key = Table(  # keys of other installations that gave way to another
     at("ended_at"),
     Column("how", BoundedString(20), nullable=False),  # rotation, administrator
     text("rotation"),  # the signed change to its successor, as JSON; empty without one
-    text("acceptance"),  # our signed word that an administrator took the successor; likewise
+    text("acceptance"),  # our signed acceptance of the successor key; likewise
 )
 
 proposed_key = Table(  # a key that came with a one-time code but without the old one's signature
@@ -99,7 +99,7 @@ peer_backoff = Table(  # peers that are unreachable
     at("retry_at"),
 )
 
-followed = Table(  # upper committee: each session of each cell installation, as last heard
+followed = Table(  # upper committee: each session of each cell installation, as last reported
     "followed",
     metadata,
     Column("peer_id", BoundedString(40), ForeignKey("peer.id"), primary_key=True),
@@ -123,7 +123,7 @@ followed_header = Table(  # the upper committee's own copy of the chain it witne
     Column("seq", Integer, primary_key=True),
     Column("hash", BoundedString(64), nullable=False),
     Column("header", Text, nullable=False),
-    at("told_at", nullable=True),  # unknown of lines that came before it was written down
+    at("told_at", nullable=True),  # null for entries that arrived before this column existed
 )
 
 received_file = Table(  # what each cell gave out of a recording; never taken back
@@ -148,7 +148,7 @@ handed_file = Table(  # upper committee: each file of a recording that it wants 
     ),  # its last part in the manifest, or the manifest
     Column(
         "sha256", BoundedString(64), nullable=False
-    ),  # of the manifest its end, as the cell told it
+    ),  # for the manifest: its final head, as the cell reported it
     Column("bytes", Integer, nullable=False),
     Column("turn", Integer, nullable=False),  # the lowest is wanted first
     at("kept_at", nullable=True),  # null: it is not here
@@ -173,11 +173,11 @@ access_line = Table(  # who opened, played or judged: a hash chain for each sess
     Column("prev", BoundedString(64), nullable=False),
     Column("hash", BoundedString(64), nullable=False),
     Column("body", Text, nullable=False),  # canonical JSON, as hashed with `prev`
-    at("at", nullable=True),  # the time in it, to look for; unknown of older lines
+    at("at", nullable=True),  # the entry's time, for queries; null in older entries
     Index("ix_access_line_at", "at"),
 )
 
-key_directory = Table(  # device keys as each cell told them while its session ran; never changed
+key_directory = Table(  # device keys as each cell sent them while its session ran; never changed
     "key_directory",
     metadata,
     Column("peer_id", BoundedString(40), primary_key=True),

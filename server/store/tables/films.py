@@ -13,10 +13,10 @@ film = Table(
     Column("state", BoundedString(40), nullable=False),  # making, stopped, done
     text("asked_by"),
     at("asked_at"),
-    text("source"),  # what the parts that are kept were made of
+    text("source"),  # what the stored parts were made of
     Column("parts", Integer, nullable=False),
     Column("parts_done", Integer, nullable=False),
     Column("left_out", JSON, nullable=False),  # files that could not be had or decoded
     text("why"),  # it stopped, unless somebody stopped it
-    text("parentage"),  # sealed, once it is done
+    text("parentage"),  # encrypted, once it is done
 )

@@ -27,7 +27,7 @@ from server.store.tables import recordings as recordings
 from server.store.tables import transcripts as transcripts
 from server.store.tables.columns import BoundedString, Id, at, ref, text
 
-metadata = assignments.metadata  # those are part of it, and `peer_tables`
+metadata = assignments.metadata  # shared by all table modules
 
 installation = Table(
     "installation",
@@ -120,7 +120,7 @@ passkey = Table(
     Column("credential_id", Text, nullable=False, unique=True),  # base64url, by the phone
     Column("public_key", LargeBinary, nullable=False),  # COSE
     text("host"),  # it works under this name alone
-    Column("counter", BigInteger, nullable=False),  # of the phone's signatures; many keep to 0
+    Column("counter", BigInteger, nullable=False),  # of the phone's signatures; many always send 0
 )
 
 sign_in = Table(
@@ -174,7 +174,7 @@ reset = Table(
     at("approved_at", nullable=True),
 )
 
-notice = Table(  # told to an account on its next screen: "mật khẩu đã được đặt lại"
+notice = Table(  # shown to an account on its next screen: "mật khẩu đã được đặt lại"
     "notice",
     metadata,
     Id(),
@@ -280,7 +280,7 @@ document = Table(
     Column("uploaded_by", BoundedString(40), nullable=False),
     Column("late_reason", Text),
     Column("contents", JSON, nullable=False, server_default="[]"),
-    Column("stays", Boolean, nullable=False, server_default="0"),  # from before papers went up
+    Column("stays", Boolean, nullable=False, server_default="0"),  # predates uploading
 )
 
 read_mark = Table(
@@ -304,7 +304,7 @@ summons = Table(
     text("reason"),
 )
 
-message = Table(  # outbox to people, written with what it tells of, sent by the worker
+message = Table(  # outbox to people, written with the change it announces, sent by the worker
     "message",
     metadata,
     Id(),
@@ -314,7 +314,7 @@ message = Table(  # outbox to people, written with what it tells of, sent by the
         "kind", BoundedString(10), nullable=False
     ),  # summons, moved, cancelled; day, soon: reminders
     Column("way", BoundedString(10), nullable=False),  # email, sms
-    at("starts_at"),  # of the session, as this tells it
+    at("starts_at"),  # of the session, as this message announces it
     Column("state", BoundedString(10), nullable=False),  # waiting, sending, sent, failed
     at("due_at"),
     at("next_try_at"),
@@ -387,11 +387,11 @@ room_device = Table(
     Column("code_hash", BoundedString(64), nullable=False),
     at("expires_at"),
     at("paired_at", nullable=True),
-    Column("person", BoundedString(12)),  # who made the code; null in those made before it was kept
+    Column("person", BoundedString(12)),  # who made the code; null in rows older than this column
     at("ended_at", nullable=True),
 )
 
-checkpoint = Table(  # every signed statement of the recorder, kept as posted
+checkpoint = Table(  # every signed statement of the recorder, stored as posted
     "checkpoint",
     metadata,
     Column("n", Integer, primary_key=True, autoincrement=True),
@@ -457,7 +457,7 @@ job = Table(  # the status of each background job
     Column("failures", Integer, nullable=False),
 )
 
-upkeep = Table(  # of the installation itself: one line a matter, written over
+upkeep = Table(  # state of the installation itself: one row per key, overwritten
     "upkeep",
     metadata,
     Column("name", BoundedString(60), primary_key=True),

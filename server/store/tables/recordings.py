@@ -9,7 +9,7 @@ kept_recording = Table(
     "kept_recording",
     metadata,
     Column("session_id", BoundedString(40), primary_key=True),
-    text("end_statement"),  # cell: the recorder's signed word that it has finished, as JSON
+    text("end_statement"),  # cell: the recorder's signed statement that it has finished, as JSON
     text("escorted"),  # cell: its own and the committee's public key when that was given the key
     Column("uploaded", Integer, nullable=False, server_default="0"),  # lines of the manifest
     at("moved_at", nullable=True),  # since when its segments lie in the store alone

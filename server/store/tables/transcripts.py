@@ -21,7 +21,7 @@ transcript = Table(
     Column("sealed", LargeBinary),  # null until something is said
 )
 
-caption = Table(  # the last few lines, from the scribe to every instance of the application
+caption = Table(  # the last few captions, from the recogniser to every instance of the application
     "caption",
     metadata,
     Column("session_id", BoundedString(40), primary_key=True),

@@ -121,7 +121,11 @@ async def test_a_frozen_database_is_waited_for_once(
     monkeypatch.setattr(site.services.database, "read", frozen)
     assert "database_away" in (await site.browser()("GET", "/readyz")).json()["why"]
     assert "chibo_database_writable 0" in (await site.browser()("GET", "/metrics")).text
-    assert not {is_any_address_throttled, counts.all_counts, health_checks._kept} & set(asked)
+    assert not {
+        is_any_address_throttled,
+        counts.all_counts,
+        health_checks._read_stored_health,
+    } & set(asked)
 
 
 async def test_metrics_are_for_this_machine_or_the_token(site: Site, tmp_path: Path) -> None:

@@ -21,7 +21,7 @@ _WORD = re.compile(r"[^\W\d_]+")
 
 
 def decode(data: bytes) -> tuple[str, bool]:
-    """The text, and whether its encoding was guessed, so that a person must look at it."""
+    """The text, and whether its encoding was guessed, so that a person must review it."""
     for mark, encoding in _MARKS:
         if data.startswith(mark):
             return data[len(mark) :].decode(encoding, "replace"), False

@@ -57,7 +57,7 @@ class ParsedLine:
 
 @dataclass(frozen=True, slots=True)
 class ParsedList:
-    """`guesses` are sentences about what a person must look at before it is written."""
+    """`guesses` are sentences about what a person must review before it is written."""
 
     lines: list[ParsedLine]
     notes: list[str] = field(default_factory=list)
@@ -143,7 +143,7 @@ class _Reader:
     def _line(self, row: Row, section: MemberKind | None) -> ParsedLine:
         errors: list[str] = []
         notes: list[str] = []
-        told: list[str] = []
+        hints: list[str] = []
         cells = dict(row.cells)
 
         def judged(code: str, field: str, value: T | None) -> T | None:
@@ -160,19 +160,19 @@ class _Reader:
         name = judged(missing, "name", normalise_name(cells.get("name", "")))
         phone = self._phone(cells.get("phone", ""), errors, notes)
         kind = self._standing.resolve(row, section, errors)
-        for flag, said in c.STANDINGS.items():
+        for flag, pattern in c.STANDINGS.items():
             if not cells.get(flag) and any(
-                said.fullmatch(fold_for_matching(one)) for one in row.others
+                pattern.fullmatch(fold_for_matching(one)) for one in row.others
             ):
                 cells[flag] = "x"
                 notes.append(say(f"csv.{flag}"))
             elif c.FLAGS.get(fold_for_matching(cells.get(flag, ""))):
-                told.append(say(f"csv.{flag}"))
+                hints.append(say(f"csv.{flag}"))
         for remark in row.others:
             words = fold_for_matching(remark)
-            understood = any(said.fullmatch(words) for said in c.STANDINGS.values())
+            understood = any(pattern.fullmatch(words) for pattern in c.STANDINGS.values())
             if c.REMARK.search(words) and not understood:
-                told.append(say("csv.remark", remark=_cut(" ".join(remark.split()))))
+                hints.append(say("csv.remark", remark=_cut(" ".join(remark.split()))))
         values = {
             "name": name,
             "phone": phone,
@@ -200,7 +200,7 @@ class _Reader:
             return ParsedLine(row.line, shown, tuple(errors), None, tuple(notes))
         given = {field: value for field, value in values.items() if self._tells(field, cells)}
         member = MemberBody.model_validate(given)
-        return ParsedLine(row.line, shown, (), member, tuple(notes), tuple(told), shares_with)
+        return ParsedLine(row.line, shown, (), member, tuple(notes), tuple(hints), shares_with)
 
     def _tells(self, field: str, cells: Mapping[str, str]) -> bool:
         """Whether the list says anything of it, be it by an empty cell."""

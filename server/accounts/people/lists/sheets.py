@@ -28,7 +28,7 @@ class UnreadableSheet(Exception):
 class Sheet:
     rows: list[tuple[int, list[str]]]  # those that hold anything, with the line each begins on
     name: str = ""
-    guessed: bool = False  # its letters were mended, so that a person must look at them
+    guessed: bool = False  # its letters were repaired, so a person must review them
 
 
 def sheets_of_file(data: bytes) -> list[Sheet]:
@@ -91,9 +91,9 @@ def _sheet(rows: Iterable[tuple[int, list[str]]], name: str, guessed: bool) -> S
         if len(held) == workbook.MAX_ROWS:
             break  # far more than the people that are taken
         if any(value.strip() for value in row):
-            mended = [fix_mojibake(value) for value in row]
-            guessed = guessed or mended != row
-            held.append((line, mended))
+            repaired = [fix_mojibake(value) for value in row]
+            guessed = guessed or repaired != row
+            held.append((line, repaired))
     return Sheet(held, name, guessed)
 
 

@@ -30,11 +30,11 @@ class MemberKindResolver:
         self.by_date = self._official or self._both
 
     def resolve(self, row: Row, section: MemberKind | None, errors: list[str]) -> MemberKind | None:
-        """None with a sentence in `errors` when it cannot be told."""
-        said = row.cells.get("kind", "")
-        if said:
-            if (kind := c.KINDS.get(fold_for_matching(said))) is None:
-                errors.append(say("csv.bad_kind", value=said[:40]))
+        """None with a sentence in `errors` when it cannot be determined."""
+        kind_text = row.cells.get("kind", "")
+        if kind_text:
+            if (kind := c.KINDS.get(fold_for_matching(kind_text))) is None:
+                errors.append(say("csv.bad_kind", value=kind_text[:40]))
             return kind
         official, admitted = self._days(row)
         if c.is_mark(row.cells.get("official", "")) or (official and official <= self._today):

@@ -10,7 +10,7 @@ import pytest
 
 from server.base.errors import BadInput, Conflict, NotFound, Refused
 from server.meeting.convening import preparation
-from server.oversight.exports.cell import _log_line
+from server.oversight.exports.cell import _exported_entry
 from server.store.accounts import accounts
 from server.store.meeting import convening as store
 from server.store.meeting import events as event_store
@@ -76,7 +76,7 @@ async def log_of(cell: Cell, session_id: str) -> list[str]:
     """Types of the log's lines, after the independent verifier has found nothing wrong in it."""
     entries = await cell.desk.services.database.read(event_store.entries_after, session_id, 0)
     findings = Findings()
-    log = read_log([canonical_bytes(_log_line(entry)) for entry in entries], findings)
+    log = read_log([canonical_bytes(_exported_entry(entry)) for entry in entries], findings)
     assert read_session(log, findings) is not None
     assert findings.intact, findings.found
     return [entry.type for entry in entries]

@@ -4803,8 +4803,8 @@ export interface components {
         };
         /**
          * AccessRecord
-         * @description Who opened, played or judged, the first of all first; `intact`: each line still follows the
-         *     one before it. As the released version reads it, which refuses any other field.
+         * @description Who opened, played or judged, the first of all first; `intact`: each entry still follows the
+         *     one before it. The format of `/access`, whose older readers refuse any other field.
          */
         AccessRecord: {
             /** Lines */
@@ -5086,7 +5086,7 @@ export interface components {
         };
         /**
          * AuditKey
-         * @description The committee's public age key, signed with its seal together with the asker's nonce.
+         * @description The committee's public age key, signed with its key together with the caller's nonce.
          */
         AuditKey: {
             /** Recipient */
@@ -6085,7 +6085,7 @@ export interface components {
         };
         /**
          * DispatchesHere
-         * @description A cell's installation tells whom it serves, and sums up the dispatches that it has.
+         * @description The cells that an installation serves, and a digest of the dispatches that it has.
          */
         DispatchesHere: {
             /** Cells */
@@ -7071,7 +7071,7 @@ export interface components {
         };
         /**
          * Keeping
-         * @description How this installation keeps a recording, and what the caller may do about it.
+         * @description How this installation retains a recording, and what the caller may do about it.
          */
         Keeping: {
             /** Session Id */
@@ -7117,7 +7117,7 @@ export interface components {
         /**
          * KeyAcceptance
          * @description A change that the key that went did not sign: an administrator typed the new fingerprint as
-         *     the other side read it out. Signed by the seal of the installation that tells it (`key_id`).
+         *     the other side read it out. Signed with the sending installation's key (`key_id`).
          */
         KeyAcceptance: {
             /** Installation */
@@ -7884,7 +7884,7 @@ export interface components {
         };
         /**
          * Person
-         * @description One roster line. `id` is the pseudonym of this session, the same in events.
+         * @description One roster row. `id` is the pseudonym of this session, the same in events.
          */
         Person: {
             /** Id */
@@ -8143,7 +8143,7 @@ export interface components {
         };
         /**
          * ReasonBody
-         * @description Why a convened session is cancelled, or a paper of it withdrawn.
+         * @description Why a convened session is cancelled, or one of its attachments withdrawn.
          */
         ReasonBody: {
             /** Reason */
@@ -9022,7 +9022,7 @@ export interface components {
         };
         /**
          * SegmentAsked
-         * @description As the manifest has it. The scribe follows that, so that the application need not.
+         * @description As the manifest has it. The recogniser reads that, so the application need not.
          */
         SegmentAsked: {
             /** File */
@@ -9062,7 +9062,7 @@ export interface components {
         /**
          * SessionAccess
          * @description Of one recording: by the cell's leaders, and by the upper committee's officers as that
-         *     committee tells it; None while it does not answer.
+         *     committee reports it; None while it does not answer.
          */
         SessionAccess: {
             cell: components["schemas"]["ReadingRecord"];
@@ -9491,7 +9491,7 @@ export interface components {
         };
         /**
          * SigningKey
-         * @description A public key whose signatures a device checks; it keeps the first it is told, and follows
+         * @description A public key whose signatures a device checks; it keeps the first it receives, and follows
          *     the signed changes from it. A change that was only accepted it shows to its owner first.
          */
         SigningKey: {
@@ -9890,7 +9890,7 @@ export interface components {
         };
         /**
          * Utterance
-         * @description `text` stays as the machine heard it; `mended` is what a person, or a name that a person
+         * @description `text` stays as it was recognised; `mended` is what a person, or a name that a person
          *     once put right, made of it.
          */
         Utterance: {
@@ -10015,7 +10015,7 @@ export interface components {
         };
         /**
          * WithdrawnDocument
-         * @description A paper that was taken back before the opening. Its content is destroyed.
+         * @description An attachment that was withdrawn before the opening. Its content is destroyed.
          */
         WithdrawnDocument: {
             /** Id */
