@@ -82,7 +82,7 @@ def test_every_refusal_ends_with_what_to_do() -> None:
 def test_who_cannot_mend_it_is_told_whom_to_call() -> None:
     """Something that the server depends on is away. What is only busy passes by itself."""
     source = "".join(path.read_text("utf-8") for path in SERVER.rglob("*.py"))
-    away = {f"refused.{code}" for code in re.findall(r'Unavailable\("(\w+)"', source)}
+    away = {f"refused.{code}" for code in re.findall(r'\bUnavailable\("(\w+)"', source)}
     away |= {key for key in refusals() if re.search(r"\.recorder_\w+\.remedy", key)}
     away = {key for key in away if "_busy" not in key}
     assert len(away) > 10

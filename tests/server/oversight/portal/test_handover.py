@@ -114,7 +114,7 @@ async def failures(cell_side: Installation) -> list[OutboxRow]:
 async def handed_over(pair: Pair, line: Line | None = None) -> None:
     for later in range(8):
         await worker_of(pair[0], line, 72 + later).send_due()
-        if (await standing(pair[0]))["state"] == "done":
+        if (await standing(pair[0])).state == "done":
             return
     raise AssertionError(await failures(pair[0]))
 
@@ -400,7 +400,7 @@ async def test_the_worker_reports_and_then_hands_over_by_itself(pair: Pair):
     async with cell_side.worker():
 
         async def done() -> bool:
-            return (await standing(cell_side))["state"] == "done"
+            return (await standing(cell_side)).state == "done"
 
         await until(done)
     assert stored(committee) == segments(cell_side)
