@@ -102,13 +102,13 @@ types: .venv/installed-dev
 # tests/parts.py says which test is in which part. Tests often wait, so that there are more
 # processes than cores; the tests of a file share their fixtures.
 unit: .venv/installed-dev web/dist/index.html native
-	tests/run --part unit --numprocesses 4 --dist loadfile
+	tests/run --part unit --numprocesses 3 --dist loadfile --no-loadscope-reorder
 
 postgres: .venv/installed-dev
 	tests/run --part postgres --numprocesses 2 --dist loadfile
 
 programs: .venv/installed-dev web/dist/index.html native build/livekit-server
-	tests/run --part programs --numprocesses 3 --dist loadfile
+	tests/run --part programs --numprocesses 2 --dist loadfile --no-loadscope-reorder
 
 # Inputs that no run has drawn before; what they find names the seed that finds it again.
 fuzz: .venv/installed-dev

@@ -84,10 +84,14 @@ def pytest_itemcollected(item: pytest.Function) -> None:
             item.add_marker(getattr(pytest.mark, marker[0])(*marker[1:]))
 
 
+@pytest.hookimpl(trylast=True)
 def pytest_collection_modifyitems(config: pytest.Config, items: list[pytest.Item]) -> None:
     if selected := config.getoption("part"):
         config.hook.pytest_deselected(items=[i for i in items if part_of(i) not in selected])
         items[:] = [item for item in items if part_of(item) in selected]
+        # Files with a timeout of their own take long: begun last, they would run alone at the end.
+        slow = {item.path for item in items if item.get_closest_marker("timeout")}
+        items.sort(key=lambda item: item.path not in slow)
 
 
 def pytest_runtest_setup(item: pytest.Item) -> None:
