@@ -11,12 +11,11 @@ import ssl
 import subprocess
 import tempfile
 from collections.abc import Iterator
-from functools import cache
 from itertools import count
 from pathlib import Path
 from typing import Any
 
-import httpx
+import certifi
 import pytest
 import structlog
 from hypothesis import HealthCheck, core, settings
@@ -61,19 +60,27 @@ def pytest_runtest_setup() -> None:
         structlog.configure(processors=[*processors, plain])
 
 
-@cache
-def shared_tls_context(trust_env: bool, *_trusted: str | None) -> ssl.SSLContext:
-    return httpx.create_ssl_context(trust_env=trust_env)
+# No test talks to a public server, and loading the public authorities for every client is slow.
+# A test's own authority is loaded as usual, whether given as a file or by SSL_CERT_FILE.
+INHERITED_AUTHORITIES = os.environ.get("SSL_CERT_FILE")
+PUBLIC_AUTHORITIES = {certifi.where(), INHERITED_AUTHORITIES} - {None}
+LOAD_DEFAULT, LOAD_FILE = ssl.SSLContext.load_default_certs, ssl.SSLContext.load_verify_locations
 
 
-def tls_context(verify: Any, cert: Any, trust_env: bool) -> ssl.SSLContext:
-    """HTTP clients share the default context: loading the public authorities is slow."""
-    if verify is not True or cert:
-        return httpx.create_ssl_context(verify, cert, trust_env)
-    return shared_tls_context(trust_env, *map(os.environ.get, ("SSL_CERT_FILE", "SSL_CERT_DIR")))
+def load_default_certs(context: ssl.SSLContext, *args: Any, **options: Any) -> None:
+    if os.environ.get("SSL_CERT_FILE") != INHERITED_AUTHORITIES:
+        LOAD_DEFAULT(context, *args, **options)
 
 
-httpx._transports.default.create_ssl_context = tls_context
+def load_verify_locations(
+    context: ssl.SSLContext, cafile: Any = None, capath: Any = None, cadata: Any = None
+) -> None:
+    if cafile not in PUBLIC_AUTHORITIES:
+        LOAD_FILE(context, cafile, capath, cadata)
+
+
+ssl.SSLContext.load_default_certs = load_default_certs
+ssl.SSLContext.load_verify_locations = load_verify_locations
 
 
 class Cluster:
