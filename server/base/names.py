@@ -4,7 +4,7 @@ import re
 import unicodedata
 from typing import Literal
 
-MOST_MARKS = 30  # on one letter
+MAX_MARKS = 30  # on one letter
 _LETTERS = "aăâbcdđeêfghijklmnoôơpqrstuưvwxyz"
 _MARKS = "\u0306\u0302\u031b"  # breve, circumflex, horn: they make another letter
 _TONES = "\u0300\u0309\u0303\u0301\u0323"  # huyền, hỏi, ngã, sắc, nặng: in dictionary order
@@ -31,7 +31,7 @@ def normalized(form: Literal["NFC", "NFD", "NFKC"], text: str) -> str:
     chars, run = [], 0
     for char in text:
         run = run + 1 if unicodedata.combining(char) else 0
-        if run <= MOST_MARKS:
+        if run <= MAX_MARKS:
             chars.append(char)
     return unicodedata.normalize(form, "".join(chars))
 

@@ -41,7 +41,7 @@ from server.store.accounts.rows import AccountPasskey
 from server.store.database import Connection
 
 LASTS = timedelta(minutes=5)  # to answer a question
-MOST = 10  # of one account
+MAX_PASSKEYS = 10  # of one account
 VERIFIED = UserVerificationRequirement.REQUIRED  # the phone itself has checked who holds it
 log = structlog.get_logger()
 
@@ -110,8 +110,8 @@ async def register_passkey(call: Call[models.PasskeyAnswer]) -> Response:
 def _store_passkey(conn: Connection, factor: dict[str, Any], passkey: dict[str, Any]) -> None:
     if factors.passkey_known(conn, passkey["credential_id"]):
         raise Conflict("passkey_known")
-    if len(factors.passkeys(conn, factor["account_id"])) >= MOST:
-        raise Conflict("passkeys_many", most=MOST)
+    if len(factors.passkeys(conn, factor["account_id"])) >= MAX_PASSKEYS:
+        raise Conflict("passkeys_many", most=MAX_PASSKEYS)
     factors.create(conn, factor)
     factors.create_passkey(conn, passkey)
     _notify_and_audit(

@@ -15,7 +15,7 @@ from server.accounts.messages.failures import NotSent
 from server.base.settings.messages import PLACEHOLDER, Gateway, is_json
 
 SECONDS = 30.0  # for one message
-MOST_BYTES = 64 * 1024  # of the gateway's answer
+MAX_RESPONSE_BYTES = 64 * 1024  # of the gateway's answer
 
 
 def request(gateway: Gateway, number: str, text: str) -> tuple[str, dict[str, str], bytes | None]:
@@ -74,7 +74,7 @@ async def send(gateway: Gateway, number: str, text: str) -> None:
         ):
             async for piece in response.aiter_bytes():
                 answer += piece
-                if len(answer) > MOST_BYTES:
+                if len(answer) > MAX_RESPONSE_BYTES:
                     break
     except (TimeoutError, httpx.TimeoutException):
         raise NotSent("sms_slow", at=at) from None

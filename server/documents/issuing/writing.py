@@ -35,7 +35,7 @@ from server.store.database import Connection
 from server.store.documents import issuing as store
 
 # Characters and lines. Recipients stand beside the signature, on one page with it.
-MOST, MOST_OF = (20_000, 400), {"subject": (400, 4), "recipients": (600, 12)}
+DEFAULT_LIMITS, LIMITS_BY_PLACE = (20_000, 400), {"subject": (400, 4), "recipients": (600, 12)}
 
 
 def writing_places(folder: SessionDocuments, name: str) -> list[WritingPlace]:
@@ -45,14 +45,14 @@ def writing_places(folder: SessionDocuments, name: str) -> list[WritingPlace]:
             key=one.key,
             label=say(f"issuing.place.{one.key}"),
             text=texts.get(one.key, one.proposed),
-            most=MOST_OF.get(one.key, MOST)[0],
+            most=LIMITS_BY_PLACE.get(one.key, DEFAULT_LIMITS)[0],
         )
         for one in editable_texts(folder.course, name)
     ]
 
 
 def within_limits(key: str, words: str) -> bool:
-    most, lines = MOST_OF.get(key, MOST)
+    most, lines = LIMITS_BY_PLACE.get(key, DEFAULT_LIMITS)
     return len(words) <= most and len(words.splitlines()) <= lines
 
 
@@ -65,7 +65,7 @@ async def save_draft(
         if key not in texts:
             raise BadInput("issue_place")
         if not within_limits(key, words):
-            most, lines = MOST_OF.get(key, MOST)
+            most, lines = LIMITS_BY_PLACE.get(key, DEFAULT_LIMITS)
             raise BadInput("issue_long", place=say(f"issuing.place.{key}"), most=most, lines=lines)
         texts[key] = paragraphs(words)
     if name in folder.drafts and folder.drafts[name].texts == texts:

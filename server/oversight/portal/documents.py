@@ -39,7 +39,7 @@ from server.store.federation.rows import ReceivedReport
 from voting.errors import VotingError
 from voting.signing import PublicKey
 
-MOST_RECORD, MOST_FILES = 512 << 10, 300  # bytes; of one session, renewed ones included
+MAX_RECORD_BYTES, MAX_FILES = 512 << 10, 300  # bytes; of one session, renewed ones included
 
 
 async def take_issued(call: Call) -> Done:
@@ -66,7 +66,7 @@ async def take_issued(call: Call) -> Done:
             return Done()
         if not pdf.startswith(had):
             raise Conflict("issued_differs")
-    if sum(row.attempts for row in rows) >= MOST_FILES:
+    if sum(row.attempts for row in rows) >= MAX_FILES:
         raise Conflict("issued_too_many")
     await services.blobs.put(record.blob_name(), pdf)
     values = record.columns(peer_id, signed_json.decode()) | {"findings": [], "look_at": call.now}
@@ -84,7 +84,7 @@ async def take_issued(call: Call) -> Done:
 def _verify_record(sealed: bytes, pdf: bytes, keys: Sequence[str], now: datetime) -> Record:
     try:
         signed_record, record = (
-            Sealed.model_validate_json(sealed[:MOST_RECORD]),
+            Sealed.model_validate_json(sealed[:MAX_RECORD_BYTES]),
             Record.from_signed_json(sealed),
         )
         theirs = any(
@@ -95,7 +95,9 @@ def _verify_record(sealed: bytes, pdf: bytes, keys: Sequence[str], now: datetime
         known = bool(title_of(record.name)) and abs(record.issued_at.year - now.year) < 200
     except (ValueError, KeyError, VotingError):
         raise BadInput("issued_unusable") from None
-    short = len(sealed) <= MOST_RECORD and all(within_limits(*one) for one in record.texts.items())
+    short = len(sealed) <= MAX_RECORD_BYTES and all(
+        within_limits(*one) for one in record.texts.items()
+    )
     if not (theirs and known and short and record.matches_pdf(pdf)) or record.next_signer:
         raise BadInput("issued_unusable")
     return record
