@@ -65,6 +65,9 @@
 </Card>
 
 <style>
+  p + ul {
+    padding-top: 10px;
+  }
   summary {
     padding: 12px 0;
     font-weight: 600;
