@@ -170,7 +170,7 @@ def test_children_end_when_the_supervisor_is_killed(tmp_path: Path) -> None:
         "async def main():\n"
         f"    supervisor = Supervisor([media({port})])\n"
         "    await supervisor.start()\n"
-        "    await supervisor.healthy(60)\n"
+        "    await supervisor.wait_until_ready(60)\n"
         "    print('up', flush=True)\n"
         "    await asyncio.Event().wait()\n"
         "asyncio.run(main())\n"
