@@ -46,13 +46,14 @@ run: .venv/installed web/dist/index.html native
 
 # Runs make once for each quoted list of targets. All of them run, so that one run reports every
 # failure; build/failed collects the failures, and is printed at the end.
+# `native` is built before: waiting for it again would put the tests behind the static checks.
 define RUN_PARTS
 mkdir -p build
 rm -f build/failed
 code=0
 for targets in $(1); do
 	SECONDS=0
-	$(MAKE) --no-print-directory --jobs 2 --keep-going $$targets ||
+	$(MAKE) --no-print-directory --jobs 2 --keep-going --assume-old=native $$targets ||
 		{ code=1; echo "HỎNG  make $$targets" >> build/failed; }
 	echo "make $$targets: $$SECONDS giây"
 done
