@@ -38,7 +38,7 @@ PeerError = PeerUnavailable | PeerRefused
 class RetryLater(Exception):
     """Raised by `Kind.send`: the message waits, and people are shown `reason`.
 
-    `delay` replaces the exponential backoff.
+    `delay` replaces the exponential backoff. It must not exceed the kind's `longest_delay`.
     """
 
     def __init__(self, reason: str, delay: timedelta | None = None) -> None:
@@ -80,6 +80,7 @@ class Kind(Generic[T]):
     receivers: Callable[[Connection], Sequence[Peer]] = upper_committee
     every: timedelta | None = None  # a poll stays pending, and is repeated at this interval
     bulk: bool = False  # waits while a session runs, which needs the bandwidth
+    longest_delay: timedelta = timedelta(seconds=LONGEST_DELAY)  # that `RetryLater` asks for
 
 
 def poll(
@@ -131,9 +132,9 @@ class _Entry:
         return self.row is None or self.row.attempts == 0
 
 
-def _is_in_force(backoff: PeerBackoffRow, now: datetime) -> bool:
-    """Not if it ends later than any backoff can: the clock was set back."""
-    return 0 < (backoff.retry_at - now).total_seconds() <= 2 * LONGEST_DELAY
+def _is_in_force(retry_at: datetime, now: datetime, longest: float = LONGEST_DELAY) -> bool:
+    """Not if the backoff ends later than any can: the clock was set back."""
+    return 0 < (retry_at - now).total_seconds() <= longest + LONGEST_DELAY
 
 
 class Outbox:
@@ -169,15 +170,22 @@ class Outbox:
         if obsolete:
             await database.write(store.forget_failures, obsolete)
         for entry in entries:
-            polled = self._polled.get(entry.id)
-            at = polled[1] if polled else entry.row and entry.row.next_try_at
-            if at and at > self.services.clock():
+            if at := self._postponed_until(kind, entry):
                 times.append(at)
             elif kind.bulk and len(await database.read(sessions.running)) > 0:
                 break
             else:
                 times.append(await self._attempt(kind, entry))
         return times
+
+    def _postponed_until(self, kind: Kind[Any], entry: _Entry) -> datetime | None:
+        """None if the message is due."""
+        now, row = self.services.clock(), entry.row
+        if polled := self._polled.get(entry.id):
+            return polled[1] if polled[1] > now else None
+        if row and _is_in_force(row.next_try_at, now, kind.longest_delay.total_seconds()):
+            return row.next_try_at
+        return None
 
     def _entries(self, conn: Connection, kind: Kind[Any]) -> tuple[list[_Entry], list[str]]:
         """The pending messages, and the rows of failed ones that are no longer pending."""
@@ -217,7 +225,7 @@ class Outbox:
         backoff = await database.read(store.backoff, peer.id)
         if backoff is None:
             return None
-        if _is_in_force(backoff, now) and not restart:
+        if _is_in_force(backoff.retry_at, now) and not restart:
             return backoff.retry_at
         if not await self.client.is_reachable(address(peer)):
             return await database.write(self._extend_backoff, peer.id, restart)
@@ -249,7 +257,7 @@ class Outbox:
 
     def _extend_backoff(self, conn: Connection, peer_id: str, restart: bool) -> datetime:
         now, before = self.services.clock(), store.backoff(conn, peer_id)
-        if before and _is_in_force(before, now) and not restart:
+        if before and _is_in_force(before.retry_at, now) and not restart:
             return before.retry_at  # another outbox of this worker has just found the same
         failures = before.failures if before and not restart else 0
         retry_at = now + timedelta(seconds=backoff_delay(failures, self.random()))

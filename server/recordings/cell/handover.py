@@ -9,6 +9,7 @@ import asyncio
 import gzip
 from collections.abc import Iterator, Sequence
 from contextlib import contextmanager
+from dataclasses import replace
 from datetime import timedelta
 from typing import Any
 from urllib.parse import quote
@@ -51,10 +52,11 @@ class RecordingSender:
         self.services, self.client = services, client
 
     def kinds(self) -> list[Kind[Any]]:
-        return [
+        kinds: list[Kind[Any]] = [
             poll("recording_requests", self._poll_requests, POLL_INTERVAL, bulk=True),
             Kind(KIND, _pending, self._send_batch, _explain, bulk=True),
         ]
+        return [replace(kind, longest_delay=UNSUPPORTED_RETRY_DELAY) for kind in kinds]
 
     async def _poll_requests(self, to: Peer) -> None:
         """Ask whether the committee wants more of a recording, or an older one."""

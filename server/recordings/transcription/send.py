@@ -31,7 +31,7 @@ def transcript_kind(services: CoreServices, client: PeerClient) -> Kind[str]:
                 raise RetryLater(reason, UNSUPPORTED_RETRY_DELAY) from error
         await services.database.write(store.replace, row, {"hand_at": None})
 
-    return Kind("transcript", _pending, send, bulk=True)
+    return Kind("transcript", _pending, send, bulk=True, longest_delay=UNSUPPORTED_RETRY_DELAY)
 
 
 def _pending(conn: Connection, to: Peer) -> Sequence[Message[str]]:

@@ -166,7 +166,8 @@ async def test_a_new_report_does_not_wait_for_the_backoff_of_a_long_outage(rig: 
 
 async def test_a_message_can_wait_with_its_own_reason_and_delay(rig: Rig):
     rig.pending, rig.errors = ["a"], {"a": RetryLater("Chờ nâng cấp.", timedelta(hours=1))}
-    assert await rig.run() == 3600
+    rig.kind = replace(rig.kind, longest_delay=timedelta(hours=1))
+    assert (await rig.run(), await rig.run(600), rig.tried) == (3600, 3000, ["a"])
     assert [one["why"] for one in (await shown(rig.cell))["outbox"]] == ["Chờ nâng cấp."]
     rig.pending.clear()  # it was withdrawn, or destroyed
     assert await rig.run() is None
@@ -206,6 +207,14 @@ async def test_a_clock_that_is_set_back_stalls_neither_polls_nor_a_peer(rig: Rig
     await outbox.send_due()
     await rig.run()
     assert (len(asked), rig.pending) == (2, [])
+
+
+async def test_a_clock_that_is_set_back_stalls_no_message_that_has_failed(rig: Rig):
+    rig.pending, rig.errors = ["a"], {"a": PeerRefused(401, "peer_clock", {})}
+    await rig.run()
+    rig.errors.clear()
+    await rig.run(-7 * 3600)
+    assert rig.pending == []
 
 
 async def test_bulk_messages_wait_while_a_session_runs(rig: Rig):
