@@ -100,12 +100,16 @@ class PeerClient:
         await self._call("POST", to, "/api/peer/key", headers, data, Done)
 
     async def is_reachable(self, to: PeerAddress) -> bool:
-        """Whether the peer answers a small public request."""
+        """Whether the peer answers a small public request.
+
+        A refusal is an answer too: a proxy may admit only the routes for peers.
+        """
         url, timeout = f"{to.url}/api/installation", httpx.Timeout(CONNECT_TIMEOUT)
         try:
-            return (await send_bounded_request(self.http, "GET", url, {}, None, timeout)).is_success
+            response = await send_bounded_request(self.http, "GET", url, {}, None, timeout)
         except PeerUnavailable:
             return False
+        return not response.is_server_error
 
     async def get(self, to: PeerAddress, path: str, answer: type[M]) -> M:
         headers = self._signed(to, "GET", path, b"")

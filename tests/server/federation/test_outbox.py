@@ -6,6 +6,7 @@ from dataclasses import replace
 from datetime import UTC, datetime, timedelta
 from typing import Any
 
+import httpx
 import pytest
 
 from server.base.texts import catalogue
@@ -214,6 +215,20 @@ async def test_a_clock_that_is_set_back_stalls_no_message_that_has_failed(rig: R
     await rig.run()
     rig.errors.clear()
     await rig.run(-7 * 3600)
+    assert rig.pending == []
+
+
+async def test_a_proxy_that_refuses_the_probe_does_not_cut_the_peer_off(rig: Rig, pair: Pair):
+    async def proxy(response: httpx.Response) -> None:
+        if not response.request.url.path.startswith("/api/peer/"):
+            response.status_code = 403
+
+    rig.client.http.event_hooks["response"].append(proxy)
+    await pair[1].stop()
+    rig.pending = ["a"]
+    await rig.run()
+    await pair[1].start()
+    await rig.run(1)
     assert rig.pending == []
 
 
