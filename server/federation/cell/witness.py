@@ -20,6 +20,7 @@ from server.session.log.state import State
 from server.store import key_values
 from server.store.core import CoreServices
 from server.store.documents import reports as report_store
+from server.store.federation import outbox
 from server.store.federation import peers as store
 from server.store.meeting import events as event_store
 from voting.signing import PublicKey, from_base64url
@@ -166,6 +167,9 @@ class LogHeadSender:
             follower.told = answer.seq
             if answer.seq >= len(follower.headers):
                 break
+        database = self.services.database
+        if await database.read(outbox.backoff, committee.id):
+            await database.write(outbox.end_backoff, committee.id, self.services.clock())
         await self._log_countersignature(follower, answer, from_base64url(committee.spki))
 
     async def expedite_recording_end(self, session_id: str) -> None:

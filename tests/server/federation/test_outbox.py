@@ -11,6 +11,7 @@ import pytest
 
 from server.base.texts import catalogue
 from server.federation.cell.app_client import AppClient
+from server.federation.cell.witness import LogHeadSender
 from server.federation.outbox import (
     FIRST_DELAY,
     LONGEST_DELAY,
@@ -229,6 +230,21 @@ async def test_a_proxy_that_refuses_the_probe_does_not_cut_the_peer_off(rig: Rig
     await rig.run()
     await pair[1].start()
     await rig.run(1)
+    assert rig.pending == []
+
+
+async def test_a_countersignature_ends_the_backoff_of_the_committee(rig: Rig, pair: Pair):
+    cell, committee = pair
+    await committee.stop()
+    rig.pending, wait = ["a"], 0.0
+    while wait < LONGEST_DELAY:
+        wait = await rig.run(wait)
+    await committee.start()
+    await cell.hold(meeting_of(cell).gather().open())
+    app = AppClient(cell.services.config, cell.services.keys)
+    await LogHeadSender(cell.services, app, rig.client).send_due()
+    await app.close()
+    await rig.run()
     assert rig.pending == []
 
 
