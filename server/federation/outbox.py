@@ -161,7 +161,15 @@ class Outbox:
         self._polled = {
             name: span for name, span in self._polled.items() if span[0] <= now < span[1]
         }
-        times = [at for kind in self.kinds for at in await self._send_kind(kind)]
+        times: list[datetime] = []
+        failure: Exception | None = None
+        for kind in self.kinds:
+            try:
+                times += await self._send_kind(kind)
+            except Exception as error:  # the job fails, but only after the other kinds have run
+                failure = failure or error
+        if failure:
+            raise failure
         return min(times, default=None)
 
     async def _send_kind(self, kind: Kind[Any]) -> list[datetime]:

@@ -248,6 +248,16 @@ async def test_a_countersignature_ends_the_backoff_of_the_committee(rig: Rig, pa
     assert rig.pending == []
 
 
+async def test_a_kind_whose_query_fails_blocks_no_other_kind(rig: Rig):
+    def broken(_conn: Connection, _to: Peer) -> list[Message[str]]:
+        raise KeyError("a bug")
+
+    rig.pending = ["a"]
+    with pytest.raises(KeyError):
+        await rig.outbox(replace(rig.kind, name="review", pending=broken), rig.kind).send_due()
+    assert rig.pending == []
+
+
 async def test_bulk_messages_wait_while_a_session_runs(rig: Rig):
     meeting = meeting_of(rig.cell).gather().open()
     await rig.cell.hold(meeting)
