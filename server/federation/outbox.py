@@ -28,6 +28,7 @@ from server.store.federation.rows import OutboxRow, PeerBackoffRow, PeerRow
 from server.store.meeting import sessions
 
 FIRST_DELAY, LONGEST_DELAY = 1.0, 300.0  # seconds
+BULK_TIME_SLICE = timedelta(seconds=30)  # after it, the lane's other kinds have their turn
 log = structlog.get_logger()
 
 T = TypeVar("T")
@@ -177,11 +178,14 @@ class Outbox:
         entries, obsolete = await database.read(self._entries, kind)
         if obsolete:
             await database.write(store.forget_failures, obsolete)
+        slice_end = self.services.clock() + BULK_TIME_SLICE
         for entry in entries:
             if at := self._postponed_until(kind, entry):
                 times.append(at)
             elif kind.bulk and len(await database.read(sessions.running)) > 0:
                 break
+            elif kind.bulk and self.services.clock() > slice_end:
+                return [self.services.clock()]
             else:
                 times.append(await self._attempt(kind, entry))
         return times

@@ -258,6 +258,23 @@ async def test_a_kind_whose_query_fails_blocks_no_other_kind(rig: Rig):
     assert rig.pending == []
 
 
+async def test_a_backlog_of_bulk_messages_lets_the_rest_of_its_lane_through(rig: Rig):
+    files = ["x", "y", "z"]
+
+    async def upload(_to: Peer, name: str) -> None:
+        rig.now += timedelta(minutes=5)
+        rig.tried.append(name)
+        files.remove(name)
+        if name == "x":
+            rig.pending.append("signed meanwhile")
+
+    bulk = Kind("attachment", lambda *_: [Message(one, one) for one in files], upload, bulk=True)
+    outbox = rig.outbox(rig.kind, bulk)
+    while (due := await outbox.send_due()) and due <= rig.now:
+        pass
+    assert rig.tried == ["x", "signed meanwhile", "y", "z"]
+
+
 async def test_bulk_messages_wait_while_a_session_runs(rig: Rig):
     meeting = meeting_of(rig.cell).gather().open()
     await rig.cell.hold(meeting)
