@@ -284,7 +284,7 @@ async def test_a_summons_is_numbered_among_the_notices_before_anybody_meets(cell
 async def test_a_personal_key_opens_with_its_password_only(cell_side):
     services, actor = cell_side.services, Actor("p01", NOW, str)
     key = await unlock_personal_key(services, actor, CHAIR, "hòa bình 1954")
-    assert key.private not in (await services.database.read(store.key_of, "p01"))["locked"]
+    assert key.private not in (await services.database.read(store.key_of, "p01")).locked
     assert (
         await unlock_personal_key(services, actor, CHAIR, "hoà bình 1954") == key
     )  # another keyboard

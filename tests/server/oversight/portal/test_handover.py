@@ -11,7 +11,6 @@ from dataclasses import replace
 from datetime import timedelta
 from io import BytesIO
 from pathlib import Path
-from typing import Any
 
 import httpx
 import pytest
@@ -30,6 +29,7 @@ from server.store.federation import outbox
 from server.store.federation.rows import OutboxRow
 from server.store.recordings import handovers
 from server.store.recordings import status as status_store
+from server.store.recordings.rows import HandoverRow
 from server.store.tables.federation import handed_file, handover
 from server.store.tables.main import session
 from server.verify.command import verify
@@ -102,7 +102,7 @@ def worker_of(cell_side: Installation, line: Line | None = None, later: int = 0)
     return Outbox(ahead, client, lambda: 0.0, RecordingSender(ahead, client).kinds())
 
 
-async def standing(cell_side: Installation) -> Any:
+async def standing(cell_side: Installation) -> HandoverRow | None:
     return await cell_side.services.database.read(handovers.get_handover, SESSION)
 
 
