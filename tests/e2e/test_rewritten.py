@@ -61,6 +61,15 @@ async def translated(page: Page) -> None:
     assert await page.evaluate(TRANSLATE) > 5
 
 
+async def steady_words(page: Page) -> str:
+    """The page's text once it has stopped changing: the media controls load after the rest."""
+    before, words = "", await page.evaluate(WORDS)
+    while words != before:
+        await asyncio.sleep(1)
+        before, words = words, await page.evaluate(WORDS)
+    return words
+
+
 async def test_every_stage_of_a_session_keeps_its_own_words(visits: tuple[Browser, str]) -> None:
     browser, url = visits
     stages = [path for path, *presses in SCREENS.values() if "/phien/" in path and not presses]
@@ -70,7 +79,7 @@ async def test_every_stage_of_a_session_keeps_its_own_words(visits: tuple[Browse
         async with free, visitor(browser, url) as page:
             await page.goto(path)
             await settled(page)
-            words = await page.evaluate(WORDS)
+            words = await steady_words(page)
             await translated(page)
             await expect(page.locator("#app font")).to_have_count(0)
             return "" if await page.evaluate(WORDS) == words else path
