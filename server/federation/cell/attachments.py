@@ -58,11 +58,8 @@ class AttachmentSender:
         ]
 
     async def _compare(self, to: Peer, _: None) -> None:
-        read, today = self.services.database.read, self.services.clock().astimezone(VIETNAM).date()
         self._missing = set()
-        if not (await read(rules_on, today)).flag(RULE):
-            return
-        if not (ours := list(filter(may_forward, await read(store.reported, to.id)))):
+        if not (ours := await self.services.database.read(self._forwardable, to)):
             return
         there = set((await self.client.get(address(to), PATH, PapersHeld)).papers)
         self._missing = {
@@ -71,11 +68,17 @@ class AttachmentSender:
             if (row.session_id, row.sha256) not in there and row.id not in self._rejected
         }
 
+    def _forwardable(self, conn: Connection, to: Peer) -> list[ReportedAttachment]:
+        today = self.services.clock().astimezone(VIETNAM).date()
+        if not rules_on(conn, today).flag(RULE):
+            return []
+        return list(filter(may_forward, store.reported(conn, to.id)))
+
     def _pending(self, conn: Connection, to: Peer) -> Sequence[Message[ReportedAttachment]]:
         if not self._missing:
             return []
-        # Read again, because an attachment may have been destroyed since the comparison.
-        rows = [row for row in store.reported(conn, to.id) if row.id in self._missing]
+        # Read again, because the attachment or the rule may have changed since the comparison.
+        rows = [row for row in self._forwardable(conn, to) if row.id in self._missing]
         return [Message(row.id, row, row.session_id) for row in rows]
 
     async def _send(self, to: Peer, row: ReportedAttachment) -> None:

@@ -1,5 +1,8 @@
 """A session's papers on their way to the committee."""
 
+from server.federation.cell.attachments import AttachmentSender
+from server.federation.outbox import Outbox
+from server.federation.protocol.client import PeerClient
 from server.store.tables import main as t
 from server.store.tables.archive import received_paper
 from server.verify.enclosed import unzipped
@@ -47,3 +50,17 @@ async def test_papers_follow_the_report_and_come_again_but_not_those_about_peopl
             await cell.services.database.write(declare, *declared)
             await forwarded(cell)
             assert ok(await officer.get(f"{THEIRS}/papers"))["papers"][0]["state"] == state
+
+
+async def test_a_waiting_paper_stays_once_it_is_declared_to_be_about_people(pair):
+    cell, committee = pair
+    await held(cell)
+    await committee.services.database.write(lambda conn: conn.execute(received_paper.delete()))
+    declared = t.document.update().values(contents=["discipline"])
+    async with PeerClient(cell.services.keys, cell.services.clock) as client:
+        compare, send = AttachmentSender(cell.services, client).kinds()
+        await Outbox(cell.services, client, lambda: 0.0, [compare]).send_due()
+        await cell.services.database.write(lambda conn: conn.execute(declared))
+        await Outbox(cell.services, client, lambda: 0.0, [send]).send_due()
+    async with await committee.officer() as officer:
+        assert ok(await officer.get(f"{THEIRS}/papers"))["papers"][0]["state"] == "at_the_cell"
