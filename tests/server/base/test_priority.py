@@ -37,7 +37,7 @@ def test_work_that_stands_back_leaves_most_of_a_core_to_a_meeting() -> None:
 def test_who_may_not_go_first_works_all_the_same() -> None:
     program = """
 import os, resource
-from server.priority import raise_priority
+from server.base.priority import raise_priority
 resource.setrlimit(resource.RLIMIT_NICE, (0, 0))
 if not os.getuid():
     os.setuid(65534)
