@@ -33,7 +33,7 @@ from tests.server.recordings.transcription.speaking import SAID, clip, speak
 from voting.rules import RuleSet, rules_of_log
 
 # Only one step behind: beside other tests, ten would starve it for minutes.
-CHIBO = "from server import cli, priority; priority.NICE = 1; cli.main()"
+CHIBO = "from server import cli; from server.base import priority; priority.NICE = 1; cli.main()"
 
 
 @pytest.mark.needs("strace")
