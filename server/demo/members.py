@@ -3,7 +3,7 @@
 import asyncio
 import random
 import shutil
-from collections.abc import Awaitable, Callable, Iterator
+from collections.abc import Awaitable, Callable, Iterator, Sequence
 from dataclasses import dataclass
 from pathlib import Path
 from typing import Any
@@ -16,10 +16,15 @@ from server.config import Config
 from server.demo.headless import Account, HeadlessMember, ServerRefused
 from server.demo.people import PEOPLE, FictionalPerson
 from server.demo.seed import signed_in
+from signaling.client.errors import ConnectionLost
 from signaling.client.member import SyntheticMember
 
 PLAYED_BY_PEOPLE = ("chung", "men", "duyen", "sen")  # whoever tries the demo plays these
+OFFICIALS = [p for p in PEOPLE if p.kind == "official" and p.slug not in PLAYED_BY_PEOPLE]
 AGAIN_SECONDS = 2.0
+# The first ten always approve: with the chair they are a majority of the cell, so that somebody
+# who tries the demo alone gets a resolution to sign.
+SUPPORTERS = OFFICIALS[:10]
 CHOICES = ("approve",) * 8 + ("disapprove", "abstain")
 log = structlog.get_logger()
 
@@ -34,10 +39,9 @@ class MediaAssets:
 
 async def run_members(config: Config, count: int) -> None:
     """Keeps `count` members in whichever session is to be held, until cancelled."""
-    chosen = [p for p in PEOPLE if p.kind == "official" and p.slug not in PLAYED_BY_PEOPLE]
     faces = config.data_dir / "synthetic"
     async with asyncio.TaskGroup() as group:
-        for n, person in enumerate(chosen[:count]):
+        for n, person in enumerate(OFFICIALS[:count]):
             assets = await asyncio.to_thread(make_media_assets, faces, person, n)
             group.create_task(run_member(config, person, assets, random.Random(n)))
 
@@ -63,7 +67,9 @@ async def run_member(
         while True:
             try:
                 account = account or await signed_in(config, person)
-                await attend(account, looks, chance)
+                await attend(
+                    account, looks, chance, ("approve",) if person in SUPPORTERS else CHOICES
+                )
             except (ServerRefused, httpx.HTTPError, TimeoutError) as error:
                 log.info("synthetic_member_again", person=person.slug, why=str(error))
                 if account and isinstance(error, ServerRefused) and _is_over(error):
@@ -80,7 +86,9 @@ def _is_over(refused: ServerRefused) -> bool:
     return refused.status == 401 or refused.code == "factor_stale"
 
 
-async def attend(account: Account, looks: MediaAssets, chance: random.Random) -> None:
+async def attend(
+    account: Account, looks: MediaAssets, chance: random.Random, choices: Sequence[str]
+) -> None:
     """Takes part in the session to be held, and returns when it is over."""
     listed = (await account.get("/api/sessions"))["sessions"]
     held = [one for one in listed if one["stage"] not in ("draft", "closed", "abandoned")]
@@ -96,7 +104,7 @@ async def attend(account: Account, looks: MediaAssets, chance: random.Random) ->
             media["url"], fresh_token(member), video=looks.video, audio=looks.audio
         )
         await picture.start()
-        await _take_part(member, picture, chance)
+        await _take_part(member, picture, chance, choices)
     finally:
         if picture is not None:
             await picture.stop()
@@ -105,14 +113,17 @@ async def attend(account: Account, looks: MediaAssets, chance: random.Random) ->
 
 def fresh_token(member: HeadlessMember) -> Callable[[], Awaitable[str]]:
     async def token() -> str:
-        media = await member.account.post(f"{member.path}/media-token")
+        try:
+            media = await member.account.post(f"{member.path}/media-token")
+        except ServerRefused as refused:  # the session has ended, and the member is about to leave
+            raise ConnectionLost(refused.code) from None
         return str(media["token"])
 
     return token
 
 
 async def _take_part(
-    member: HeadlessMember, picture: SyntheticMember, chance: random.Random
+    member: HeadlessMember, picture: SyntheticMember, chance: random.Random, choices: Sequence[str]
 ) -> None:
     spoken: set[str] = set()
     while member.view["stage"] not in ("closed", "abandoned", "adjourned"):
@@ -120,7 +131,7 @@ async def _take_part(
         floor = member.view.get("floor")
         picture.mute(not floor or floor["person"] != member.view["me"])
         member.microphone = not picture.muted
-        for name, give in _acts(member, spoken, chance):
+        for name, give in _acts(member, spoken, chance, choices):
             try:
                 await give()
             except ServerRefused as refused:
@@ -128,14 +139,14 @@ async def _take_part(
 
 
 def _acts(
-    member: HeadlessMember, spoken: set[str], chance: random.Random
+    member: HeadlessMember, spoken: set[str], chance: random.Random, choices: Sequence[str]
 ) -> Iterator[tuple[str, Callable[[], Awaitable[Any]]]]:
     """What the view asks of this member now; sometimes also a wish to speak on the item."""
     act = (member.view["next"].get("act") or {}).get("code")
     if act == "check_in":
         yield "check-in", member.check_in
     if act == "cast_ballot":
-        yield "cast-ballot", lambda: member.vote(chance.choice(CHOICES))
+        yield "cast-ballot", lambda: member.vote(chance.choice(choices))
     item = member.view.get("current_item")
     if item and item not in spoken and "ask-floor" in member.view["may"]:
         spoken.add(item)
