@@ -12,14 +12,14 @@
 </script>
 
 {#if peer.unreachable_since}
-  <span class="meta">{t('peers.unreachable', { since: moment(peer.unreachable_since) })}</span>
+  <b class="warn">{t('peers.unreachable', { since: moment(peer.unreachable_since) })}</b>
 {/if}
 {#if waiting.length}
   <details open={waiting.some((one) => one.fault)}>
     <summary>{t('peers.outbox', { n: waiting.length })}</summary>
     {#each waiting as one (one.id)}
       <p>
-        <b class:fault={one.fault}>{one.name}{one.session && `: ${one.session}`}</b>
+        <b class:warn={one.fault}>{one.name}{one.session && `: ${one.session}`}</b>
         <span class="meta">
           {one.why}
           {t('peers.outbox.next', { at: moment(one.next_try_at) })}
@@ -40,7 +40,7 @@
     padding-bottom: 8px;
     overflow-wrap: anywhere;
   }
-  .fault {
+  .warn {
     color: var(--warn);
   }
 </style>

@@ -27,6 +27,7 @@
   const first = texts(firstSteps);
   const copies = texts(handover);
   const peers = resource(() => get('/api/admin/peers'));
+  peers.poll(10_000);
   let code = $state.raw<EnrolmentCode | null>(null);
   let confirming = $state.raw<Peer | null>(null);
   let judging = $state.raw<Peer | null>(null);
