@@ -160,12 +160,12 @@ async def test_submitted_returned_corrected_signed_accepted_and_all_of_it_after_
             ok(await officer.get(DOSSIER)),
             await issued_files(committee.services, SESSION),
         )
-        await committee.stop()
-        shutil.rmtree(data)
-        shutil.copytree(tmp_path / "backup", data)
-        await committee.start()
-        assert (await officer.get(DOSSIER)).status_code == 404
-        await send_once(cell.services, "holdings", "lost_report")
+    await committee.stop()
+    shutil.rmtree(data)
+    shutil.copytree(tmp_path / "backup", data)
+    await committee.start()
+    assert (await officer.get(DOSSIER)).status_code == 404
+    await send_once(cell.services, "holdings", "lost_report")
     await tended(cell.services)
     after = ok(await officer.get(DOSSIER))
     for same in ("sha256", "state", "received_at", "receipt_number", "review_note", "corrections"):
