@@ -4,6 +4,7 @@ from datetime import datetime
 
 from sqlalchemy import Connection, func, select
 
+from server.store.federation.outbox import QUEUED_KINDS
 from server.store.tables.federation import outbox
 from server.store.tables.main import event, session, sign_in
 
@@ -20,6 +21,8 @@ def all_counts(conn: Connection, now: datetime) -> dict[str, int]:
             session.c.opened_at.is_not(None), session.c.closed_at.is_(None)
         ),
         "events": select(func.count()).select_from(event),
-        "outbox_waiting": select(func.count()).where(outbox.c.state == "waiting"),
+        "outbox_waiting": select(func.count()).where(
+            outbox.c.state == "waiting", outbox.c.kind.in_(QUEUED_KINDS)
+        ),
     }
     return {name: conn.execute(query).scalar_one() for name, query in queries.items()}

@@ -29,6 +29,7 @@ from server.federation.protocol.models import Holdings
 from server.outbox_kinds import lanes
 from server.store.database import Connection
 from server.store.federation import outbox as store
+from server.store.ops import counts
 from server.store.tables.main import session
 from tests.server.federation.installations import SESSION, Installation, meeting_of, ok, until
 from tests.server.federation.test_delivery import closed
@@ -190,6 +191,8 @@ async def test_a_poll_repeats_at_its_interval_and_a_failing_one_no_later(rig: Ri
         await outbox.send_due()
         rig.now += timedelta(seconds=1)
     assert asked == [0, 3, 6, 7, 9, 12, 15]
+    counted = await rig.cell.services.database.read(counts.all_counts, rig.now)
+    assert counted["outbox_waiting"] == 0  # a failing poll is no undelivered report or schedule
 
 
 async def test_a_clock_that_is_set_back_stalls_neither_polls_nor_a_peer(rig: Rig, pair: Pair):
