@@ -17,6 +17,7 @@ from signaling.client.localhost import tls_context
 log = logging.getLogger(__name__)
 
 TIMEOUT = 4.0  # shorter than the interval of checkpoints
+LONG_POLL_TIMEOUT = 16.0  # an idle application answers after 12 seconds
 
 
 @dataclass(frozen=True, slots=True)
@@ -64,7 +65,7 @@ class AppClient:
         asked = {"recorder": self._name} | ({"problem": problem} if problem else {})
         asked |= {} if overloaded is None else {"overloaded": str(overloaded)}
         asked |= {"wait": "1"} if wait else {}
-        timeout = aiohttp.ClientTimeout(total=2 * TIMEOUT if wait else TIMEOUT)
+        timeout = aiohttp.ClientTimeout(total=LONG_POLL_TIMEOUT if wait else TIMEOUT)
         try:
             body = await self._ask("GET", "/api/recorder/jobs", params=asked, timeout=timeout)
             answer = json.loads(body)

@@ -8,7 +8,7 @@ import structlog
 
 log = structlog.get_logger()
 
-RECORDER_SILENCE = timedelta(seconds=5)  # it asks at least every three
+RECORDER_SILENCE = timedelta(seconds=5)  # it asks, or is seen waiting, at least every three
 
 
 CLOCK_STEP = 5.0  # seconds; a smaller step is a normal clock correction
@@ -28,7 +28,8 @@ class ProbeState:
     certificates: tuple[datetime, list[int], list[Any]] | None = None  # at which file times
 
     def record_recorder_status(self, recorder: str, problem: str, now: datetime) -> None:
-        """Records the disk status that a recorder reports with each poll."""
+        """Records that a recorder is polling, and the disk status that it reports."""
+        self.recorder_seen = now
         reports = {**self.disks_refuse, recorder: (now, problem)}
         recent = {name: one for name, one in reports.items() if now - one[0] < RECORDER_SILENCE}
         self.disks_refuse = {name: one for name, one in recent.items() if one[1]}

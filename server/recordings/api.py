@@ -10,6 +10,7 @@ from server.accounts.access import audit_log
 from server.base.errors import BadInput, Conflict
 from server.base.model import Done
 from server.http.call import Call
+from server.meeting.live.long_poll import hold_while_idle
 from server.meeting.live.media import recorder_token
 from server.meeting.live.service import session_service
 from server.recordings import assignment
@@ -24,8 +25,6 @@ from server.session.log import events as e
 from server.store.meeting import sessions
 from server.store.recordings import retention, transcripts
 from server.store.recordings import status as store
-
-LONG_POLL_SECONDS = 3.0  # less than RECORDER_SILENCE, after which the recorder counts as away
 
 
 async def list_jobs(call: Call) -> m.RecorderJobs:
@@ -43,11 +42,15 @@ async def list_jobs(call: Call) -> m.RecorderJobs:
     recorder = asked.get("recorder", "")
     if recorder and not assignment.NAME.fullmatch(recorder):
         raise BadInput("recorder_name")
-    # Before the database query, which a full disk would also fail.
-    services.probes.record_recorder_status(recorder, asked.get("problem", "")[:200], call.now)
+
+    def record_status() -> None:
+        services.probes.record_recorder_status(
+            recorder, asked.get("problem", "")[:200], services.clock()
+        )
+
+    record_status()  # before the database query, which a full disk would also fail
     services.probes.record_overload(asked.get("overloaded", ""), call.now)
-    if asked.get("wait") == "1":
-        await session_service(services).hub.wait_while_idle(LONG_POLL_SECONDS)
+    await hold_while_idle(call, record_status)
     running = frozenset(await services.database.read(sessions.to_record))
     mine = (
         await assignment.assign_sessions(services.database, running, recorder)

@@ -37,8 +37,10 @@ class TranscriberClient:
             verify=tls_context(url) if url.startswith("https:") else False,
         )
 
-    def jobs(self, starved: bool = False, **troubles: str) -> list[ScribeJob]:
-        answer = self._post("jobs", ScribeTroubles(starved=starved, **troubles))
+    def jobs(self, starved: bool = False, wait: bool = False, **troubles: str) -> list[ScribeJob]:
+        """With `wait`, an idle application without jobs answers after some seconds."""
+        path = "jobs?wait=1" if wait else "jobs"
+        answer = self._post(path, ScribeTroubles(starved=starved, **troubles))
         return ScribeJobs.model_validate_json(answer, extra="ignore").jobs
 
     def fetch_segment(self, session_id: str, segment: Record) -> bytes:

@@ -75,13 +75,13 @@ class TranscriptionService:
     def serve(self) -> NoReturn:
         for work in (self.transcribe, self.caption):
             threading.Thread(target=_forever, args=(work,), daemon=True).start()
-        _forever(self.poll_jobs)
+        _forever(lambda: self.poll_jobs(wait=True))
 
-    def poll_jobs(self) -> float:
+    def poll_jobs(self, wait: bool = False) -> float:
         jobs = []  # without an answer from the application nothing is transcribed
         with self._trying("jobs", ""):
             starved = time.monotonic() - self._listened > STARVED
-            jobs = self._application.jobs(starved, **self._lasting())
+            jobs = self._application.jobs(starved, wait and not self.jobs, **self._lasting())
         self.jobs = jobs
         return POLL if jobs else IDLE
 

@@ -10,6 +10,7 @@ from server.base.model import Done
 from server.base.texts import say
 from server.http.call import Call
 from server.http.services import Services
+from server.meeting.live.long_poll import hold_while_idle
 from server.meeting.live.service import session_service
 from server.recordings.keys import session_keys
 from server.recordings.playback.reader import verify_and_decrypt
@@ -50,11 +51,17 @@ async def start_transcription(services: Services, session_id: str, now: datetime
 
 
 async def list_jobs(call: Call[ScribeTroubles]) -> ScribeJobs:
-    """List the transcription jobs, and enter finished transcripts in their sessions' logs."""
+    """List the transcription jobs, and enter finished transcripts in their sessions' logs.
+
+    With `?wait=1`, an empty list is held for some seconds while the installation is idle.
+    """
     services, jobs = call.services, []
     await transcription_health.record_heartbeat(services.database, call.body, call.now)
     rows = await services.database.read(store.unfinished)
-    captioned = await services.database.read(store.captioned, call.now) if rows else frozenset()
+    if not rows:
+        await hold_while_idle(call)
+        return ScribeJobs(jobs=[])
+    captioned = await services.database.read(store.captioned, call.now)
     for row in rows:
         state = await services.session.state(row.session_id)
         if row.stage == "made":

@@ -1,6 +1,8 @@
 """An idle application holds the recorder's poll, and answers it as soon as a session begins."""
 
 import asyncio
+from datetime import timedelta
+from functools import partial
 from pathlib import Path
 
 import httpx
@@ -8,8 +10,8 @@ import pytest
 
 from server.app import build_services
 from server.config import Config
-from server.meeting.live import hub
-from server.recordings import api
+from server.meeting.live import hub, long_poll
+from server.ops.monitoring import health_checks
 from tests.server.meeting.live.town import SESSION, application, persons, settings, settle
 
 
@@ -18,7 +20,7 @@ async def test_a_held_poll_ends_when_the_first_member_arrives_at_any_instance(
 ) -> None:
     monkeypatch.setattr(hub, "TICK_SECONDS", 0.05)
     monkeypatch.setattr(hub, "IDLE_CHECK_SECONDS", 600)
-    monkeypatch.setattr(api, "LONG_POLL_SECONDS", 600)
+    monkeypatch.setattr(long_poll, "STEP_SECONDS", 600)
     config = Config.load(settings(tmp_path, database_url))
     tokens, services = await settle(config), build_services(config)
     key = {"Authorization": f"Bearer {config.recorder_service_key.value}"}
@@ -43,3 +45,32 @@ async def test_a_held_poll_ends_when_the_first_member_arrives_at_any_instance(
                 found = await jobs()
     assert found == [SESSION]
     services.database.close()
+
+
+async def test_a_waiting_recorder_counts_as_running_until_its_connection_ends(
+    tmp_path: Path, database_url: str, monkeypatch: pytest.MonkeyPatch
+) -> None:
+    monkeypatch.setattr(hub, "TICK_SECONDS", 0.05)
+    monkeypatch.setattr(hub, "IDLE_CHECK_SECONDS", 600)
+    monkeypatch.setattr(long_poll, "STEP_SECONDS", 0.1)
+    monkeypatch.setattr(long_poll, "STEPS", 6000)
+    monkeypatch.setattr(health_checks, "RECORDER_SILENCE", timedelta(seconds=1.5))
+    config = Config.load(settings(tmp_path, database_url))
+    await settle(config)
+    key = {"Authorization": f"Bearer {config.recorder_service_key.value}"}
+    async with (
+        application(config) as address,
+        httpx.AsyncClient(base_url=f"http://{address}", timeout=None) as http,
+        asyncio.timeout(40),
+    ):
+
+        async def recorder() -> str:
+            return (await http.get("/readyz")).json()["checks"]["recorder"]
+
+        poll = partial(http.get, "/api/recorder/jobs?wait=1", headers=key)
+        while (await asyncio.wait([held := asyncio.create_task(poll())], timeout=2))[0]:
+            pass  # not idle yet
+        assert await recorder() == "ok"
+        held.cancel()
+        while await recorder() != "away":  # noqa: ASYNC110
+            await asyncio.sleep(0.2)

@@ -34,7 +34,7 @@ class Notebook:
         found = [(t.participant.partition(".")[0], u) for t in self.texts for u in t.utterances]
         return sorted(found, key=lambda one: one[1].from_ms)
 
-    def jobs(self, starved: bool = False, **troubles: str) -> list[ScribeJob]:
+    def jobs(self, starved: bool = False, wait: bool = False, **troubles: str) -> list[ScribeJob]:
         self.troubles = troubles
         job = ScribeJob(
             session_id=self.directory.name,
