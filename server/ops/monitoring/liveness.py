@@ -11,7 +11,7 @@ from server.config import Config
 from server.store.database import Database
 from server.store.ops import heartbeats
 
-EVERY = 3.0  # seconds; a third of what a lease lasts
+EVERY = 8.0  # seconds; less than half of what a heartbeat lasts
 
 log = structlog.get_logger()
 

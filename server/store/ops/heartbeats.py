@@ -6,7 +6,7 @@ from sqlalchemy import Connection, bindparam, delete, insert, select, update
 
 from server.store.tables.main import job_lease
 
-LASTS = timedelta(seconds=10)
+LASTS = timedelta(seconds=20)
 _RENEW = (
     update(job_lease)
     .where(job_lease.c.name == bindparam("lease"))

@@ -38,6 +38,7 @@ def services(
     command = (sys.executable, "-S", "-c", ENDLESS_BACKUP, str(tmp_path / "pids"))
     monkeypatch.setattr(schedule, "CHIBO", command)
     monkeypatch.setattr(leadership, "RENEW", 0.1)
+    monkeypatch.setattr(leadership, "LEASE", 6)
     (tmp_path / "pids").touch()
     env = {
         "CHIBO_DATA": str(tmp_path / "data"),
