@@ -46,7 +46,7 @@ log = logging.getLogger(__name__)
 VERSION = "1.13.5"  # the LiveKit server version whose behaviour clients may assume
 PROTOCOL = 16
 TICK = 0.05  # seconds between rounds of media upkeep
-IDLE_TICK = 5.0  # the same without rooms
+IDLE_TICK = 5.0  # the same without rooms, while a garbage collection is due
 OVERLOADED_TICK = 0.2  # the same under overload; browsers accept feedback up to 0.25 s apart
 TOKEN_INTERVAL = 300.0  # seconds between token refreshes, LiveKit's default
 GC_DELAY = 15.0  # seconds from a departure until a garbage collection
@@ -148,7 +148,7 @@ class Engine:
     async def _wait_for_room(self) -> None:
         self._room_opened.clear()
         with contextlib.suppress(TimeoutError):
-            async with asyncio.timeout(IDLE_TICK):
+            async with asyncio.timeout(None if self._gc_at is None else IDLE_TICK):
                 await self._room_opened.wait()
 
     def _update_shedding(self, behind: float, now: float) -> bool:

@@ -18,6 +18,7 @@ from types import FrameType
 import uvicorn
 
 log = logging.getLogger(__name__)
+DATE_INTERVAL = 5.0  # seconds by which the Date header may be behind
 POLL_INTERVAL = 5.0  # seconds; the readiness check reads the files and must not pass long before us
 
 
@@ -65,13 +66,13 @@ class ReloadingServer(uvicorn.Server):
     _wake: Callable[[], object] | None = None
 
     async def main_loop(self) -> None:
-        """Ticks once a second, for the Date header, and at a signal. Uvicorn's ticks ten times."""
+        """Ticks for the Date header and at a signal. Uvicorn's ticks ten times a second."""
         signalled = asyncio.Event()
         self._wake = partial(asyncio.get_running_loop().call_soon_threadsafe, signalled.set)
         try:
             while not await self.on_tick(0):
                 with suppress(TimeoutError):
-                    async with asyncio.timeout(1):
+                    async with asyncio.timeout(DATE_INTERVAL):
                         await signalled.wait()
         finally:
             self._wake = None

@@ -30,7 +30,7 @@ STOP_SECONDS = 4.0  # from SIGTERM to SIGKILL; all are signalled at once
 FIRST_BACKOFF, MAX_BACKOFF = 0.1, 10.0  # seconds before a restart; doubled while it keeps dying
 STEADY_SECONDS = 10.0  # a child that lived this long is restarted without any delay
 PROBE_EVERY = 0.1
-WATCH_EVERY, HUNG = 10.0, 4  # probe interval in seconds; failures in a row that mean a hang
+WATCH_EVERY, HUNG = 15.0, 3  # probe interval in seconds; failures in a row that mean a hang
 MAX_FAILED_STARTS = 3  # failed starts of a child before giving up
 
 # Ourselves; -P: not what happens to be called `server` in the folder where we were started.

@@ -34,6 +34,7 @@ class WorkerPool:
         self._fork_server = fork_server
         self._workers: dict[int, WorkerHandle] = {}
         self._settled = asyncio.Event()  # some worker serves, or each has failed
+        self._room_placed = asyncio.Event()
         self._monitoring: asyncio.Task[None] | None = None
         self._stopping = False
         self._ended = asyncio.Event()
@@ -90,6 +91,7 @@ class WorkerPool:
         worker = self._workers.get(index) if index is not None else None
         if worker is not None and not known:
             worker.restore(self.store.restored(room))
+        self._room_placed.set()
         return worker
 
     def _fork(self, index: int) -> None:
@@ -137,11 +139,14 @@ class WorkerPool:
 
     async def _monitor(self) -> None:
         while True:
+            if not len(self.placement):
+                self._room_placed.clear()
+                with contextlib.suppress(TimeoutError):
+                    async with asyncio.timeout(IDLE_CHECK_INTERVAL - HEALTH_CHECK_INTERVAL):
+                        await self._room_placed.wait()
             await asyncio.sleep(HEALTH_CHECK_INTERVAL)
-            idle_since = time.monotonic() - IDLE_CHECK_INTERVAL
-            due = [w for w in self.serving if len(self.placement) or w.heard < idle_since]
             try:
-                await asyncio.gather(*map(self._health_check, due))
+                await asyncio.gather(*map(self._health_check, self.serving))
             except Exception:
                 log.exception("the workers could not be looked after")
 
