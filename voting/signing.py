@@ -6,6 +6,7 @@ RFC 8785 bytes; ECDSA P-256 with SHA-256; signatures are r||s, 64 bytes, base64u
 import base64
 import binascii
 import hashlib
+import json
 from collections.abc import Mapping
 from dataclasses import dataclass
 from typing import Any, Self
@@ -17,14 +18,35 @@ from voting.errors import KeyUnusable, MalformedStatement
 
 _COORDINATE = 32  # bytes of one P-256 coordinate, and of each half of a signature
 _KEY_ID_DIGITS = 16  # hex digits: short enough to read aloud, 64 bits
+_LARGEST_INTEGER = 2**53 - 1
+_SORTED_JSON = json.JSONEncoder(
+    ensure_ascii=False, check_circular=False, sort_keys=True, separators=(",", ":")
+)
 
 
 def canonical_bytes(value: Any) -> bytes:
     """RFC 8785 bytes of a JSON value. Raises MalformedStatement for what JSON cannot carry."""
     try:
+        if _is_plain(value):
+            return _SORTED_JSON.encode(value).encode()
         return rfc8785.dumps(value)
     except (rfc8785.CanonicalizationError, UnicodeError, RecursionError) as error:
         raise MalformedStatement(str(error)) from error
+
+
+def _is_plain(value: Any) -> bool:
+    """Whether sorted JSON, which is several times faster, gives the bytes of RFC 8785.
+
+    The two differ in floats, in the order of keys beyond ASCII, and in what they refuse.
+    """
+    kind = type(value)
+    if kind is dict:
+        return all(type(key) is str and key.isascii() for key in value) and all(
+            map(_is_plain, value.values())
+        )
+    if kind is list:
+        return all(map(_is_plain, value))
+    return kind in (str, bool) or value is None or (kind is int and abs(value) <= _LARGEST_INTEGER)
 
 
 def statement_hash(value: Any) -> str:

@@ -4,7 +4,8 @@ from pathlib import Path
 from typing import Any
 
 import pytest
-from hypothesis import given
+import rfc8785
+from hypothesis import example, given
 from hypothesis import strategies as st
 
 from voting.ballot import Ballot
@@ -163,3 +164,27 @@ def test_one_key_written_with_a_short_point_keeps_its_id() -> None:
     at = short.rindex(bytes([0x03, 0x42]))
     short = short[:at] + bytes([0x03, 0x22]) + short[at + 2 :] + sign + point[:32]
     assert PublicKey.from_spki(short) == key
+
+
+JSON_VALUES = st.recursive(
+    st.none() | st.booleans() | st.integers() | st.floats() | st.text(st.characters()),
+    lambda inner: st.lists(inner) | st.dictionaries(st.text("aB_é\uffff😀", max_size=2), inner),
+    max_leaves=6,
+)
+
+
+@given(JSON_VALUES)
+@example({"text": "".join(map(chr, range(0xA0))) + "\u2028ệ😀", "limit": [2**53 - 1, 1 - 2**53]})
+@example({"\uffff": 1, "😀": 2})
+@example([2**53])
+@example([1.0])
+@example(["\ud800"])
+@example({1: 2})
+def test_canonical_bytes_are_those_of_the_reference_library(value: Any) -> None:
+    try:
+        expected = rfc8785.dumps(value)
+    except (rfc8785.CanonicalizationError, UnicodeError):
+        with pytest.raises(MalformedStatement):
+            canonical_bytes(value)
+    else:
+        assert canonical_bytes(value) == expected
