@@ -11,6 +11,7 @@ import ssl
 import subprocess
 import tempfile
 from collections.abc import Iterator
+from functools import cache
 from itertools import count
 from pathlib import Path
 from typing import Any
@@ -22,7 +23,8 @@ from hypothesis import HealthCheck, core, settings
 from hypothesis.vendor.pretty import RepresentationPrinter
 from structlog.dev import ConsoleRenderer, plain_traceback
 
-from server.store.database import Database
+from server.http.web_bundle import Bundle
+from server.store.database import SQLITE_PRAGMAS, Database
 from server.store.schema import upgrade
 from tests.bench.postgres import program as postgres_program
 from tests.databases import with_schema
@@ -43,6 +45,16 @@ settings.load_profile("steady")
 
 os.environ["CHIBO_SETTINGS"] = ""  # an installation of this machine is none of ours
 os.environ["CHIBO_SCRIBE"] = "off"  # where it is not the subject, it only takes the processor
+
+# Only a power failure tells these from the real ones. Processes that tests start keep those.
+SQLITE_PRAGMAS["synchronous"] = "OFF"
+os.fsync = lambda descriptor: None
+
+# The built pages are read once in each process, not once for each application.
+LOAD_BUNDLE = Bundle.load
+BUILT_PAGES = Path(__file__).parent.parent / "web" / "dist"
+built_bundle = cache(lambda: LOAD_BUNDLE(BUILT_PAGES))
+Bundle.load = lambda dist: built_bundle() if dist == BUILT_PAGES else LOAD_BUNDLE(dist)
 
 
 def pytest_collection_finish() -> None:

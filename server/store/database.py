@@ -146,6 +146,12 @@ def transient_error_code(error: Exception) -> str | None:
     return AWAY if state in (None, READ_ONLY) or str(state)[:2] in ("08", "53", "57") else None
 
 
+SQLITE_PRAGMAS = {
+    "journal_mode": "WAL",
+    "synchronous": "FULL",
+    "foreign_keys": "ON",
+    "busy_timeout": "30000",
+}
 CONNECT = {"timeout": 30, "check_same_thread": False}
 # Timeouts: seconds for connecting, milliseconds for a dead connection.
 REMOTE = {"connect_timeout": 5, "tcp_user_timeout": 10_000}
@@ -177,13 +183,8 @@ def sqlite_engine(url: str) -> Engine:
     @event.listens_for(engine, "connect")
     def configure(connection: sqlite3.Connection, _record: Any) -> None:
         connection.isolation_level = None  # we begin transactions ourselves
-        for pragma in (
-            "journal_mode=WAL",
-            "synchronous=FULL",
-            "foreign_keys=ON",
-            "busy_timeout=30000",
-        ):
-            connection.execute(f"PRAGMA {pragma}")
+        for pragma, value in SQLITE_PRAGMAS.items():
+            connection.execute(f"PRAGMA {pragma}={value}")
 
     @event.listens_for(engine, "begin")
     def begin(conn: Connection) -> None:
