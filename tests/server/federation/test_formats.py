@@ -100,13 +100,12 @@ async def test_a_report_that_needs_nothing_new_goes_to_an_older_committee(
     assert list(await alarms(cell_side)) == ["committee_older"]
 
 
-@pytest.mark.parametrize("law", [1, 2])
+@pytest.mark.parametrize(("law", "wording"), [(1, 1), (e.LAW, e.WORDING)])
 async def test_a_committee_without_the_route_is_taken_as_release_0_2_0(
-    pair: Pair, monkeypatch: pytest.MonkeyPatch, law: int
+    pair: Pair, law: int, wording: int
 ) -> None:
     cell_side, committee = pair
-    monkeypatch.setattr(e, "LAW", max(law, e.LAW))
-    m = Meeting(replace(meeting_of(cell_side).state.convened, law=law, wording=1))
+    m = Meeting(replace(meeting_of(cell_side).state.convened, law=law, wording=wording))
     m.gather().open().roll_call().to_items().to_vote().voted(p01="approve").to_close()
     async with without_routes(committee, FORMATS), cell_side.worker():
         await cell_side.hold(m)
@@ -114,6 +113,7 @@ async def test_a_committee_without_the_route_is_taken_as_release_0_2_0(
             assert await until(lambda: cell_side.events("report-received"))
         else:
             assert "phiên bản 0.2.0" in await why_it_waits(cell_side)
+            assert await until(lambda: cell_side.events("head-witnessed"))
 
 
 async def test_a_committee_without_chunked_upload_is_taken_as_release_0_1_0(pair: Pair) -> None:
