@@ -10,12 +10,17 @@ import shutil
 import subprocess
 import sys
 import sysconfig
+from collections.abc import Iterable
 from pathlib import Path
 from typing import Any
 
 from hatchling.builders.hooks.plugin.interface import BuildHookInterface
+from packaging.requirements import Requirement
+from packaging.utils import canonicalize_name
+from packaging.version import Version
 
 OLDEST_NODE_MINOR = {20: 19, 22: 12}  # by major version, as Vite requires; any from 23 on
+UNBOUNDED = {"certifi", "tzdata"}  # data that must stay current
 DOCUMENTATION = ("README.md", "README.vi.md", "docs")
 DOCUMENTATION_FOLDER = "share/doc/chibo"  # under the environment's prefix; install.sh links to it
 
@@ -27,6 +32,8 @@ class Wheel(BuildHookInterface[Any]):
         root = Path(self.root)
         build_data["force_include"][make_pages(root / "web")] = "web/dist"
         build_data["force_include"][root / "requirements.txt"] = "server/packaging/requirements.txt"
+        lock = (root / "requirements.txt").read_text("utf-8")
+        build_data["dependencies"] += indirect_requirements(lock, self.metadata.core.dependencies)
         for name in DOCUMENTATION:
             build_data["shared_data"][name] = f"{DOCUMENTATION_FOLDER}/{name}"
         if library := make_native(root):
@@ -34,6 +41,28 @@ class Wheel(BuildHookInterface[Any]):
             platform = re.sub(r"\W", "_", sysconfig.get_platform())
             build_data["tag"] = f"cp311-abi3-{platform}"
             build_data["pure_python"] = False
+
+
+def locked_versions(lock: str) -> list[tuple[Requirement, Version]]:
+    """The pins of a lock file. A library has several if they differ between Python versions."""
+    pins = [Requirement(line.rstrip(" \\")) for line in lock.splitlines() if line[:1].isalnum()]
+    return [(pin, Version(str(pin.specifier).removeprefix("=="))) for pin in pins]
+
+
+def tested_range(*versions: Version) -> str:
+    """From the lowest tested version up to the last patch release of the highest."""
+    highest = max(versions)
+    return f">={min(versions)},<{highest.major}.{highest.minor + 1}"
+
+
+def indirect_requirements(lock: str, direct: Iterable[str]) -> list[str]:
+    """Ranges for the libraries of libraries, of which pip would otherwise take the newest."""
+    skipped = {canonicalize_name(Requirement(one).name) for one in direct} | UNBOUNDED
+    return [
+        pin.name + tested_range(version) + (f"; {pin.marker}" if pin.marker else "")
+        for pin, version in locked_versions(lock)
+        if pin.name not in skipped
+    ]
 
 
 def make_pages(web: Path) -> Path:
