@@ -3,6 +3,8 @@
 from collections.abc import Callable
 from typing import Any
 
+from starlette.requests import Request
+
 from server.http.call import Call
 from server.meeting.live.service import session_service
 
@@ -19,6 +21,7 @@ async def hold_while_idle(
     """
     if call.request.query_params.get("wait") != "1":
         return
+    assert isinstance(call.request, Request)
     hub = session_service(call.services).hub
     for _ in range(STEPS):
         await hub.wait_while_idle(STEP_SECONDS)
