@@ -66,9 +66,10 @@ async def test_the_administrator_and_prometheus_see_which_job_fails(
 
 
 async def test_an_idle_installation_asks_the_database_for_nothing_but_its_leases(
-    tmp_path: Path,
+    tmp_path: Path, monkeypatch: pytest.MonkeyPatch
 ) -> None:
     """Application and worker together, for three seconds on end, once they have started."""
+    monkeypatch.setattr("server.jobs.leadership.RENEW", 1.0)
     site, statements = Site(tmp_path), list[str]()
     async with site.running(), Worker(site.services, lambda: 0.0):
         database = site.services.database

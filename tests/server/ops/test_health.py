@@ -49,7 +49,7 @@ async def test_recorder_and_worker_are_seen_while_they_work(site: Site) -> None:
     assert await write(leases.acquire, "worker", "w1", 60)
     assert (await browser.ok("GET", "/readyz"))["checks"]["worker"] == "ok"
     await write(leases.acquire, "worker", "w1", -1)  # it has run out
-    site.clock.forward(seconds=11)
+    site.clock.forward(seconds=21)
     checks = (await browser.ok("GET", "/readyz"))["checks"]
     assert (checks["recorder"], checks["worker"]) == ("away", "away")
 
