@@ -5,6 +5,7 @@ import json
 from collections.abc import AsyncIterator
 from contextlib import asynccontextmanager
 from dataclasses import fields
+from datetime import datetime
 from pathlib import Path
 
 import httpx
@@ -12,7 +13,7 @@ import httpx
 from recording.disk import SessionDisk
 from recording.encryption import encryptor
 from recording.signing import Signer
-from server.base.times import from_text, to_text
+from server.base.times import to_text
 from server.federation.protocol.client import PeerClient
 from server.recordings.cell.key_escrow import KeyEscrowSender
 from server.recordings.keys import session_keys
@@ -109,7 +110,7 @@ async def reported(pair: Pair, taping: Taping | None = None) -> None:
     taping = taping or await Taping.begun(cell)
     signed = ok(await say(*pair, told(taping.meeting, 0)))
     seen = {one.name: signed[one.name] for one in fields(e.HeadWitnessed)}
-    seen["received_at"] = to_text(from_text(seen["received_at"]))
+    seen["received_at"] = to_text(datetime.fromisoformat(seen["received_at"]))
     taping.meeting.append([e.HeadWitnessed(**seen)], e.UPPER)
     await taping.end()
     ok(await say(*pair, told(taping.meeting, 0)))
