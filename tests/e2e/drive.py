@@ -19,7 +19,22 @@ def step(member: HeadlessMember) -> dict[str, Any]:
 
 
 async def press_next(chair: HeadlessMember, **more: Any) -> str:
-    """Waits until the chair's next step is unlocked, presses it, waits for its effect."""
+    """Waits until the chair's next step is unlocked, presses it, waits for its effect.
+
+    On a busy machine a camera can stall between the unlocking and the press. The refusal then
+    tells the chair to wait a few seconds, and so does this.
+    """
+    async with asyncio.timeout(3 * PATIENCE):
+        while True:
+            try:
+                return await _press(chair, more)
+            except ServerRefused as refusal:
+                if refusal.code != "camera_not_recorded":
+                    raise
+                await asyncio.sleep(1)
+
+
+async def _press(chair: HeadlessMember, more: dict[str, Any]) -> str:
     try:
         await chair.until(lambda _: bool(step(chair)), PATIENCE)
     except TimeoutError:
