@@ -1,9 +1,7 @@
 """Handlers for cells, members, roles, authorisations and rulings."""
 
 from datetime import date
-from typing import get_args
 
-from server.accounts.identity.models import Role
 from server.accounts.people import members, rulings
 from server.accounts.people import models as m
 from server.accounts.people.cited_documents import validate_document
@@ -11,13 +9,15 @@ from server.accounts.people.member_import import import_members
 from server.accounts.people.roster import eligibility_view, in_roster_order
 from server.accounts.people.rules_view import rules_in_force
 from server.base.errors import BadInput, Conflict, NotFound
+from server.base.model import Done
 from server.base.names import name_order, title_order
+from server.base.revisions import require_revision, revision_of
 from server.base.texts import say
 from server.base.times import VIETNAM
 from server.base.user_text import one_line
 from server.http.call import Call
 from server.store.accounts import people as store
-from server.store.accounts.rows import AuthorisationRow, MemberWithFactor, RoleRow
+from server.store.accounts.rows import AuthorisationRow, CountedCell, MemberWithFactor, RoleRow
 from server.store.accounts.rulings import rules_on
 from server.store.database import Connection
 from server.store.meeting import convening
@@ -34,7 +34,7 @@ async def list_cells(call: Call) -> m.Cells:
         only |= {principal.cell_id} if principal.cell_id is not None else set()
     rows = await call.services.database.read(store.cells, only)
     ordered = sorted(rows, key=lambda row: title_order(row.name))
-    return m.Cells(cells=[m.Cell.from_row(row) for row in ordered])
+    return m.Cells(cells=[_cell(row) for row in ordered])
 
 
 async def create_cell(call: Call[m.CellBody]) -> m.Cell:
@@ -53,13 +53,27 @@ async def change_cell(call: Call[m.CellBody]) -> m.Cell:
     actor, cell_id = call.actor, call.path["cell_id"]
 
     def change(conn: Connection) -> None:
+        require_revision(call.body.revision, _cell(members.locked_cell(conn, cell_id)).revision)
         values = _cell_values(conn, call.body, cell_id)
-        if not store.change_cell(conn, cell_id, values):
-            raise NotFound()
+        store.change_cell(conn, cell_id, values)
         actor.audit(conn, "cell.change", values["name"])
 
     await call.services.database.write(change)
     return await _cell_view(call, cell_id)
+
+
+async def delete_cell(call: Call) -> Done:
+    """Deletes a cell that was created by mistake: one to which nothing refers."""
+
+    def delete(conn: Connection) -> None:
+        cell = members.locked_cell(conn, call.path["cell_id"])
+        if store.cell_has_history(conn, cell.id):
+            raise Conflict("cell_in_use", name=cell.name)
+        store.delete_cell(conn, cell.id)
+        call.actor.audit(conn, "cell.delete", cell.name)
+
+    await call.services.database.write(delete)
+    return Done()
 
 
 async def list_members(call: Call) -> m.Members:
@@ -93,9 +107,16 @@ async def change_member(call: Call[m.MemberBody]) -> m.Member:
     return await _member_view(call, member_id)
 
 
+async def delete_member(call: Call) -> Done:
+    await call.services.database.write(members.delete_member, call.actor, call.path["member_id"])
+    return Done()
+
+
 async def change_roles(call: Call[m.RolesBody]) -> m.Member:
     member_id, wanted = call.path["member_id"], set(call.body.roles)
-    await call.services.database.write(members.change_roles, call.actor, member_id, wanted)
+    await call.services.database.write(
+        members.change_roles, call.actor, member_id, wanted, call.body.revision
+    )
     return await _member_view(call, member_id)
 
 
@@ -180,7 +201,7 @@ async def _import(call: Call[m.CsvBody], *, keep: bool) -> m.CsvPreview:
 
 
 def _cell_values(conn: Connection, body: m.CellBody, cell_id: str | None) -> dict[str, str]:
-    values = {name: one_line(text) for name, text in body.model_dump().items()}
+    values = {name: one_line(text) for name, text in body.model_dump(exclude={"revision"}).items()}
     named = 2 <= len(values["name"]) <= 120 and 2 <= len(values["committee"]) <= 120
     if not named or len(values["code"]) > 40:
         raise BadInput("bad_cell")
@@ -193,7 +214,11 @@ async def _cell_view(call: Call, cell_id: str) -> m.Cell:
     row = await call.services.database.read(store.cell_by_id, cell_id)
     if row is None:
         raise NotFound()
-    return m.Cell.from_row(row)
+    return _cell(row)
+
+
+def _cell(row: CountedCell) -> m.Cell:
+    return m.Cell.from_row(row, revision=revision_of(row.name, row.committee, row.code))
 
 
 def _roster(conn: Connection, cell_id: str) -> tuple[list[MemberWithFactor], list[RoleRow]]:
@@ -214,11 +239,5 @@ async def _member_view(call: Call, member_id: str) -> m.Member:
 
 
 def _member(row: MemberWithFactor, roles: list[RoleRow]) -> m.Member:
-    """With the roles of this cell and of the installation; not those in another cell."""
-    held = {
-        role.role
-        for role in roles
-        if role.account_id == row.account_id and role.cell_id in (None, row.cell_id)
-    }
-    ordered = [role for role in get_args(Role) if role in held]
-    return m.Member.from_row(row, roles=ordered)
+    held, revision = members.held_roles(row, roles), members.member_revision(row, roles)
+    return m.Member.from_row(row, roles=held, revision=revision)

@@ -1,16 +1,17 @@
 """Changes to members and roles, each one transaction: validate, write, audit."""
 
-from collections.abc import Mapping
+from collections.abc import Iterable, Mapping
 from dataclasses import replace
 from datetime import date
 from hashlib import sha256
-from typing import Any
+from typing import Any, get_args
 
 from server.accounts.identity import access_grants
 from server.accounts.identity.models import Role
 from server.accounts.people.models import MemberBody
 from server.base.errors import BadInput, Conflict, NotFound
 from server.base.names import is_generated_number, normalise_name, normalise_phone, same_name
+from server.base.revisions import require_revision, revision_of
 from server.base.settings.messages import mail_address
 from server.base.texts import say
 from server.base.user_text import one_line
@@ -19,9 +20,25 @@ from server.store.accounts import people as store
 from server.store.accounts.rows import CountedCell, MemberRow, RoleRow
 from server.store.caller import Actor
 from server.store.database import Connection
+from server.store.meeting import convening
 
 LEADERS: tuple[Role, ...] = ("secretary", "deputy")
 _AUDITED = ("kind", "exempt", "suspended", "detained", "temporary", "circumstance", "left_at")
+_EDITABLE = sorted(MemberBody.model_fields.keys() - {"revision"})
+
+
+def held_roles(member: MemberRow, roles: Iterable[RoleRow]) -> list[Role]:
+    """The member's roles in their cell and in the installation; not those in another cell."""
+    held = {
+        role.role
+        for role in roles
+        if role.account_id == member.account_id and role.cell_id in (None, member.cell_id)
+    }
+    return [role for role in get_args(Role) if role in held]
+
+
+def member_revision(member: MemberRow, roles: Iterable[RoleRow]) -> str:
+    return revision_of([getattr(member, name) for name in _EDITABLE], held_roles(member, roles))
 
 
 def create_member(conn: Connection, actor: Actor, cell_id: str, body: MemberBody) -> str:
@@ -29,7 +46,7 @@ def create_member(conn: Connection, actor: Actor, cell_id: str, body: MemberBody
 
     A former member of the same phone and name comes back. Raises Refused before any write.
     """
-    cell = _locked_cell(conn, cell_id)
+    cell = locked_cell(conn, cell_id)
     values = _validated_values(actor, body, "")
     values["phone"] = values["phone"] or _generate_sign_in_number(conn, actor)
     known = store.member_by_phone(conn, cell_id, values["phone"])
@@ -55,10 +72,7 @@ def create_member(conn: Connection, actor: Actor, cell_id: str, body: MemberBody
 
 def change_member(conn: Connection, actor: Actor, member_id: str, body: MemberBody) -> bool:
     """Writes what differs, and whether anything did. Leaving the cell ends the roles in it."""
-    before = store.member_by_id(conn, member_id)
-    if before is None:
-        raise NotFound()
-    cell = _locked_cell(conn, before.cell_id)
+    before, cell = _locked_member(conn, member_id, body.revision)
     values = _validated_values(actor, body, before.phone)
     if not values["phone"]:
         made = is_generated_number(before.phone)
@@ -98,12 +112,13 @@ def change_member(conn: Connection, actor: Actor, member_id: str, body: MemberBo
     return True
 
 
-def change_roles(conn: Connection, actor: Actor, member_id: str, wanted: set[Role]) -> None:
+def change_roles(
+    conn: Connection, actor: Actor, member_id: str, wanted: set[Role], revision: str | None = None
+) -> None:
     """Makes the member's roles exactly those; a cell has one secretary at a time."""
-    member = store.member_by_id(conn, member_id)
-    if member is None or member.left_at is not None or member.account_id is None:
+    member, cell = _locked_member(conn, member_id, revision)
+    if member.left_at is not None or member.account_id is None:
         raise NotFound()
-    cell = _locked_cell(conn, member.cell_id)
     held = {r.role: r for r in _roles(conn, member) if r.cell_id in (None, cell.id)}
     if wanted >= set(LEADERS):
         raise BadInput("one_leading_role")
@@ -127,7 +142,36 @@ def change_roles(conn: Connection, actor: Actor, member_id: str, wanted: set[Rol
         _end(conn, actor, held[ended], member.name, cell.name)
 
 
-def _locked_cell(conn: Connection, cell_id: str) -> CountedCell:
+def delete_member(conn: Connection, actor: Actor, member_id: str) -> None:
+    """Deletes a member who was entered by mistake, and their unused account.
+
+    Raises Conflict if a session or a sign-in depends on the entry.
+    """
+    member, cell = _locked_member(conn, member_id, None)
+    if store.member_has_history(conn, member):
+        raise Conflict("member_in_use", name=member.name)
+    convening.remove_from_drafts(conn, cell.id, member_id)
+    store.delete_member(conn, member)
+    actor.audit(conn, "member.delete", f"{member.name} ({cell.name})")
+
+
+def _locked_member(
+    conn: Connection, member_id: str, revision: str | None
+) -> tuple[MemberRow, CountedCell]:
+    """The member as stored once their cell is locked. Raises Conflict for a stale revision."""
+    unlocked = store.member_by_id(conn, member_id)
+    if unlocked is None:
+        raise NotFound()
+    cell = locked_cell(conn, unlocked.cell_id)
+    member = store.member_by_id(conn, member_id)
+    if member is None:
+        raise NotFound()
+    if revision is not None:  # an import sends none, and is spared a query for each line
+        require_revision(revision, member_revision(member, _roles(conn, member)))
+    return member, cell
+
+
+def locked_cell(conn: Connection, cell_id: str) -> CountedCell:
     # Two administrators naming two secretaries at once must meet here.
     store.lock_cell(conn, cell_id)
     cell = store.cell_by_id(conn, cell_id)
@@ -159,7 +203,11 @@ def _validated_values(actor: Actor, body: MemberBody, present: str) -> dict[str,
         raise BadInput("honour_too_long")
     if body.left_at is not None and body.left_at > actor.today:
         raise BadInput("left_in_future")
-    values = body.model_dump() | {"name": name, "phone": phone, "honour": honour}
+    values = body.model_dump(exclude={"revision"}) | {
+        "name": name,
+        "phone": phone,
+        "honour": honour,
+    }
     if body.email is None:
         del values["email"]
     elif body.email.strip():

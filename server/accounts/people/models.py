@@ -8,6 +8,7 @@ from pydantic import Field
 
 from server.accounts.identity.models import Role
 from server.base.model import Model
+from server.base.revisions import Edit
 from server.store.accounts.rows import Temporary
 from voting.eligibility import Circumstance, NotCounted
 
@@ -21,13 +22,14 @@ class Cell(Model):
     code: str
     official: int
     probationary: int
+    revision: str
 
 
 class Cells(Model):
     cells: list[Cell]
 
 
-class CellBody(Model):
+class CellBody(Edit):
     name: str
     committee: str
     code: str = ""
@@ -50,6 +52,7 @@ class Member(Model):
     left_at: Day | None
     roles: list[Role]
     has_factor: bool
+    revision: str  # of the fields and the roles
 
 
 class SummonedOtherwise(Model):
@@ -66,7 +69,7 @@ class Members(Model):
     sessions_touched: list[SummonedOtherwise] = Field(default_factory=list)
 
 
-class MemberBody(Model):
+class MemberBody(Edit):
     name: str
     phone: str  # empty: none of their own, so they sign in with a number made for them
     email: str | None = None  # null: as it is
@@ -80,7 +83,7 @@ class MemberBody(Model):
     left_at: Day | None = None
 
 
-class RolesBody(Model):
+class RolesBody(Edit):
     roles: list[Role]
 
 

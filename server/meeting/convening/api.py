@@ -1,5 +1,6 @@
 """HTTP handlers for drafting and convening sessions, and for their attachments."""
 
+from collections.abc import Sequence
 from typing import Any
 
 from starlette.requests import Request
@@ -26,6 +27,7 @@ from server.meeting.convening.preparation import (
     vietnamese_day,
     with_open_work,
 )
+from server.meeting.convening.revision import require_session_revision
 from server.meeting.convening.views import attachment_views, session_detail, session_list_item
 from server.session.log.events import CONVENER
 from server.session.log.stages import GATHERING, RUNNING, Stage
@@ -36,6 +38,7 @@ from server.store.accounts.rulings import rules_on
 from server.store.database import Connection
 from server.store.meeting import convening as store
 from server.store.meeting import sessions
+from server.store.meeting.rows import DocumentRow
 from voting.signing import to_base64url
 
 
@@ -80,6 +83,7 @@ async def change_session(call: Call[m.SessionBody]) -> m.SessionDetail:
 
     def change(conn: Connection) -> None:
         attachments.require_draft(store.lock_session(conn, session_id))
+        require_session_revision(conn, session_id, body.revision)
         known = [row.id for row in store.agenda(conn, session_id)]
         items = validate_items(body, known, rules_on(conn, day), call.services.new_id)
         attachments.require_none_secret(conn, session_id, items)
@@ -90,6 +94,28 @@ async def change_session(call: Call[m.SessionBody]) -> m.SessionDetail:
 
     await call.services.database.write(change)
     return await _detail(call, session_id)
+
+
+async def delete_draft(call: Call) -> Done:
+    """Deletes a draft with its attachments. A convened session can only be cancelled."""
+    session_id = call.path["session_id"]
+
+    def delete(conn: Connection) -> Sequence[DocumentRow]:
+        store.lock_session(conn, session_id)
+        session = store.session_by_id(conn, session_id)
+        if session is None:
+            raise NotFound()
+        if session.stage != "draft" or session.head_seq > 0:
+            raise Conflict("already_convened").with_message("convened_not_deleted")
+        documents = store.documents(conn, session_id, None)
+        store.delete_draft(conn, session_id)
+        call.actor.audit(conn, "session.delete", session.title)
+        return documents
+
+    # A copied session has files of its own, so no other session needs these.
+    for document in await call.services.database.write(delete):
+        await attachments.delete_blobs(call.services, document.id, document.pages)
+    return Done()
 
 
 async def show_session(call: Call) -> m.SessionDetail:

@@ -6,6 +6,7 @@ from typing import Literal
 from pydantic import Field
 
 from server.base.model import Model
+from server.base.revisions import Edit
 from server.session.log.events import AnswerLine, Declared, SessionMode, TaskLine
 from server.session.view.agenda_models import AgendaItem, Document, ItemKind, Stage
 from voting.kinds import SessionKind
@@ -23,7 +24,7 @@ class AgendaItemBody(Model):
     contents: list[Declared] = Field(default_factory=list, max_length=4)
 
 
-class SessionBody(Model):
+class SessionBody(Edit):
     """A draft, or a change to one that is not yet convened."""
 
     title: str
@@ -145,6 +146,7 @@ class SessionDetail(Model):
     mode: SessionMode
     kind: SessionKind = "monthly"
     participants: list[str] = Field(default_factory=list)
+    revision: str
     stage: Stage
     items: list[AgendaItem]
     tasks: list[TaskLine] = Field(default_factory=list)  # of earlier sessions, still open

@@ -16,6 +16,7 @@ from server.meeting.convening.preparation import (
     members_changed_since,
     with_open_work,
 )
+from server.meeting.convening.revision import session_revision
 from server.session.log.stages import GATHERING, Stage
 from server.session.log.state import AttachmentWithdrawal, ScheduleChange, State
 from server.session.view.agenda_models import AgendaItem, Document
@@ -63,11 +64,13 @@ def _detail(
         for row in store.summonses(conn, session_id)
         if prepared is None and (i_lead or row.member_id == viewer.member_id)
     ]
+    agenda = store.agenda(conn, session_id)
     own = ("id", "cell_id", "cell_name", "committee", "title", "starts_at", "place", "mode")
     return m.SessionDetail.model_validate(
         {
             **{name: getattr(session, name) for name in (*own, "stage", "kind", "participants")},
-            "items": agenda_items(store.agenda(conn, session_id)),
+            "items": agenda_items(agenda),
+            "revision": session_revision(session, agenda),
             "documents": attachment_views(store.documents(conn, session_id, viewer.member_id)),
             "summons": [_summons(row, news) for row in summonses],
             **_readiness(conn, prepared, now, at_once),

@@ -5,7 +5,7 @@ from dataclasses import asdict
 from datetime import date, datetime
 from typing import Any
 
-from sqlalchemy import Connection, case, exists, func, insert, select, update
+from sqlalchemy import Connection, case, delete, exists, func, insert, select, update
 
 from server.store.accounts.rows import (
     AccountRow,
@@ -17,8 +17,21 @@ from server.store.accounts.rows import (
     RoleHolder,
     RoleRow,
 )
+from server.store.references import is_referenced
 from server.store.rows import Values, fetch_all, fetch_first
-from server.store.tables.main import account, audit, authorisation, cell, factor, member, role
+from server.store.tables.main import (
+    account,
+    audit,
+    authorisation,
+    cell,
+    factor,
+    member,
+    notice,
+    one_time_link,
+    recovery_code,
+    role,
+)
+from server.store.tables.oversight import dispatch
 
 CURRENT = member.c.left_at.is_(None)
 _OWN = CURRENT & (member.c.temporary != "here")
@@ -61,8 +74,18 @@ def create_cell(conn: Connection, values: Values) -> None:
     conn.execute(insert(cell).values(**values))
 
 
-def change_cell(conn: Connection, cell_id: str, values: Values) -> bool:
-    return conn.execute(update(cell).where(cell.c.id == cell_id).values(**values)).rowcount == 1
+def change_cell(conn: Connection, cell_id: str, values: Values) -> None:
+    conn.execute(update(cell).where(cell.c.id == cell_id).values(**values))
+
+
+def cell_has_history(conn: Connection, cell_id: str) -> bool:
+    """Whether it has members, former ones included, sessions, authorisations or dispatches."""
+    addressed = conn.scalar(select(exists().where(dispatch.c.cell_id == cell_id)))
+    return addressed or is_referenced(conn, cell, cell_id)
+
+
+def delete_cell(conn: Connection, cell_id: str) -> None:
+    conn.execute(delete(cell).where(cell.c.id == cell_id))
 
 
 def members(conn: Connection, cell_id: str) -> Sequence[MemberWithFactor]:
@@ -100,6 +123,33 @@ def create_member(conn: Connection, values: Values) -> None:
 
 def change_member(conn: Connection, member_id: str, values: Values) -> None:
     conn.execute(update(member).where(member.c.id == member_id).values(**values))
+
+
+def member_has_history(conn: Connection, row: MemberRow) -> bool:
+    """Whether the member was ever summoned, or their account is more than an unused invitation."""
+    if is_referenced(conn, member, row.id):
+        return True
+    if row.account_id is None:
+        return False
+    used = select(
+        exists().where(account.c.id == row.account_id, account.c.password_hash.is_not(None))
+        | exists().where(audit.c.account_id == row.account_id)
+        | exists().where(member.c.account_id == row.account_id, member.c.id != row.id)
+    )
+    deleted_with_it = (member, factor, notice, one_time_link)
+    return conn.scalar(used) or is_referenced(conn, account, row.account_id, deleted_with_it)
+
+
+def delete_member(conn: Connection, row: MemberRow) -> None:
+    """Deletes a member without history, with their account, invitation and card of codes."""
+    conn.execute(delete(member).where(member.c.id == row.id))
+    if row.account_id is None:
+        return
+    factors = select(factor.c.id).where(factor.c.account_id == row.account_id)
+    conn.execute(delete(recovery_code).where(recovery_code.c.factor_id.in_(factors)))
+    for table in (factor, notice, one_time_link):
+        conn.execute(delete(table).where(table.c.account_id == row.account_id))
+    conn.execute(delete(account).where(account.c.id == row.account_id))
 
 
 def members_of_account(conn: Connection, account_id: str) -> Sequence[MemberRow]:

@@ -88,6 +88,24 @@ def change_session(conn: Connection, session_id: str, values: Values) -> None:
     conn.execute(update(session).where(session.c.id == session_id).values(**values))
 
 
+def delete_draft(conn: Connection, session_id: str) -> None:
+    """With its agenda, its attachments' rows, and summonses left by an interrupted convening."""
+    attached = select(document.c.id).where(document.c.session_id == session_id)
+    conn.execute(delete(read_mark).where(read_mark.c.document_id.in_(attached)))
+    for table in (document, agenda_item, summons):
+        conn.execute(delete(table).where(table.c.session_id == session_id))
+    conn.execute(delete(session).where(session.c.id == session_id))
+
+
+def remove_from_drafts(conn: Connection, cell_id: str, member_id: str) -> None:
+    """Takes the member off the participants of the cell's drafts."""
+    drafts = select(session.c.id, session.c.participants).filter_by(cell_id=cell_id, stage="draft")
+    for session_id, participants in conn.execute(drafts.with_for_update()).all():
+        if member_id in participants:
+            others = [one for one in participants if one != member_id]
+            change_session(conn, session_id, {"participants": others})
+
+
 def sessions_for(
     conn: Connection, account_id: str, led_cells: Iterable[str]
 ) -> Sequence[ListedSession]:
