@@ -23,6 +23,8 @@ from server.recordings.films.script import FRAME_MS, PART_MS, Clip, EditList, Pa
 
 FPS, RATE = 1000 // FRAME_MS, 24_000
 FFMPEG_TIMEOUT = 3600  # seconds for one run, which gets little time on a busy machine
+STALL_TIMEOUT = 300.0  # seconds in which a run must write something more
+_PROGRESS = (b"frame=", b"total_size=", b"out_time_us=")  # lines of `-progress`
 # At the committee the files are another server's: ffmpeg is not left to guess what they are.
 _WEBM = {"f": "matroska", "protocol_whitelist": "file", "threads": 1}
 _READ_AS = {
@@ -104,8 +106,9 @@ def _picture(stream: Any, clip: Clip, shot: Shot, scale: int) -> Any:
     phase = clip.start % FRAME_MS
     size = cards.WIDTH * scale, cards.HEIGHT * scale
     return (
-        stream.setpts(f"PTS+{phase / 1000}/TB")
-        .filter("tpad", stop=-1, stop_mode="clone")
+        # `tpad` needs the frame rate, which `setpts` discards since ffmpeg 7.
+        stream.filter("tpad", stop=-1, stop_mode="clone")
+        .setpts(f"PTS+{phase / 1000}/TB")
         .filter("fps", FPS, start_time=0)
         .trim(start_frame=(shot.start - clip.start + phase) // FRAME_MS)
         .setpts("N")
@@ -145,16 +148,22 @@ async def _run(graph: Any, folder: Path) -> None:
     if shutil.which("ffmpeg") is None:
         raise Unavailable("film_no_ffmpeg")
     program = ["ffmpeg", "-nostdin", "-y", "-v", "error", "-filter_complex_threads", "1"]
+    program += ["-progress", "pipe:1"]
     process = await asyncio.create_subprocess_exec(
         *graph.compile(program),
         cwd=folder,
+        stdout=asyncio.subprocess.PIPE,
         stderr=asyncio.subprocess.PIPE,
         preexec_fn=background_child(),
     )
+    assert process.stdout
+    assert process.stderr
     try:
         async with asyncio.timeout(FFMPEG_TIMEOUT):
-            _, stderr = await process.communicate()
+            _, stderr = await asyncio.gather(_watch_progress(process.stdout), process.stderr.read())
+            await process.wait()
     except TimeoutError:
+        log.warning("ffmpeg_stalled")
         raise Unavailable("film_failed") from None
     finally:
         if process.returncode is None:
@@ -167,3 +176,14 @@ async def _run(graph: Any, folder: Path) -> None:
     if process.returncode:
         log.warning("ffmpeg_failed", reason=stderr[-500:].decode(errors="replace"))
         raise Conflict("film_failed")
+
+
+async def _watch_progress(reports: asyncio.StreamReader) -> None:
+    """Read ffmpeg's reports to their end. Raises TimeoutError if their figures stand still."""
+    last: dict[bytes, bytes] = {}
+    async with asyncio.timeout(STALL_TIMEOUT) as limit:
+        async for line in reports:
+            name, _, value = line.partition(b"=")
+            if line.startswith(_PROGRESS) and last.get(name) != value:
+                last[name] = value
+                limit.reschedule(asyncio.get_running_loop().time() + STALL_TIMEOUT)
