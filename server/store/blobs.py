@@ -28,12 +28,15 @@ from server.base.errors import Unavailable
 from server.store.core import Blobs, BlobStream
 
 if TYPE_CHECKING:
-    from obstore import GetResult
+    from obstore import GetResult, PutMode
+    from obstore.store import ClientConfig
 
 # Names are ours (`document/<id>`), never a person's text.
 NAME = re.compile(r"[a-z0-9_-]+(/[A-Za-z0-9_-][A-Za-z0-9._-]*)+")
 CHUNK = 256 * 1024  # bytes; of a file that is passed on, no more than this is in memory
 PROBE = "probe/written"
+MAX_SILENCE = 20.0  # seconds without an answer after which a bucket counts as unreachable
+SLOWEST_UPLOAD = 8_000  # bytes a second: 64 kbit/s
 log = structlog.get_logger()
 
 
@@ -46,20 +49,7 @@ def open_blobs(url: str) -> Blobs:
     parts = urlsplit(url)
     if parts.scheme == "file":
         return LocalBlobs(Path(unquote(parts.path)))
-    # Patience for a hiccup; a person who waits wants the sentence sooner than the three minutes
-    # that the library would try for.
-    return S3Blobs(
-        S3Store.from_url(
-            url,
-            client_options={
-                "connect_timeout": "3s",
-                "read_timeout": "20s",  # between two chunks: a client may be slow
-                "timeout": "1h",
-                "allow_http": True,
-            },
-            retry_config={"max_retries": 2, "retry_timeout": timedelta(seconds=10)},
-        )
-    )
+    return S3Blobs(url)
 
 
 class LocalBlobs:
@@ -183,16 +173,55 @@ async def _pieces(file: BinaryIO, start: int, end: int) -> AsyncIterator[bytes]:
 class S3Blobs:
     """Objects under a bucket and prefix. An object is there whole once `put` has returned."""
 
-    def __init__(self, store: S3Store) -> None:
-        self.store = store
+    def __init__(self, url: str, silence: float = MAX_SILENCE) -> None:
+        self.silence = silence
+        self.store = _open_bucket(url, {"read_timeout": timedelta(seconds=silence)})
+        # The library counts the whole time of sending against `read_timeout`.
+        self._uploads = _open_bucket(url, {})
 
     async def put(self, name: str, data: bytes) -> None:
         with translate_s3_errors(validate_name(name)):
-            await obstore.put_async(self.store, name, data)
+            await self._upload(name, data, "overwrite")
 
     async def put_if_absent(self, name: str, data: bytes) -> None:
         with translate_s3_errors(validate_name(name)), suppress(AlreadyExistsError):
-            await obstore.put_async(self.store, name, data, mode="create")
+            await self._upload(name, data, "create")
+
+    async def _upload(self, name: str, data: bytes, mode: "PutMode") -> None:
+        """Waits as long as the bucket answers other requests, down to the slowest rate.
+
+        The library does not report an upload's progress. Raises TimeoutError.
+        """
+        upload = asyncio.ensure_future(
+            obstore.put_async(self._uploads, name, data, mode=mode, max_concurrency=2)
+        )
+        watch = asyncio.create_task(self._until_silent())
+        try:
+            limit = self.silence + len(data) / SLOWEST_UPLOAD
+            await asyncio.wait([upload, watch], timeout=limit, return_when=asyncio.FIRST_COMPLETED)
+            if not upload.done():
+                raise TimeoutError
+            upload.result()
+        finally:
+            upload.cancel()
+            watch.cancel()
+
+    async def _until_silent(self) -> None:
+        """Returns when the bucket has answered no request for `silence` seconds."""
+        with suppress(TimeoutError):
+            async with asyncio.timeout(self.silence) as limit:
+                while True:
+                    await asyncio.sleep(self.silence / 10)
+                    if await self._answers():
+                        limit.reschedule(asyncio.get_running_loop().time() + self.silence)
+
+    async def _answers(self) -> bool:
+        try:
+            with suppress(FileNotFoundError, PermissionDeniedError, UnauthenticatedError):
+                await obstore.head_async(self.store, PROBE)
+        except BaseError:
+            return False
+        return True
 
     async def clear(self, folder: str) -> None:
         with translate_s3_errors(validate_name(folder)):
@@ -241,6 +270,15 @@ class S3Blobs:
         return None
 
 
+def _open_bucket(url: str, options: "ClientConfig") -> S3Store:
+    """Retries briefly: the library's default would keep a person waiting for three minutes."""
+    return S3Store.from_url(
+        url,
+        client_options={"connect_timeout": "3s", "timeout": "3h", "allow_http": True, **options},
+        retry_config={"max_retries": 2, "retry_timeout": timedelta(seconds=10)},
+    )
+
+
 @contextmanager
 def translate_s3_errors(name: str) -> Iterator[None]:
     """Translates S3 errors: store unreachable, access denied, object missing."""
@@ -254,7 +292,7 @@ def translate_s3_errors(name: str) -> Iterator[None]:
     except (PermissionDeniedError, UnauthenticatedError) as error:
         log.error("storage_failed", error=type(error).__name__)
         raise Unavailable("storage_refused") from error
-    except BaseError as error:
+    except (BaseError, TimeoutError) as error:
         log.error("storage_failed", error=type(error).__name__)
         raise Unavailable("storage_away") from error
 

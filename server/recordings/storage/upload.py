@@ -33,7 +33,8 @@ CONCURRENT_UPLOADS = 4  # files on the way
 TIME_SLICE = (
     20.0  # seconds for one recording, and for all that have ended: running ones must not wait
 )
-UPLOAD_TIMEOUT = 120.0  # seconds for one file, there and back
+UPLOAD_TIMEOUT = 120.0  # seconds for one file, there and back, for each TIMEOUT_UNIT of its size
+TIMEOUT_UNIT = 512 * 1024  # bytes
 MANIFEST_UPLOAD_INTERVAL = 60.0  # seconds between two uploads of a manifest that grows
 log = structlog.get_logger()
 
@@ -136,7 +137,7 @@ async def _upload(store: Blobs, name: str, path: Path, sha256: str = "") -> bool
         return False
     digest = hashlib.sha256(data).hexdigest()
     try:
-        async with asyncio.timeout(UPLOAD_TIMEOUT):
+        async with asyncio.timeout(UPLOAD_TIMEOUT * max(1, len(data) / TIMEOUT_UNIT)):
             if await _stored_digest(store, name) == (sha256 or digest):
                 return True
             if sha256 and digest != sha256:
