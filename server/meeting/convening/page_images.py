@@ -6,16 +6,26 @@ A crash of the subprocess does not affect the server.
 import asyncio
 import json
 import sys
+from pathlib import Path
 
 import structlog
 
 from server.base.errors import BadInput, TooLarge, Unavailable
 from server.base.priority import lower_priority
-from server.meeting.convening import render_subprocess
+from server.meeting.convening import pictures, render_subprocess
 
-MAX_PDF = 50 * 1024 * 1024  # bytes, of all files of an attachment
+MAX_PDF = pictures.MAX_PDF  # bytes, of all files of an attachment
 RENDER_TIMEOUT = (
     600.0  # seconds of wall clock: beside a meeting the drawing is slow, and not broken
+)
+_LIMITS = {  # as the refusals state them; the others state the number of pages
+    "too_many_photos": render_subprocess.MAX_PHOTOS,
+    "picture_too_large": pictures.MAX_PIXELS // 10**6,
+}
+# Isolated mode ignores PYTHONPATH, so the child is told where this project is.
+_START = (
+    f"import sys; sys.path.insert(0, {str(Path(__file__).parents[3])!r}); "
+    f"from {render_subprocess.__name__} import main; main()"
 )
 log = structlog.get_logger()
 
@@ -36,14 +46,12 @@ async def render_attachment(files: list[bytes]) -> tuple[bytes, list[bytes]]:
     except ValueError:
         raise BadInput("pdf_broken") from None
     if "error" in verdict:
-        most = {"too_many_photos": render_subprocess.MAX_PHOTOS}.get(
-            verdict["error"], render_subprocess.MAX_PAGES
-        )
-        raise BadInput(verdict["error"], most=most)
-    made, *pictures = render_subprocess.unpack(rest) or [b""]
-    if len(pictures) != verdict["pages"]:
+        code = verdict["error"]
+        raise BadInput(code, most=_LIMITS.get(code, pictures.MAX_PAGES))
+    made, *pages = render_subprocess.unpack(rest) or [b""]
+    if len(pages) != verdict["pages"]:
         raise BadInput("pdf_broken")
-    return made or files[0], pictures
+    return made or files[0], pages
 
 
 async def _run(data: bytes) -> bytes:
@@ -52,7 +60,8 @@ async def _run(data: bytes) -> bytes:
         child = await asyncio.create_subprocess_exec(
             sys.executable,
             "-I",
-            render_subprocess.__file__,
+            "-c",
+            _START,
             stdin=asyncio.subprocess.PIPE,
             stdout=asyncio.subprocess.PIPE,
             stderr=asyncio.subprocess.DEVNULL,

@@ -5,8 +5,8 @@ photographs, which become the pages of a PDF. Standard output carries a line of 
 {"pages": n} or {"error": code}, then, framed in the same way, the PDF (empty if it is
 the uploaded one) and each page.
 
-The subprocess imports nothing from this project and sets its resource limits first,
-because a file may be crafted to exhaust or crash its reader.
+The subprocess imports only `pictures` from this project and sets its resource limits
+first, because a file may be crafted to exhaust or crash its reader.
 """
 
 import io
@@ -16,31 +16,24 @@ import sys
 from collections.abc import Iterable
 from functools import partial
 
-import pi_heif
 import pypdfium2
 import pypdfium2.raw
-from PIL import Image, ImageOps
+from PIL import Image
+
+from server.meeting.convening.pictures import MAX_PAGES, RejectedFile, pictures_to_pdf
 
 WIDTH = 780  # pixels: a phone's width at twice its density
 TALLEST = 4  # times the width; a longer page is drawn smaller, not cut
 MAX_BYTES = 60 * 1024  # of a page's picture
-MAX_PAGES = 200
 COLOURS = (16, 8, 4)  # for pages of text: sharp letters in half the bytes of a lossy picture
 QUALITIES = (70, 45, 25)  # for scans and photographs
 FLAT = 0.5  # share of one colour, the paper's, from which a page counts as text
 _OCTREE = Image.Quantize.FASTOCTREE  # keeps rare colours, a red stamp's, that median cut greys
 MEMORY = 1024**3  # bytes of address space
 CPU = 240  # seconds; 200 scanned pages take about 70
-MAX_PHOTOS = 30  # of one attachment; each takes 12 MB of memory
-PHOTO = 2339  # pixels on the longer side: an A4 page at 200 dots an inch
-PICTURES = ("JPEG", "PNG", "WEBP", "HEIF", "TIFF")
-A4 = (595, 842)  # points
+MAX_PHOTOS = 30  # files of one attachment
 # What Word, Excel and PowerPoint write: a ZIP archive now, an OLE file before 2007.
 OFFICE = (b"PK\x03\x04", b"\xd0\xcf\x11\xe0\xa1\xb1\x1a\xe1")
-
-
-class RejectedFile(Exception):
-    """The file is refused; the message is the code."""
 
 
 def set_resource_limits() -> None:
@@ -75,31 +68,14 @@ def is_pdf(data: bytes) -> bool:
 
 
 def photos_to_pdf(files: list[bytes]) -> bytes:
-    """A PDF with a page for each photograph, upright. Raises RejectedFile for what is none."""
+    """Raises RejectedFile unless all files are pictures."""
     if any(is_pdf(data) for data in files):
         raise RejectedFile("papers_mixed")
+    if any(data.startswith(OFFICE) for data in files):
+        raise RejectedFile("paper_office")
     if len(files) > MAX_PHOTOS:
         raise RejectedFile("too_many_photos")
-    pi_heif.register_heif_opener()
-    pages = []
-    for data in files:
-        try:
-            with Image.open(io.BytesIO(data), formats=PICTURES) as photo:
-                photo.thumbnail((PHOTO, PHOTO))
-                pages.append(ImageOps.exif_transpose(photo).convert("RGB"))
-        except (OSError, ValueError, SyntaxError, Image.DecompressionBombError):
-            raise RejectedFile("paper_office" if data.startswith(OFFICE) else "pdf_not") from None
-    out = io.BytesIO()
-    longest = max(max(page.size) for page in pages)
-    pages[0].save(
-        out,
-        "PDF",
-        save_all=True,
-        append_images=pages[1:],
-        quality=80,
-        resolution=72 * longest / A4[1],
-    )
-    return out.getvalue()
+    return pictures_to_pdf(files)
 
 
 def render_page(pdf: pypdfium2.PdfDocument, number: int) -> Image.Image:
@@ -180,6 +156,7 @@ TEXT, SCAN = 0, len(COLOURS)  # the first step for each kind of page
 
 def main() -> None:
     set_resource_limits()
+    Image.MAX_IMAGE_PIXELS = None  # `pictures` has its own limit, which a JPEG meets when reduced
     out = sys.stdout.buffer
     try:
         files = unpack(sys.stdin.buffer.read())
@@ -192,7 +169,3 @@ def main() -> None:
         return
     out.write(json.dumps({"pages": len(pictures)}).encode() + b"\n" + pack([made, *pictures]))
     out.flush()
-
-
-if __name__ == "__main__":
-    main()
