@@ -8,7 +8,7 @@ import hashlib
 import re
 from collections.abc import AsyncIterator, Callable
 from contextlib import asynccontextmanager
-from dataclasses import dataclass
+from dataclasses import dataclass, replace
 from typing import Any
 from urllib.parse import quote
 
@@ -20,6 +20,7 @@ from starlette.requests import Request
 from starlette.responses import Response
 
 from server.base.errors import BadInput, Conflict, NotFound
+from server.base.shortening import distinct_name
 from server.base.threads import in_thread_pool
 from server.base.user_text import one_line
 from server.http.call import Call
@@ -39,24 +40,25 @@ from server.session.log.state import State
 from server.store.accounts.rulings import rules_on
 from server.store.archive import disposals
 from server.store.attachment_blobs import file_blob, page_blob
-from server.store.blobs import BlobMissing
+from server.store.blobs import BlobMissing, translate_os_errors
 from server.store.database import Connection
 from server.store.meeting import convening as store
 from server.store.meeting.rows import CellSession, DocumentRow
 from voting.decision import Content
 
 MAX_DOCUMENTS = 60  # of one session
+MAX_NAME = 120  # characters
 # Drawing takes a whole core, which the meetings need, and the file some fifty megabytes of memory.
 _one_at_a_time = asyncio.Semaphore(1)
 WEBP = "image/webp"
-_SUFFIX = re.compile(r"\.(pdf|jpe?g|png|webp|hei[cf]|tiff?)$", re.IGNORECASE)
+_SUFFIX = re.compile(r"\.(pdf|jpe?g|png|webp|avif|hei[cf]|tiff?|bmp|gif)$", re.IGNORECASE)
 
 
 @dataclass(frozen=True, slots=True)
 class Upload:
     """What the form held, checked."""
 
-    name: str
+    name: str  # whole; it is shortened when it is listed
     files: list[UploadFile]  # on disk, beyond a megabyte
     item_id: str | None
     late_reason: str | None
@@ -70,7 +72,8 @@ async def parse_upload(request: Request) -> AsyncIterator[Upload]:
     """The files of a multipart form that make one attachment, and the fields beside them. Raises
     BadInput."""
     try:
-        form = await request.form(max_files=MAX_PHOTOS, max_fields=5)
+        with translate_os_errors():
+            form = await request.form(max_files=MAX_PHOTOS, max_fields=5)
     except (MultiPartException, HTTPException):
         raise BadInput("bad_upload") from None
     try:
@@ -99,7 +102,7 @@ def _validate_form(form: FormData) -> Upload:
     name = one_line((files[0].filename or "").replace("\\", "/").rpartition("/")[2])
     stem = _SUFFIX.sub("", name)
     return Upload(
-        name=stem.strip(" .")[:120] or "Tài liệu",
+        name=stem.strip(" .") or "Tài liệu",
         files=files,
         item_id=options.item_id,
         late_reason=late or None,
@@ -134,13 +137,13 @@ async def store_attachment(call: Call, upload: Upload) -> str:
         stays=False,
     )
 
-    def add(conn: Connection) -> None:
+    def add(conn: Connection, name: str) -> None:
         session = _require_place(conn, session_id, upload, call)
         for other in store.documents(conn, session_id, None):
             if (other.sha256, other.item_id) == (row.sha256, row.item_id):
                 raise Conflict("document_twice", name=other.name)
-        store.create_document(conn, row)
-        call.actor.audit(conn, "document.create", f"{upload.name} ({session.title})")
+        store.create_document(conn, replace(row, name=name))
+        call.actor.audit(conn, "document.create", f"{name} ({session.title})")
 
     def add_to_draft(conn: Connection) -> bool:
         """False when the session has been convened: then it enters the log as well."""
@@ -148,7 +151,8 @@ async def store_attachment(call: Call, upload: Upload) -> str:
             return False
         if upload.replaces:
             raise Conflict("not_convened")
-        add(conn)
+        taken = [other.name for other in store.documents(conn, session_id, None)]
+        add(conn, distinct_name(upload.name, taken, MAX_NAME))
         return True
 
     try:
@@ -171,7 +175,7 @@ async def _store(services: Services, document_id: str, files: list[bytes]) -> di
 
 
 async def _add_to_convened(
-    call: Call, upload: Upload, line: DocumentLine, add: Callable[[Connection], None]
+    call: Call, upload: Upload, line: DocumentLine, add: Callable[[Connection, str], None]
 ) -> None:
     """No attachment is shown unless its hash is in the log."""
     session_id, old = call.path["session_id"], None
@@ -181,6 +185,9 @@ async def _add_to_convened(
             raise NotFound()
 
     def decided(state: State, actor: str) -> Events:
+        nonlocal line
+        taken = [one.name for one in state.documents if one.id not in (line.id, upload.replaces)]
+        line = replace(line, name=distinct_name(upload.name, taken, MAX_NAME))
         return add_document(state, actor, line, upload.replaces, upload.reason)
 
     def beside(conn: Connection, state: State) -> None:
@@ -189,7 +196,7 @@ async def _add_to_convened(
             words = {"title": state.convened.title, "name": old.name, "reason": upload.reason}
             notice = SessionNotice("document_replaced", words)
             notify_summoned(conn, call.actor, session_id, notice)
-        add(conn)
+        add(conn, line.name)
 
     member_id = call.principal.member_id
     await call.services.session.change_convened(session_id, member_id, call.now, decided, beside)

@@ -7,6 +7,7 @@ from starlette.responses import Response
 from server.accounts.access import audit_log
 from server.base.errors import BadInput, Conflict, NotFound, Unavailable
 from server.base.model import Done, Model
+from server.base.shortening import shorten_name
 from server.base.threads import in_thread_pool
 from server.base.user_text import one_line
 from server.federation.committee import dossiers
@@ -112,7 +113,9 @@ async def _logged_attachments(services: CoreServices, report: InboxRow) -> list[
         found = attachments_of(await in_thread_pool(read_log, lines_of(log), Findings())).values()
         return [
             ReportedPaper(
-                name=one_line(one["name"])[:120], pages=one["pages"], sha256=one["sha256"]
+                name=shorten_name(one_line(one["name"]), 120),
+                pages=one["pages"],
+                sha256=one["sha256"],
             )
             for one in list(found)[:MAX_DOCUMENTS]
         ]

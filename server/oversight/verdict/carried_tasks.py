@@ -7,6 +7,7 @@ most in the score.
 from collections.abc import Iterator, Sequence
 from dataclasses import dataclass, field
 
+from server.base.shortening import shorten
 from server.base.texts import say
 from server.verify.chain import VerifiedEntry
 from server.verify.findings import Finding
@@ -60,7 +61,7 @@ def check_carried_tasks(log: Log, earlier: Sequence[Log]) -> Iterator[Finding]:
             changed.append(task.text)
     for how, texts in (("dropped", dropped), ("changed", changed), ("unfounded", unfounded)):
         if texts:
-            named = "; ".join(f"“{text[:MAX_QUOTED]}”" for text in texts[:MAX_LISTED])
+            named = "; ".join(f"“{shorten(text, MAX_QUOTED)}”" for text in texts[:MAX_LISTED])
             yield Finding("unchecked", say(f"portal.carried.{how}", count=len(texts), tasks=named))
 
 

@@ -11,6 +11,7 @@ from dataclasses import dataclass, replace
 from datetime import timedelta
 from itertools import pairwise
 
+from server.base.shortening import shorten
 from server.base.texts import say
 from server.base.times import VIETNAM
 from server.recordings.models import Recording, SegmentListed, TimelineMark, TrackListed
@@ -195,8 +196,7 @@ def _stamp(ms: int) -> str:
 
 def _line(text: str, most: int) -> str:
     """ffmpeg has no escape for a backslash that holds in subtitles or at the end of a line."""
-    line = " ".join(text.replace("\\", "＼").split())
-    return line if len(line) <= most else line[: most - 1] + "…"
+    return shorten(" ".join(text.replace("\\", "＼").split()), most)
 
 
 def _metadata(text: str) -> str:

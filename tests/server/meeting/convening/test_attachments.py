@@ -75,12 +75,30 @@ async def test_a_document_belongs_to_its_session_alone(cell: Cell, pdf: Make) ->
         ("../../etc/passwd", "passwd"),
         ("a\x00b\u202egpj.pdf", "a bgpj"),
         (".pdf", "Tài liệu"),
-        ("x" * 300 + ".pdf", "x" * 120),
+        ("x" * 300 + ".pdf", "x" * 79 + "…" + "x" * 40),
     ],
 )
 async def test_the_name_is_only_a_name(cell: Cell, pdf: Make, filename: str, name: str) -> None:
     session = await cell.draft()
     assert (await cell.upload(session.id, pdf(1), filename=filename)).name == name
+
+
+async def test_long_names_keep_their_end_and_no_two_are_the_same(cell: Cell, pdf: Make) -> None:
+    session, start = await cell.draft(), "Báo cáo kết quả thực hiện nghị quyết " * 5
+    files = [f"{start}Phụ lục 1.pdf", f"{start}Phụ lục 2.pdf", f"{start}Phụ lục 2.pdf", "Scan.pdf"]
+    names = [
+        (await cell.upload(session.id, pdf(pages), filename=file)).name
+        for pages, file in enumerate(files, 1)
+    ]
+    for name, end in zip(names, ("Phụ lục 1", "Phụ lục 2", "Phụ lục 2 (2)"), strict=False):
+        assert (name[:15], name[-len(end) :], name.count("…")) == ("Báo cáo kết quả", end, 1)
+        assert len(name) <= 120
+        assert set(name.removesuffix(end).replace("…", "").split()) <= set(start.split())
+    await cell.desk("POST", SESSION + "/convene", session_id=session.id)
+    second = await cell.upload(session.id, pdf(5), filename="scan.pdf")
+    assert second.name == "scan (2)"
+    state = await cell.desk.services.session.state(session.id)
+    assert sorted(one.name for one in state.documents) == sorted([*names, "scan (2)"])
 
 
 async def test_what_is_refused_leaves_nothing_behind(cell: Cell, pdf: Make) -> None:
