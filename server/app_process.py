@@ -9,6 +9,7 @@ import uvicorn
 from starlette.types import ASGIApp
 
 from server.app import create_app
+from server.base.scratch import redirect_temporary_files
 from server.config import Config
 from server.http.services import Services
 from server.meeting.live.service import session_service
@@ -76,6 +77,7 @@ def run_app(config: Config) -> None:
     signal.signal(signal.SIGTERM, lambda *_: sys.exit(0))
     gc.freeze()  # scanning all imported objects would stall every session for a while
     gc.set_threshold(GC_THRESHOLD)
-    server.run()
+    with redirect_temporary_files(config.data_dir):
+        server.run()
     if not server.started:
         raise SystemExit(3)

@@ -17,6 +17,7 @@ from server.accounts.messages.sender import send_due
 from server.archive.disposal_job import dispose_due
 from server.archive.fixity_job import CHECK_REQUESTED_KEY, run_due_fixity_checks
 from server.base.probe_state import ProbeState
+from server.base.scratch import redirect_temporary_files
 from server.config import Config
 from server.documents.issuing.reminders import send_due_reminders
 from server.federation.cell.app_client import AppClient
@@ -50,7 +51,8 @@ log = structlog.get_logger()
 
 def run(config: Config) -> None:
     """Works until SIGTERM or SIGINT, then finishes within seconds."""
-    asyncio.run(_until_signal(config))
+    with redirect_temporary_files(config.data_dir):
+        asyncio.run(_until_signal(config))
 
 
 async def _until_signal(config: Config) -> None:

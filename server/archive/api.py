@@ -22,7 +22,7 @@ from server.base.times import VIETNAM, date_vi
 from server.base.user_text import one_line
 from server.federation.committee.dossiers import access_dossier
 from server.http.call import Call
-from server.http.files import zip_response
+from server.http.files import ZipResponse
 from server.oversight.desk.sheets import SHEET_FORMATS, Value, as_xlsx
 from server.oversight.exports.downloads import record_download, wants_recording
 from server.recordings.keys.session_keys import is_cell
@@ -91,7 +91,7 @@ async def download_dossier(call: Call) -> Response:
     row = await _received_dossier(call)
     with_recording = await record_download(call)
     held = await load_dossier_source(call.services, call.path["session_id"], row, call.now)
-    return zip_response(await write_dossier(held, with_recording), f"ho-so-{held.session}")
+    return ZipResponse(await write_dossier(held, with_recording), f"ho-so-{held.session}")
 
 
 async def download_filing_package(call: Call) -> Response:

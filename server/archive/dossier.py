@@ -2,16 +2,15 @@
 
 import asyncio
 import json
-import tempfile
 import zipfile
 from collections.abc import AsyncIterator, Sequence
 from datetime import datetime
-from pathlib import Path
-from typing import Any
+from typing import Any, BinaryIO
 
 from server.archive.bagit import Bag
 from server.archive.metadata import metadata_of, session_times
 from server.base.errors import Unavailable
+from server.base.scratch import scratch_file
 from server.base.threads import in_thread_pool
 from server.base.times import VIETNAM, to_text
 from server.documents.issuing.files import issued_files
@@ -158,36 +157,34 @@ async def load_dossier_source(
 ) -> DossierSource:
     """Raises NotFound or Unavailable."""
     if row is None:
-        path = await of_cell.write_export(services, session_id, now, with_recording=False)
+        export = await of_cell.write_export(services, session_id, now, with_recording=False)
     else:
-        path = await of_committee.export(services, row, with_recording=False)
-    return await in_thread_pool(lambda: DossierSource(services, row, _taken_from(path), now))
+        export = await of_committee.export(services, row, with_recording=False)
+    return await in_thread_pool(lambda: DossierSource(services, row, _taken_from(export), now))
 
 
-def _taken_from(path: Path) -> dict[str, bytes]:
-    try:
-        with zipfile.ZipFile(path) as file:
-            return {n: file.read(n) for n in file.namelist() if not n.startswith(FOLDER)}
-    finally:
-        path.unlink()
+def _taken_from(export: BinaryIO) -> dict[str, bytes]:
+    with export, zipfile.ZipFile(export) as file:
+        return {n: file.read(n) for n in file.namelist() if not n.startswith(FOLDER)}
 
 
-async def write_dossier(held: DossierSource, with_recording: bool) -> Path:
-    """To a temporary file, which the caller removes. Raises Unavailable."""
-    with translate_os_errors(), tempfile.NamedTemporaryFile(suffix=".zip", delete=False) as target:
-        try:
-            with zipfile.ZipFile(target, "w") as archive:
-                await _fill(Bag(archive, f"ho-so-{held.session}"), held, with_recording)
-        except BaseException:
-            await asyncio.to_thread(Path(target.name).unlink)
-            raise
-    return Path(target.name)
+async def write_dossier(held: DossierSource, with_recording: bool) -> BinaryIO:
+    """To a scratch file, which the caller closes. Raises Unavailable."""
+    with (
+        translate_os_errors(),
+        scratch_file(held.services.config.data_dir) as file,
+        zipfile.ZipFile(file, "w") as archive,
+    ):
+        await _fill(Bag(archive, f"ho-so-{held.session}"), held, with_recording)
+    return file
 
 
 async def _fill(bag: Bag, held: DossierSource, with_recording: bool) -> None:
     metadata, keys, absent = await held.metadata(), held.services.keys, []
     bag.add(parts.METADATA, canonical_bytes(metadata))
     async for name, content in held.parts(with_recording):
+        if with_recording:
+            of_cell.require_room(held.services)
         if isinstance(content, dict):
             absent.append({"part": name, **content})
         else:

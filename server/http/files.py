@@ -1,10 +1,15 @@
 """HTTP responses for documents and ZIP files."""
 
-from pathlib import Path
+import asyncio
+import os
+from collections.abc import AsyncIterator
+from typing import BinaryIO
+from urllib.parse import quote
 
-from starlette.background import BackgroundTask
-from starlette.responses import FileResponse, Response
+from starlette.responses import Response, StreamingResponse
+from starlette.types import Receive, Scope, Send
 
+CHUNK = 256 * 1024  # bytes
 TYPES = {
     "json": "application/json",
     "html": "text/html; charset=utf-8",
@@ -14,15 +19,26 @@ TYPES = {
 }
 
 
-def zip_response(path: Path, session_id: str) -> Response:
-    """An export, whose file is removed once it has gone out."""
-    return FileResponse(
-        path,
-        media_type="application/zip",
-        filename=f"{session_id}.zip",
-        headers={"Cache-Control": "no-store"},
-        background=BackgroundTask(path.unlink, missing_ok=True),
-    )
+class ZipResponse(StreamingResponse):
+    """Sends a scratch file and closes it, also if the download is broken off."""
+
+    def __init__(self, file: BinaryIO, name: str) -> None:
+        self._file = file
+        headers = {
+            "Cache-Control": "no-store",
+            "Content-Disposition": f'attachment; filename="{quote(name)}.zip"',
+            "Content-Length": str(file.seek(0, os.SEEK_END)),
+        }
+        super().__init__(self._chunks(), headers=headers, media_type="application/zip")
+
+    async def _chunks(self) -> AsyncIterator[bytes]:
+        self._file.seek(0)
+        while chunk := await asyncio.to_thread(self._file.read, CHUNK):
+            yield chunk
+
+    async def __call__(self, scope: Scope, receive: Receive, send: Send) -> None:
+        with self._file:
+            await super().__call__(scope, receive, send)
 
 
 def file_response(name: str, data: bytes) -> Response:

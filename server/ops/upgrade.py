@@ -1,10 +1,10 @@
 """Upgrades the database to this program's version, and rolls an upgrade back."""
 
-import tempfile
 from contextlib import closing
 from datetime import UTC, datetime
 from pathlib import Path
 
+from server.base.scratch import scratch_folder
 from server.base.texts import say
 from server.base.times import date_vi
 from server.config import Config
@@ -87,8 +87,8 @@ def roll_back_upgrade(config: Config, *, at_once: bool = False) -> str:
 
 def _save_database_copy(config: Config, folder: Path) -> Path:
     """Copy the database to the folder. The previous copy stays until this one is complete."""
-    with tempfile.TemporaryDirectory(dir=config.data_dir, prefix=".copying-") as work:
-        copy = copy_database(config, Path(work))
+    with scratch_folder(config.data_dir) as work:
+        copy = copy_database(config, work)
         schema_version_of(copy)
         folder.mkdir(mode=0o700, exist_ok=True)
         return copy.replace(folder / copy.name)

@@ -13,7 +13,6 @@ import json
 import os
 import shutil
 import tarfile
-import tempfile
 from collections.abc import Iterator
 from contextlib import closing, suppress
 from datetime import UTC, datetime
@@ -23,6 +22,7 @@ from urllib.parse import unquote, urlsplit
 from server.base.command_errors import explain_error
 from server.base.keys import FILES
 from server.base.machine import start_command
+from server.base.scratch import scratch_folder
 from server.base.texts import say
 from server.config import Config
 from server.documents.signatures.trust_files import FILE_SUFFIXES
@@ -62,8 +62,8 @@ def make_backup(
     part = target.with_name(f".{target.name}.part")
     listed: dict[str, str] = {}
     try:
-        with tempfile.TemporaryDirectory(dir=config.data_dir) as work:
-            database = copy_database(config, Path(work))
+        with scratch_folder(config.data_dir) as work:
+            database = copy_database(config, work)
             with tarfile.open(part, "w") as archive:
                 _add(archive, f"database/{database.name}", database, listed)
                 for name, path in files(config):
@@ -138,11 +138,11 @@ def _mark(config: Config, made_at: datetime) -> None:
         database.write_blocking(receipts.begin_series, made_at, datetime.now(UTC))
 
 
-def check_backup(source: Path, passphrase_file: Path | None, scratch: Path) -> None:
-    """Restores the database into `scratch` and reads all else. Raises BackupFailed."""
-    with open_archive(source) as archive, tempfile.TemporaryDirectory(dir=scratch) as work:
+def check_backup(source: Path, passphrase_file: Path | None, data_dir: Path) -> None:
+    """Restores the database into scratch space and reads all else. Raises BackupFailed."""
+    with open_archive(source) as archive, scratch_folder(data_dir) as work:
         for name, digest in archive.listed.items():
-            path = Path(work) / Path(name).name
+            path = work / Path(name).name
             with archive.file(name) as file:
                 aside = name.startswith("database/") or name == KEYS
                 found = write_file(path, file) if aside else file_sha256(file)

@@ -88,7 +88,7 @@ class _Series:
         target = self.folder / (second if (self.folder / first).exists() else first)
         message = make_backup(config, target, passphrase, pool)
         try:
-            check_backup(target, passphrase, pool.folder)
+            check_backup(target, passphrase, config.data_dir)
         except BaseException:
             target.unlink()
             raise

@@ -6,7 +6,7 @@ from server.accounts.access import audit_log
 from server.base.errors import NotFound
 from server.documents.reports.bundle import FORMS, KINDS
 from server.http.call import Call
-from server.http.files import file_response, zip_response
+from server.http.files import ZipResponse, file_response
 from server.oversight.exports.cell import write_export
 from server.oversight.exports.downloads import record_download
 from server.store.blobs import BlobMissing
@@ -37,6 +37,6 @@ async def export_session(call: Call) -> Response:
     """
     session_id = call.path["session_id"]
     with_recording = await record_download(call)
-    return zip_response(
+    return ZipResponse(
         await write_export(call.services, session_id, call.now, with_recording), session_id
     )

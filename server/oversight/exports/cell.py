@@ -1,24 +1,26 @@
 """Exports a session as one ZIP file with everything that `chibo verify` needs."""
 
 import asyncio
-import tempfile
+import shutil
 import zipfile
-from collections.abc import Mapping, Sequence
+from collections.abc import Sequence
 from dataclasses import asdict
 from datetime import datetime
-from pathlib import Path
-from typing import Any
+from typing import Any, BinaryIO
 
+from server.base.errors import Unavailable
 from server.base.json_lines import json_lines
+from server.base.scratch import scratch_file
 from server.base.threads import in_long_task_pool
 from server.base.times import to_text
 from server.federation.cell.reports import package_blob
 from server.http.services import Services
 from server.recordings.playback.export import recording_files
 from server.recordings.statements import enrolled_key
+from server.recordings.storage.committee_copies import DISK_RESERVE
 from server.session.log.chain import Entry
 from server.session.view.signed import sign_head
-from server.store.blobs import BlobMissing
+from server.store.blobs import BlobMissing, translate_os_errors
 from server.store.database import Connection
 from server.store.federation import peer_keys
 from server.store.meeting import events as event_store
@@ -32,8 +34,8 @@ EPOCH = (1980, 1, 1, 0, 0, 0)  # the earliest time a ZIP can hold, so that files
 
 async def write_export(
     services: Services, session_id: str, now: datetime, with_recording: bool
-) -> Path:
-    """Writes the export to a temporary file, which the caller removes.
+) -> BinaryIO:
+    """Writes the export to a scratch file, which the caller closes.
 
     Raises NotFound for a session without a log. The recording's manifest is always included, its
     segments only when asked for: they may be gigabytes.
@@ -58,7 +60,7 @@ async def write_export(
     keys = await services.database.read(_keys, services)
     report = await _report(services, entries)
 
-    def write() -> Path:
+    def write(archive: zipfile.ZipFile) -> None:
         files = {
             "export.json": canonical_bytes(about),
             "keys.json": canonical_bytes(keys),
@@ -66,16 +68,17 @@ async def write_export(
             "statements.jsonl": json_lines(_statement(row) for row in statements),
             **({"report.zip": report} if report else {}),
         }
-        return _write(files)
+        for name, data in files.items():
+            archive.writestr(zipfile.ZipInfo(name, EPOCH), data, zipfile.ZIP_DEFLATED)
 
-    path = await in_long_task_pool(write)
-    try:
-        with zipfile.ZipFile(path, "a") as archive:
-            await add_recording(archive, services, session_id, with_recording)
-    except BaseException:
-        path.unlink()
-        raise
-    return path
+    with (
+        translate_os_errors(),
+        scratch_file(services.config.data_dir) as file,
+        zipfile.ZipFile(file, "w") as archive,
+    ):
+        await in_long_task_pool(write, archive)
+        await add_recording(archive, services, session_id, with_recording)
+    return file
 
 
 async def add_recording(
@@ -83,8 +86,16 @@ async def add_recording(
 ) -> None:
     """Media does not compress, and is stored as it is."""
     async for name, data in recording_files(services, session_id, with_segments):
+        if with_segments:
+            require_room(services)
         how = zipfile.ZIP_STORED if ".webm" in name else zipfile.ZIP_DEFLATED
         await asyncio.to_thread(archive.writestr, zipfile.ZipInfo(name, EPOCH), data, how)
+
+
+def require_room(services: Services) -> None:
+    """A download with its recording must not fill the disk that sessions are recorded to."""
+    if shutil.disk_usage(services.config.data_dir).free < DISK_RESERVE:
+        raise Unavailable("disk_full")
 
 
 def _keys(conn: Connection, services: Services) -> dict[str, Any]:
@@ -126,13 +137,3 @@ def _statement(row: CheckpointRow) -> dict[str, Any]:
         "signature": row.signature,
         "body": row.body,
     }
-
-
-def _write(files: Mapping[str, bytes]) -> Path:
-    with (
-        tempfile.NamedTemporaryFile(suffix=".zip", delete=False) as target,
-        zipfile.ZipFile(target, "w", zipfile.ZIP_DEFLATED, compresslevel=6) as archive,
-    ):
-        for name, data in files.items():
-            archive.writestr(zipfile.ZipInfo(name, EPOCH), data, zipfile.ZIP_DEFLATED)
-    return Path(target.name)

@@ -7,26 +7,25 @@ not needed.
 import asyncio
 import io
 import json
-import os
-import tempfile
 import zipfile
-from pathlib import Path
+from typing import BinaryIO
 
 from server.base.errors import Unavailable
+from server.base.scratch import scratch_file
 from server.base.threads import in_thread_pool
 from server.documents.reports.bundle import LOG, unpack_report
 from server.http.services import Services
 from server.oversight.exports.cell import EPOCH, add_recording
 from server.recordings.committee.key_escrow import load_recorder_statements
-from server.store.blobs import BlobMissing
+from server.store.blobs import BlobMissing, translate_os_errors
 from server.store.federation.rows import ReceivedReport
 from server.verify.recordings import STATEMENTS
 from server.verify.reports import PACKAGE, SIGNATURE
 from voting.signing import canonical_bytes, to_base64url
 
 
-async def export(services: Services, row: ReceivedReport, with_recording: bool) -> Path:
-    """Writes it to a temporary file, which the caller removes. Raises Unavailable."""
+async def export(services: Services, row: ReceivedReport, with_recording: bool) -> BinaryIO:
+    """Writes it to a scratch file, which the caller closes. Raises Unavailable."""
     try:
         data = await services.blobs.get(row.blob)
     except BlobMissing:
@@ -34,19 +33,18 @@ async def export(services: Services, row: ReceivedReport, with_recording: bool) 
     package = await in_thread_pool(unpack_report, data)
     statements, recorder = await load_recorder_statements(services, row.session_id)
     keys = _keys(services, data) | {"recorder": recorder}
-    with tempfile.NamedTemporaryFile(suffix=".zip", delete=False) as target:
-        try:
-            with zipfile.ZipFile(target, "w") as archive:
-                _write(archive, "keys.json", canonical_bytes(keys))
-                if statements:
-                    await asyncio.to_thread(_write, archive, STATEMENTS, statements)
-                await asyncio.to_thread(_write, archive, LOG, package.files[LOG])
-                await asyncio.to_thread(_write, archive, PACKAGE, data)
-                await add_recording(archive, services, row.session_id, with_recording)
-        except BaseException:
-            await asyncio.to_thread(os.unlink, target.name)
-            raise
-    return Path(target.name)
+    with (
+        translate_os_errors(),
+        scratch_file(services.config.data_dir) as file,
+        zipfile.ZipFile(file, "w") as archive,
+    ):
+        _write(archive, "keys.json", canonical_bytes(keys))
+        if statements:
+            await asyncio.to_thread(_write, archive, STATEMENTS, statements)
+        await asyncio.to_thread(_write, archive, LOG, package.files[LOG])
+        await asyncio.to_thread(_write, archive, PACKAGE, data)
+        await add_recording(archive, services, row.session_id, with_recording)
+    return file
 
 
 def _write(archive: zipfile.ZipFile, name: str, data: bytes) -> None:

@@ -19,7 +19,7 @@ from server.federation.protocol.models import (
     WantedFiles,
 )
 from server.http.call import Call
-from server.http.files import file_response, zip_response
+from server.http.files import ZipResponse, file_response
 from server.oversight.exports.committee import export
 from server.oversight.exports.downloads import record_download
 from server.oversight.portal import live_board
@@ -131,8 +131,8 @@ async def export_dossier(call: Call) -> Response:
     """
     row = await dossiers.access_dossier(call)
     with_recording = await record_download(call)
-    path = await export(call.services, row, with_recording)
-    return zip_response(path, row.session_id)
+    file = await export(call.services, row, with_recording)
+    return ZipResponse(file, row.session_id)
 
 
 async def list_requested_recordings(call: Call) -> RecordingsWanted:

@@ -13,6 +13,7 @@ from pathlib import Path
 import structlog
 
 from server.base.errors import Conflict, Refused, Unavailable
+from server.base.scratch import scratch_folder
 from server.base.threads import in_long_task_pool, in_thread_pool, to_thread_uninterrupted
 from server.base.times import to_text
 from server.recordings.films import render
@@ -29,8 +30,10 @@ log = structlog.get_logger()
 
 
 class FilmRenderJob:
-    def __init__(self, services: CoreServices, row: FilmRow, folder: Path) -> None:
-        self.services, self.row, self.folder = services, row, folder
+    folder: Path  # holds the only plaintext copy of an encrypted recording, during `run`
+
+    def __init__(self, services: CoreServices, row: FilmRow) -> None:
+        self.services, self.row = services, row
         self.session, self.kind = row.session_id, row.kind
         self.left_out = set[str]()
 
@@ -38,7 +41,8 @@ class FilmRenderJob:
         """Render the film. A failure stops it with a message and blocks no other film."""
         failed = {"state": "stopped", "why": Conflict("film_failed").message}
         try:
-            with translate_os_errors():
+            with translate_os_errors(), scratch_folder(self.services.config.data_dir) as folder:
+                self.folder = folder
                 await self._make()
         except Refused as refusal:
             await self._update_row(failed | {"why": refusal.message})
@@ -49,7 +53,6 @@ class FilmRenderJob:
             await self._update_row(failed)
 
     async def _make(self) -> None:
-        await to_thread_uninterrupted(self.folder.mkdir, 0o700, parents=True)
         footage, done = await load_footage(self.services, self.session), 0
         source, parts = footage.manifest_line["hash"], footage.script.parts
         if source == self.row.source:

@@ -1,7 +1,6 @@
 """Worker job that renders the requested films, one at a time."""
 
 import asyncio
-import shutil
 from datetime import datetime
 
 from server.store.core import CoreServices
@@ -9,16 +8,13 @@ from server.store.recordings import films as store
 from server.store.recordings.rows import FilmRow
 
 POLL_INTERVAL = 0.5  # seconds; ffmpeg ends this soon after somebody has stopped the film
-FOLDER = "film-work"  # the only plaintext copy of an encrypted recording, while ffmpeg runs
 
 
 async def render_next_film(services: CoreServices) -> datetime | None:
     """Render the first queued film until it is done or stopped.
 
-    Files left by a killed worker are deleted first. After a film it is due again at once.
+    After a film it is due again at once.
     """
-    folder = services.config.data_dir / FOLDER
-    await asyncio.to_thread(shutil.rmtree, folder, ignore_errors=True)
     row = await services.database.read(store.next_queued)
     if row is None:
         return None
@@ -26,14 +22,13 @@ async def render_next_film(services: CoreServices) -> datetime | None:
         FilmRenderJob,  # which a worker need not wait for as it starts
     )
 
-    work = asyncio.create_task(FilmRenderJob(services, row, folder).run())
+    work = asyncio.create_task(FilmRenderJob(services, row).run())
     try:
         while not work.done() and await _is_still_wanted(services, row):
             await asyncio.wait([work], timeout=POLL_INTERVAL)
     finally:
         work.cancel()
         await asyncio.gather(work, return_exceptions=True)
-        await asyncio.to_thread(shutil.rmtree, folder, ignore_errors=True)
     return services.clock()
 
 

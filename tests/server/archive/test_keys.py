@@ -18,7 +18,10 @@ from tests.server.federation.test_rotation import keys, new_unsigned_key, tell
 async def verdict_of(side: Installation, *known: Installation) -> DossierVerdict:
     row = await side.services.database.read(peers.received, SESSION)
     held = await load_dossier_source(side.services, SESSION, row, datetime.now(UTC))
-    path = await write_dossier(held, with_recording=False)
+    path = side.config.data_dir / "dossier.zip"
+    with await write_dossier(held, with_recording=False) as file:
+        file.seek(0)
+        path.write_bytes(file.read())
     try:
         return verify_dossier(path, Means(known=[fingerprint(keys(s).seal.public) for s in known]))
     finally:

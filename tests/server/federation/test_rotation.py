@@ -331,7 +331,10 @@ async def test_an_old_session_still_verifies_after_the_change(
     meeting.voted(p01="approve", p02="approve", p03="approve").to_close()
     await cell_side.hold(meeting)
     await change_key(cell_side)
-    path = await write_export(cell_side.services, SESSION, NOW, with_recording=False)
+    path = tmp_path / "export.zip"
+    with await write_export(cell_side.services, SESSION, NOW, with_recording=False) as file:
+        file.seek(0)
+        path.write_bytes(file.read())
     findings = verify(path)
     assert findings.first_break is None
     assert any("đã đổi khóa 1 lần" in one.sentence for one in findings.found)

@@ -99,7 +99,7 @@ def test_an_upgrade_on_a_full_disk_leaves_no_copy_that_could_be_put_back(
     assert "Không có bản trước khi nâng cấp" in capsys.readouterr().err
     assert version(database) == "0008"
     database.close()
-    assert not list(config.data_dir.glob(".copying-*"))
+    assert not list(config.data_dir.glob("scratch/*/files"))
 
 
 def test_a_copy_that_is_no_database_of_ours_is_never_put_back(

@@ -9,7 +9,7 @@ from typing import Any
 import httpx
 import pytest
 
-from server.recordings.films.queue import FOLDER, render_next_film
+from server.recordings.films.queue import render_next_film
 from server.store.recordings import films
 from tests.server.federation.installations import SESSION, ok, until
 from tests.server.oversight.portal.test_handover import OFFICER, Pair, handed_over, reported
@@ -67,7 +67,7 @@ async def test_the_committee_makes_it_without_the_cell_and_goes_on_where_it_stop
         assert (stopped["state"], stopped["why"]) == ("stopped", "")
         assert 0 < stopped["percent"] < 100
         assert (await officer.get(url)).json()["code"] == "film_not_made"
-        assert not (data / FOLDER).exists()
+        assert not list((data / "scratch").glob("*/files"))
 
         assert ok(await officer.post(url))["films"][0]["percent"] == stopped["percent"]
         await render_next_film(committee.services)
