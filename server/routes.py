@@ -43,7 +43,7 @@ from server.http.rate_limits import (
 )
 from server.http.routing import Route, Who
 from server.meeting.convening import api as convening
-from server.meeting.convening import changes, copying
+from server.meeting.convening import changes, copying, resend
 from server.meeting.convening import models as c
 from server.meeting.convening.page_images import MAX_PDF
 from server.meeting.followup import api as followup
@@ -168,6 +168,7 @@ ROUTES: list[Route] = [
     Route("GET", "/api/sessions/{session_id}/documents/{document_id}/file", None, None, Who.PARTICIPANT, convening.download_document),
     Route("POST", "/api/sessions/{session_id}/documents/{document_id}/read", c.ReadBody, Done, Who.PARTICIPANT, convening.mark_read),
     Route("POST", "/api/sessions/{session_id}/convene", None, c.SessionDetail, Who.SESSION_LEADER, convening.convene),
+    Route("POST", "/api/sessions/{session_id}/resend", resend.ResendBody, Done, Who.SESSION_LEADER, resend.resend),
     Route("POST", "/api/sessions/{session_id}/reschedule", c.RescheduleBody, c.SessionDetail, Who.SESSION_LEADER, changes.reschedule),
     Route("POST", "/api/sessions/{session_id}/cancel", c.ReasonBody, c.SessionDetail, Who.SESSION_LEADER, changes.cancel),
     Route("POST", "/api/sessions/{session_id}/copy", c.CopyBody, c.SessionDetail, Who.SESSION_LEADER, copying.copy_session, rate=HEAVY_RATE),

@@ -60,6 +60,7 @@ class HealthStatus:
     damaged: int = 0  # sessions with stored data that was found damaged
     waiting_since: datetime | None = None  # the oldest undelivered message
     unsendable: int = 0  # outbox messages that fail because of a fault on this side
+    failing_channels: Mapping[str, str] = field(default_factory=dict)  # why, by email or sms
     committee_away: datetime | None = None  # since when it countersigns nothing of a session
     history_differs: bool = False  # it holds different entries of a session than we send
     older_committees: tuple[str, ...] = ()  # that cannot judge all that this release writes
@@ -139,6 +140,8 @@ def _non_urgent_alarms(seen: HealthStatus, now: datetime) -> list[Alarm]:
         found.append(Alarm("report_waiting", params={"since": seen.waiting_since}))
     if seen.unsendable:
         found.append(Alarm("outbox_fault"))
+    for way, problem in seen.failing_channels.items():
+        found.append(Alarm(f"{way}_failing", params={"problem": problem}))
     if seen.committee_away and now - seen.committee_away > UNWITNESSED:
         found.append(Alarm("committee_away", params={"since": seen.committee_away}))
     if seen.history_differs:

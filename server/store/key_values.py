@@ -16,7 +16,8 @@ from server.store.tables.main import session, upkeep
 # original is off), `audit_key` (the committee's), `upload_waits` (the recording store refuses
 # uploads), `scribe` (the recogniser's last heartbeat), `overloaded` (when video last had to be
 # recorded at a lower resolution), `history_differs` (the committee holds different entries of a
-# session), `formats/<peer id>` (the formats that this peer can verify).
+# session), `formats/<peer id>` (the formats that this peer can verify), `failing/<channel>` (the
+# last failures of e-mail or SMS).
 
 _GET = select(upkeep).where(upkeep.c.name == bindparam("key"))
 

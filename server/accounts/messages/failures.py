@@ -1,13 +1,16 @@
-"""The error for a message that could not be sent."""
+"""The error for a message that was not sent, or may not have been."""
 
-from server.base.texts import say
+from server.base.texts import catalogue, say
+
+# Failures that no change of the mail server, the gateway or their settings would cure, and
+# channels that the administrator has chosen not to use.
+_NOT_A_FAULT = ("mail_address", "mail_later", "email_unset", "sms_unset")
 
 
 class NotSent(Exception):
     """Prints as the sentence `outgoing.error.<code>`.
 
-    `personal`: it is about this person or message, and others can still be sent. `final`: trying
-    this one again is no use.
+    `personal`: other messages can still be sent. `final`: trying this one again is no use.
     """
 
     def __init__(
@@ -15,3 +18,22 @@ class NotSent(Exception):
     ) -> None:
         super().__init__(say(f"outgoing.error.{code}", **words))
         self.code, self.personal, self.final = code, personal, final
+
+    @property
+    def concerns_administrator(self) -> bool:
+        return self.code not in _NOT_A_FAULT
+
+    def with_remedy(self) -> str:
+        """The cause as the secretary reads it, and the step that only an administrator can take."""
+        code = f"remedy.{self.code}"
+        return f"{self} {say(code if code in catalogue() else 'remedy.other')}"
+
+
+class Unconfirmed(NotSent):
+    """The message was handed over, and the answer was missing or not recognised.
+
+    It may have been delivered and charged, so only a person decides to send it again.
+    """
+
+    def __init__(self, code: str, **words: str) -> None:
+        super().__init__(code, personal=True, final=True, **words)

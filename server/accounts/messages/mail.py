@@ -16,7 +16,7 @@ from email.policy import SMTP
 from email.utils import format_datetime, localtime, make_msgid
 from typing import Self
 
-from server.accounts.messages.failures import NotSent
+from server.accounts.messages.failures import NotSent, Unconfirmed
 from server.base.settings.messages import MailServer
 
 ANSWER = 20.0  # seconds that one answer may take
@@ -24,6 +24,18 @@ EACH = 20  # messages on one connection; servers end longer ones
 POLICY = SMTP.clone(cte_type="7bit")  # not every server on the way takes 8BITMIME
 # Providers answer an allowance that is used up with 5xx, each under a status of its own.
 _USED_UP = re.compile(r"quota|limit|exceed|too many|try again| 5\.4\.5", re.IGNORECASE)
+# Many servers refuse a missing login with a bare 550, so the words decide whose fault it is.
+_NO_SUCH_ADDRESS = re.compile(
+    r" [45]\.(1\.(1|2|3|6|10)|2\.1) |no such|unroute?able|not our customer"
+    r"|(unknown|invalid|bad) (user|recipient|mailbox|address|local)"
+    r"|(user|recipient|mailbox|address|account|domain)( is| was)?"
+    r" (unknown|unavailable|disabled|not found|(does not|doesn't) exist)",
+    re.IGNORECASE,
+)
+_ABOUT_SENDER = re.compile(r"sender|send ?as|from address|not verified", re.IGNORECASE)
+_ABOUT_LOGIN = re.compile(r"auth|relay|log ?in|^530", re.IGNORECASE)
+_ADDRESS = re.compile(r"[^\s<]+@[^\s>]+")
+START_INPUT = 354  # the reply after which the message itself is sent
 
 
 @dataclass(frozen=True, slots=True)
@@ -67,12 +79,26 @@ def send(
     return missed
 
 
+class _Smtp(smtplib.SMTP):
+    """Remembers the last reply, which tells how far a message had got when the connection broke."""
+
+    last_status = 0
+
+    def getreply(self) -> tuple[int, bytes]:
+        self.last_status, words = super().getreply()
+        return self.last_status, words
+
+
+class _SmtpOverTls(_Smtp, smtplib.SMTP_SSL):
+    pass
+
+
 class SmtpConnection:
     """A connection that takes several messages, one after the other."""
 
     def __init__(self, server: MailServer) -> None:
         self.server = server
-        self.smtp: smtplib.SMTP | None = None
+        self.smtp: _Smtp | None = None
         self.given = 0  # messages on this connection
 
     def __enter__(self) -> Self:
@@ -96,6 +122,10 @@ class SmtpConnection:
             line.send_message(message, self.server.sender, [mail.to])
             self.given += 1
         except (smtplib.SMTPException, OSError) as error:
+            if self.smtp is not None and self.smtp.last_status == START_INPUT:
+                self.close()
+                at = f"{self.server.host}:{self.server.port}"
+                raise Unconfirmed("mail_unconfirmed", at=at) from error
             refused = isinstance(error, smtplib.SMTPRecipientsRefused)
             if not refused or self.smtp is None or self.smtp.sock is None:
                 self.close()
@@ -108,16 +138,16 @@ class SmtpConnection:
         except (OSError, UnicodeError) as error:  # smtplib's own too; a name that cannot be one
             raise _classify_error(error, self.server) from error
 
-    def _connect(self) -> smtplib.SMTP:
+    def _connect(self) -> _Smtp:
         server = self.server
         context = ssl.create_default_context()
         named = server.domain  # in EHLO; asking the system for its name can take long
         if server.security == "tls":
-            self.smtp = smtplib.SMTP_SSL(
+            self.smtp = _SmtpOverTls(
                 server.host, server.port, named, timeout=ANSWER, context=context
             )
         else:
-            self.smtp = smtplib.SMTP(server.host, server.port, named, timeout=ANSWER)
+            self.smtp = _Smtp(server.host, server.port, named, timeout=ANSWER)
         self.given = 0
         if server.security == "starttls":
             self.smtp.starttls(context=context)
@@ -168,11 +198,7 @@ def _classify_error(error: Exception, server: MailServer) -> NotSent:
     at = f"{server.host}:{server.port}"
     match error:
         case smtplib.SMTPRecipientsRefused():
-            status, words = next(iter(error.recipients.values()))
-            reply = _format_reply(status, words)
-            # 5.7.x (RFC 3463) is about what this server may send, not about the address.
-            final = status >= 500 and " 5.7." not in reply and not _USED_UP.search(reply)
-            return NotSent("mail_address", personal=status != 421, final=final, said=reply)
+            return _recipient_refusal(*next(iter(error.recipients.values())))
         case smtplib.SMTPSenderRefused():
             reply = _format_reply(error.smtp_code, error.smtp_error)
             return NotSent("mail_sender", sender=server.sender, said=reply)
@@ -183,9 +209,7 @@ def _classify_error(error: Exception, server: MailServer) -> NotSent:
         case smtplib.SMTPNotSupportedError():  # asked for STARTTLS, then for a login
             return NotSent("mail_offers_not", at=at, said=str(error))
         case smtplib.SMTPDataError():
-            reply = _format_reply(error.smtp_code, error.smtp_error)
-            final = error.smtp_code >= 500 and not _USED_UP.search(reply)
-            return NotSent("mail_refused", personal=True, final=final, said=reply)
+            return _message_refusal(error.smtp_code, error.smtp_error)
         case ssl.SSLCertVerificationError():
             return NotSent("mail_certificate", at=at, said=error.verify_message)
         case ssl.SSLError():
@@ -194,6 +218,32 @@ def _classify_error(error: Exception, server: MailServer) -> NotSent:
             return NotSent("mail_slow", at=at)
         case _:
             return NotSent("mail_away", at=at)
+
+
+def _recipient_refusal(status: int, words: bytes) -> NotSent:
+    """The address is blamed only if the reply says so.
+
+    The other messages are still tried: a server that does not relay takes those of its own domain.
+    """
+    reply = _format_reply(status, words)
+    text = _ADDRESS.sub("", reply)
+    if _USED_UP.search(text) or status == 421:
+        return NotSent("mail_later", personal=status != 421, said=reply)
+    if _NO_SUCH_ADDRESS.search(text) and not _ABOUT_SENDER.search(text):
+        return NotSent("mail_address", personal=True, final=status >= 500, said=reply)
+    ours = status >= 500 or _ABOUT_SENDER.search(text) or _ABOUT_LOGIN.search(text)
+    return NotSent("mail_relay" if ours else "mail_later", personal=True, said=reply)
+
+
+def _message_refusal(status: int, words: bytes | str) -> NotSent:
+    """Some servers check the login and the sender only when they have the whole message."""
+    reply = _format_reply(status, words)
+    text = _ADDRESS.sub("", reply)
+    if status < 500 or _USED_UP.search(text):
+        return NotSent("mail_later", personal=True, said=reply)
+    if _ABOUT_SENDER.search(text) or _ABOUT_LOGIN.search(text):
+        return NotSent("mail_relay", personal=True, said=reply)
+    return NotSent("mail_refused", personal=True, final=True, said=reply)
 
 
 def _format_reply(status: int, words: bytes | str) -> str:

@@ -1,8 +1,8 @@
 """Outbox delivery in the worker: sends e-mail and SMS and records the outcome.
 
-Delivery is at least once. A message is claimed before it is sent. If the worker is
-killed before it records the outcome, the message is sent again some minutes later. A
-repeated e-mail has the same Message-ID, so mail clients show it once.
+A message is claimed before it is sent. It is retried only if it certainly did not go out.
+If the answer is missing or unclear, or the worker is killed before it records the answer,
+the state becomes `unknown`, and the secretary decides whether to send it again.
 """
 
 import asyncio
@@ -11,9 +11,9 @@ from datetime import datetime, timedelta
 
 import structlog
 
-from server.accounts.messages import sms, wording
+from server.accounts.messages import health, sms, wording
 from server.accounts.messages.calendar import Appointment, calendar
-from server.accounts.messages.failures import NotSent
+from server.accounts.messages.failures import NotSent, Unconfirmed
 from server.accounts.messages.mail import Mail, SmtpConnection
 from server.accounts.messages.timing import defer_past_quiet_hours, is_too_late, retry_backoff
 from server.base.names import is_generated_number
@@ -28,6 +28,7 @@ from server.store.meeting import presence
 BATCH_SIZE = 200  # messages looked up together
 CLAIM_TIMEOUT = timedelta(minutes=5)  # longer than any server takes for one message
 REST = timedelta(minutes=1)  # for a server that could not be used
+AFTER_FAULT = timedelta(minutes=5)  # at most, so that a corrected setting soon takes effect
 USUAL = 120  # minutes, of a session whose agenda gives none
 log = structlog.get_logger()
 
@@ -50,8 +51,7 @@ async def send_due(services: CoreServices, way: str) -> datetime | None:
                 if not error.personal:
                     break
             else:
-                values = {"state": "sent", "sent_at": clock(), "error": ""}
-                await database.write(store.change, message_id, values)
+                await database.write(record_success, message, clock())
     return await database.read(store.next_due_at, way)
 
 
@@ -101,6 +101,10 @@ def claim(conn: Connection, message_id: str, now: datetime) -> AddressedMessage 
         return None  # dropped, settled, or another worker's
     if _is_idle(conn, message):
         store.drop(conn, message_id)
+        return None
+    if message.state == "sending":  # its worker never recorded the outcome
+        error = say(f"outgoing.error.{message.way}_interrupted")
+        store.change(conn, message_id, {"state": "unknown", "error": error})
         return None
     if (instead := _skip_or_postpone(conn, message, now)) is not None:
         store.change(conn, message_id, instead)
@@ -159,11 +163,20 @@ def address(message: AddressedMessage) -> str:
     return "" if is_generated_number(message.phone) else str(message.phone)
 
 
+def record_success(conn: Connection, message: AddressedMessage, now: datetime) -> None:
+    store.change(conn, message.id, {"state": "sent", "sent_at": now, "error": ""})
+    health.note_success(conn, message.way)
+
+
 def record_failure(
     conn: Connection, message: AddressedMessage, error: NotSent, now: datetime
 ) -> None:
     again = now + (retry_backoff(message.due_at, now) if error.personal else REST)
-    state = "failed" if error.final else "waiting"
+    if error.concerns_administrator:
+        health.note_failure(conn, message.way, error, now)
+    if error.code == "mail_relay":
+        again = min(again, now + AFTER_FAULT)
+    state = "unknown" if isinstance(error, Unconfirmed) else "failed" if error.final else "waiting"
     store.change(conn, message.id, {"state": state, "next_try_at": again, "error": str(error)})
     if not error.personal:
         store.postpone_channel(conn, message.way, now, again, str(error))

@@ -1,21 +1,33 @@
 """SMS through an organisation's HTTP gateway, by a request template in the settings.
 
-Number and text are escaped, so they stay inside the JSON string, form field or URL part
-where the template puts them.
+Number and text are escaped, so they stay inside the JSON string, XML text, form field
+or URL part where the template puts them.
 """
 
 import asyncio
+import html
 import json
+import re
 import ssl
 from collections.abc import Callable, Mapping
 from typing import Any
 from urllib.parse import parse_qsl, quote, urlencode, urlsplit
 
-from server.accounts.messages.failures import NotSent
-from server.base.settings.messages import PLACEHOLDER, Gateway, is_json
+from server.accounts.messages.failures import NotSent, Unconfirmed
+from server.base.connection_failures import certificate_error
+from server.base.settings.messages import PLACEHOLDER, Gateway, is_json, is_xml
 
 SECONDS = 30.0  # for one message
+CONNECT_SHARE = 0.3  # of that time, for TCP and again for TLS
 MAX_RESPONSE_BYTES = 64 * 1024  # of the gateway's answer
+SOAP_11 = "http://schemas.xmlsoap.org/soap/envelope/"
+SOAP_12 = "http://www.w3.org/2003/05/soap-envelope"
+_COMPUTED_HEADERS = ("content-length", "transfer-encoding")  # a manual shows its example's
+_CDATA = re.compile(r"(<!\[CDATA\[.*?\]\]>)", re.DOTALL)
+_SOAP_FAULT = re.compile(r"<([\w-]+:)?Fault[\s>]")
+_SOAP_WRAPPING = re.compile(
+    r"""<\?xml.*?\?>|</?([\w-]+:)?(Envelope|Header|Body)\b[^>]*>| xmlns[\w:-]*=("[^"]*"|'[^']*')"""
+)
 
 
 def request(gateway: Gateway, number: str, text: str) -> tuple[str, dict[str, str], bytes | None]:
@@ -24,18 +36,31 @@ def request(gateway: Gateway, number: str, text: str) -> tuple[str, dict[str, st
     values = {"text": text, "number": number}
     values["number84"] = number[1:] if abroad else f"84{number.removeprefix('0')}"
     url = _fill_template(gateway.url, values, lambda value: quote(value, safe=""))
-    if not gateway.body:
-        return url, dict(gateway.headers), None
-    if is_json(gateway.body):
-        kind, body = (
-            "application/json",
-            json.dumps(_fill_json_template(json.loads(gateway.body), values)),
-        )
+    defaults, body = _fill_body(gateway.body, values) if gateway.body else ({}, None)
+    # Header names ignore case, and strict gateways refuse one that comes twice.
+    unique = {
+        name.lower(): (name, value) for name, value in (defaults | {**gateway.headers}).items()
+    }
+    headers = dict(header for name, header in unique.items() if name not in _COMPUTED_HEADERS)
+    return url, headers, body
+
+
+def _fill_body(template: str, values: Mapping[str, str]) -> tuple[dict[str, str], bytes]:
+    """The headers that go with this type of body, and the body."""
+    if is_json(template):
+        headers = {"content-type": "application/json"}
+        body = json.dumps(_fill_json_template(json.loads(template), values))
+    elif is_xml(template):
+        media_type = "application/soap+xml" if SOAP_12 in template else "text/xml"
+        headers = {"content-type": f"{media_type}; charset=utf-8"}
+        if SOAP_11 in template:
+            headers["SOAPAction"] = '""'  # required, even if empty
+        body = _fill_xml_template(template, values)
     else:
-        pairs = parse_qsl(gateway.body, keep_blank_values=True)
-        kind = "application/x-www-form-urlencoded"
+        headers = {"content-type": "application/x-www-form-urlencoded"}
+        pairs = parse_qsl(template, keep_blank_values=True)
         body = urlencode([(name, _fill_template(value, values)) for name, value in pairs])
-    return url, {"content-type": kind, **gateway.headers}, body.encode()
+    return headers, body.encode()
 
 
 def _fill_template(
@@ -57,33 +82,77 @@ def _fill_json_template(template: Any, values: Mapping[str, str]) -> Any:
             return template
 
 
+def _fill_xml_template(template: str, values: Mapping[str, str]) -> str:
+    def in_cdata(value: str) -> str:
+        return value.replace("]]>", "]]]]><![CDATA[>")
+
+    return "".join(
+        _fill_template(part, values, in_cdata if _CDATA.match(part) else html.escape)
+        for part in _CDATA.split(template)
+    )
+
+
 async def send(gateway: Gateway, number: str, text: str) -> None:
-    """Returns once the gateway has taken it. Raises NotSent."""
+    """Returns once the gateway has taken it. Raises NotSent, or its subclass Unconfirmed."""
     import httpx  # slow to import, and most processes send nothing
 
     url, headers, body = request(gateway, number, text)
     at, answer = urlsplit(url).hostname or "", bytearray()
+    timeout = httpx.Timeout(None, connect=SECONDS * CONNECT_SHARE)
+    trusted = ssl.create_default_context()
+    # The errors of httpx hold the URL with its secrets, so none is chained.
     try:
         # Neither a proxy of the machine nor a redirect takes numbers anywhere else.
         async with (
             asyncio.timeout(SECONDS),
-            httpx.AsyncClient(trust_env=False, verify=ssl.create_default_context()) as client,
+            httpx.AsyncClient(trust_env=False, verify=trusted, timeout=timeout) as client,
             client.stream(
-                "POST" if body else "GET", url, headers=headers, content=body
+                "POST" if body else "GET",
+                url,
+                headers=[(name.encode(), value.encode()) for name, value in headers.items()],
+                content=body,
             ) as response,
         ):
             async for piece in response.aiter_bytes():
                 answer += piece
                 if len(answer) > MAX_RESPONSE_BYTES:
                     break
-    except (TimeoutError, httpx.TimeoutException):
-        raise NotSent("sms_slow", at=at) from None
-    except (httpx.HTTPError, httpx.InvalidURL):  # their messages hold the URL with its secrets
+    except (
+        httpx.ConnectError,
+        httpx.ConnectTimeout,
+        httpx.LocalProtocolError,
+        httpx.InvalidURL,
+    ) as error:  # the request has not left
+        if distrusted := certificate_error(error):
+            raise NotSent("sms_certificate", at=at, said=distrusted.verify_message) from None
         raise NotSent("sms_away", at=at) from None
-    words = answer.decode("utf-8", "replace").split()
-    if response.is_success and gateway.accepted in "".join(words):
+    except (TimeoutError, httpx.HTTPError):
+        raise Unconfirmed("sms_slow", at=at) from None
+    check_reply(gateway.accepted, response.status_code, answer.decode("utf-8", "replace"))
+
+
+def check_reply(accepted: str, status: int, text: str) -> None:
+    """Raises NotSent for a refusal, and Unconfirmed for a reply that is not clearly either."""
+    said = " ".join([str(status), *_SOAP_WRAPPING.sub("", text).split()])[:200]
+    if _SOAP_FAULT.search(text):
+        raise NotSent("sms_refused", personal=True, said=said)
+    success = 200 <= status < 300
+    if success and _success_pattern(accepted).search(text):
         return
-    reply = f"{response.status_code} {' '.join(words)}"[:200].strip()
-    # Of a gateway that understood us it may be about this number alone; it is asked again later.
-    personal = response.is_success or response.status_code in (400, 422)
-    raise NotSent("sms_refused", personal=personal, said=reply)
+    # A gateway, or the proxy before it, can fail after the message has gone out.
+    if success or (status >= 500 and status not in (501, 503)):
+        raise Unconfirmed("sms_unclear", said=said)
+    personal = 400 <= status < 500 and status not in (401, 407, 408, 429)
+    raise NotSent("sms_refused", personal=personal, said=said)
+
+
+def _success_pattern(accepted: str) -> re.Pattern[str]:
+    """Ignores spaces. 100 is not found in 1005, 2100 or -100, nor OK in NOK."""
+    first, last = accepted[:1], accepted[-1:]
+    before = ""
+    if first.isdigit():
+        before = r"(?<!\d)(?<!(?<!\w)-)"
+    elif first.isalpha():  # a capital may begin a word within a name: SendSuccess
+        before = "(?<![A-Z])" if first.isupper() else "(?<![A-Za-z])"
+    after = r"(?!\d)" if last.isdigit() else ""
+    return re.compile(before + r"\s*".join(map(re.escape, accepted)) + after)

@@ -1,4 +1,4 @@
-"""SMTP server settings from the environment, and e-mail address validation."""
+"""Settings of the mail server and the SMS gateway, and e-mail address validation."""
 
 import json
 import re
@@ -7,6 +7,7 @@ from dataclasses import dataclass, field
 from email.utils import parseaddr
 from typing import Self
 from urllib.parse import parse_qs, unquote, urlsplit
+from xml.parsers import expat
 
 from server.base.texts import say
 
@@ -94,7 +95,7 @@ class Gateway:
 
     url: str = field(repr=False)
     headers: Mapping[str, str] = field(repr=False)
-    body: str = field(repr=False)  # JSON or a form; without one the request is a GET
+    body: str = field(repr=False)  # JSON, XML or a form; without one the request is a GET
     accepted: str  # stands in the answer, spaces aside, when the gateway took the message
 
     @classmethod
@@ -119,12 +120,22 @@ class Gateway:
                 json.loads(body)
             except json.JSONDecodeError as error:
                 raise BadGateway(say("config.sms_body", line=error.lineno)) from None
+        elif is_xml(body):
+            try:
+                expat.ParserCreate().Parse(body, True)
+            except expat.ExpatError as error:
+                place = {"line": error.lineno, "column": error.offset + 1}
+                raise BadGateway(say("config.sms_xml", **place)) from None
         used = set(PLACEHOLDER.findall(url + body))
         if "text" not in used or len(used) < 2:
             raise BadGateway(say("config.sms_places"))
-        headers_sent = {str(name): str(value) for name, value in known.items()}
+        headers_sent = {str(name).strip(): str(value).strip() for name, value in known.items()}
         return cls(url, headers_sent, body, "".join(accepted.split()))
 
 
 def is_json(body: str) -> bool:
     return body.startswith(("{", "["))
+
+
+def is_xml(body: str) -> bool:
+    return body.startswith("<")

@@ -61,6 +61,7 @@ class Summons(Model):
     phone: str
     reached_at: datetime | None  # by e-mail or text message, with the newest about the hour
     not_reached: str  # why neither went out, as sentences; empty also while under way
+    unconfirmed: str  # why it is unknown whether one went out, as sentences; it can be resent
 
 
 class ReplyBody(Model):

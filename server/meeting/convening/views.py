@@ -175,6 +175,10 @@ def _summons(row: NamedSummons, news: Sequence[MessageRow]) -> m.Summons:
     theirs = [one for one in news if one.member_id == row.member_id]
     sent = [one.sent_at for one in theirs if one.sent_at]
     why = dict.fromkeys(one.error for one in theirs if one.error)
+    unconfirmed = " ".join(one.error for one in theirs if one.state == "unknown")
     return m.Summons.from_row(
-        row, reached_at=max(sent, default=None), not_reached="" if sent else " ".join(why)
+        row,
+        unconfirmed=unconfirmed,
+        reached_at=max(sent, default=None),
+        not_reached="" if sent else " ".join(why),
     )

@@ -12,6 +12,7 @@ from pathlib import Path
 import aiohttp
 import structlog
 
+from server.accounts.messages.health import failing_channels
 from server.base.errors import Unavailable
 from server.base.machine import free_bytes
 from server.base.probe_state import RECORDER_SILENCE, ProbeState
@@ -86,6 +87,7 @@ async def check_health(services: CoreServices, probes: ProbeState, now: datetime
         damaged=stored.damaged,
         waiting_since=stored.waiting_since,
         unsendable=stored.unsendable,
+        failing_channels=stored.failing_channels,
         committee_away=stored.committee_away,
         history_differs=stored.history_differs,
         older_committees=stored.formats.older_committees,
@@ -122,6 +124,7 @@ class _StoredHealth:
     damaged: int = 0
     waiting_since: datetime | None = None
     unsendable: int = 0
+    failing_channels: Mapping[str, str] = field(default_factory=dict)
     committee_away: datetime | None = None
     history_differs: bool = False
     formats: FormatMismatches = field(default_factory=FormatMismatches)
@@ -144,6 +147,7 @@ def _read_stored_health(conn: Connection, config: Config, now: datetime) -> _Sto
         damaged=sessions_store.count_damaged(conn),
         waiting_since=min(waiting, default=None),
         unsendable=outbox.count_faults(conn),
+        failing_channels=failing_channels(conn, now),
         committee_away=committee[1] if committee else None,
         history_differs=key_values.get(conn, "history_differs") is not None,
         formats=format_mismatches(conn),

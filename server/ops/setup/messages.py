@@ -6,7 +6,6 @@ from functools import partial
 from server.accounts.messages import mail
 from server.accounts.messages.failures import NotSent
 from server.base.settings.messages import MailServer
-from server.base.texts import catalogue, say
 from server.config import Config
 from server.ops.setup.finding import FAULT, CheckResult, good
 from server.ops.setup.timeouts import run_with_timeout
@@ -38,6 +37,4 @@ def _place(server: MailServer) -> str:
 
 
 def send_failure(error: NotSent) -> CheckResult:
-    """The cause as the secretary reads it, and the step that only an administrator can take."""
-    code = f"remedy.{error.code}"
-    return CheckResult(FAULT, f"{error} {say(code if code in catalogue() else 'remedy.other')}")
+    return CheckResult(FAULT, error.with_remedy())

@@ -3,7 +3,6 @@
 They are neither recorded nor retried.
 """
 
-import ssl
 from collections.abc import Iterable, Iterator
 from dataclasses import replace
 from datetime import UTC, datetime
@@ -14,6 +13,7 @@ import httpx
 
 from server.accounts.messages import mail, sms
 from server.accounts.messages.failures import NotSent
+from server.base.connection_failures import certificate_error
 from server.base.names import normalise_phone
 from server.base.settings.messages import mail_address
 from server.base.texts import say
@@ -24,7 +24,6 @@ from server.ops.monitoring.alerting import AlertNotification
 from server.ops.setup.finding import FAULT, GOOD, CheckResult, fault
 from server.ops.setup.messages import send_failure
 from server.ops.setup.timeouts import run_async_with_timeout, run_with_timeout
-from server.ops.tls.connection_errors import causes
 
 ALARM = "alarm"
 SENDS = 45.0  # seconds for one message, all in all; more than any sender waits for one answer
@@ -102,7 +101,7 @@ def _alarm(receiver: AlertReceiver, to: str) -> CheckResult:
     except WebhookRefused as error:
         why = say("trial.webhook_refused", said=str(error))
     except (httpx.HTTPError, httpx.InvalidURL, OSError, UnicodeError) as error:
-        distrusted = any(isinstance(one, ssl.SSLCertVerificationError) for one in causes(error))
+        distrusted = certificate_error(error)
         why = say("trial.webhook_certificate" if distrusted else "trial.webhook_away")
     else:
         return CheckResult(GOOD, say("trial.alarm_sent", to=to))

@@ -10,10 +10,10 @@ from urllib.parse import urlsplit
 from cryptography import x509
 
 from server.base.command_errors import explain_error
+from server.base.connection_failures import UNKNOWN_ISSUER
 from server.base.texts import say
 from server.config import Config, is_here
 from server.ops.tls import validation
-from server.ops.tls.connection_errors import UNKNOWN_ISSUER
 
 UNUSABLE = "certificate_unusable"  # new files that no server could start with: ours goes on
 ANY_TIME = 0x200000  # X509_V_FLAG_NO_CHECK_TIME: expiry is checked by our own clock

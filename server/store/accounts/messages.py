@@ -1,6 +1,6 @@
 """Queries for the outbox of e-mail and SMS."""
 
-from collections.abc import Mapping, Sequence
+from collections.abc import Collection, Mapping, Sequence
 from datetime import datetime
 from typing import Any
 
@@ -13,7 +13,7 @@ from server.store.tables.main import agenda_item, member, message, session, summ
 
 AHEAD = tuple(map(str, GATHERING))  # stages in which somebody can still be called
 NEWS = ("summons", "moved", "cancelled")  # the others are reminders
-_UNSENT = message.c.state != "sent"  # a message claimed by a worker may still be retried
+_MAY_HAVE_ARRIVED = message.c.state.in_(("sent", "unknown"))
 
 
 def summoned_member_ids(conn: Connection, session_id: str) -> Sequence[str]:
@@ -40,7 +40,7 @@ def drop(conn: Connection, message_id: str) -> None:
 
 
 def drop_unsent(conn: Connection, session_id: str) -> None:
-    conn.execute(delete(message).where(message.c.session_id == session_id, _UNSENT))
+    conn.execute(delete(message).where(message.c.session_id == session_id, ~_MAY_HAVE_ARRIVED))
 
 
 def due(conn: Connection, way: str, now: datetime, most: int) -> Sequence[str]:
@@ -120,7 +120,7 @@ def last_notified_start(conn: Connection, like: MessageRow) -> datetime | None:
         message.c.session_id == like.session_id,
         message.c.member_id == like.member_id,
         message.c.way == like.way,
-        message.c.state == "sent",
+        _MAY_HAVE_ARRIVED,
     )
     return conn.execute(query.order_by(message.c.due_at.desc()).limit(1)).scalar()
 
@@ -135,6 +135,18 @@ def requeue_failed(conn: Connection, member_id: str, now: datetime) -> None:
             message.c.session_id.in_(ahead),
             message.c.state == "failed",
         )
+        .values(state="waiting", next_try_at=now, error="")
+    )
+
+
+def requeue_unknown(
+    conn: Connection, session_id: str, member_ids: Collection[str], now: datetime
+) -> None:
+    """Queues these members' latest notifications again, where their outcome is unknown."""
+    ids = [one.id for one in latest_notifications(conn, session_id) if one.member_id in member_ids]
+    conn.execute(
+        update(message)
+        .where(message.c.id.in_(ids), message.c.state == "unknown")
         .values(state="waiting", next_try_at=now, error="")
     )
 

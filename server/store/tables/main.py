@@ -315,7 +315,7 @@ message = Table(  # outbox to people, written with the change it announces, sent
     ),  # summons, moved, cancelled; day, soon: reminders
     Column("way", BoundedString(10), nullable=False),  # email, sms
     at("starts_at"),  # of the session, as this message announces it
-    Column("state", BoundedString(10), nullable=False),  # waiting, sending, sent, failed
+    Column("state", BoundedString(10), nullable=False),  # waiting, sending, sent, failed, unknown
     at("due_at"),
     at("next_try_at"),
     at("sent_at", nullable=True),

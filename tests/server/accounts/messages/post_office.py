@@ -23,6 +23,7 @@ class PostOffice:
         self.taken: list[EmailMessage] = []
         self.refused: dict[str, str] = {}  # address: answer
         self.answer = ""  # to the message itself, instead of taking it
+        self.unanswered: set[str] = set()  # addresses whose message it takes, and then hangs up
         self.logins: list[tuple[str, str]] = []
         self.password = "dung"
         self.port = free_port()
@@ -35,12 +36,14 @@ class PostOffice:
         envelope.rcpt_tos.append(address)
         return "250 OK"
 
-    async def handle_DATA(self, _server: Any, _session: Any, envelope: Any) -> str:
+    async def handle_DATA(self, server: Any, _session: Any, envelope: Any) -> str:
         if self.answer:
             return self.answer
         message = cast(EmailMessage, message_from_bytes(envelope.content, policy=default))
         assert envelope.rcpt_tos == [message["To"]]
         self.taken.append(message)
+        if message["To"] in self.unanswered:
+            server.transport.abort()
         return "250 taken"
 
     def __call__(self, _server: Any, _session: Any, _envelope: Any, _how: str, said: Any) -> Any:

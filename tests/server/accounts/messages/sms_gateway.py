@@ -12,6 +12,7 @@ class SmsGateway:
     def __init__(self) -> None:
         self.taken: list[dict[str, Any]] = []
         self.refused: dict[str, str] = {}  # number: answer
+        self.unanswered: set[str] = set()  # numbers whose message it takes, and then hangs up
         self.status = 200
         self.port = 0
 
@@ -25,6 +26,8 @@ class SmsGateway:
                 answer = gateway.refused.get(asked["to"])
                 if answer is None:
                     gateway.taken.append(asked)
+                if asked["to"] in gateway.unanswered:
+                    return
                 self.send_response(gateway.status)
                 self.send_header("location", "http://127.0.0.1:1/")
                 self.end_headers()

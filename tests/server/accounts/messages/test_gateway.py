@@ -4,12 +4,14 @@ import json
 import socket
 import time
 from urllib.parse import parse_qs, urlsplit
+from xml.etree import ElementTree
 
+import httpx
 import pytest
 
 from server.accounts.messages import sms as sender
-from server.accounts.messages.failures import NotSent
-from server.accounts.messages.sms import request, send
+from server.accounts.messages.failures import NotSent, Unconfirmed
+from server.accounts.messages.sms import check_reply, request, send
 from server.base.settings.messages import BadGateway, Gateway
 from tests.server.accounts.messages.sms_gateway import SmsGateway
 
@@ -41,6 +43,7 @@ def test_whatever_a_text_holds_stays_in_its_place() -> None:
         ("https://sms.example.vn", '{"X": "a\\nb"}', JSON),
         ("https://sms.example.vn", "", '{"to": {number}, "text": "{text}"}'),
         ("https://sms.example.vn", "", "to={number}"),
+        ("https://sms.example.vn", "", "<sms><to>{number}</to><text>{text}</sms>"),
         ("https://sms.example.vn?m={text}", "", ""),
     ],
 )
@@ -70,5 +73,71 @@ async def test_a_gateway_that_fails_or_is_silent_is_told_of_in_time(
     monkeypatch.setattr(sender, "SECONDS", 0.3)
     with socket.create_server(("127.0.0.1", 0)) as silent:
         before = time.monotonic()
-        assert (await refusal(silent.getsockname()[1])).code == "sms_slow"
+        error = await refusal(silent.getsockname()[1])
+        assert (error.code, type(error)) == ("sms_slow", Unconfirmed)
         assert time.monotonic() - before < 5
+
+
+async def test_the_http_client_does_not_give_up_before_the_gateway_has_had_its_time(
+    monkeypatch: pytest.MonkeyPatch,
+) -> None:
+    limits = []
+
+    async def answer(_transport: object, asked: httpx.Request) -> httpx.Response:
+        limits.append(asked.extensions["timeout"]["read"])
+        return httpx.Response(200)
+
+    monkeypatch.setattr(httpx.AsyncHTTPTransport, "handle_async_request", answer)
+    await send(Gateway.parse("http://127.0.0.1", "", JSON, ""), "0912000001", "Cuoc hop")
+    (limit,) = limits
+    assert limit is None or limit >= sender.SECONDS
+
+
+def test_headers_copied_from_a_manual_are_sent_once() -> None:
+    copied = '{"Content-Type": "application/json; charset=utf-8", "Content-Length": "87"}'
+    gateway = Gateway.parse("https://sms.example.vn", copied, JSON, "")
+    _, headers, _ = request(gateway, "0912000001", "Cuoc hop")
+    assert headers == {"Content-Type": "application/json; charset=utf-8"}
+
+
+def test_a_soap_request_is_xml_whatever_the_text_holds() -> None:
+    template = (
+        f'<s:Envelope xmlns:s="{sender.SOAP_11}"><s:Body><send note="{{text}}">'
+        "<to>{number84}</to><text>{text}</text><raw><![CDATA[{text}]]></raw>"
+        "</send></s:Body></s:Envelope>"
+    )
+    text = f"{TRICK} </text> ]]> 'a'"
+    gateway = Gateway.parse("https://sms.example.vn", "", template, "")
+    _, headers, body = request(gateway, "0912000001", text)
+    sent = ElementTree.fromstring(body or b"")[0][0]
+    assert [sent.get("note"), *(one.text for one in sent)] == [text, "84912000001", text, text]
+    assert headers == {"content-type": "text/xml; charset=utf-8", "SOAPAction": '""'}
+
+
+@pytest.mark.parametrize(
+    ("accepted", "status", "reply", "outcome"),
+    [
+        ('"code":100', 200, '{"code" : 100}', None),
+        ("100", 200, "100 OK", None),
+        ("<result>1</result>", 200, "<return>\n<result>1</result></return>", None),
+        ("success", 200, "sent successfully", None),
+        ("", 202, "", None),
+        ('"code":100', 200, '{"code":1005}', Unconfirmed),
+        ("1", 200, "-1", Unconfirmed),
+        ("0", 200, "error 10", Unconfirmed),
+        ("OK", 200, "NOK", Unconfirmed),
+        ("success", 200, "unsuccessful", Unconfirmed),
+        ("", 504, "Gateway Time-out", Unconfirmed),
+        ("", 200, "<s:Fault><faultstring>Sai mat khau</faultstring></s:Fault>", NotSent),
+        ("", 500, "<s:Fault><faultstring>Sai mat khau</faultstring></s:Fault>", NotSent),
+    ],
+)
+def test_a_reply_is_a_success_a_refusal_or_unclear(
+    accepted: str, status: int, reply: str, outcome: type[NotSent] | None
+) -> None:
+    found = None
+    try:
+        check_reply(accepted, status, reply)
+    except NotSent as error:
+        found = type(error)
+    assert found is outcome

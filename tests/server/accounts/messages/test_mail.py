@@ -112,6 +112,27 @@ def test_one_refused_address_holds_nobody_else_up() -> None:
     assert [one["To"] for one in office.taken] == ["pao@example.vn"]
 
 
+def test_an_address_is_blamed_only_if_the_reply_is_about_it() -> None:
+    replies = {
+        "550 SMTP AUTH is required for message submission on port 587": "mail_relay",
+        "550 relay not permitted": "mail_relay",
+        "550 Administrative prohibition": "mail_relay",
+        "550 No Such User Here. Sender verify failed": "mail_relay",
+        "454 4.7.1 Relay access denied": "mail_relay",
+        "451 Greylisted": "mail_later",
+        "550 No Such User Here": "mail_address",
+        "550 5.1.1 <sender@example.vn>: User unknown in relay recipient table": "mail_address",
+    }
+    with PostOffice().open() as office:
+        for reply, code in replies.items():
+            office.refused = {MAIL.to: reply}
+            error = refusal(server(office.port))
+            assert (error.code, error.final) == (code, code == "mail_address"), reply
+        office.refused, office.answer = {}, "550 5.7.60 No permission to send as this sender"
+        error = refusal(server(office.port))
+    assert (error.code, error.final) == ("mail_relay", False)
+
+
 def test_a_server_that_is_away_is_named() -> None:
     port = free_port()
     error = refusal(server(port))

@@ -9,10 +9,13 @@ import pytest
 from icalendar import Calendar
 from sqlalchemy import select
 
+from server.accounts.messages.health import failing_channels
 from server.accounts.messages.sender import CLAIM_TIMEOUT, claim, send_due
 from server.base.settings.messages import Gateway, MailServer
 from server.demo import people as demo_people
 from server.demo.people import FictionalPerson
+from server.ops.alarm_texts import describe_alarm
+from server.ops.condition import HealthStatus, evaluate_alarms
 from server.store.accounts import messages as store
 from server.store.tables.main import message
 from tests.server.accounts.messages.post_office import PostOffice
@@ -61,6 +64,15 @@ class Sent:
     async def summons(self, session_id: str) -> list[Any]:
         shown = await self.cell.desk("GET", SESSION, session_id=session_id)
         return list(shown.summons)
+
+    async def resend(self, session_id: str) -> None:
+        body = {"member_ids": [one.member_id for one in await self.summons(session_id)]}
+        await self.cell.desk("POST", SESSION + "/resend", body, session_id=session_id)
+
+    async def alarms(self, now: datetime) -> dict[str, str]:
+        failing = await self.cell.desk.services.database.read(failing_channels, now)
+        found = evaluate_alarms(HealthStatus(failing_channels=failing), now)
+        return {alarm.code: describe_alarm(alarm).todo for alarm in found}
 
 
 @pytest.fixture
@@ -245,15 +257,56 @@ async def test_the_demo_sends_nothing_and_shows_everybody_their_messages(
     assert all("05/11/2026" in words and link in words for words in shown.messages)
 
 
-async def test_a_killed_worker_tells_twice_rather_than_never(sent: Sent) -> None:
-    await sent.convened()
+async def test_what_a_killed_worker_was_sending_is_shown_and_can_be_resent(sent: Sent) -> None:
+    session_id = await sent.convened()
     database = sent.cell.desk.services.database
     taken, *_ = await database.read(store.due, "email", NOW, 1)
     assert await database.write(claim, taken, NOW) is not None
     assert await database.write(claim, taken, NOW) is None  # another worker leaves it
     assert len(await sent.at(NOW)) == 2
+    assert await sent.at(NOW + CLAIM_TIMEOUT) == []
+    (doubt,) = [one.unconfirmed for one in await sent.summons(session_id) if one.unconfirmed]
+    assert "Chưa rõ e-mail" in doubt
+    await sent.resend(session_id)
     again = await sent.at(NOW + CLAIM_TIMEOUT)
     assert [mail["Message-ID"] for mail in again] == [f"<{taken}@example.vn>"]
+
+
+async def test_a_message_without_an_answer_is_repeated_only_by_the_secretary(sent: Sent) -> None:
+    sent.gateway.unanswered, sent.office.unanswered = {"84912000003"}, {"nguoi0@example.vn"}
+    session_id = await sent.convened()
+    await sent.at(NOW)
+    await sent.at(later := NOW + timedelta(hours=2))
+    assert (len(sent.office.taken), len(sent.gateway.taken)) == (3, 7)
+    shown = await sent.summons(session_id)
+    assert [n for n, one in enumerate(shown) if one.unconfirmed] == [0, 3]
+    assert (shown[3].reached_at, "Chưa rõ tin nhắn" in shown[3].not_reached) == (None, True)
+    assert await sent.alarms(later) == {}
+
+    sent.gateway.unanswered, sent.office.unanswered = set(), set()
+    for _ in range(2):
+        await sent.resend(session_id)
+        await sent.at(later)
+    assert [mail["To"] for mail in sent.office.taken[3:]] == ["nguoi0@example.vn"]
+    assert [one["to"] for one in sent.gateway.taken[7:]] == ["84912000003"]
+    assert not any(one.unconfirmed for one in await sent.summons(session_id))
+
+
+async def test_a_refused_login_alarms_the_administrator_until_it_is_corrected(sent: Sent) -> None:
+    sent.config = replace(sent.config, sms=None)
+    reply = "550 Please turn on SMTP Authentication in your mail client"
+    sent.office.refused = {f"nguoi{n}@example.vn": reply for n in range(3)}
+    session_id = await sent.convened()
+    await sent.at(now := NOW + timedelta(hours=2))
+    why = (await sent.summons(session_id))[1].not_reached
+    assert ("quản trị" in why, "địa chỉ của người này" in why) == (True, False)
+    alarms = await sent.alarms(now)
+    assert list(alarms) == ["email_failing"]
+    assert all(part in alarms["email_failing"] for part in (reply, "CHIBO_SMTP_URL"))
+    sent.office.refused = {}
+    now += timedelta(minutes=5)
+    assert len(await sent.at(now)) == 3
+    assert await sent.alarms(now) == {}
 
 
 async def test_text_messages_go_by_the_gateway_and_its_refusal_is_told(
@@ -277,5 +330,5 @@ async def test_text_messages_go_by_the_gateway_and_its_refusal_is_told(
     assert "Brandname khong ton tai" in refusal
     assert not more
     said = capsys.readouterr()
-    assert "sms_refused" in said.out + said.err
+    assert "sms_unclear" in said.out + said.err
     assert "bi-mat" not in said.out + said.err + json.dumps(refusal)

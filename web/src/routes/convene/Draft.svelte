@@ -122,7 +122,7 @@
               {/each}
             </ol>
           </Card>
-          <SummonsList summons={session.summons} left_out={session.not_summoned} />
+          <SummonsList {session} onchange={() => detail.reload()} />
           <Button kind="quiet" href="/phien/{session.id}/van-ban">{t('issued')}</Button>
         {/if}
       </div>

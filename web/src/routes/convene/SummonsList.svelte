@@ -5,15 +5,19 @@
   import Eye from '@lucide/svelte/icons/eye';
   import Phone from '@lucide/svelte/icons/phone';
   import UserMinus from '@lucide/svelte/icons/user-minus';
-  import type { Summons } from '$lib/api/types';
+  import { Action } from '$lib/action.svelte';
+  import { post } from '$lib/api/client';
+  import type { SessionDetail, Summons } from '$lib/api/types';
   import { texts } from '$lib/i18n';
   import { clock, day } from '$lib/i18n/format';
   import { isGeneratedNumber, phone } from '$lib/i18n/phone';
   import Button from '$lib/ui/Button.svelte';
   import Card from '$lib/ui/Card.svelte';
+  import ErrorText from '$lib/ui/ErrorText.svelte';
   import { convene } from '$texts/vi/convene';
 
-  let { summons, left_out = [] }: { summons: Summons[]; left_out?: string[] } = $props();
+  let { session, onchange }: { session: SessionDetail; onchange: () => unknown } = $props();
+  const summons = $derived(session.summons);
   const t = texts(convene);
   const unread = (one: Summons) => !one.seen_at && one.reply === 'none';
   const urgency = (one: Summons) => (unread(one) ? (one.reached_at ? 1 : 2) : 0);
@@ -26,8 +30,21 @@
   });
   function fate(one: Summons): string {
     if (!one.reached_at) return why ? '' : one.not_reached;
-    return t('summons.reached', { time: clock(one.reached_at), day: day(one.reached_at) });
+    const sent = t('summons.reached', { time: clock(one.reached_at), day: day(one.reached_at) });
+    return one.unconfirmed ? `${sent}. ${one.unconfirmed}` : sent;
   }
+
+  const ahead = $derived(session.stage === 'convened' || session.stage === 'waiting');
+  const resendable = $derived(summons.filter((one) => ahead && unread(one) && one.unconfirmed));
+  const resending = new Action();
+  function resend(to: Summons[]) {
+    void resending.run(async () => {
+      const member_ids = to.map((one) => one.member_id);
+      await post(`/api/sessions/${session.id}/resend`, { member_ids });
+      await onchange();
+    });
+  }
+
   const counts = $derived({
     all: summons.length,
     seen: summons.filter((one) => one.seen_at).length,
@@ -40,6 +57,14 @@
   <h2 id="summons-title">{t('summons.title')}</h2>
   <p class="meta">{t('summons.counts', counts)}</p>
   {#if why}<p class="meta">{why}</p>{/if}
+  {#if resendable.length > 1}
+    <div>
+      <Button small busy={resending.busy} onclick={() => resend(resendable)}>
+        {t('summons.resend.all', { count: resendable.length })}
+      </Button>
+    </div>
+  {/if}
+  <ErrorText text={resending.error} />
   <Card rows>
     <ul>
       {#each listed as one (one.member_id)}
@@ -47,6 +72,12 @@
           <div>
             <span>{one.name}</span>
             {#if unread(one)}<p class="meta">{fate(one)}</p>{/if}
+            {#if resendable.includes(one)}
+              <Button small onclick={() => resend([one])}>
+                {t('summons.resend')}
+                <span class="sr">{t('summons.resend.to', { name: one.name })}</span>
+              </Button>
+            {/if}
           </div>
           <span class="state">
             {#if one.reply === 'coming'}<Check size={18} />{t('summons.coming')}
@@ -73,8 +104,8 @@
       {/each}
     </ul>
   </Card>
-  {#if left_out.length}
-    <p class="meta">{t('summons.left_out', { names: left_out.join(' ') })}</p>
+  {#if session.not_summoned.length}
+    <p class="meta">{t('summons.left_out', { names: session.not_summoned.join(' ') })}</p>
   {/if}
 </section>
 

@@ -1,0 +1,35 @@
+"""Remembers repeated failures of the mail server and the SMS gateway, for the alarms."""
+
+from datetime import datetime, timedelta
+
+from server.accounts.messages.failures import NotSent
+from server.accounts.messages.queue import CHANNELS
+from server.store import key_values
+from server.store.database import Connection
+
+FAILURES_FOR_ALARM = 3  # in a row; fewer may be a restart, or one wrong number
+REMEMBERED = timedelta(days=1)  # after the last attempt, if nothing is sent any more
+
+
+def note_failure(conn: Connection, way: str, error: NotSent, now: datetime) -> None:
+    known = key_values.get(conn, _key(way))
+    before = known[0]["failures"] if known and now - known[1] < REMEMBERED else 0
+    key_values.put(conn, _key(way), {"failures": before + 1, "problem": error.with_remedy()}, now)
+
+
+def note_success(conn: Connection, way: str) -> None:
+    key_values.forget(conn, _key(way))
+
+
+def failing_channels(conn: Connection, now: datetime) -> dict[str, str]:
+    """The last failure and its remedy, by channel."""
+    found = {}
+    for way in CHANNELS:
+        known = key_values.get(conn, _key(way))
+        if known and known[0]["failures"] >= FAILURES_FOR_ALARM and now - known[1] < REMEMBERED:
+            found[way] = known[0]["problem"]
+    return found
+
+
+def _key(way: str) -> str:
+    return f"failing/{way}"

@@ -1,0 +1,17 @@
+"""HTTP handler that sends a session's e-mails and SMS of unknown outcome again."""
+
+from server.base.model import Done, Model
+from server.http.call import Call
+from server.store.accounts import messages
+
+
+class ResendBody(Model):
+    member_ids: list[str]
+
+
+async def resend(call: Call[ResendBody]) -> Done:
+    """Messages in any other state stay as they are, so a second press sends nothing twice."""
+    await call.services.database.write(
+        messages.requeue_unknown, call.path["session_id"], set(call.body.member_ids), call.now
+    )
+    return Done()
