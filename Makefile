@@ -156,7 +156,7 @@ soak: ahead fuzz web/dist/index.html build/bench-load
 	$(BIN)/python -m tests.faults --soak $(MINUTES) $(ARGS)
 
 # On a bare Debian of its own, under systemd and without a network; as root, some minutes.
-packages: system .venv/installed-dev wheel build/debian build/libraries build/livekit-server build/minio
+packages: system .venv/installed-dev wheel build/debian build/libraries build/livekit-server
 	$(PYTEST) tests/install
 
 build/debian: tests/install/make-debian

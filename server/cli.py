@@ -129,6 +129,8 @@ def parser(argv: Sequence[str] = ()) -> argparse.ArgumentParser:
     restore_command = add("restore", restore, "khôi phục từ bản sao lưu vào thư mục trống")
     restore_command.add_argument("file", type=Path)
     restore_command.add_argument("--with-keys", type=Path, metavar="TỆP_MẬT_KHẨU")
+    copy_command = add("copy-blobs", copy_blobs, "chép mọi tệp từ một kho khác vào kho đang dùng")
+    copy_command.add_argument("source", metavar="KHO", help="s3://… hoặc file:///…")
     add("take-over", take_over, "máy khôi phục này thay máy gốc, đã tắt hẳn")
     return top
 
@@ -364,6 +366,13 @@ def restore(options: argparse.Namespace) -> int:
     from server.ops.backup.backup import restore_backup
 
     print(restore_backup(settings(at_work=False), options.file, options.with_keys))
+    return 0
+
+
+def copy_blobs(options: argparse.Namespace) -> int:
+    from server.ops.copy_blobs import copy_blobs as copy
+
+    print(asyncio.run(copy(settings(at_work=False), options.source)))
     return 0
 
 

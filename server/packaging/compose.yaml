@@ -17,17 +17,13 @@ services:
       dockerfile: server/packaging/Dockerfile
     depends_on:
       postgres: { condition: service_healthy }
-      minio: { condition: service_started }
       livekit: { condition: service_started }
     environment:
       CHIBO_PUBLIC_URL: https://${DOMAIN:?xem docs/operating/vi/install.md}
       CHIBO_TRUSTED_PROXIES: 127.0.0.1
       CHIBO_DATABASE_URL: postgresql://chibo:${SECRET:?xem docs/operating/vi/install.md}@127.0.0.1/chibo
-      CHIBO_BLOB_URL: s3://chibo
-      AWS_ENDPOINT_URL: http://127.0.0.1:9000
-      AWS_REGION: us-east-1
-      AWS_ACCESS_KEY_ID: chibo
-      AWS_SECRET_ACCESS_KEY: ${SECRET}
+      # Without a default, so that nobody whose files are still in MinIO starts on an empty folder.
+      CHIBO_BLOB_URL: ${BLOB_URL:?xem docs/operating/vi/install.md, hoặc upgrade.md nếu đã chạy với MinIO}
       LIVEKIT_URL: wss://${DOMAIN}
       LIVEKIT_INTERNAL_URL: http://127.0.0.1:7880
       LIVEKIT_API_KEY: chibo
@@ -53,18 +49,6 @@ services:
     volumes:
       - database:/var/lib/postgresql/data
 
-  minio:
-    <<: *service
-    image: minio/minio:RELEASE.2025-09-07T16-13-09Z
-    # A folder here is a bucket there.
-    entrypoint: [sh, -c, "mkdir -p /data/chibo && exec minio server --address 127.0.0.1:9000 /data"]
-    environment:
-      MINIO_BROWSER: "off"
-      MINIO_ROOT_USER: chibo
-      MINIO_ROOT_PASSWORD: ${SECRET}
-    volumes:
-      - bucket:/data
-
   livekit:
     <<: *service
     image: livekit/livekit-server:v1.13.5
@@ -85,12 +69,10 @@ services:
 
   coturn:
     <<: *service
-    image: coturn/coturn:4.6.3
+    image: coturn/coturn:4.18.0
     command:
       - --log-file=stdout
-      - --no-cli
       - --no-tls
-      - --no-dtls
       - --fingerprint
       - --realm=${DOMAIN}
       - --external-ip=${ADDRESS}
@@ -110,7 +92,6 @@ services:
       - certificates:/data
 
 volumes:
-  bucket:
   certificates:
   data:
   database:

@@ -27,7 +27,8 @@ CHIBO = [sys.executable, "-P", "-m", "server.cli"]
 
 def main(folder: Path) -> None:
     text = (PACKAGING / "compose.yaml").read_text("utf-8")
-    text = re.sub(r"\$\{(\w+)(?::\?[^}]*)?\}", lambda found: VALUES[found[1]], text)
+    values = VALUES | {"BLOB_URL": (folder / "chibo/blobs").as_uri()}
+    text = re.sub(r"\$\{(\w+)(?::\?[^}]*)?\}", lambda found: values[found[1]], text)
     services = yaml.safe_load(text)["services"]
     os.environ["PATH"] += f":{BUILD}:{Path(program('postgres')).parent}"
     os.environ["HOME"] = str(folder)
@@ -44,8 +45,6 @@ def main(folder: Path) -> None:
 
     data = make_database(folder)
     start("postgres", [*services["postgres"]["command"], "-D", data, "-k", data], "postgres")
-    bucket = services["minio"]["entrypoint"][-1].replace("/data", str(folder / "bucket"))
-    start("minio", ["sh", "-c", bucket])
     start("livekit", ["livekit-server"])
     start("coturn", ["turnserver", "-n", *services["coturn"]["command"]])
     start("caddy", ["sh", "-c", with_certificate(services["caddy"]["entrypoint"][-1], folder)])

@@ -9,6 +9,7 @@ import pytest
 from recording.disk import SessionDisk
 from server.base.errors import Unavailable
 from server.config import Config
+from server.ops.copy_blobs import copy_blobs
 from server.ops.launch import CannotStart, check_storage
 from server.session.log import events as e
 from server.store.blobs import open_blobs
@@ -68,6 +69,15 @@ async def test_a_store_that_refuses_us_is_told_apart_from_a_missing_file(
     config = Config.load({"CHIBO_DATA": str(tmp_path), "CHIBO_BLOB_URL": url}, at_work=False)
     with pytest.raises(CannotStart, match="AWS_SECRET_ACCESS_KEY"):
         await check_storage(config)
+
+
+async def test_a_bucket_is_copied_to_the_data_folder(tmp_path: Path) -> None:
+    files = {f"document/d{n}/file.pdf": bytes([n]) * 1000 for n in range(3)}
+    for name, data in files.items():
+        await open_blobs("s3://chibo/moving").put(name, data)
+    config = Config.load({"CHIBO_DATA": str(tmp_path)}, at_work=False)
+    await copy_blobs(config, "s3://chibo/moving")
+    assert {name: await open_blobs(config.blob_url).get(name) for name in files} == files
 
 
 @pytest.fixture
