@@ -13,6 +13,7 @@ from server.base.errors import BadInput, Conflict, NotFound
 from server.base.names import is_generated_number, normalise_name, normalise_phone, same_name
 from server.base.revisions import require_revision, revision_of
 from server.base.settings.messages import mail_address
+from server.base.shortening import shorten
 from server.base.texts import say
 from server.base.user_text import one_line
 from server.store.accounts import accounts, messages, permissions
@@ -195,9 +196,9 @@ def _validated_values(actor: Actor, body: MemberBody, present: str) -> dict[str,
     if (typed := "".join(body.phone.split())) in ("", present):
         phone = typed
     if name is None:
-        raise BadInput("bad_name", name=body.name[:80])
+        raise BadInput("bad_name", name=shorten(body.name, 80))
     if phone is None:
-        raise BadInput("bad_phone", phone=body.phone[:30])
+        raise BadInput("bad_phone", phone=shorten(body.phone, 30))
     honour = one_line(body.honour)
     if len(honour) > 80:
         raise BadInput("honour_too_long")
@@ -213,7 +214,7 @@ def _validated_values(actor: Actor, body: MemberBody, present: str) -> dict[str,
     elif body.email.strip():
         values["email"] = mail_address(body.email)
         if values["email"] is None:
-            raise BadInput("bad_email", email=body.email.strip()[:80])
+            raise BadInput("bad_email", email=shorten(body.email.strip(), 80))
     return values | {"circumstance": body.circumstance.value}
 
 

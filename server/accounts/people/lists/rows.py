@@ -14,6 +14,7 @@ from server.accounts.people.lists.table import MAX_COLUMNS, Row, Table, find_tab
 from server.accounts.people.models import CsvLine, MemberBody, MemberKind
 from server.base.names import fold_for_matching, normalise_name, same_name
 from server.base.settings.messages import mail_address
+from server.base.shortening import shorten
 from server.base.texts import say
 
 T = TypeVar("T")
@@ -47,9 +48,9 @@ class ParsedLine:
     def to_csv_line(self, more: tuple[str, ...] = (), notes: tuple[str, ...] = ()) -> CsvLine:
         return CsvLine(
             line=self.line,
-            name=self.cells.get("name", "")[:80],
-            phone=self.cells.get("phone", "")[:30],
-            kind=self.cells.get("kind", "")[:30],
+            name=shorten(self.cells.get("name", ""), 80),
+            phone=shorten(self.cells.get("phone", ""), 30),
+            kind=shorten(self.cells.get("kind", ""), 30),
             errors=[*self.errors, *more],
             notes=[*self.notes, *self.told, *notes],
         )
@@ -103,7 +104,7 @@ class _Reader:
     def read(self) -> ParsedList:
         table = self._table
         if table.twice:
-            return _refused(1, "column_twice", column=" ".join(table.twice.split())[:40])
+            return _refused(1, "column_twice", column=shorten(" ".join(table.twice.split()), 40))
         people = list(self._people())
         if not people:
             return _refused(1, "empty")
@@ -120,10 +121,10 @@ class _Reader:
         for row in map(_with_name, self._table.rows):
             if not self._is_person(row):
                 text = " ".join((*row.cells.values(), *row.others)).strip()
-                self._passed.append(" ".join(text.split())[:60])
+                self._passed.append(shorten(" ".join(text.split()), 60))
                 section = _section(text) or section
             elif not c.has_no_phone(row.cells.get("left", "")):
-                self._left.append(row.cells["name"][:60])
+                self._left.append(shorten(row.cells["name"], 60))
             else:
                 yield row, section
 
@@ -148,7 +149,7 @@ class _Reader:
 
         def judged(code: str, field: str, value: T | None) -> T | None:
             if value is None:
-                errors.append(say(f"csv.{code}", value=cells.get(field, "")[:40]))
+                errors.append(say(f"csv.{code}", value=shorten(cells.get(field, ""), 40)))
             return value
 
         def word(code: str, field: str, words: Mapping[str, T]) -> T | None:
@@ -172,7 +173,7 @@ class _Reader:
             words = fold_for_matching(remark)
             understood = any(pattern.fullmatch(words) for pattern in c.STANDINGS.values())
             if c.REMARK.search(words) and not understood:
-                hints.append(say("csv.remark", remark=_cut(" ".join(remark.split()))))
+                hints.append(say("csv.remark", remark=shorten(" ".join(remark.split()), 40)))
         values = {
             "name": name,
             "phone": phone,
@@ -211,28 +212,30 @@ class _Reader:
         if c.has_no_phone(text):
             return ""
         if c.is_rounded(text):
-            errors.append(say("csv.phone_rounded", value=text[:40]))
+            errors.append(say("csv.phone_rounded", value=shorten(text, 40)))
             return ""
         found = c.phones(text)
         if not found:
-            errors.append(say("csv.bad_phone", value=" ".join(text.split())[:40]))
+            errors.append(say("csv.bad_phone", value=shorten(" ".join(text.split()), 40)))
             return ""
         if len(found) > 1:
-            notes.append(say("csv.phone_first", others=", ".join(found[1:])[:60]))
+            notes.append(say("csv.phone_first", others=shorten(", ".join(found[1:]), 60)))
         return found[0]
 
     def _notes(self, lines: list[ParsedLine]) -> list[str]:
         table = self._table
-        where = say("csv.in_sheet", sheet=table.sheet[:40]) if table.sheet else ""
+        where = say("csv.in_sheet", sheet=shorten(table.sheet, 40)) if table.sheet else ""
         notes = [say("csv.found", people=len(lines), where=where, first=lines[0].line)]
-        notes += [say("csv.other_sheet", sheet=one.sheet[:40]) for one in self._others[:10]]
+        notes += [say("csv.other_sheet", sheet=shorten(one.sheet, 40)) for one in self._others[:10]]
         if self._standing.by_date:
             notes.append(say("csv.kind_by_date"))
         if table.passed:
-            columns = ", ".join(f"“{_cut(title)}”" for title in table.passed[:30])
+            columns = ", ".join(f"“{shorten(title, 40)}”" for title in table.passed[:30])
             notes.append(say("csv.columns_passed", columns=columns))
         emails = [row.cells.get("email", "") for row in table.rows]
-        if wrong := [one[:40] for one in emails if "@" in one and mail_address(one) is None]:
+        if wrong := [
+            shorten(one, 40) for one in emails if "@" in one and mail_address(one) is None
+        ]:
             notes.append(say("csv.emails_passed", emails=", ".join(wrong[:10])))
         if self._left:
             notes.append(say("csv.left_passed", names=", ".join(self._left[:30])))
@@ -245,11 +248,13 @@ class _Reader:
         guesses = []
         if self._table.font:
             samples = self._table.samples[:SHOWN]
-            shown = "; ".join(f"“{old[:40]}” → “{new[:40]}”" for old, new in samples)
+            shown = "; ".join(
+                f"“{shorten(old, 40)}” → “{shorten(new, 40)}”" for old, new in samples
+            )
             guesses.append(say("csv.old_font", font=self._table.font, samples=shown))
         elif self._table.guessed:
             names = [line.cells["name"] for line in lines if not line.cells["name"].isascii()]
-            shown = ", ".join(f"“{name[:40]}”" for name in names[:SHOWN])
+            shown = ", ".join(f"“{shorten(name, 40)}”" for name in names[:SHOWN])
             guesses.append(say("csv.old_encoding", samples=shown))
         return guesses
 
@@ -259,10 +264,6 @@ def _with_name(row: Row) -> Row:
     family, given = row.cells.get("family", ""), row.cells.get("given", "")
     name = c.name_in(row.cells.get("name", "") or f"{family} {given}".strip())
     return replace(row, cells={**row.cells, "name": name})
-
-
-def _cut(text: str) -> str:
-    return text if len(text) <= 40 else f"{text[:40].rstrip(' ,')}…"
 
 
 def _section(text: str) -> MemberKind | None:

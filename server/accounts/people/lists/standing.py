@@ -6,6 +6,7 @@ from server.accounts.people.lists import cells as c
 from server.accounts.people.lists.table import Row, Table
 from server.accounts.people.models import MemberKind
 from server.base.names import fold_for_matching
+from server.base.shortening import shorten
 from server.base.texts import say
 
 # Probation lasts a year, and the decision may take months: later, a day is missing in the list.
@@ -34,7 +35,7 @@ class MemberKindResolver:
         kind_text = row.cells.get("kind", "")
         if kind_text:
             if (kind := c.KINDS.get(fold_for_matching(kind_text))) is None:
-                errors.append(say("csv.bad_kind", value=kind_text[:40]))
+                errors.append(say("csv.bad_kind", value=shorten(kind_text, 40)))
             return kind
         official, admitted = self._days(row)
         if c.is_mark(row.cells.get("official", "")) or (official and official <= self._today):
