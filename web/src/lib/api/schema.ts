@@ -493,7 +493,8 @@ export interface paths {
         /** change cell */
         put: operations["put_cells_cell_id"];
         post?: never;
-        delete?: never;
+        /** delete cell */
+        delete: operations["delete_cells_cell_id"];
         options?: never;
         head?: never;
         patch?: never;
@@ -528,7 +529,8 @@ export interface paths {
         /** change member */
         put: operations["put_members_member_id"];
         post?: never;
-        delete?: never;
+        /** delete member */
+        delete: operations["delete_members_member_id"];
         options?: never;
         head?: never;
         patch?: never;
@@ -768,7 +770,8 @@ export interface paths {
         /** change session */
         put: operations["put_sessions_session_id"];
         post?: never;
-        delete?: never;
+        /** delete draft */
+        delete: operations["delete_sessions_session_id"];
         options?: never;
         head?: never;
         patch?: never;
@@ -870,6 +873,23 @@ export interface paths {
         put?: never;
         /** convene */
         post: operations["post_sessions_session_id_convene"];
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/api/sessions/{session_id}/resend": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        get?: never;
+        put?: never;
+        /** resend */
+        post: operations["post_sessions_session_id_resend"];
         delete?: never;
         options?: never;
         head?: never;
@@ -5292,6 +5312,8 @@ export interface components {
             official: number;
             /** Probationary */
             probationary: number;
+            /** Revision */
+            revision: string;
         };
         /** CellBoard */
         CellBoard: {
@@ -5316,6 +5338,8 @@ export interface components {
         };
         /** CellBody */
         CellBody: {
+            /** Revision */
+            revision?: string | null;
             /** Name */
             name: string;
             /** Committee */
@@ -7329,9 +7353,13 @@ export interface components {
             roles: ("secretary" | "deputy" | "officer" | "administrator")[];
             /** Has Factor */
             has_factor: boolean;
+            /** Revision */
+            revision: string;
         };
         /** MemberBody */
         MemberBody: {
+            /** Revision */
+            revision?: string | null;
             /** Name */
             name: string;
             /** Phone */
@@ -8508,6 +8536,11 @@ export interface components {
             /** Rule Version */
             rule_version: string;
         };
+        /** ResendBody */
+        ResendBody: {
+            /** Member Ids */
+            member_ids: string[];
+        };
         /** ReserveOpinion */
         ReserveOpinion: {
             /** Command Id */
@@ -8652,6 +8685,8 @@ export interface components {
         };
         /** RolesBody */
         RolesBody: {
+            /** Revision */
+            revision?: string | null;
             /** Roles */
             roles: ("secretary" | "deputy" | "officer" | "administrator")[];
         };
@@ -9075,6 +9110,8 @@ export interface components {
          * @description A draft, or a change to one that is not yet convened.
          */
         SessionBody: {
+            /** Revision */
+            revision?: string | null;
             /** Title */
             title: string;
             /**
@@ -9131,6 +9168,8 @@ export interface components {
             kind: "monthly" | "thematic" | "monthly_thematic" | "extraordinary" | "congress" | "committee" | "group";
             /** Participants */
             participants?: string[];
+            /** Revision */
+            revision: string;
             /** Stage */
             stage: "draft" | ("convened" | "waiting" | "open" | "roll_call" | "agenda" | "items" | "concluding" | "minutes" | "recess" | "adjourned" | "closed" | "abandoned");
             /** Items */
@@ -9655,6 +9694,8 @@ export interface components {
             reached_at: string | null;
             /** Not Reached */
             not_reached: string;
+            /** Unconfirmed */
+            unconfirmed: string;
         };
         /** TallySheet */
         TallySheet: {
@@ -11103,6 +11144,37 @@ export interface operations {
             };
         };
     };
+    delete_cells_cell_id: {
+        parameters: {
+            query?: never;
+            header?: never;
+            path: {
+                cell_id: string;
+            };
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            /** @description OK */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["Done"];
+                };
+            };
+            /** @description Refused */
+            default: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["Problem"];
+                };
+            };
+        };
+    };
     get_cells_cell_id_members: {
         parameters: {
             query?: never;
@@ -11191,6 +11263,37 @@ export interface operations {
                 };
                 content: {
                     "application/json": components["schemas"]["Member"];
+                };
+            };
+            /** @description Refused */
+            default: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["Problem"];
+                };
+            };
+        };
+    };
+    delete_members_member_id: {
+        parameters: {
+            query?: never;
+            header?: never;
+            path: {
+                member_id: string;
+            };
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            /** @description OK */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["Done"];
                 };
             };
             /** @description Refused */
@@ -11722,6 +11825,37 @@ export interface operations {
             };
         };
     };
+    delete_sessions_session_id: {
+        parameters: {
+            query?: never;
+            header?: never;
+            path: {
+                session_id: string;
+            };
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            /** @description OK */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["Done"];
+                };
+            };
+            /** @description Refused */
+            default: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["Problem"];
+                };
+            };
+        };
+    };
     post_sessions_session_id_documents: {
         parameters: {
             query?: never;
@@ -11900,6 +12034,41 @@ export interface operations {
                 };
                 content: {
                     "application/json": components["schemas"]["SessionDetail"];
+                };
+            };
+            /** @description Refused */
+            default: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["Problem"];
+                };
+            };
+        };
+    };
+    post_sessions_session_id_resend: {
+        parameters: {
+            query?: never;
+            header?: never;
+            path: {
+                session_id: string;
+            };
+            cookie?: never;
+        };
+        requestBody: {
+            content: {
+                "application/json": components["schemas"]["ResendBody"];
+            };
+        };
+        responses: {
+            /** @description OK */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["Done"];
                 };
             };
             /** @description Refused */
