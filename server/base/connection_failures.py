@@ -8,6 +8,7 @@ from collections.abc import Iterator
 # OpenSSL's X509_V_ERR_*.
 UNKNOWN_ISSUER = (2, 18, 19, 20, 21)
 _CERTIFICATE_FAULTS = {9: "not_yet", 10: "expired", 62: "other_name", 64: "other_name"}
+CERTIFICATE_FAILURES = ("unknown_issuer", *_CERTIFICATE_FAULTS.values())
 
 
 def causes(error: BaseException | None) -> Iterator[BaseException]:

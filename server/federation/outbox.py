@@ -17,6 +17,7 @@ from typing import Any, Generic, TypeVar
 
 import structlog
 
+from server.base.connection_failures import CERTIFICATE_FAILURES
 from server.base.texts import say
 from server.federation.protocol.client import PeerAddress, PeerClient, PeerRefused, PeerUnavailable
 from server.store.blobs import BlobMissing
@@ -254,6 +255,8 @@ class Outbox:
                 again = self.services.clock() + error.delay if error.delay else None
             case PeerUnavailable() | PeerRefused():
                 reason = kind.explain(error)
+                if isinstance(error, PeerUnavailable) and error.cause in CERTIFICATE_FAILURES:
+                    reason = f"{reason} {say('outbox.error.certificate')}"
                 # Without an answer, a probe tells a peer that is down from a message that is too
                 # large for the connection.
                 if not error.code and not await self.client.is_reachable(address(entry.peer)):

@@ -8,25 +8,24 @@ is accepted from the peer or sent to it.
 
 import base64
 import hashlib
-import ssl
 from datetime import datetime, timedelta
 from typing import Any
 from urllib.parse import urlsplit
 
-import httpx
+import structlog
 
 from server.accounts.identity import access_grants
 from server.base.errors import BadInput, Conflict, Forbidden, NotFound, Unavailable
 from server.base.fingerprints import fingerprint, normalise_typed_code
 from server.base.keys import Keyring
-from server.config import is_here
+from server.config import Config, is_here
 from server.federation.peers import key_rotation
 from server.federation.protocol import statements
 from server.federation.protocol.client import (
-    TIMEOUT,
     PeerRefused,
     PeerUnavailable,
     parse_response,
+    peer_http_client,
     send_bounded_request,
 )
 from server.federation.protocol.models import PeerCard, PeerHello
@@ -40,6 +39,7 @@ from voting.signing import PublicKey, from_base64url, to_base64url
 
 CODE_TTL = timedelta(minutes=10)
 CODE_BYTES = 10  # 80 bits: 16 letters and digits, in groups of four
+log = structlog.get_logger()
 
 
 def new_code(random: bytes) -> str:
@@ -121,22 +121,49 @@ async def request_enrolment(services: Services, url: str, code: str, now: dateti
 
     Returns the peer's id. Raises BadInput or Unavailable with advice for the user.
     """
-    address = validate_peer_url(url) + "/api/peer/enrol"
+    url = validate_peer_url(url)
+    address = f"{url}/api/peer/enrol"
     hello = build_hello(services, code)
-    trusted = ssl.create_default_context()
     try:
-        async with httpx.AsyncClient(timeout=TIMEOUT, trust_env=False, verify=trusted) as http:
+        async with peer_http_client() as http:
             kind = {"content-type": "application/json"}
             request_body = hello.model_dump_json().encode()
             answer = await send_bounded_request(http, "POST", address, kind, request_body)
         card = parse_response(answer, PeerCard)
-    except PeerUnavailable:
-        raise Unavailable("peer_away") from None
-    except PeerRefused as refusal:
-        raise BadInput("peer_code" if refusal.code == "peer_code" else "peer_refused") from None
+    except (PeerUnavailable, PeerRefused) as error:
+        refusal = (
+            explain_unavailable(error, url)
+            if isinstance(error, PeerUnavailable)
+            else _explain_refusal(error, url, services.config)
+        )
+        log.warning("enrolment_failed", url=url, reason=str(error), advice=refusal.message)
+        raise refusal from None
     key = verify_card(card, code, services.keys, services.config.installation_kind)
     await store_peer(services, card, key, now)
     return card.id
+
+
+def explain_unavailable(error: PeerUnavailable, url: str) -> Unavailable:
+    """Why the installation at `url` cannot be reached, and what its administrator or ours does."""
+    refusal = Unavailable("peer_away", host=urlsplit(url).netloc, cause=error.cause)
+    return refusal.with_message(f"peer_away_{error.cause}") if error.cause else refusal
+
+
+def _explain_refusal(error: PeerRefused, url: str, config: Config) -> BadInput:
+    """The other side's reason in our own words: it is not trusted yet."""
+    if error.code == "peer_code":
+        return BadInput("peer_code")
+    refusal = BadInput("peer_refused", reason=error.code[:40], own=config.public_url)
+    match error.code:
+        case "peer_kind" if url.lower() == config.public_url.lower():
+            return refusal.with_message("peer_is_self")
+        case "peer_kind":
+            return refusal.with_message(f"peer_both_{config.installation_kind}")
+        case "peer_url" | "peer_url_plain":
+            return refusal.with_message("peer_own_url")
+        case "peer_key" | "peer_known_otherwise" | "peer_rotation":
+            return refusal.with_message(error.code)
+    return refusal
 
 
 async def store_peer(

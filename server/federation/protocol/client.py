@@ -12,6 +12,7 @@ from typing import Any, TypeVar
 import httpx
 from pydantic import ValidationError
 
+from server.base.connection_failures import connection_failure
 from server.base.keys import Keyring
 from server.base.model import Done, Model
 from server.base.threads import in_thread_pool
@@ -35,11 +36,14 @@ class PeerAddress:
 
 
 class PeerUnavailable(Exception):
-    """The peer is unreachable or failing; retry later. `code` is its error code, if any."""
+    """The peer is unreachable or failing; retry later. `code` is its error code, if any.
 
-    def __init__(self, reason: str, code: str = "") -> None:
-        super().__init__(reason)
-        self.code = code
+    `cause` is the `connection_failure`, if the network or TLS failed.
+    """
+
+    def __init__(self, reason: str, code: str = "", cause: str = "") -> None:
+        super().__init__(f"{reason}: {cause}" if cause else reason)
+        self.code, self.cause = code, cause
 
 
 class PeerRefused(Exception):
@@ -55,16 +59,18 @@ class PeerRefused(Exception):
         return self.code in ("not_found", "method_not_allowed")
 
 
+def peer_http_client() -> httpx.AsyncClient:
+    """Proxies and .netrc of the machine must not see what is sent between installations."""
+    return httpx.AsyncClient(timeout=TIMEOUT, trust_env=False, verify=ssl.create_default_context())
+
+
 class PeerClient:
     """Signs every request with the installation's key. One per process, closed at its end, or for
     a few questions: `async with`."""
 
     def __init__(self, keys: Keyring, clock: Callable[[], datetime]) -> None:
         self.keys, self.clock = keys, clock
-        # Proxies and .netrc of the machine must not see what is sent between installations.
-        self.http = httpx.AsyncClient(
-            timeout=TIMEOUT, trust_env=False, verify=ssl.create_default_context()
-        )
+        self.http = peer_http_client()
 
     async def post(self, to: PeerAddress, path: str, body: bytes, kind: str, answer: type[M]) -> M:
         """Sends `body` of media type `kind`. Raises PeerUnavailable or PeerRefused."""
@@ -100,16 +106,11 @@ class PeerClient:
         await self._call("POST", to, "/api/peer/key", headers, data, Done)
 
     async def is_reachable(self, to: PeerAddress) -> bool:
-        """Whether the peer answers a small public request.
-
-        A refusal is an answer too: a proxy may admit only the routes for peers.
-        """
-        url, timeout = f"{to.url}/api/installation", httpx.Timeout(CONNECT_TIMEOUT)
         try:
-            response = await send_bounded_request(self.http, "GET", url, {}, None, timeout)
+            await probe(self.http, to.url)
         except PeerUnavailable:
             return False
-        return not response.is_server_error
+        return True
 
     async def get(self, to: PeerAddress, path: str, answer: type[M]) -> M:
         headers = self._signed(to, "GET", path, b"")
@@ -133,7 +134,7 @@ class PeerClient:
             async with self.http.stream("GET", to.url + path, headers=signed) as response:
                 yield response
         except httpx.HTTPError as error:
-            raise PeerUnavailable(type(error).__name__) from error
+            raise _unreachable(error) from error
 
     async def close(self) -> None:
         await self.http.aclose()
@@ -158,6 +159,21 @@ class PeerClient:
     ) -> M:
         response = await send_bounded_request(self.http, method, to.url + path, headers, body)
         return await in_thread_pool(parse_response, response, answer)
+
+
+async def probe(http: httpx.AsyncClient, url: str) -> None:
+    """Sends the peer a small public request. Raises PeerUnavailable.
+
+    A refusal is an answer too: a proxy may admit only the routes for peers.
+    """
+    timeout = httpx.Timeout(CONNECT_TIMEOUT)
+    response = await send_bounded_request(http, "GET", f"{url}/api/installation", {}, None, timeout)
+    if response.is_server_error:
+        raise PeerUnavailable(f"status {response.status_code}")
+
+
+def _unreachable(error: Exception) -> PeerUnavailable:
+    return PeerUnavailable(type(error).__name__, cause=connection_failure(error))
 
 
 async def send_bounded_request(
@@ -186,7 +202,7 @@ async def send_bounded_request(
                         raise PeerUnavailable("answer without end")
                     data += piece
     except (httpx.HTTPError, TimeoutError) as error:
-        raise PeerUnavailable(type(error).__name__) from error
+        raise _unreachable(error) from error
     return httpx.Response(response.status_code, content=bytes(data))
 
 

@@ -1,11 +1,13 @@
 """Two installations come to trust each other's keys, by a code and by people who compare."""
 
 import json
+import socket
 from dataclasses import asdict, replace
 from datetime import UTC, datetime, timedelta
 from pathlib import Path
 
 import pytest
+from structlog.testing import capture_logs
 
 from server.base.errors import BadInput, Refused
 from server.base.fingerprints import fingerprint
@@ -15,6 +17,8 @@ from server.oversight.portal.live_board import current_board
 from server.store.accounts import people
 from server.store.federation import peers as store
 from server.verify import findings
+from tests.authority import Authority
+from tests.https_server import https_server
 from tests.server.federation.installations import (
     SESSION,
     Installation,
@@ -157,6 +161,49 @@ async def test_a_hello_with_a_changed_word_or_of_our_own_kind_is_refused(
     with pytest.raises(Refused) as caught:
         enrolment.verify_card(hello, "CODE", keys, "cell")
     assert caught.value.code == "peer_kind"
+
+
+async def test_a_failed_enrolment_names_its_cause_on_the_page_and_in_the_log(
+    cell_side: Installation, tmp_path: Path, monkeypatch: pytest.MonkeyPatch
+):
+    async def message(url: str, cause: str) -> str:
+        with capture_logs() as logged, pytest.raises(Refused) as caught:
+            await enrolment.request_enrolment(cell_side.services, url, "CODE", START)
+        assert caught.value.code == "peer_away"
+        (line,) = [one for one in logged if one["event"] == "enrolment_failed"]
+        assert cause in line["reason"]
+        return caught.value.message
+
+    authority = Authority(tmp_path)
+    with https_server(*authority.issue("localhost")) as url:
+        assert "SSL_CERT_FILE" in await message(url, "unknown_issuer")
+    monkeypatch.setenv("SSL_CERT_FILE", str(authority.root))
+    with https_server(*authority.issue("localhost", begins=-9, days=-1)) as url:
+        assert "hết hạn" in await message(url, "expired")
+    with https_server(*authority.issue("khac.example.vn")) as url:
+        assert "tên khác" in await message(url, "other_name")
+    assert "nhận kết nối" in await message(url, "closed")
+
+    def no_such_name(*_: object, **__: object) -> None:
+        raise socket.gaierror(socket.EAI_NONAME, "Name or service not known")
+
+    monkeypatch.setattr(socket, "getaddrinfo", no_such_name)
+    assert "Không tìm thấy tên miền" in await message(url, "no_name")
+
+
+async def test_two_committees_are_told_why_they_cannot_pair(committee: Installation):
+    services = committee.services
+    other = replace(
+        services,
+        config=replace(services.config, public_url="https://tinh.example.vn"),
+        keys=replace(services.keys, installation_id="province"),
+    )
+    async with await committee.officer("administrator") as there:
+        for asking, reason in ((other, "đều là của cấp ủy"), (services, "chính máy chủ này")):
+            code = ok(await there.post("/api/admin/peers/code"))["code"]
+            with pytest.raises(BadInput, match="peer_refused") as caught:
+                await enrolment.request_enrolment(asking, committee.url, code, START)
+            assert reason in caught.value.message
 
 
 def hello_key(installation: Installation) -> str:
