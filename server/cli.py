@@ -7,6 +7,8 @@ import argparse
 import asyncio
 import json
 import os
+import select
+import signal
 import sys
 from collections.abc import Callable, Sequence
 from pathlib import Path
@@ -19,6 +21,26 @@ PROGRAM = "Sinh hoạt chi bộ trực tuyến"
 
 def main(argv: Sequence[str] | None = None) -> int:
     """Runs one subcommand; the exit status is 0, or 1 with a sentence on stderr."""
+    try:
+        try:
+            return _run(argv)
+        finally:
+            sys.stdout.flush()
+    except BrokenPipeError:
+        if not _is_output_closed():
+            raise
+        # As in `chibo … | head`. Python flushes once more at exit, which must not fail again.
+        os.dup2(os.open(os.devnull, os.O_WRONLY), sys.stdout.fileno())
+        return 128 + signal.SIGPIPE
+
+
+def _is_output_closed() -> bool:
+    poll = select.poll()
+    poll.register(1, 0)  # errors are reported without being asked for
+    return bool(poll.poll(0))
+
+
+def _run(argv: Sequence[str] | None) -> int:
     from server.ops.settings_file import apply
 
     options = parser(sys.argv[1:] if argv is None else argv).parse_args(argv)
@@ -48,6 +70,7 @@ def parser(argv: Sequence[str] = ()) -> argparse.ArgumentParser:
     common = argparse.ArgumentParser(add_help=False, argument_default=argparse.SUPPRESS)
     common.add_argument("--settings", metavar="TỆP", help="tệp thiết đặt, mỗi dòng TÊN=giá trị")
     top = argparse.ArgumentParser(prog="chibo", description=PROGRAM, parents=[common])
+    top.epilog = manual = f"Tài liệu hướng dẫn: {_manual_folder()}".replace("%", "%%")
     top.add_argument(
         "--version", action="version", version=f"chibo {VERSION}", help="in số phiên bản"
     )
@@ -57,6 +80,7 @@ def parser(argv: Sequence[str] = ()) -> argparse.ArgumentParser:
         name: str, run: Callable[[argparse.Namespace], int], text: str
     ) -> argparse.ArgumentParser:
         command = commands.add_parser(name, help=text, description=text, parents=[common])
+        command.epilog = manual
         command.set_defaults(run=run)
         return command
 
@@ -135,6 +159,13 @@ def parser(argv: Sequence[str] = ()) -> argparse.ArgumentParser:
     return top
 
 
+def _manual_folder() -> Path:
+    """Where a checkout has it, or else where the wheel puts it."""
+    checkout, manual = Path(__file__).resolve().parents[1], "docs/operating/vi"
+    root = checkout if (checkout / manual).is_dir() else Path(sys.prefix, "share/doc/chibo")
+    return root / manual
+
+
 def settings(*, at_work: bool = True) -> Config:
     return Config.load(os.environ, at_work=at_work)
 
@@ -201,12 +232,16 @@ def worker(_options: argparse.Namespace) -> int:
     return 0
 
 
-def serve(_options: argparse.Namespace) -> int:
+def serve(options: argparse.Namespace) -> int:
     from server.base.logs import configure
     from server.ops.launch import announce as tell
     from server.ops.launch import run_until_stopped
     from server.ops.launch import serve as plan_to_serve
+    from server.ops.settings_file import override_warnings
 
+    if (file := options.settings_read) and file.is_file():
+        for sentence in override_warnings(file, os.environ):
+            print(f"chibo: {sentence}", file=sys.stderr)
     configure("supervisor")
     plans, link = plan_to_serve()
     return asyncio.run(run_until_stopped(plans, None, lambda: tell(plans[0].env, link)))

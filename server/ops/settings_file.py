@@ -65,6 +65,15 @@ def apply(env: MutableMapping[str, str], named: str | None, *, by_default: bool)
     return file.resolve()
 
 
+def override_warnings(file: Path, env: Mapping[str, str]) -> list[str]:
+    """A sentence for each setting of the file that `env` overrides. None gives a value."""
+    return [
+        say("settings.overridden", name=name, file=file)
+        for name, value in read(file).items()
+        if env.get(name, value) != value
+    ]
+
+
 def _should_read(file: Path, env: Mapping[str, str]) -> bool:
     """A service's user may be given the settings by systemd, and not the right to read them."""
     if not os.path.exists(file):

@@ -23,7 +23,7 @@ from server.ops.condition import CERTIFICATE_SOON, DISK_LOW, Alarm
 from server.ops.launch import FORBIDDEN, Plan, port_problems
 from server.ops.monitoring.alert_receivers import receivers
 from server.ops.setting_names import SECRETS
-from server.ops.settings_file import decode_text, parse_entries
+from server.ops.settings_file import decode_text, override_warnings, parse_entries
 from server.ops.setup.finding import FAULT, GOOD, NOTE, CheckResult, fault, good, note
 from server.ops.setup.media_check import describe_test, probe_installation, ready_message
 from server.ops.setup.stored_state import read_stored_status
@@ -71,6 +71,10 @@ def check_settings_file(file: Path, environ: Mapping[str, str]) -> Iterator[Chec
             yield found("altered", file=file, line=one.line + 1, name=one.name)
 
 
+def check_overrides(file: Path, environ: Mapping[str, str]) -> list[CheckResult]:
+    return [CheckResult(NOTE, sentence) for sentence in override_warnings(file, environ)]
+
+
 def _name(config: Config) -> CheckResult:
     found = machine.resolve_host(config.hostname)
     if not found:
@@ -103,6 +107,8 @@ def _certificate(one: ServedCertificate, user: str, now: datetime) -> Iterator[C
     if not found.chain:
         return
     own = found.chain[0]
+    if not found.issuer_known and not one.host:  # no alarm on loopback, but pairing will fail
+        yield CheckResult(NOTE, say("answer.certificate_unknown_issuer", file=one.cert))
     if len(found.chain) == 1 and own.issuer != own.subject:
         yield note("alone", file=one.cert)
     if own.not_valid_before_utc <= now < own.not_valid_after_utc:

@@ -12,7 +12,7 @@ from pathlib import Path
 from server.base import machine
 from server.base.texts import say
 from server.base.times import hour_vi
-from server.config import Config
+from server.config import Config, is_here
 from server.ops.launch import Plan, fetch_readiness, plan_from_environment
 from server.ops.setting_names import is_path
 from server.ops.settings_file import (
@@ -22,10 +22,10 @@ from server.ops.settings_file import (
     parse_assignments,
     parse_entries,
 )
-from server.ops.setup import backups, checks, messages, send_check
-from server.ops.setup.finding import FAULT, CheckResult, fault
-from server.ops.setup.questions import QUESTIONS, collect_answers
-from server.ops.setup.stored_state import read_stored_status
+from server.ops.setup import backups, checks, messages, peers, send_check
+from server.ops.setup.finding import FAULT, CheckResult, fault, note
+from server.ops.setup.questions import QUESTIONS, collect_answers, is_loopback_only
+from server.ops.setup.stored_state import check_database, read_stored_status
 from signaling.config import default_workers
 
 ANSWERS = 10  # seconds
@@ -51,6 +51,7 @@ def set_up(options: argparse.Namespace) -> int:
     if ask:
         print(say("setup.intro", file=file))
     after = {**collect_answers({**before, **more}, given, ask), **more}
+    inherited = dict(os.environ)
     os.environ.update({n: v for n, v in after.items() if n.startswith("SSL_CERT_")})  # as at work
     config = Config.load(after, at_work=False)
     user = machine.service_user(config.data_dir)
@@ -64,11 +65,17 @@ def set_up(options: argparse.Namespace) -> int:
     print(say("setup.written", file=file))
     plan = plan_from_environment(after, at_work=False)
     findings = [*checks.check_settings_file(file, after), *run_offline_checks(config)]
+    findings += checks.check_overrides(file, inherited)
+    if config.upkeep.backup_dir is None:
+        findings.append(note("no_backups"))
     runs = _is_running(config) or fetch_readiness(config.app_url, ANSWERS) is not None
     if not runs:
         findings += checks.check_free_ports(plan)
     well = print_findings(findings)
-    print(say("setup.open_ports", ports=firewall_ports(plan)))
+    if is_loopback_only(after) and is_here(plan.env.get("CHIBO_MEDIA_HOST") or "localhost"):
+        print(say("setup.loopback_only"))
+    else:
+        print(say("setup.open_ports", ports=firewall_ports(plan)))
     start = start_command(file, runs)
     copy = _restored_copy_hint(config, file, start)
     print(copy or say("setup.start" if well else "setup.mend", command=start))
@@ -78,8 +85,10 @@ def set_up(options: argparse.Namespace) -> int:
 def run_offline_checks(config: Config) -> Iterator[CheckResult]:
     """The checks that need no running server."""
     yield from checks.check_machine(config)
+    yield from check_database(config)
     yield from backups.check_backups(config)
     yield from messages.check_mail_server(config)
+    yield from messages.check_sms_gateway(config)
 
 
 def _prompt(question: str, usual: str) -> str:
@@ -163,10 +172,12 @@ def start_command(file: Path, runs: bool) -> str:
 def check(environ: Mapping[str, str], file: Path | None) -> int:
     """Check the machine, and the installation if it runs. Returns 1 if something needs fixing."""
     config = Config.load(environ, at_work=False)
-    well = print_findings(
-        checks.check_settings_file(file, environ) if file and file.is_file() else ()
-    )
+    well = True
+    if file and file.is_file():
+        well = print_findings(checks.check_settings_file(file, environ))
+        print_findings(checks.check_overrides(file, environ))
     well = print_findings(run_offline_checks(config)) and well
+    well = print_findings(peers.check_peers(read_stored_status(config).peers)) and well
     readiness = fetch_readiness(config.app_url, ANSWERS)
     if readiness is None:
         print_findings(_explain_no_answer(config, environ, file))

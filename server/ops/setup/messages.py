@@ -7,7 +7,7 @@ from server.accounts.messages import mail
 from server.accounts.messages.failures import NotSent
 from server.base.settings.messages import MailServer
 from server.config import Config
-from server.ops.setup.finding import FAULT, CheckResult, good
+from server.ops.setup.finding import FAULT, CheckResult, good, note
 from server.ops.setup.timeouts import run_with_timeout
 
 LOGS_IN = 25.0  # seconds, all in all; more than a summons waits for one answer
@@ -25,6 +25,12 @@ def check_mail_server(config: Config) -> Iterator[CheckResult]:
         yield send_failure(error)
     else:
         yield good("mail_login" if server.user else "mail", at=_place(server))
+
+
+def check_sms_gateway(config: Config) -> Iterator[CheckResult]:
+    """Only its settings: a gateway cannot be tried without sending a message."""
+    if config.sms is not None and not config.sms.accepted:
+        yield note("sms_any_reply")
 
 
 def _log_in(server: MailServer) -> None:

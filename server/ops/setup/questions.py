@@ -14,7 +14,7 @@ from urllib.parse import urlsplit
 
 from server.base import machine
 from server.base.texts import say
-from server.config import KINDS, Config, ConfigError
+from server.config import KINDS, Config, ConfigError, is_here
 from server.ops.tls import validation
 
 Settings = Mapping[str, str]
@@ -22,6 +22,7 @@ Ask = Callable[[str, str], str]  # the question and the usual answer; what was t
 DATA = "/var/lib/chibo"
 NONE, YES = ("-", "không", "khong", "no", "n"), ("có", "co", "yes", "y")
 BESIDE = "127.0.0.1"  # a proxy on the same machine
+LOOPBACK = "127.0.0.1"
 LETSENCRYPT = Path("/etc/letsencrypt/live")
 OF_HTTPS = ("CHIBO_HOST", "CHIBO_PORT", "CHIBO_TLS_CERT", "CHIBO_TLS_KEY")
 
@@ -91,13 +92,40 @@ def _read(question: Question, text: str, found: Settings) -> str:
 
 
 def _with_answer(found: Settings, name: str, value: str) -> dict[str, str]:
-    """The listen address follows from who terminates TLS, so the former one is not kept."""
-    changed = bool(value) != bool(found.get(name))
-    left = OF_HTTPS if name == "CHIBO_TRUSTED_PROXIES" and changed else ()
-    new = {key: old for key, old in found.items() if key not in left} | {name: value}
+    """The settings with this answer, and with the listen addresses that follow from it."""
+    outdated = _outdated_by(found, name, value)
+    new = {key: old for key, old in found.items() if key not in outdated} | {name: value}
     if name == "CHIBO_TRUSTED_PROXIES" and value != BESIDE:
-        new.setdefault("CHIBO_HOST", "0.0.0.0")
+        new.setdefault("CHIBO_HOST", LOOPBACK if not value and is_here(host_of(new)) else "0.0.0.0")
+    was_closed, is_closed = is_loopback_only(found), is_loopback_only(new)
+    if name == "CHIBO_HOST" and is_closed and not was_closed:
+        new["CHIBO_MEDIA_HOST"] = value
+    elif was_closed and not is_closed and is_here(new.get("CHIBO_MEDIA_HOST", "")):
+        del new["CHIBO_MEDIA_HOST"]
     return new
+
+
+def _outdated_by(found: Settings, name: str, value: str) -> tuple[str, ...]:
+    if name == "CHIBO_TRUSTED_PROXIES" and bool(value) != bool(found.get(name)):
+        return OF_HTTPS  # somebody else terminates TLS
+    if name == "CHIBO_PUBLIC_URL" and name in found and is_loopback_only(found):
+        goes_public = is_here(host_of(found)) and not is_here(host_of({name: value}))
+        return ("CHIBO_HOST",) if goes_public else ()
+    return ()
+
+
+def is_loopback_only(found: Settings) -> bool:
+    """Whether no other machine can connect, neither directly nor through a proxy."""
+    return _own_tls(found) and is_here(found.get("CHIBO_HOST", ""))
+
+
+def _listen_address(text: str, found: Settings) -> str:
+    if text == found.get("CHIBO_HOST"):
+        return text
+    try:
+        return str(ip_address(text))
+    except ValueError:
+        raise BadAnswer("listen", text=text) from None
 
 
 def _kind(text: str, _: Settings) -> str:
@@ -225,14 +253,18 @@ QUESTIONS = (
     Question(
         "key", "CHIBO_TLS_KEY", _key, _letsencrypt_default("privkey.pem"), _own_tls, needed=True
     ),
+    Question("listen", "CHIBO_HOST", _listen_address, asked=_own_tls, needed=True),
     Question("port", "CHIBO_PORT", _port, _usual_port, needed=True),
     Question(
         "seen-at",
         "CHIBO_MEDIA_NODE_IP",
         _ips,
         _outside,
-        lambda found: found["CHIBO_KIND"] == "cell" and bool(_outside(found)),
+        lambda found: (
+            found["CHIBO_KIND"] == "cell" and not is_loopback_only(found) and bool(_outside(found))
+        ),
     ),
+    Question("backups", "CHIBO_BACKUP_DIR", lambda text, _: os.path.abspath(text)),
     Question("name", "CHIBO_NAME"),
     Question("operator", "CHIBO_OPERATOR", wanted=True),
     Question("place", "CHIBO_PLACE"),

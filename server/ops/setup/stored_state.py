@@ -1,17 +1,24 @@
 """Reads status from the database that `/readyz` omits, or cannot give while down."""
 
 import os
+from collections.abc import Iterator, Sequence
 from contextlib import closing
 from dataclasses import dataclass
 from datetime import datetime
 from functools import partial
 from urllib.parse import unquote
 
+from sqlalchemy.exc import SQLAlchemyError
+
+from server.base.texts import say
 from server.config import Config
 from server.ops.backup.schedule import backup_status
+from server.ops.setup.finding import FAULT, CheckResult, fault, good, note
 from server.ops.setup.timeouts import run_with_timeout
-from server.store import key_values
+from server.store import key_values, schema
 from server.store.database import Database
+from server.store.federation import peers
+from server.store.federation.rows import PeerRow
 
 ANSWERS = 10.0  # seconds
 
@@ -20,6 +27,7 @@ ANSWERS = 10.0  # seconds
 class StoredStatus:
     copy_of: datetime | None = None  # restored from a backup of then, and not taken over
     backup_problem: str = ""
+    peers: Sequence[PeerRow] = ()
 
 
 def read_stored_status(config: Config) -> StoredStatus:
@@ -29,14 +37,49 @@ def read_stored_status(config: Config) -> StoredStatus:
     """
     try:
         return run_with_timeout(ANSWERS, partial(_read, config))
-    except Exception:  # the start says which of these it is
+    except Exception:  # `check_database` says which of these it is
         return StoredStatus()
 
 
 def _read(config: Config) -> StoredStatus:
     url = config.database_url
-    if url.startswith("sqlite:///") and not os.path.exists(unquote(url.removeprefix("sqlite:///"))):
+    if _is_missing_file(url):
         return StoredStatus()
     with closing(Database(url)) as database, database.engine.connect() as conn:
         copy = None if config.demo else key_values.get(conn, "copy")
-        return StoredStatus(copy[1] if copy else None, backup_status(conn).problem)
+        return StoredStatus(
+            copy[1] if copy else None, backup_status(conn).problem, peers.peers(conn)
+        )
+
+
+def check_database(config: Config) -> Iterator[CheckResult]:
+    """Connects and reads the schema's version. Silent about a file that the first start makes."""
+    if _is_missing_file(config.database_url):
+        return
+    with closing(Database(config.database_url)) as database:
+        place = database.url.render_as_string(hide_password=True)
+        try:
+            found = run_with_timeout(ANSWERS, partial(_schema_version, database))
+        except (SQLAlchemyError, OSError) as error:  # TimeoutError is an OSError
+            reason = str(getattr(error, "orig", error)).strip().partition("\n")[0] or "timeout"
+            if database.sqlite:
+                yield fault("database_file", file=database.url.database, reason=reason)
+            else:
+                yield CheckResult(FAULT, say("serve.database_away", place=place, reason=reason))
+            return
+    if found in (None, schema.head()):
+        yield good("database", place=place)
+    elif found and found > schema.head():
+        yield fault("database_newer", found=found, needed=schema.head())
+    else:
+        yield note("database_older", found=found, needed=schema.head())
+
+
+def _schema_version(database: Database) -> str | None:
+    with database.engine.connect() as conn:
+        return schema.current(conn)
+
+
+def _is_missing_file(url: str) -> bool:
+    prefix = "sqlite:///"
+    return url.startswith(prefix) and not os.path.exists(unquote(url.removeprefix(prefix)))

@@ -2,6 +2,8 @@
 
 import os
 import stat
+import subprocess
+import sys
 from datetime import datetime
 from pathlib import Path
 
@@ -14,6 +16,7 @@ from server.base import machine
 from server.base.texts import say
 from server.cli import main
 from server.config import Config
+from server.ops.launch import with_public_media
 from server.ops.settings_file import read
 from server.ops.setup import command
 from server.ops.setup.checks import check_components
@@ -283,3 +286,47 @@ def test_a_certificates_last_day_is_vietnams(
     (tmp_path / "a.pem").write_bytes(made.public_bytes(Encoding.PEM))
     admin.writes(f"CHIBO_PROXY_CERT={tmp_path}/a.pem")
     assert f"10/03/{year}" in admin.types("check")[1]
+
+
+def test_a_variable_that_overrides_the_file_is_named_without_its_value(
+    admin: Administrator, monkeypatch: pytest.MonkeyPatch
+) -> None:
+    monkeypatch.setenv("SSL_CERT_FILE", "/etc/ssl/cua-may.pem")
+    monkeypatch.setenv("CHIBO_MEDIA_WORKERS", "1")  # as in the file
+    for _, said in (admin.sets_up("SSL_CERT_FILE=/etc/chibo/goc.pem"), admin.types("check")):
+        (warning,) = [line for line in said.splitlines() if "Biến môi trường" in line]
+        assert "unset SSL_CERT_FILE" in warning
+        assert "cua-may" not in said
+
+
+def test_setup_speaks_of_backups_until_they_have_a_folder(admin: Administrator) -> None:
+    assert "! Chưa đặt sao lưu" in admin.sets_up()[1]
+    assert "Chưa đặt sao lưu" not in admin.sets_up("--backups", f"{admin.data}-b")[1]
+    assert read(admin.file)["CHIBO_BACKUP_DIR"] == f"{admin.data}-b"
+
+
+def test_a_trial_listens_on_this_machine_only(admin: Administrator, authority: Authority) -> None:
+    def listening(*flags: str) -> tuple[str, str]:
+        said = admin.types("setup", *flags)[1]
+        found = read(admin.file)
+        assert ("tường lửa" in said) == (found["CHIBO_HOST"] == "0.0.0.0")
+        media = with_public_media(found).get("CHIBO_MEDIA_HOST", "127.0.0.1")
+        return found["CHIBO_HOST"], media
+
+    cert, key = map(str, authority.issue("localhost", HOST, file="trial"))
+    here, everywhere = ("127.0.0.1",) * 2, ("0.0.0.0",) * 2
+    assert listening("--address", "localhost", "--cert", cert, "--key", key) == here
+    assert "! Máy này không nhận ra nơi cấp" in admin.types("check")[1]
+    assert listening("--address", HOST) == everywhere
+    assert listening("--listen", "127.0.0.1") == listening() == here
+    assert listening("--listen", "0.0.0.0") == everywhere
+
+
+def test_output_that_nobody_reads_ends_a_command_quietly() -> None:
+    reader, writer = os.pipe()
+    os.close(reader)
+    with os.fdopen(writer, "w") as closed:
+        command_line = [sys.executable, "-m", "server.cli", "--version"]
+        env = os.environ | {"PYTHONUNBUFFERED": ""}
+        ended = subprocess.run(command_line, stdout=closed, stderr=subprocess.PIPE, env=env)
+    assert (ended.returncode, ended.stderr) == (141, b"")

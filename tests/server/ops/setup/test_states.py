@@ -16,6 +16,10 @@ from server.ops.settings_file import read
 from server.ops.setup.checks import check_components
 from server.ops.supervisor import Supervisor
 from server.store.database import Database
+from server.store.federation import peers
+from tests.authority import Authority
+from tests.https_server import https_server
+from tests.ports import free_port
 from tests.recording.recorder_rig import until
 from tests.server.ops.setup.administrator import Administrator
 
@@ -78,3 +82,33 @@ def test_a_restored_copy_is_to_be_taken_over_first(admin: Administrator) -> None
     assert (status, f"chibo take-over --settings {admin.file} rồi" in said) == (1, True)
     assert "Khởi động bằng" not in said
     assert "chibo take-over" in admin.sets_up()[1]
+
+
+def test_check_tries_the_database(admin: Administrator) -> None:
+    admin.types("migrate")
+    assert "✓ Vào được cơ sở dữ liệu" in admin.types("check")[1]
+    (admin.data / "chibo.db").write_bytes(b"not a database" * 100)
+    assert "✗ Không đọc được cơ sở dữ liệu" in admin.types("check")[1]
+    admin.writes(f"CHIBO_DATABASE_URL=postgresql://chibo:bi-mat@127.0.0.1:{free_port()}/chibo")
+    said = admin.types("check")[1]
+    assert ("✗ Không vào được cơ sở dữ liệu" in said, "bi-mat" in said) == (True, False)
+
+
+def test_check_tries_each_peer(admin: Administrator, tmp_path: Path) -> None:
+    os.environ.pop("SSL_CERT_FILE", None)  # the fixture restores the environment
+    authority = Authority(tmp_path)
+    admin.types("migrate")
+    with https_server(*authority.issue("localhost")) as url:
+        with closing(Database(config_of(admin).database_url)) as database:
+            for name, kind, address in (
+                ("Xã", "committee", url),
+                ("Bản", "cell", f"https://localhost:{free_port()}"),
+            ):
+                row = {"id": kind, "name": name, "kind": kind, "url": address, "spki": kind}
+                row |= {"key_id": kind, "enrolled_at": datetime.now(UTC)}
+                database.write_blocking(peers.put_peer, row)
+        said = admin.types("check")[1]
+        assert "✗ Xã: Máy này không nhận ra nơi cấp chứng thư" in said
+        assert "! Bản: Không có máy chủ nào nhận kết nối" in said
+        admin.writes(f"SSL_CERT_FILE={authority.root}")
+        assert f"✓ Máy chủ của Xã có trả lời ở {url}" in admin.types("check")[1]
