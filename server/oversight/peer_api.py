@@ -12,6 +12,7 @@ from server.base.errors import BadInput, NotFound
 from server.base.fingerprints import fingerprint
 from server.base.model import Done
 from server.base.names import normalise_phone
+from server.base.revisions import require_revision, revision_of
 from server.base.texts import say
 from server.base.user_text import one_line
 from server.federation.committee import inbox
@@ -123,10 +124,13 @@ async def confirm_peer_fingerprint(call: Call[SeenKeyBody]) -> Peer:
 
 
 async def change_address(call: Call[AddressBody]) -> Peer:
-    peer_id = call.path["peer_id"]
-    await call.services.database.write(
-        enrolment.change_peer_url, call.actor, peer_id, enrolment.validate_peer_url(call.body.url)
-    )
+    peer_id, url = call.path["peer_id"], enrolment.validate_peer_url(call.body.url)
+
+    def write(conn: Connection) -> None:
+        _require_peer_revision(conn, peer_id, call.body.revision)
+        enrolment.change_peer_url(conn, call.actor, peer_id, url)
+
+    await call.services.database.write(write)
     return await _peer(call, peer_id)
 
 
@@ -146,8 +150,8 @@ async def set_peer_contact(call: Call[ContactBody]) -> Peer:
         raise BadInput("contact_half")
 
     def write(conn: Connection) -> None:
-        if not store.set_peer_contact(conn, call.path["peer_id"], name, number):
-            raise NotFound
+        _require_peer_revision(conn, call.path["peer_id"], call.body.revision)
+        store.set_peer_contact(conn, call.path["peer_id"], name, number)
         call.actor.audit(conn, "peer.contact", name)
 
     await call.services.database.write(write)
@@ -165,6 +169,17 @@ async def _peer(call: Call, peer_id: str) -> Peer:
     return _peer_view(row, await call.services.database.read(peer_keys.proposals))
 
 
+def _peer_revision(row: PeerRow) -> str:
+    return revision_of(row.url, row.contact, row.phone)
+
+
+def _require_peer_revision(conn: Connection, peer_id: str, read: str | None) -> None:
+    row = store.lock_peer(conn, peer_id)
+    if row is None:
+        raise NotFound
+    require_revision(read, _peer_revision(row))
+
+
 def _peer_view(row: PeerRow, proposed: Mapping[str, ProposedKeyRow]) -> Peer:
     return Peer(
         id=row.id,
@@ -179,6 +194,7 @@ def _peer_view(row: PeerRow, proposed: Mapping[str, ProposedKeyRow]) -> Peer:
         proposed=_proposed_key(proposed.get(row.id)),
         contact=row.contact,
         phone=row.phone,
+        revision=_peer_revision(row),
     )
 
 

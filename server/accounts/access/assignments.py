@@ -21,6 +21,7 @@ from server.accounts.access.models import (
 from server.base.access_scope import Cell, state_of_grant
 from server.base.errors import BadInput, Conflict, NotFound
 from server.base.model import Done
+from server.base.revisions import require_revision, revision_of
 from server.http.authorise import is_administrator
 from server.http.call import Call
 from server.http.step_up import playback_lifetime
@@ -28,6 +29,7 @@ from server.store.accounts import assignments as store
 from server.store.accounts.rows import NamedGrant
 from server.store.accounts.rulings import rules_on
 from server.store.database import Connection
+from server.store.federation.peers import lock_peer
 
 
 async def list_followers(call: Call) -> Followers:
@@ -41,6 +43,7 @@ def _followers(conn: Connection) -> Followers:
             peer_id=cell[0],
             cell_id=cell[1],
             name=name,
+            revision=_followers_revision(assigned.get(cell, {})),
             officers=[
                 OfficerListed(account_id=one, name=who, officer=one in now)
                 for one, who in sorted(assigned.get(cell, {}).items(), key=lambda pair: pair[1])
@@ -53,6 +56,10 @@ def _followers(conn: Connection) -> Followers:
     )
 
 
+def _followers_revision(officers: Collection[str]) -> str:
+    return revision_of(sorted(officers))
+
+
 async def assign_followers(call: Call[FollowersBody]) -> Followers:
     """These officers follow the cell; with none everybody does again."""
     cell, chosen, actor = (call.body.peer_id, call.body.cell_id), call.body.officers, call.actor
@@ -61,6 +68,9 @@ async def assign_followers(call: Call[FollowersBody]) -> Followers:
         names, known = store.cells(conn), store.officers(conn)
         if cell not in names:
             raise NotFound
+        lock_peer(conn, call.body.peer_id)
+        current = _followers_revision(store.assigned(conn).get(cell, {}))
+        require_revision(call.body.revision, current)
         if set(chosen) - known.keys():
             raise BadInput("not_an_officer")
         store.assign(conn, cell, chosen, actor.now)

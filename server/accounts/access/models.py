@@ -6,6 +6,7 @@ from pydantic import Field
 
 from server.base.access_scope import State
 from server.base.model import Model
+from server.base.revisions import Edit
 from server.base.user_text import OneLine
 
 
@@ -22,6 +23,7 @@ class CellFollowed(Model):
     cell_id: str
     name: str
     officers: list[OfficerListed]
+    revision: str
 
 
 class Followers(Model):
@@ -29,7 +31,7 @@ class Followers(Model):
     officers: list[OfficerListed]  # everybody who can be assigned
 
 
-class FollowersBody(Model):
+class FollowersBody(Edit):
     """These officers, and nobody else, follow the cell from now on; none: every officer."""
 
     peer_id: str

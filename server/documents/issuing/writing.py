@@ -4,6 +4,7 @@ from dataclasses import replace
 from datetime import datetime
 
 from server.base.errors import BadInput, Conflict
+from server.base.revisions import require_revision
 from server.base.texts import say
 from server.base.threads import in_thread_pool
 from server.base.user_text import one_line, paragraphs
@@ -70,8 +71,10 @@ async def save_draft(
         texts[key] = paragraphs(words)
     if name in folder.drafts and folder.drafts[name].texts == texts:
         return  # sent again, because the answer was lost
+    stored = folder.drafts[name].revision if name in folder.drafts else 0
+    require_revision(body.revision, stored, "issue_changed")
     session_id = folder.course.state.session
-    if not await services.database.write(store.put_draft, session_id, name, body.revision, texts):
+    if not await services.database.write(store.put_draft, session_id, name, stored, texts):
         raise Conflict("issue_changed")
 
 
@@ -138,8 +141,7 @@ def _numbered(
     """The number stays with the draft: a failure after this leaves no gap in the register."""
     session_id, cell_id = course.state.session, course.state.convened.cell_id
     draft = store.drafts(conn, session_id).get(issue.name)
-    if read != (draft.revision if draft else 0):
-        raise Conflict("issue_changed")
+    require_revision(read, draft.revision if draft else 0, "issue_changed")
     if draft is None:
         store.put_draft(conn, session_id, issue.name, 0, issue.texts)
     if issue.number or issue.name in ANNEXES:

@@ -8,6 +8,7 @@ from pydantic import Field
 from server.accounts.access.audit_models import ReadingRecord
 from server.accounts.identity.models import KeyRotation
 from server.base.model import Model
+from server.base.revisions import Edit
 from server.session.view.agenda_models import LoggedStage
 
 Identifier = Annotated[str, Field(max_length=40)]  # as long as ours may be
@@ -30,7 +31,7 @@ class EnrolBody(Model):
     code: str
 
 
-class AddressBody(Model):
+class AddressBody(Edit):
     """Where an installation that we know is reached from now on."""
 
     url: str = Field(max_length=500)
@@ -40,7 +41,7 @@ class RemovalBody(Model):
     reason: str = Field(max_length=500)
 
 
-class ContactBody(Model):
+class ContactBody(Edit):
     """Whom to phone about an installation; both empty for nobody."""
 
     name: str = Field(max_length=200)
@@ -126,6 +127,7 @@ class Peer(Model):
     proposed: ProposedKey | None = None
     contact: str = ""
     phone: str = ""
+    revision: str  # of the address and the contact
     recordings: RecordingsWaiting | None = None  # of the committee to which ours go
     unreachable_since: datetime | None = None
     outbox: tuple[WaitingMessage, ...] = ()

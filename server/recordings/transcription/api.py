@@ -15,7 +15,8 @@ from starlette.responses import Response
 from recording.audio import excerpt
 from recording.errors import BadSegment
 from server.accounts.access import assignments, audit_log
-from server.base.errors import Conflict, Forbidden, NotFound
+from server.base.errors import Forbidden, NotFound
+from server.base.revisions import require_revision
 from server.base.texts import say
 from server.federation.committee import dossiers
 from server.http.call import Call
@@ -103,8 +104,8 @@ async def correct_utterance(call: Call[m.MendBody]) -> m.SessionWords | Response
 
     def correct(_row: TranscriptRow, text: m.Transcript) -> tuple[m.Transcript, Values]:
         one = _utterance(call, text)
-        if one.mended_by and one.said not in (body.before, body.text):
-            raise Conflict("words_changed")
+        if one.mended_by and one.said != body.text:
+            require_revision(body.before, one.said, "words_changed")
         corrected = one.model_copy(update={"mended": body.text, "mended_by": by})
         return apply_correction(text, corrected), {"hand_at": call.now}
 

@@ -8,6 +8,7 @@ from datetime import datetime, timedelta
 
 from pydantic import Field
 
+from server.base.revisions import Edit, require_revision, revision_of
 from server.base.times import VIETNAM, from_text
 from server.session.law.bodies import Command
 from server.session.law.case import CommandContext, Events
@@ -20,7 +21,7 @@ from voting.kinds import MONTHLY, least_minutes
 from voting.score import Measure, ScoreLine, grade, score_lines
 
 
-class ClaimScore(Command):
+class ClaimScore(Command, Edit):
     """Points by the key of each criterion that is not measured."""
 
     points: dict[str, int] = Field(max_length=80)
@@ -70,6 +71,11 @@ def ready_to_score(case: CommandContext) -> None:
         raise Unlawful("kind_not_scored")
 
 
+def score_revision(state: State) -> str:
+    score = state.work.score
+    return revision_of(score and dict(score.points))
+
+
 def claim_score(case: CommandContext) -> Events:
     body: ClaimScore = case.body
     lines = score_sheet(case.state, case.now, body.points)
@@ -81,7 +87,10 @@ def claim_score(case: CommandContext) -> Events:
             raise Unlawful("points_unfit", label=line.label, most=line.most)
     total = sum(line.points for line in lines)
     claim = e.ScoreClaimed(lines, total, grade(total, case.state.rules))
-    return [] if claim == case.state.work.score else [claim]
+    if claim == case.state.work.score:
+        return []
+    require_revision(body.revision, score_revision(case.state))
+    return [claim]
 
 
 def score_to_agree(case: CommandContext) -> bool:

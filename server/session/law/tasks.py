@@ -4,6 +4,7 @@ from datetime import date, timedelta
 
 from pydantic import Field
 
+from server.base.revisions import Edit, require_revision, revision_of
 from server.base.times import VIETNAM
 from server.base.user_text import Paragraphs
 from server.session.law.agenda import end_turn
@@ -19,6 +20,7 @@ from server.session.law.case import (
 from server.session.law.opening import require_may_attend
 from server.session.law.refusal import Unlawful
 from server.session.log import events as e
+from server.session.log.state import Note, State
 
 MAX_ENTERED = 100  # tasks, and petitions, of one session
 MAX_DEADLINE_AHEAD = timedelta(
@@ -36,7 +38,7 @@ class TaskCommand(Command):
     task: str
 
 
-class ReviewTask(TaskCommand):
+class ReviewTask(TaskCommand, Edit):
     outcome: e.TaskOutcome
     result: Paragraphs = Field(default="", max_length=1000)
     due: date | None = None
@@ -55,7 +57,7 @@ class BeginStep(ItemCommand):
     step: e.Step
 
 
-class CorrectNote(Command):
+class CorrectNote(Command, Edit):
     """An empty text strikes the note."""
 
     note: str
@@ -100,6 +102,11 @@ def withdraw_task(case: CommandContext) -> Events:
     return [e.TaskWithdrawn(body.task)]
 
 
+def review_revision(state: State, task: str) -> str:
+    review = state.work.reviews.get(task)
+    return revision_of(review and (review.outcome, review.result, review.due))
+
+
 def review_task(case: CommandContext) -> Events:
     body: ReviewTask = case.body
     if all(line.id != body.task for line in case.state.convened.tasks):
@@ -108,7 +115,10 @@ def review_task(case: CommandContext) -> Events:
         raise Unlawful("reason_missing")
     due = _deadline(case, body.due) if body.due and body.outcome == "ongoing" else None
     review = e.TaskReviewed(body.task, body.outcome, body.result.strip(), due)
-    return [] if case.state.work.reviews.get(body.task) == review else [review]
+    if case.state.work.reviews.get(body.task) == review:
+        return []
+    require_revision(body.revision, review_revision(case.state, body.task))
+    return [review]
 
 
 def make_petition(case: CommandContext) -> Events:
@@ -140,6 +150,10 @@ def begin_step(case: CommandContext) -> Events:
     return [*end_turn(state), e.StepBegun(body.item, body.step)]
 
 
+def note_revision(note: Note) -> str:
+    return revision_of(note.text)
+
+
 def correct_note(case: CommandContext) -> Events:
     body: CorrectNote = case.body
     state, text = case.state, body.text.strip()
@@ -148,4 +162,7 @@ def correct_note(case: CommandContext) -> Events:
         raise Unlawful("entry_unknown")
     if note.own:
         raise Unlawful("opinion_is_the_members", name=state.name(note.person))
-    return [] if text == note.text else [e.NoteCorrected(note.id, text)]
+    if text == note.text:
+        return []
+    require_revision(body.revision, note_revision(note))
+    return [e.NoteCorrected(note.id, text)]

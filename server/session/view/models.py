@@ -173,6 +173,7 @@ class Note(Model):
     text: str
     at: datetime
     kind: NoteKind
+    revision: str
     own: bool = False  # the member's own words, which nobody corrects
     said_at: datetime | None = None  # the turn at the floor that it is about
     said_until: datetime | None = None

@@ -3,7 +3,8 @@
 from datetime import datetime
 
 from server.base.model import Model
-from server.session.law.scoring import duration_counted_from, score_sheet
+from server.session.law.scoring import duration_counted_from, score_revision, score_sheet
+from server.session.law.tasks import review_revision
 from server.session.log.events import AnswerLine, Step
 from server.session.log.stages import Stage
 from server.session.log.state import State
@@ -15,10 +16,12 @@ from voting.score import ScoreLine
 class WorkShown(Model):
     step: Step  # of the item at hand
     reviewed: list[course_facts.ReviewFacts]
+    review_revisions: dict[str, str]  # by task id
     answers: list[AnswerLine]
     tasks: list[course_facts.TaskFacts]
     petitions: list[course_facts.PetitionFacts]
     score: course_facts.ScoreFacts | None
+    score_revision: str
     sheet: list[ScoreLine]  # to be filled in, once the chair has concluded
     least_minutes: int  # that the session should last; 0: any length
     counted_from: datetime  # its length, which leaves out recesses
@@ -31,10 +34,12 @@ def work_view(state: State) -> WorkShown:
     return WorkShown(
         step=state.work.step_of(state.current),
         reviewed=list(facts.reviewed),
+        review_revisions={one.id: review_revision(state, one.id) for one in facts.reviewed},
         answers=list(facts.answers),
         tasks=list(facts.tasks),
         petitions=list(facts.petitions),
         score=facts.score,
+        score_revision=score_revision(state),
         sheet=list(score_sheet(state, state.time, {})) if scoring else [],
         least_minutes=least_minutes(kind, state.rules),
         counted_from=duration_counted_from(state),

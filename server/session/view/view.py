@@ -4,6 +4,7 @@ from datetime import datetime, timedelta
 
 from server.session.law.case import CommandContext
 from server.session.law.commands import allowed_commands
+from server.session.law.tasks import note_revision
 from server.session.log.stages import ENDED
 from server.session.log.state import Note, State
 from server.session.minutes.minutes import text_hash
@@ -82,6 +83,7 @@ def _note(state: State, note: Note) -> m.Note:
         text=note.text,
         at=note.at,
         kind=note.kind,
+        revision=note_revision(note),
         own=note.own,
         said_at=turn.began_at if turn else None,
         said_until=turn.ended_at if turn else None,

@@ -67,6 +67,11 @@ def peer_by_id(conn: Connection, peer_id: str) -> PeerRow | None:
     return fetch_first(conn, PeerRow, select(peer).where(peer.c.id == peer_id))
 
 
+def lock_peer(conn: Connection, peer_id: str) -> PeerRow | None:
+    """Like `peer_by_id`; other changes of this peer wait for this transaction."""
+    return fetch_first(conn, PeerRow, select(peer).where(peer.c.id == peer_id).with_for_update())
+
+
 def committees(conn: Connection) -> Sequence[PeerRow]:
     """The confirmed installations of upper committees, the first enrolled first."""
     query = select(peer).where(peer.c.kind == "committee", peer.c.confirmed_at.is_not(None))
@@ -96,10 +101,8 @@ def set_peer_url(conn: Connection, peer_id: str, url: str, now: datetime) -> Non
     end_backoff(conn, peer_id, now)
 
 
-def set_peer_contact(conn: Connection, peer_id: str, contact: str, phone: str) -> bool:
-    """False when there is no such installation."""
-    values = {"contact": contact, "phone": phone}
-    return conn.execute(update(peer).where(peer.c.id == peer_id).values(**values)).rowcount == 1
+def set_peer_contact(conn: Connection, peer_id: str, contact: str, phone: str) -> None:
+    conn.execute(update(peer).where(peer.c.id == peer_id).values(contact=contact, phone=phone))
 
 
 def confirm_peer(conn: Connection, peer_id: str, now: datetime) -> PeerRow | None:

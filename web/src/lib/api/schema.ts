@@ -4892,6 +4892,8 @@ export interface components {
          * @description Where an installation that we know is reached from now on.
          */
         AddressBody: {
+            /** Revision */
+            revision?: string | null;
             /** Url */
             url: string;
         };
@@ -5380,6 +5382,8 @@ export interface components {
             name: string;
             /** Officers */
             officers: components["schemas"]["OfficerListed"][];
+            /** Revision */
+            revision: string;
         };
         /** CellTile */
         CellTile: {
@@ -5576,6 +5580,8 @@ export interface components {
          * @description Points by the key of each criterion that is not measured.
          */
         ClaimScore: {
+            /** Revision */
+            revision?: string | null;
             /** Command Id */
             command_id: string;
             /** Points */
@@ -5632,6 +5638,8 @@ export interface components {
          * @description Whom to phone about an installation; both empty for nobody.
          */
         ContactBody: {
+            /** Revision */
+            revision?: string | null;
             /** Name */
             name: string;
             /** Phone */
@@ -5672,6 +5680,8 @@ export interface components {
          * @description An empty text strikes the note.
          */
         CorrectNote: {
+            /** Revision */
+            revision?: string | null;
             /** Command Id */
             command_id: string;
             /** Note */
@@ -6606,6 +6616,8 @@ export interface components {
          * @description These officers, and nobody else, follow the cell from now on; none: every officer.
          */
         FollowersBody: {
+            /** Revision */
+            revision?: string | null;
             /** Peer Id */
             peer_id: string;
             /** Cell Id */
@@ -7569,6 +7581,8 @@ export interface components {
              * @enum {string}
              */
             kind: "opinion" | "reserved" | "task" | "conclusion" | "question" | "reply" | "self_criticism" | "criticism";
+            /** Revision */
+            revision: string;
             /**
              * Own
              * @default false
@@ -7846,6 +7860,8 @@ export interface components {
              * @default
              */
             phone: string;
+            /** Revision */
+            revision: string;
             /** @default null */
             recordings: components["schemas"]["RecordingsWaiting"] | null;
             /**
@@ -8650,6 +8666,8 @@ export interface components {
         };
         /** ReviewTask */
         ReviewTask: {
+            /** Revision */
+            revision?: string | null;
             /** Command Id */
             command_id: string;
             /** Task */
@@ -10111,6 +10129,10 @@ export interface components {
             step: "discussion" | "questions" | "self_criticism";
             /** Reviewed */
             reviewed: components["schemas"]["ReviewFacts"][];
+            /** Review Revisions */
+            review_revisions: {
+                [key: string]: string;
+            };
             /** Answers */
             answers: components["schemas"]["AnswerLine"][];
             /** Tasks */
@@ -10118,6 +10140,8 @@ export interface components {
             /** Petitions */
             petitions: components["schemas"]["PetitionFacts"][];
             score: components["schemas"]["ScoreFacts"] | null;
+            /** Score Revision */
+            score_revision: string;
             /** Sheet */
             sheet: components["schemas"]["ScoreLine"][];
             /** Least Minutes */
