@@ -83,7 +83,14 @@ async def test_the_name_is_only_a_name(cell: Cell, pdf: Make, filename: str, nam
     assert (await cell.upload(session.id, pdf(1), filename=filename)).name == name
 
 
-async def test_long_names_keep_their_end_and_no_two_are_the_same(cell: Cell, pdf: Make) -> None:
+async def test_long_names_keep_their_end_and_no_two_are_the_same(
+    cell: Cell, pdf: Make, monkeypatch: pytest.MonkeyPatch
+) -> None:
+    async def one_page(files: list[bytes]) -> tuple[bytes, list[bytes]]:
+        return files[0], [b"page"]
+
+    monkeypatch.setattr(attachments, "render_attachment", one_page)
+    await cell.authorise()
     session, start = await cell.draft(), "Báo cáo kết quả thực hiện nghị quyết " * 5
     files = [f"{start}Phụ lục 1.pdf", f"{start}Phụ lục 2.pdf", f"{start}Phụ lục 2.pdf", "Scan.pdf"]
     names = [

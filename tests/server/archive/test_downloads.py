@@ -1,0 +1,28 @@
+"""Dossiers and exports are put together on the data disk."""
+
+import io
+import tempfile
+import zipfile
+
+from server.oversight.exports import cell as exports
+from tests.server.archive.kept import held
+from tests.server.federation.installations import SESSION
+from tests.server.recordings.retention.conftest import leader
+
+
+async def test_they_need_no_temporary_folder_and_do_not_fill_the_disk(pair, tmp_path, monkeypatch):
+    cell, committee = pair
+    await held(cell)
+    monkeypatch.setattr(tempfile, "tempdir", str(tmp_path / "missing"))
+    async with await leader(cell) as secretary, await committee.officer() as officer:
+        for client, base in ((secretary, "/api/sessions"), (officer, "/api/officer/sessions")):
+            for kind in ("export", "dossier"):
+                answer = await client.get(f"{base}/{SESSION}/{kind}")
+                assert zipfile.ZipFile(io.BytesIO(answer.content)).testzip() is None
+                assert int(answer.headers["content-length"]) == len(answer.content)
+        monkeypatch.setattr(exports, "DISK_RESERVE", 2**60)
+        for kind in ("export", "dossier"):
+            url = f"/api/sessions/{SESSION}/{kind}"
+            assert (await secretary.get(f"{url}?recording=1")).json()["code"] == "disk_full"
+            assert (await secretary.get(url)).is_success
+    assert not [file for side in pair for file in side.config.data_dir.glob("scratch/[!.]*")]
