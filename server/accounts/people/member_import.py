@@ -25,21 +25,22 @@ async def import_members(
 
     Members are found again by phone, so the same file twice changes nothing the second time.
     """
-    reading = await in_thread_pool(_read, body, actor)
+    cell = await database.read(store.cell_by_id, cell_id)
+    reading = await in_thread_pool(_read, body, actor, cell.name if cell else "")
     try:
         return await database.write(_Import(actor, cell_id, reading, body).apply, keep)
     except _Undone as undone:
         return undone.preview
 
 
-def _read(body: CsvBody, actor: Actor) -> ParsedList:
+def _read(body: CsvBody, actor: Actor, cell_name: str) -> ParsedList:
     source: str | bytes = body.text
     if body.file:
         try:
             source = base64.b64decode(body.file, validate=True)
         except ValueError:  # not base64, or not even ASCII
             source = ""
-    return read_list(source, actor.today, body.kind)
+    return read_list(source, actor.today, body.kind, cell_name, body.only_cell)
 
 
 class _Undone(Exception):
@@ -92,6 +93,7 @@ class _Import:
             notes=reading.notes,
             guesses=reading.guesses,
             asks_kind=reading.asks_kind,
+            cells=reading.party_cells,
         )
         if not done:
             raise _Undone(preview)

@@ -96,6 +96,7 @@ class CsvBody(Model):
     # The caller shows `notes` before it imports: without that, what they are about is an error.
     notes_shown: bool = False
     without_wrong: bool = False  # write the lines that are right, leave out the others
+    only_cell: str = ""  # one of the preview's `cells`: take only its rows
 
 
 class CsvLine(Model):
@@ -114,6 +115,7 @@ class CsvPreview(Model):
     notes: list[str]  # what was understood, and what was passed over
     guesses: list[str]  # what must be reviewed first, such as names in another font
     asks_kind: bool  # the list does not say who is official: `kind` does
+    cells: list[str]  # that the list names, if several or another than this one
 
 
 class Authorisation(Model):

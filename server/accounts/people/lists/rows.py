@@ -7,10 +7,12 @@ from datetime import date
 from typing import TypeVar
 
 from server.accounts.people.lists import cells as c
+from server.accounts.people.lists import party_cells
 from server.accounts.people.lists.decoding import is_lossy
 from server.accounts.people.lists.sheets import UnreadableSheet, sheets_of_file, sheets_of_text
 from server.accounts.people.lists.standing import MemberKindResolver
 from server.accounts.people.lists.table import MAX_COLUMNS, Row, Table, find_table
+from server.accounts.people.lists.titles import field_of
 from server.accounts.people.models import CsvLine, MemberBody, MemberKind
 from server.base.names import fold_for_matching, normalise_name, same_name
 from server.base.settings.messages import mail_address
@@ -21,6 +23,7 @@ T = TypeVar("T")
 
 MAX_LINES = 300  # three times the largest cells; all are one transaction, of about a second
 SHOWN = 3  # examples in a sentence
+NAMED_CELLS = 12  # in a sentence
 SELDOM = ("exempt", "suspended", "temporary", "circumstance")  # what few lists have a column for
 _SUM = re.compile(r"\s*(tổng (cộng|số)|cộng)\b", re.I)
 _SIGNED = re.compile(
@@ -64,12 +67,20 @@ class ParsedList:
     notes: list[str] = field(default_factory=list)
     guesses: list[str] = field(default_factory=list)
     asks_kind: bool = False  # the list does not say who is official
+    party_cells: list[str] = field(default_factory=list)  # to choose from, if not the open one
 
 
-def read_list(source: str | bytes, today: date, kind: MemberKind | None = None) -> ParsedList:
+def read_list(
+    source: str | bytes,
+    today: date,
+    kind: MemberKind | None = None,
+    open_cell: str = "",
+    only_cell: str = "",
+) -> ParsedList:
     """Every person in the list; what is wrong with the file stands on a line without a name.
 
-    `kind` is that of whom the list does not call official or probationary.
+    `kind` is that of whom the list does not call official or probationary. A list that names
+    several cells, or another than `open_cell`, is refused unless `only_cell` chooses one of them.
     """
     try:
         sheets = sheets_of_text(source) if isinstance(source, str) else sheets_of_file(source)
@@ -85,9 +96,85 @@ def read_list(source: str | bytes, today: date, kind: MemberKind | None = None) 
         if len(first) > MAX_COLUMNS:
             return _refused(line, "too_many_columns", most=MAX_COLUMNS)
         return _refused(line, "no_header")
+    by_cell = _split_by_cell(tables, open_cell)
+    names, own = list(by_cell), party_cells.key_of(open_cell)
+    foreign = bool(open_cell) and any(name and party_cells.key_of(name) != own for name in names)
+    if len(names) < 2 and not foreign:
+        return _read_largest(tables, today, kind)
+    choices = {name or say("csv.no_cell"): parts for name, parts in by_cell.items()}
+    if only_cell in choices:
+        reading = _read_largest(choices[only_cell], today, kind)
+        reading.notes.insert(0, say("csv.only_cell", cell=only_cell, open=open_cell))
+    else:
+        listed = ", ".join(f"“{name}”" for name in list(choices)[:NAMED_CELLS])
+        listed += "…" * (len(names) > NAMED_CELLS)
+        code = "several_cells" if len(names) > 1 else "other_cell"
+        reading = _refused(1, code, n=len(names), cells=listed, open=open_cell)
+    return replace(reading, party_cells=list(choices))
+
+
+def _read_largest(tables: list[Table], today: date, kind: MemberKind | None) -> ParsedList:
     table = max(tables, key=lambda one: (len(one.fields), len(one.rows)))
     others = [one for one in tables if one is not table and one.rows]
     return _Reader(table, others, today, kind).read()
+
+
+def _split_by_cell(tables: list[Table], open_cell: str) -> dict[str, list[Table]]:
+    """Each cell's part of each table, by the cell's name; "" where the list names none."""
+    own = party_cells.key_of(open_cell)
+    sheets_are_cells = sum(party_cells.may_name_a_cell(one.sheet) for one in tables) > 1
+    names: dict[str, str] = {}  # as first written, by key
+    found: dict[str, list[Table]] = {}
+    for table in tables:
+        named = party_cells.named_in(table.sheet) or table.party_cell
+        if not named and sheets_are_cells and party_cells.may_name_a_cell(table.sheet):
+            named = table.sheet
+        for name, rows in _rows_by_cell(table, named, names).items():
+            found.setdefault(name, []).append(replace(table, rows=rows))
+    if own and found.keys() == {"", names.get(own)}:
+        return {"": tables}  # nobody is said to be of another cell
+    return found
+
+
+def _rows_by_cell(table: Table, named: str, names: dict[str, str]) -> dict[str, list[Row]]:
+    """A heading or a merged cell holds until the next. Rows between people go with those below."""
+    found: dict[str, list[Row]] = {}
+    between: list[Row] = []
+    for row in table.rows:
+        between.append(row)
+        written = row.cells.get("party_cell", "")
+        if _is_person(_with_name(row), table):
+            named = named if c.has_no_phone(written) or written == "nt" else written
+            named = " ".join(named.split())[:120]
+            name = names.setdefault(party_cells.key_of(named), named)
+            found.setdefault(name, []).extend(between)
+            between = []
+        else:
+            texts = (*row.cells.values(), *row.others)
+            alone = written if not any(text for text in texts if text != written) else ""
+            named = party_cells.last_named_in(texts) or alone or named
+    return found
+
+
+def _is_person(row: Row, table: Table) -> bool:
+    name, phone = row.cells.get("name", ""), row.cells.get("phone", "")
+    numbered = any(char.isdigit() for char in row.cells.get("number", ""))
+    known = bool(c.phones(phone)) or fold_for_matching(row.cells.get("kind", "")) in c.KINDS
+    if _SUM.match(name) or _SUM.match(row.cells.get("number", "")):
+        return False
+    if not known and (party_cells.named_in(name) or _is_header(row)):
+        return False
+    if known or (numbered and name and not _section(name)):
+        return True
+    words = [value for value in row.cells.values() if value]
+    if not name or _section(name) or any(_SIGNED.search(value) for value in words):
+        return False
+    return len(words) > 1 or "number" not in table.fields
+
+
+def _is_header(row: Row) -> bool:
+    """The header again, above the next cell's members."""
+    return sum(field_of(value) == one for one, value in row.cells.items()) > 1
 
 
 class _Reader:
@@ -119,7 +206,7 @@ class _Reader:
         """Those in the list, each with the kind that a heading between the lines gives them."""
         section: MemberKind | None = None
         for row in map(_with_name, self._table.rows):
-            if not self._is_person(row):
+            if not _is_person(row, self._table):
                 text = " ".join((*row.cells.values(), *row.others)).strip()
                 self._passed.append(shorten(" ".join(text.split()), 60))
                 section = _section(text) or section
@@ -127,19 +214,6 @@ class _Reader:
                 self._left.append(shorten(row.cells["name"], 60))
             else:
                 yield row, section
-
-    def _is_person(self, row: Row) -> bool:
-        name, phone = row.cells.get("name", ""), row.cells.get("phone", "")
-        numbered = any(char.isdigit() for char in row.cells.get("number", ""))
-        known = bool(c.phones(phone)) or fold_for_matching(row.cells.get("kind", "")) in c.KINDS
-        if _SUM.match(name) or _SUM.match(row.cells.get("number", "")):
-            return False
-        if known or (numbered and name and not _section(name)):
-            return True
-        words = [value for value in row.cells.values() if value]
-        if not name or _section(name) or any(_SIGNED.search(value) for value in words):
-            return False
-        return len(words) > 1 or "number" not in self._table.fields
 
     def _line(self, row: Row, section: MemberKind | None) -> ParsedLine:
         errors: list[str] = []

@@ -5,8 +5,9 @@ Its header may span two rows or merged columns.
 
 import re
 from collections.abc import Mapping
-from dataclasses import dataclass, field
+from dataclasses import dataclass, field, replace
 
+from server.accounts.people.lists import party_cells
 from server.accounts.people.lists.legacy_fonts import CONVERT, Font, detect_font, to_unicode
 from server.accounts.people.lists.sheets import Sheet
 from server.accounts.people.lists.titles import Field, field_of
@@ -36,6 +37,7 @@ class Table:
     twice: str = ""  # a title that two columns have
     font: Font | None = None
     samples: list[tuple[str, str]] = field(default_factory=list)  # names before and after
+    party_cell: str = ""  # that the titles above the header name
 
 
 def find_table(sheet: Sheet) -> Table | None:
@@ -45,7 +47,9 @@ def find_table(sheet: Sheet) -> Table | None:
         for font in (None, *CONVERT):
             if (found := _header(rows, at, font)) is not None:
                 titles, below = found
-                return _table(sheet, titles, rows[below:], font)
+                above = (_read(text, font) for _, row in rows[:at] for text in row[:MAX_COLUMNS])
+                table = _table(sheet, titles, rows[below:], font)
+                return replace(table, party_cell=party_cells.last_named_in(above))
     return None
 
 
@@ -128,7 +132,21 @@ def _fields(titles: list[str], rows: list[tuple[int, list[str]]]) -> tuple[list[
     """What each column holds; of two that hold the same, the one with the shorter title."""
     fields = [field_of(title) for title in titles]
     twice = ""
-    for one in ("name", "phone", "email", "kind", "official", "probationary", "dates"):
+    for n, title in enumerate(titles):
+        if "party_cell" not in fields and fields[n] in (None, "temporary") and title:
+            values = [row[n] for _, row in rows if n < len(row) and row[n].strip()]
+            if party_cells.is_column_of_cells(title, values):
+                fields[n] = "party_cell"
+    for one in (
+        "party_cell",
+        "name",
+        "phone",
+        "email",
+        "kind",
+        "official",
+        "probationary",
+        "dates",
+    ):
         same = [n for n, other in enumerate(fields) if other == one]
         same.sort(key=lambda n: (_rank(titles[n]), len(titles[n])))
         for n in same[1:]:

@@ -21,10 +21,13 @@ Field = Literal[
     "suspended",
     "temporary",
     "circumstance",
+    "party_cell",
 ]
 
 _RELATIVE = re.compile(r"\b(cha|me|(?<!can )bo|vo|chong|con|than nhan|nguoi)\b")
 _ADMITTED = r"\b(vao dang|ket nap|du bi)\b"
+_ATTENDS = r"(noi |dang )?sinh hoat( dang)?( tai| o)?"
+_PARTY_CELL = rf"(ten |thuoc |{_ATTENDS} )?(chi bo|cb)( {_ATTENDS}| truc thuoc)?( hien (nay|tai))?"
 # The first that fits decides. Titles are compared without marks, in lower case.
 _PATTERNS: tuple[tuple[Field, re.Pattern[str]], ...] = (
     ("number", re.compile(r"s?tt|so tt|so thu tu|no")),
@@ -33,6 +36,10 @@ _PATTERNS: tuple[tuple[Field, re.Pattern[str]], ...] = (
     ("given", re.compile(r"ten")),
     ("phone", re.compile(r".*\b(dien thoai|sdt|so dt|dtdd|di dong|zalo|mobile|phone)\b.*")),
     ("email", re.compile(r".*\b(e ?mail|gmail|thu dien tu)\b.*")),
+    (
+        "party_cell",
+        re.compile(_PARTY_CELL),
+    ),
     ("left", re.compile(r".*\b(chuyen (sinh hoat )?di|tu tran|ra (khoi )?dang|xoa ten)\b.*")),
     ("kind", re.compile(r"(loai|dien|tinh trang|tu cach)( dang vien| dv)?")),
     ("kind", re.compile(r"(?!.*\bngay\b)(?=.*\b(chinh thuc|ct)\b).*\b(du bi|db)\b.*")),

@@ -28,6 +28,8 @@
   let text = $state('');
   let file = $state.raw<{ name: string; bytes: string } | null>(null);
   let kind = $state<'official' | 'probationary' | ''>('');
+  /** Of the cells that the list names, the one whose rows are taken. */
+  let only = $state('');
   let preview = $state.raw<CsvPreview | null>(null);
   let written = $state(false);
   /** The server asks for the second factor when somebody on the list is a returning member. */
@@ -38,7 +40,7 @@
     const input = event.currentTarget;
     const chosen = input.files?.[0];
     if (!chosen) return;
-    text = action.error = '';
+    text = only = action.error = '';
     file = preview = null;
     if (chosen.size > MOST) {
       action.error = t('csv.too_large', { most: bytes(MOST) });
@@ -67,10 +69,11 @@
 
   const send = (where: '/csv/preview' | '/csv', without_wrong = false) =>
     action.run(async () => {
-      judged = kind;
+      judged = kind + only;
       preview = await post(`/api/cells/${cell}/members${where}`, {
         ...(text.trim() ? { text } : { file: file?.bytes }),
         kind: kind || null,
+        only_cell: only,
         notes_shown: true,
         without_wrong,
       });
@@ -78,6 +81,7 @@
     });
 
   const right = $derived(preview ? preview.lines.length - preview.errors : 0);
+  const asksCell = $derived(!!preview?.cells.length && !preview.cells.includes(only));
   const ready = $derived(!!preview && !preview.errors && right > 0 && !written);
   // What has to be mended or looked at comes first: a phone shows three lines.
   const weight = (line: CsvLine) => (line.errors.length ? 0 : line.notes.length ? 1 : 2);
@@ -85,13 +89,14 @@
   // What was judged is what is written: after a change it must be judged again.
   $effect(() => {
     if (text.trim()) file = null;
+    if (text.trim()) only = '';
     preview = null;
     written = false;
   });
 
-  let judged = ''; // the kind that the preview was made with
+  let judged = ''; // the kind and cell that the preview was made with
   $effect(() => {
-    if (!action.busy && kind !== judged && untrack(() => preview)) void loadPreview();
+    if (!action.busy && kind + only !== judged && untrack(() => preview)) void loadPreview();
   });
 
   const kinds = (['official', 'probationary'] as const).map((value) => ({
@@ -119,6 +124,15 @@
   <Field label={t('csv.or_paste')} bind:value={text} rows={preview ? 2 : 6} />
   {#if action.error}<Banner urgent title={action.error} />{/if}
   {#each preview?.guesses ?? [] as guess (guess)}<Banner title={guess} />{/each}
+  {#if preview?.cells.length && !written}
+    {#if asksCell}<Banner title={preview.lines[0]?.errors[0] ?? ''} />{/if}
+    <Select
+      label={t('csv.only_cell')}
+      bind:value={only}
+      options={preview.cells.map((value) => ({ value, label: value }))}
+      empty={t('csv.only_cell.choose')}
+    />
+  {/if}
   {#if preview?.notes.length}
     <section aria-label={t('csv.understood')}>
       <ul class="notes">
@@ -134,7 +148,7 @@
       empty={t('csv.all_are.choose')}
     />
   {/if}
-  {#if preview?.lines.length}
+  {#if preview?.lines.length && !asksCell}
     <Card rows>
       <!-- svelte-ignore a11y_no_noninteractive_tabindex -->
       <div class="scroll" tabindex="0" role="region" aria-label={t('csv.preview')}>
@@ -182,6 +196,8 @@
   <NextStepBar title={done}>
     {#snippet step()}<Button href="/chi-bo/{cell}?phan=members">{t('csv.back')}</Button>{/snippet}
   </NextStepBar>
+{:else if asksCell}
+  <NextStepBar title={t('csv.only_cell.choose')} />
 {:else if preview}
   <NextStepBar
     title={preview.errors

@@ -158,6 +158,8 @@ export const convene = {
   'csv.only_right': 'Chỉ nhập {n} đồng chí đúng',
   'csv.left_out': 'Đã ghi {n} đồng chí. Còn {wrong} dòng chưa ghi, cần sửa rồi nhập lại.',
   'csv.nothing_new': 'Danh sách không có gì mới.',
+  'csv.only_cell': 'Chỉ nhập đảng viên của',
+  'csv.only_cell.choose': 'Chọn một chi bộ',
   'csv.all_are': 'Danh sách không ghi ai chính thức, ai dự bị. Những đồng chí ấy là',
   'csv.all_are.choose': 'Mời đồng chí chọn',
   'csv.understood': 'Danh sách được đọc như sau',
