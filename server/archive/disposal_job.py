@@ -14,7 +14,7 @@ from server.base.texts import say
 from server.base.times import VIETNAM, to_text
 from server.documents.issuing.kinds import DISPOSABLE_DOCUMENTS
 from server.documents.issuing.record import Record, sha256_of
-from server.documents.issuing.search_passages import index_issued
+from server.documents.issuing.search_passages import drop_from_index
 from server.documents.issuing.signature_status import update_signature_summary
 from server.federation.protocol.client import PeerAddress, PeerClient, PeerRefused, PeerUnavailable
 from server.federation.protocol.models import Holdings
@@ -109,7 +109,7 @@ def _drop_documents(conn: Connection, peer_id: str, session_id: str) -> dict[str
         Record.from_signed_json(row.sealed) for row in rows if row.name in DISPOSABLE_DOCUMENTS
     ]
     issuing.drop(conn, peer_id, session_id, DISPOSABLE_DOCUMENTS)
-    index_issued(conn, peer_id, session_id)
+    drop_from_index(conn, session_id, DISPOSABLE_DOCUMENTS)
     update_signature_summary(conn, peer_id, session_id)
     return {
         "blobs": [one.blob_name(form) for one in records for form in ("pdf", "html", "docx")],

@@ -3,7 +3,8 @@
 A word typed without diacritics matches all its forms, with đ among those of d. Typed
 with diacritics it matches that form alone, wherever the tone mark was put (hoà, hòa)
 and with either i (kỷ, kỉ). A number is a token by itself, without leading zeros and
-thousands separators.
+thousands separators. Parts joined by a hyphen or slash, as in 01-NQ/CB and 20/01/2027, must
+stand together. A date in figures also matches the same date in words.
 
 Terms are ASCII letters and digits, so that every database tokenises them alike in any
 locale, and user input is never query syntax.
@@ -11,13 +12,22 @@ locale, and user input is never query syntax.
 
 import re
 import unicodedata
-from collections.abc import Sequence
+from collections.abc import Iterator, Sequence
 from functools import lru_cache
 
 from server.base.names import canonical_spelling, normalized
 
 LONGEST = 40  # characters of a word that count
-_WORD = re.compile(r"[1-9]\d{0,2}(?:\.\d{3})+(?!\d)|\d+|(?:[^\W\d_][\u0300-\u036f]*)+")
+_SPACE = "[ \u00a0\u2009\u202f]"
+_WORD = re.compile(
+    r"[1-9]\d{0,2}(?:(?:\.\d{3})+|(?:,\d{3}){2,})(?!\d)"
+    rf"|(?<![/.,-])[1-9]\d{{0,2}}(?:{_SPACE}\d{{3}}){{1,5}}(?![\d/]|\.\d{{3}})"
+    r"|\d+|(?:[^\W\d_][\u0300-\u036f]*)+"
+)
+_DATE_IN_WORDS = re.compile(r"\b(\d\d?) th[aá]ng (\d\d?),? n[aă]m (\d{4})\b", re.I)
+_ISO_DATE = re.compile(r"\b(\d{4})-(\d\d)-(\d\d)\b")
+_JOINED = re.compile(r"[\w.]+(?:[-–/][\w.]+)+|\b\d\d?\.\d\d?\.\d{4}\b")
+_GAP = "x"  # a term that no query has, so that no phrase reaches across it
 _EITHER_I = re.compile(r"^([hklmstv]|qu)y(?![a-z])")  # tay and tai, thúy and thúi are two words
 _QUOTES = re.compile('["“”]')
 
@@ -38,7 +48,7 @@ def _letter(char: str) -> str:
 def _terms(word: str) -> tuple[str, str]:
     """The term without diacritics, and as written."""
     if word[0].isdecimal():
-        word = word.replace(".", "").lstrip("0") or "0"
+        word = re.sub(r"\D", "", word).lstrip("0") or "0"
     bare = "".join(char for char in strip_diacritics(word) if not unicodedata.combining(char))
     return _ascii(bare), _ascii(canonical_spelling(word))
 
@@ -53,17 +63,33 @@ def _all_terms(text: str) -> list[tuple[str, str]]:
 
 
 def index_terms(text: str) -> str:
-    """The bare words in their order, then once each the forms that bear marks."""
+    """The bare words in their order, the forms that bear marks, and other forms of numbers."""
     terms = _all_terms(text)
     marked = dict.fromkeys(written for bare, written in terms if written != bare)
-    return " ".join([*(bare for bare, _ in terms), *marked])
+    others = (bare for form in _other_forms(text) for bare in (_GAP, *_bare_terms(form)))
+    return " ".join([*(bare for bare, _ in terms), *marked, *others])
+
+
+def _bare_terms(text: str) -> Phrase:
+    return tuple(bare for bare, _ in _all_terms(text))
+
+
+def _other_forms(text: str) -> Iterator[str]:
+    """Dates as day/month/year, and the parts of “20 500 000”, which may be two numbers."""
+    yield from map("/".join, _DATE_IN_WORDS.findall(normalized("NFC", text)))
+    yield from ("/".join(reversed(date)) for date in _ISO_DATE.findall(text))
+    for groups in map(str.split, _WORD.findall(text)):
+        for n in range(1, len(groups)):
+            yield f"{''.join(groups[:n])}/{''.join(groups[n:])}"
 
 
 def parse_query(typed: str) -> list[Phrase]:
-    """The phrases that a passage must all contain: single words and quoted sequences."""
+    """The phrases that a passage must all contain: single, joined and quoted words."""
+    typed = normalized("NFC", typed)
+    quoted = _QUOTES.split(typed)[1::2]
+    typed = _ISO_DATE.sub(r"\3/\2/\1", _DATE_IN_WORDS.sub(r"\1/\2/\3", typed))
     found: list[Phrase] = [(written,) for _, written in _all_terms(typed)]
-    for quoted in _QUOTES.split(typed)[1::2]:
-        found.append(tuple(bare for bare, _ in _all_terms(quoted)))
+    found += map(_bare_terms, (*quoted, *_JOINED.findall(typed)))
     return [phrase for phrase in dict.fromkeys(found) if phrase]
 
 

@@ -12,6 +12,7 @@ from server.base.texts import say
 from server.documents.issuing import passages
 from server.documents.issuing.kinds import (
     ANNEXES,
+    IN_SEALED_REPORT,
     SessionHistory,
     decisions,
     in_session_wording,
@@ -19,7 +20,9 @@ from server.documents.issuing.kinds import (
     title_of,
 )
 from server.documents.issuing.passages import text
-from server.documents.reports.report import session_blocks, vote_blocks
+from server.documents.issuing.record import Record
+from server.documents.reports.addendum import addendum_document, correction_facts
+from server.documents.reports.report import report_document, session_blocks, vote_blocks
 from server.documents.signatures.messages import Signer
 from server.session.minutes.course import on_behalf, review_table, score_blocks
 from server.session.minutes.document import (
@@ -34,7 +37,13 @@ from server.session.minutes.document import (
     superior_of,
     time_vi,
 )
-from server.session.minutes.minutes import group_hex_digits, manner_of, quoted, vote_paragraphs
+from server.session.minutes.minutes import (
+    group_hex_digits,
+    manner_of,
+    minutes_document,
+    quoted,
+    vote_paragraphs,
+)
 from server.session.minutes.numbers import format_document_number
 from server.session.minutes.paper_ballots import paper_table
 from voting.decision import DecisionKind
@@ -133,6 +142,24 @@ def draft_document(course: SessionHistory, issue: VersionInput) -> Document:
             head=group_hex_digits(head[:12]),
         ),
     )
+
+
+def sealed_document(name: str, course: SessionHistory) -> Document:
+    if name == "addendum":
+        return addendum_document(course.ended, correction_facts(course.state))
+    return (
+        minutes_document(course.ended, course.read)
+        if name == "minutes"
+        else report_document(course.ended)
+    )
+
+
+def document_of(record: Record, course: SessionHistory) -> Document:
+    if record.name in IN_SEALED_REPORT:
+        return sealed_document(record.name, course)
+    at, written = record.issued_at, (record.texts, record.reason)
+    issue = VersionInput(record.name, record.version, record.number, at, record.signers, *written)
+    return draft_document(course, issue)
 
 
 def source_log_head(course: SessionHistory) -> tuple[int, str]:

@@ -7,9 +7,10 @@ from pathlib import Path
 
 from server.base.texts import in_wording, say
 from server.documents.issuing import offline_check
-from server.documents.issuing.drafting import VersionInput, draft_document, editable_texts
+from server.documents.issuing.drafting import document_of, editable_texts, sealed_document
 from server.documents.issuing.kinds import (
     IN_SEALED_REPORT,
+    UNUSABLE_LOG_ERRORS,
     SessionHistory,
     fold_history,
     issuable_names,
@@ -19,22 +20,14 @@ from server.documents.issuing.kinds import (
 )
 from server.documents.issuing.record import Record
 from server.documents.issuing.text_check import first_difference, lacks_words
-from server.documents.reports.addendum import addendum_document, correction_facts
-from server.documents.reports.report import report_document
 from server.documents.signatures import isolation
 from server.documents.signatures.messages import SignatureFault, VisibleText
 from server.session.log.chain import Entry
 from server.session.log.events import Convened
-from server.session.log.fold import BrokenLog
-from server.session.minutes.document import Document
-from server.session.minutes.facts import NotEnded
-from server.session.minutes.minutes import minutes_document
 from server.verify.documents import quoted
 from server.verify.findings import Finding, Level
-from voting.errors import VotingError
 
 MAX_QUOTED = 200  # characters of each passage that was added
-_ODD = (ValueError, LookupError, TypeError, AttributeError, RuntimeError, NotEnded, BrokenLog)
 
 
 def parse_log_entries(log: bytes) -> list[Entry]:
@@ -77,7 +70,7 @@ def compare_with_log(record: Record, file: bytes, log: bytes, as_sealed: str = "
             mislabelled = found.level == "ok" and record.title != title_of(record.name)
     except SignatureFault as fault:
         return Finding("unchecked", fault.sentence)
-    except (*_ODD, VotingError):
+    except UNUSABLE_LOG_ERRORS:
         return _finding("unchecked", "not_drafted")
     return _finding("unchecked", "not_drafted") if mislabelled else found
 
@@ -108,27 +101,9 @@ def pdf_matches_log(name: str, file: bytes, log: bytes) -> bool:
         return False
     for version in convened_of(log).accepted_wordings:
         with in_wording(version):
-            if first_difference(_sealed(name, fold_history(entries)), printed) is None:
+            if first_difference(sealed_document(name, fold_history(entries)), printed) is None:
                 return True
     return False
-
-
-def _sealed(name: str, course: SessionHistory) -> Document:
-    if name == "addendum":
-        return addendum_document(course.ended, correction_facts(course.state))
-    return (
-        minutes_document(course.ended, course.read)
-        if name == "minutes"
-        else report_document(course.ended)
-    )
-
-
-def document_of(record: Record, course: SessionHistory) -> Document:
-    if record.name in IN_SEALED_REPORT:
-        return _sealed(record.name, course)
-    at, written = record.issued_at, (record.texts, record.reason)
-    issue = VersionInput(record.name, record.version, record.number, at, record.signers, *written)
-    return draft_document(course, issue)
 
 
 def _check_wording(

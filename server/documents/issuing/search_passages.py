@@ -1,25 +1,80 @@
-"""Indexes the text that secretaries wrote into issued documents."""
+"""Indexes a session's documents as their pages show them."""
+
+from collections.abc import Collection, Iterator
+from contextlib import suppress
 
 from server.base.search_passage import Passage
-from server.documents.issuing.kinds import FOR_MEMBERS, title_of
+from server.base.texts import in_wording
+from server.documents.issuing.drafting import document_of, sealed_document
+from server.documents.issuing.kinds import (
+    FOR_MEMBERS,
+    IN_SEALED_REPORT,
+    UNUSABLE_LOG_ERRORS,
+    SessionHistory,
+    issuable_names,
+    kind_of,
+    title_of,
+)
 from server.documents.issuing.record import Record
+from server.documents.search.document_passages import lines_of
+from server.session.minutes.numbers import SYMBOLS, format_document_number
 from server.store.database import Connection
 from server.store.documents import issuing, search_index
 
 
-def index_issued(conn: Connection, peer_id: str, session_id: str) -> None:
-    """The newest version of each, and the newest signed one: members find what they may read."""
-    records = [
-        Record.from_signed_json(row.sealed) for row in issuing.versions(conn, peer_id, session_id)
-    ]
+def index_issued(
+    conn: Connection,
+    peer_id: str,
+    session_id: str,
+    course: SessionHistory | None,
+    changed: str | None = None,
+) -> None:
+    """Indexes all documents again, or only those of the same kind as the `changed` one.
+
+    It takes the newest version of each and the newest signed one, which members may read.
+    """
+    rows = issuing.versions(conn, peer_id, session_id)
+    records = [Record.from_signed_json(row.sealed) for row in rows]
+    title = title_of(changed) if changed else None
+    found = {(one.name, one.text): one for one in _passages(records, course, title)}
+    search_index.put_documents(conn, session_id, found.values(), title)
+
+
+def drop_from_index(conn: Connection, session_id: str, names: Collection[str]) -> None:
+    for name in names:
+        search_index.put_documents(conn, session_id, (), title_of(name))
+
+
+def _passages(
+    records: list[Record], course: SessionHistory | None, title: str | None
+) -> Iterator[Passage]:
     newest = {one.name: one for one in records}
     signed = {one.name: one for one in records if one.next_signer is None}
-    found = {}
-    for one in (*newest.values(), *signed.values()):
-        for_members = one.name in FOR_MEMBERS and one.next_signer is None
-        written = "\n".join(words for place, words in one.texts.items() if place != "recipients")
-        for line in filter(None, written.splitlines()):
-            found[one.name, line] = Passage(
-                "document", line, one.issued_at, title_of(one.name), for_members
-            )
-    search_index.put(conn, session_id, found.values(), issued=True)
+    superseded = [one for one in newest.values() if one is not signed.get(one.name)]
+    for one in (*superseded, *signed.values()):
+        if title in (None, title_of(one.name)):
+            for_members = one.name in FOR_MEMBERS and one.next_signer is None
+            for line in filter(None, _lines(one, course)):
+                yield Passage("document", line, one.issued_at, title_of(one.name), for_members)
+    if course and course.facts:
+        for name in issuable_names(course):
+            unsigned = name in IN_SEALED_REPORT and name not in newest
+            if unsigned and title in (None, title_of(name)):
+                for line in filter(None, _sealed_lines(name, course)):
+                    yield Passage("document", line, course.facts.ended_at, title_of(name), False)
+
+
+def _sealed_lines(name: str, course: SessionHistory) -> list[str]:
+    with suppress(*UNUSABLE_LOG_ERRORS), in_wording(course.state.convened.wording):
+        return list(lines_of(sealed_document(name, course)))
+    return []
+
+
+def _lines(record: Record, course: SessionHistory | None) -> list[str]:
+    """If the document cannot be drafted from the log, its record still gives number and text."""
+    if course:
+        with suppress(*UNUSABLE_LOG_ERRORS), in_wording(course.state.convened.wording):
+            return list(lines_of(document_of(record, course)))
+    kind, number = kind_of(record.name), record.number
+    numbered = format_document_number(kind, [(kind, number)]) if number and kind in SYMBOLS else ""
+    return [numbered, *"\n".join(record.texts.values()).splitlines()]

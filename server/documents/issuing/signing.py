@@ -95,7 +95,7 @@ async def sign_version(
     def keep(conn: Connection) -> None:
         if not store.put(conn, version.row, values):
             raise Conflict("issue_changed")
-        index_issued(conn, store.OURS, record.session)
+        index_issued(conn, store.OURS, record.session, folder.course, record.name)
         actor.audit(conn, "issued.sign", f"{record.title}: {folder.course.state.convened.title}")
 
     await services.database.write(keep)

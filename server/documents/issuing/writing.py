@@ -129,7 +129,7 @@ async def freeze_version(
     def keep(conn: Connection) -> None:
         if not store.put(conn, None, values):
             raise Conflict("issue_changed")
-        index_issued(conn, store.OURS, record.session)
+        index_issued(conn, store.OURS, record.session, course, name)
         actor.audit(conn, "issued.fix", f"{record.title}: {course.state.convened.title}")
 
     await services.database.write(keep)

@@ -1,8 +1,10 @@
 """Extracts the searchable passages from an ended session's log. Pure."""
 
 from collections.abc import Iterator, Sequence
+from datetime import date
 
 from server.base.search_passage import Kind, Passage
+from server.base.texts import say
 from server.base.user_text import one_line
 from server.session.log import events as e
 from server.session.log.state import State
@@ -15,7 +17,8 @@ DISTINCT = 12  # characters, from which a text in the minutes is that passage an
 def passages_of(state: State, log: Sequence[e.LoggedEvent]) -> list[Passage]:
     """The minutes repeat the rest; what is found with its own moment is not found again there."""
     found = [one for one in (*_minutes_passages(state), *_work(state, log)) if one.text]
-    entered_lines = {line.rstrip(".") for one in found for line in one.text.splitlines()}
+    texts = [*(one.text for one in found), *(task.text for task in state.work.tasks.values())]
+    entered_lines = {line.rstrip(".") for text in texts for line in text.splitlines()}
     repeated = [line for line in entered_lines if len(line) >= DISTINCT]
     return found + [
         Passage("minutes", line, state.opened_at or state.time)
@@ -50,8 +53,11 @@ def _work(state: State, log: Sequence[e.LoggedEvent]) -> Iterator[Passage]:
     """What was withdrawn is not found."""
     for entry in log:
         match entry.event:
-            case e.TaskGiven(task, person, text) if task in state.work.tasks:
-                yield Passage("task", text, entry.time, state.name(person))
+            case e.TaskGiven(task, person, text, due) if task in state.work.tasks:
+                dated = say(
+                    "desk.task_passage", text=text, due=f"{date.fromisoformat(due):%d/%m/%Y}"
+                )
+                yield Passage("task", dated, entry.time, state.name(person))
             case e.PetitionMade(petition, by, text) if petition in state.work.petitions:
                 yield Passage("petition", text, entry.time, state.name(by))
             case _:

@@ -17,6 +17,7 @@ from server.base.threads import in_thread_pool
 from server.base.user_text import one_line
 from server.documents.issuing.kinds import SessionHistory
 from server.documents.issuing.search_passages import index_issued
+from server.documents.issuing.session_documents import load_session_documents
 from server.documents.issuing.signature_status import (
     RequiredDocuments,
     required_documents,
@@ -37,7 +38,7 @@ from server.store.meeting import events
 from server.store.oversight import summaries
 from server.store.oversight.rows import UnsummarisedSession
 
-INDEX_VERSION = 3  # raised when figures or passages are made otherwise: all are then made again
+INDEX_VERSION = 4  # raised when figures or passages are made otherwise: all are then made again
 BATCH_SIZE = 20  # sessions, before the worker's other jobs have it to themselves again
 RETRY_DELAY = timedelta(minutes=10)  # until a report whose file was unavailable is retried
 RECEIPT_PRIORITY = timedelta(seconds=10)  # after a session's end
@@ -50,12 +51,14 @@ class IndexEntry:
     passages: list[Passage] = field(default_factory=list)
     petitions: dict[str, str] = field(default_factory=dict)
     owed: RequiredDocuments | None = None
+    course: SessionHistory | None = None
 
 
 class Indexer:
     def __init__(self, services: CoreServices) -> None:
         self.services = services
         self._after, self._since = 0, services.clock()  # receipts up to that one were processed
+        self._summonses_indexed = False
 
     async def run(self) -> datetime | None:
         """Indexes a batch, and is due again at once while there may be more.
@@ -69,6 +72,9 @@ class Indexer:
     async def index(self) -> bool:
         """Indexes a batch of sessions. Returns whether it found any."""
         database = self.services.database
+        if not self._summonses_indexed:
+            self._summonses_indexed = True  # first: one odd log must not stop the job for good
+            await self._index_summonses()
         own = await database.read(summaries.own_sessions_without_summary, INDEX_VERSION, BATCH_SIZE)
         for row in own:
             await self._keep(row, await database.read(events.entries_after, row.session_id, 0))
@@ -93,6 +99,13 @@ class Indexer:
             self._after = last
         return bool(own or rows)
 
+    async def _index_summonses(self) -> None:
+        """Those of sessions not held yet, which an earlier release may have indexed otherwise."""
+        database = self.services.database
+        for session_id in await database.read(issuing.unopened_with_documents):
+            course = (await load_session_documents(self.services, session_id)).course
+            await database.write(index_issued, issuing.OURS, session_id, course)
+
     async def _keep(self, row: UnsummarisedSession, entries: Iterable[Entry]) -> None:
         session_id = row.session_id
         found = await in_thread_pool(_build_index_entry, session_id, entries)
@@ -101,7 +114,7 @@ class Indexer:
             summaries.put(conn, row, INDEX_VERSION, found.figures)
             summaries.put_petitions(conn, session_id, found.petitions if row.peer_id else {})
             search_index.put(conn, session_id, found.passages)
-            index_issued(conn, row.peer_id, session_id)
+            index_issued(conn, row.peer_id, session_id, found.course)
             if row.peer_id and found.owed:
                 issuing.put_owed(conn, session_id, found.owed.versions, found.owed.due)
                 update_signature_summary(conn, row.peer_id, session_id)
@@ -113,14 +126,10 @@ def _build_index_entry(session_id: str, entries: Iterable[Entry]) -> IndexEntry:
     try:
         lines = [entry.logged() for entry in entries]
         history = fold_ended_log(session_id, lines)
-        state, owed = (
-            history.whole,
-            required_documents(SessionHistory(history.whole, history.ended)),
-        )
+        state, course = history.whole, SessionHistory(history.whole, history.ended, history.read)
         asked = {one_line(one.id)[:40]: one_line(one.text) for one in state.work.petitions.values()}
-        return IndexEntry(
-            compute_figures(state).model_dump(mode="json"), passages_of(state, lines), asked, owed
-        )
+        figures, owed = compute_figures(state).model_dump(mode="json"), required_documents(course)
+        return IndexEntry(figures, passages_of(state, lines), asked, owed, course)
     except Exception as error:  # another server wrote it; oversight shows it as unreadable
         log.warning("log_not_indexed", session=session_id, reason=type(error).__name__)
         return IndexEntry()

@@ -1,18 +1,20 @@
 """HTTP handlers at the committee: receive signed documents, show them to officers."""
 
 from collections.abc import Sequence
+from contextlib import suppress
 from datetime import datetime
 
 from starlette.responses import Response
 
 from server.accounts.access import audit_log
-from server.base.errors import BadInput, Conflict, NotFound, Unavailable
+from server.base.errors import BadInput, Conflict, NotFound, Refused, Unavailable
 from server.base.model import Done
 from server.base.threads import in_thread_pool
 from server.documents.issuing import files, listing
 from server.documents.issuing.kinds import (
     DISPOSABLE_DOCUMENTS,
     REQUIRED_DOCUMENTS,
+    SessionHistory,
     fold_history,
     issuable_names,
     kind_of,
@@ -51,7 +53,7 @@ async def take_issued(call: Call) -> Done:
     record = await in_thread_pool(
         _verify_record, signed_json, pdf, await read(peer_keys.keys_of, peer_id), call.now
     )
-    await _require_report(call, record)
+    report = await _require_report(call, record)
     if record.name in DISPOSABLE_DOCUMENTS:
         disposal = await read(disposals.get_disposal, record.session, "documents")
         if disposal.destroyed:
@@ -71,11 +73,14 @@ async def take_issued(call: Call) -> Done:
     await services.blobs.put(record.blob_name(), pdf)
     values = record.columns(peer_id, signed_json.decode()) | {"findings": [], "look_at": call.now}
     values |= {"attempts": old.attempts + 1} if old else {"attempts": 1, "received_at": call.now}
+    course = None  # the document is stored even if the log cannot be read
+    with suppress(Refused):
+        course = await _history(call, report)
 
     def keep(conn: Connection) -> None:
         if not store.put(conn, old, values):
             raise Unavailable("peer_busy")
-        index_issued(conn, peer_id, record.session)
+        index_issued(conn, peer_id, record.session, course, record.name)
 
     await services.database.write(keep)
     return Done()
@@ -103,7 +108,7 @@ def _verify_record(sealed: bytes, pdf: bytes, keys: Sequence[str], now: datetime
     return record
 
 
-async def _require_report(call: Call, record: Record) -> None:
+async def _require_report(call: Call, record: Record) -> ReceivedReport:
     """Raises Conflict until the log is here that the document is judged by."""
     services, sender = call.services, call.principal.peer_id or ""
     report = await services.database.read(peers.inbox_row, sender, record.session)
@@ -113,6 +118,15 @@ async def _require_report(call: Call, record: Record) -> None:
         package = await load_received_package(services, report.blob)
         if version_of(package.manifest) < record.version:
             raise Conflict("issued_before_report")
+    return report
+
+
+async def _history(call: Call, report: ReceivedReport) -> SessionHistory:
+    package = await load_received_package(call.services, report.blob)
+    try:
+        return await in_thread_pool(lambda: fold_history(entries_of(package)))
+    except (*MALFORMED_LOG_ERRORS, IndexError, VotingError):
+        raise Conflict("issued_no_log") from None
 
 
 def _among(rows: Sequence[IssuedDocumentRow], name: str, version: str) -> IssuedDocumentRow | None:
@@ -128,11 +142,7 @@ async def _received_versions(call: Call) -> tuple[ReceivedReport, Sequence[Issue
 async def list_received(call: Call) -> IssuedDocuments:
     """What has come with its findings, and what is still owed."""
     report, rows = await _received_versions(call)
-    package = await load_received_package(call.services, report.blob)
-    try:
-        course = await in_thread_pool(lambda: fold_history(entries_of(package)))
-    except (*MALFORMED_LOG_ERRORS, IndexError, VotingError):
-        raise Conflict("issued_no_log") from None
+    course = await _history(call, report)
     found: dict[str, list[DocumentVersion]] = {
         name: [] for name in issuable_names(course) if name in REQUIRED_DOCUMENTS
     }

@@ -84,6 +84,12 @@ def session_versions(conn: Connection, session_id: str) -> Sequence[IssuedDocume
     return fetch_all(conn, IssuedDocumentRow, select(document).filter_by(session_id=session_id))
 
 
+def unopened_with_documents(conn: Connection) -> Sequence[str]:
+    issued = select(document.c.session_id).filter_by(peer_id=OURS)
+    query = select(session.c.id).where(session.c.opened_at.is_(None), session.c.id.in_(issued))
+    return conn.execute(query).scalars().all()
+
+
 def drop(conn: Connection, peer_id: str, session_id: str, names: Sequence[str]) -> None:
     """Versions and drafts; the register keeps their numbers."""
     versions = delete(document).filter_by(peer_id=peer_id, session_id=session_id)

@@ -4,7 +4,7 @@ from collections.abc import Iterable, Sequence
 from dataclasses import dataclass
 from typing import Any
 
-from sqlalchemy import Connection, delete, insert, select, text
+from sqlalchemy import Connection, delete, exists, func, insert, select, text
 
 from server.base.access_scope import AccessScope
 from server.base.search_passage import Passage
@@ -12,10 +12,13 @@ from server.base.search_terms import Phrase, index_terms
 from server.store.accounts.assignments import scope_filter
 from server.store.documents.rows import FoundPassage
 from server.store.rows import fetch_all
-from server.store.tables.main import member, summons
+from server.store.tables.main import cell, member, session, summons
 from server.store.tables.oversight import passage, summary
 
 LONGEST = 20_000  # characters of a passage; a vector of PostgreSQL holds a megabyte
+QUOTED = 20  # characters of a log's passage by which a document's passage is known to quote it
+_PEER = func.coalesce(summary.c.peer_id, "")
+_CELL = func.coalesce(summary.c.cell_id, session.c.cell_id)
 
 
 @dataclass(frozen=True, slots=True)
@@ -28,11 +31,22 @@ class SearchScope:
     shut_out: set[str]
 
 
-def put(conn: Connection, session_id: str, found: Iterable[Passage], issued: bool = False) -> None:
-    """In place of all that the session had from its log, or from what was `issued`."""
+def put(conn: Connection, session_id: str, found: Iterable[Passage]) -> None:
+    """Replaces the passages of the session's log."""
+    _replace(conn, session_id, found, passage.c.kind != "document")
+
+
+def put_documents(
+    conn: Connection, session_id: str, found: Iterable[Passage], title: str | None = None
+) -> None:
+    """Replaces the passages of the session's documents: of all, or of those with that title."""
+    titled = [passage.c.name == title] if title else []
+    _replace(conn, session_id, found, passage.c.kind == "document", *titled)
+
+
+def _replace(conn: Connection, session_id: str, found: Iterable[Passage], *which: Any) -> None:
     of = {"session_id": session_id}
-    theirs = passage.c.kind == "document"
-    conn.execute(delete(passage).filter_by(**of).where(theirs if issued else ~theirs))
+    conn.execute(delete(passage).filter_by(**of).where(*which))
     if rows := [of | row_of(one) for one in found]:
         conn.execute(insert(passage), rows)
 
@@ -68,32 +82,51 @@ def find(
     skip: int,
     most: int,
 ) -> Sequence[FoundPassage]:
-    """The newest first."""
+    """The newest first. A session that has not ended has no summary, but may have a summons."""
     query = (
-        select(passage, *summary.c["peer_id", "cell_id", "cell_name", "title", "figures"])
-        .join(summary, summary.c.session_id == passage.c.session_id)
-        .where(_match_clause(conn, phrases), _access_filter(reach))
+        select(passage, _PEER.label("peer_id"), _CELL.label("cell_id"), summary.c.figures)
+        .add_columns(func.coalesce(summary.c.cell_name, cell.c.name).label("cell_name"))
+        .add_columns(func.coalesce(summary.c.title, session.c.title).label("title"))
+        .select_from(passage)
+        .outerjoin(summary, summary.c.session_id == passage.c.session_id)
+        .outerjoin(session, session.c.id == passage.c.session_id)
+        .outerjoin(cell, cell.c.id == session.c.cell_id)
+        .where(_CELL.is_not(None), _match_clause(conn, phrases, "passage"), _access_filter(reach))
         .order_by(passage.c.at.desc(), passage.c.n)
     )
-    if kind:
-        query = query.where(passage.c.kind == kind)
+    query = query.where(passage.c.kind == kind if kind else _is_no_quotation(conn, phrases))
     return fetch_all(conn, FoundPassage, query.offset(skip).limit(most))
 
 
-def _match_clause(conn: Connection, phrases: Sequence[Phrase]) -> Any:
+def _is_no_quotation(conn: Connection, phrases: Sequence[Phrase]) -> Any:
+    """Documents quote the log. Where both match, the log's passage is shown: it has the time."""
+    logged = passage.alias("logged")
+    position = func.instr if conn.dialect.name == "sqlite" else func.strpos
+    return (passage.c.kind != "document") | ~exists().where(
+        logged.c.session_id == passage.c.session_id,
+        logged.c.kind != "document",
+        logged.c.told | ~passage.c.told,
+        position(passage.c.text, func.substr(logged.c.text, 1, QUOTED)) > 0,
+        _match_clause(conn, phrases, "logged"),
+    )
+
+
+def _match_clause(conn: Connection, phrases: Sequence[Phrase], table: str) -> Any:
     if conn.dialect.name == "sqlite":
         asked = " ".join('"' + " ".join(phrase) + '"' for phrase in phrases)
-        match = "passage.n IN (SELECT rowid FROM passage_words WHERE passage_words MATCH :asked)"
+        # The plus makes SQLite look a row up by its session, not among all matches.
+        match = "passage.n" if table == "passage" else f"+{table}.n"
+        match += " IN (SELECT rowid FROM passage_words WHERE passage_words MATCH :asked)"
     else:
         # A rare word and a common one want different plans: do not reuse a cached plan.
         conn.execute(text("SET LOCAL plan_cache_mode = force_custom_plan"))
         asked = " & ".join(" <-> ".join(phrase) for phrase in phrases)
-        match = "to_tsvector('simple', passage.words) @@ to_tsquery('simple', :asked)"
+        match = f"to_tsvector('simple', {table}.words) @@ to_tsquery('simple', :asked)"
     return text(match).bindparams(asked=asked)
 
 
 def _access_filter(reach: SearchScope) -> Any:
-    session_id, here = summary.c.session_id, summary.c.peer_id == ""
+    session_id, here = passage.c.session_id, _PEER == ""
     written = session_id.in_(reach.summoned) & passage.c.told
-    own = here & (summary.c.cell_id.in_(reach.leads) | written) & session_id.not_in(reach.shut_out)
+    own = here & (_CELL.in_(reach.leads) | written) & session_id.not_in(reach.shut_out)
     return own if reach.sight is None else own | (~here & scope_filter(reach.sight, summary))

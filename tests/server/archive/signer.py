@@ -10,8 +10,9 @@ from unittest.mock import patch
 from pyhanko.pdf_utils.incremental_writer import IncrementalPdfFileWriter
 from pyhanko.pdf_utils.reader import PdfFileReader
 
+from server.documents.issuing.drafting import document_of
 from server.documents.issuing.kinds import fold_history
-from server.documents.issuing.log_check import document_of, parse_log_entries
+from server.documents.issuing.log_check import parse_log_entries
 from server.documents.issuing.record import Record
 from server.documents.signatures import validation
 from server.documents.signatures.signing import add_archive_timestamp, add_signature

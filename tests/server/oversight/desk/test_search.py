@@ -10,11 +10,13 @@ from server.base.access_scope import AccessScope
 from server.base.search_passage import Passage
 from server.base.search_terms import excerpt, matches, parse_query
 from server.documents.search.log_passages import passages_of
-from server.store.database import Database
+from server.oversight.desk.indexing import Indexer
+from server.store.database import Connection, Database
 from server.store.documents import search_index
 from server.store.oversight import summaries
 from server.store.oversight.rows import UnsummarisedSession
 from server.store.tables.main import member
+from server.store.tables.oversight import summary
 from tests.server.federation.installations import ok
 from tests.server.oversight.desk.conftest import DOSSIER, OPINION, Pair, of_cell
 from tests.server.oversight.portal.test_need_to_know import CASES, standing
@@ -57,6 +59,8 @@ def test_two_ways_to_write_one_word_or_number_find_each_other() -> None:
         ("05-NQ/CB ngày 03/02", "5-NQ/CB ngày 3/2", True),
         ("5.000.000đ cho 300m", "5000000 đ cho 300 m", True),
         ("Quy định xử lý kỷ luật", "qui định xử lí kỉ luật", True),
+        ("chi 1 500 000 đồng", "chi 1.500.000 đồng", True),
+        ("1,500,000", "1\u00a0500\u00a0000", True),
         ("tay", "tai", False),
         ("kỳ", "kỉ", False),
         ("5.000", "5", False),
@@ -66,6 +70,38 @@ def test_two_ways_to_write_one_word_or_number_find_each_other() -> None:
             matches(one, parse_query(f'"{other}"')) == matches(other, parse_query(one)) == same
         ), one
     assert excerpt("Chi 5.000đ", parse_query("5000")) == ["Chi ", "5.000", "đ"]
+
+
+def test_numbers_dates_and_amounts_are_found_however_they_are_typed() -> None:
+    for text, found, not_found in (
+        ("Số 01-NQ/CB", ("01-NQ/CB", "01-NQ", "1-nq/cb", "NQ 01"), ("11-NQ", "01-BB/CB")),
+        ("Số 07-NQ/CB · ngày 01 tháng 3 năm 2027", ("7-NQ", "1/3/2027"), ("01-NQ/CB", "3/1/2027")),
+        ("hạn 20/01/2027", ("20/1/2027", "20.01.2027", "20 tháng 1 năm 2027"), ("1/20/2027",)),
+        ("2027-01-20", ("20/01/2027", "2027-01-20"), ("21/01/2027",)),
+        ("thu 1 500 000 đồng", ("1.500.000", "1 500 000", "1500000"), ("150000",)),
+        ("ngày 20 500 000 đồng", ("500.000", "ngày 20"), ()),
+        ("1.500.000đ/hộ", ("1.500.000đ/hộ", "1 500 000"), ("500.000",)),
+    ):
+        assert [typed for typed in (*found, *not_found) if matches(text, parse_query(typed))] == [
+            *found
+        ]
+
+
+async def test_a_document_that_quotes_the_log_is_no_second_hit(database: Database) -> None:
+    now = datetime.now(UTC)
+    reach = search_index.SearchScope(AccessScope("me", {}), set(), set(), set())
+    of = dict.fromkeys(summaries.NAMED, "a") | {"starts_at": now, "version": 1}
+    await database.write(summaries.put, UnsummarisedSession(**of), 1, None)
+    await database.write(search_index.put, "a", [Passage("opinion", OPINION, now)])
+    row = Passage("document", f"{OPINION} · 20/01/2027", now)
+    await database.write(search_index.put_documents, "a", [row])
+    for typed, kind, expected in (
+        ("duong ong", None, ["opinion"]),
+        ("duong ong", "document", ["document"]),
+        ("duong ong 20/1/2027", None, ["document"]),
+    ):
+        rows = await database.read(search_index.find, parse_query(typed), reach, kind, 0, 9)
+        assert [row.kind for row in rows] == expected
 
 
 def test_a_long_passage_is_shown_where_the_words_stand() -> None:
@@ -114,3 +150,21 @@ async def test_members_find_the_sessions_they_were_summoned_to(pair: Pair, repor
         leave = member.update().values(left_at=datetime.now(UTC).date())
         await pair[0].services.database.write(lambda conn: conn.execute(leave))
         assert await hits(leader) == await hits(summoned) == []
+
+
+async def test_an_upgrade_makes_the_documents_of_earlier_sessions_searchable(pair: Pair, reported):
+    def as_release_0_2_0_left_it(conn: Connection) -> None:
+        search_index.put_documents(conn, "s1", ())
+        conn.execute(summary.update().values(reckoning=3))
+
+    for side in pair:
+        await side.services.database.write(as_release_0_2_0_left_it)
+        await Indexer(side.services).index()
+    async with (
+        await of_cell(pair[0], "deputy") as leader,
+        await of_cell(pair[0], "member", "p04") as summoned,
+        await pair[1].officer() as officer,
+    ):
+        for reader in (leader, officer):
+            assert [hit["name"] for hit in await hits(reader, "BC/CB")] == ["Báo cáo"]
+        assert await hits(summoned, "BC/CB") == []
