@@ -52,7 +52,7 @@ export const member = {
   cancel: 'Thôi',
   myReceipts: 'Phiếu của tôi',
   receiptLine: '{choice}, dòng {seq} trong nhật ký',
-  sentElsewhere: 'gửi từ máy khác',
+  sentElsewhere: 'theo hệ thống; máy này không giữ biên nhận',
   receiptWaiting: '{choice}, đang gửi, đã giữ trên máy này',
   waitsForConvening: 'Buổi họp này chưa được triệu tập.',
   ended: 'Buổi họp này đã kết thúc.',

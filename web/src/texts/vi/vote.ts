@@ -25,7 +25,7 @@ export const vote = {
   sending: 'Đang gửi, đã giữ trên máy này',
   notTaken: 'Phiếu không được nhận',
   yourChoice: 'Đồng chí chọn',
-  elsewhere: 'Đồng chí đã gửi phiếu này từ máy khác.',
+  elsewhere: 'Theo hệ thống. Máy này không giữ phiếu này.',
   replaced: 'Đồng chí đã gửi lại từ máy khác. Phiếu gửi từ máy này không còn tính.',
   byHand: 'Phiếu này thư ký ghi khi đồng chí giơ tay tại phòng.',
   matter: 'Việc',

@@ -2,6 +2,7 @@
 <script lang="ts">
   import type { SessionView } from '$lib/api/types';
   import { texts } from '$lib/i18n';
+  import { requestPersistence } from '$lib/session/persistence';
   import { roomNotice } from '$texts/vi/room-notice';
   import { roomSheets } from '$texts/vi/room-sheets';
 
@@ -9,6 +10,10 @@
   const t = texts(roomNotice);
   const s = texts(roomSheets);
   const announced = $derived(view.motions.filter((one) => one.state === 'announced'));
+  const ended = $derived(['closed', 'adjourned', 'abandoned'].includes(view.stage));
+  $effect(() => {
+    if (ended) void requestPersistence();
+  });
 </script>
 
 {#each announced as motion (motion.id)}
