@@ -156,6 +156,16 @@ async def participant(
     return replace(principal, member_id=standing.member_id, cell_id=standing.cell_id)
 
 
+async def signer(s: CoreServices, path: Path, principal: Principal, now: datetime) -> Principal:
+    try:
+        return await participant(s, path, principal, now)
+    except NotFound:
+        asked = path["session_id"], principal.account_id or ""
+        if not await s.database.read(permissions.is_former_signer, *asked):
+            raise
+    return replace(principal, member_id=None, cell_id=None)
+
+
 async def session_leader(
     s: CoreServices, path: Path, principal: Principal, now: datetime
 ) -> Principal:
@@ -348,6 +358,8 @@ CHECKS: dict[Who, Check] = {
     Who.CELL_KEEPER: cell_keeper,
     Who.PARTICIPANT: participant,
     Who.PARTICIPANT_STEPPED_UP: _with_step_up(participant, step_up_lifetime),
+    Who.SIGNER: signer,
+    Who.SIGNER_STEPPED_UP: _with_step_up(signer, step_up_lifetime),
     Who.SESSION_LEADER: session_leader,
     Who.SESSION_LEADER_STEPPED_UP: _with_step_up(session_leader, step_up_lifetime),
     Who.SESSION_LEADER_WATCHING: _with_step_up(session_leader, playback_lifetime),

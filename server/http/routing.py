@@ -21,6 +21,10 @@ class Who(Enum):
     CELL_KEEPER = "cell_keeper"  # leader of {cell_id}, or an administrator
     PARTICIPANT = "participant"  # on the roster of {session_id}, not removed
     PARTICIPANT_STEPPED_UP = "participant_stepped_up"  # and proved the second factor lately
+    # A participant, or one who has transferred away. The latter gets only what waits for their
+    # signature, which the handler finds in the session's log.
+    SIGNER = "signer"
+    SIGNER_STEPPED_UP = "signer_stepped_up"
     SESSION_LEADER = "session_leader"  # secretary or deputy of the cell that holds {session_id}
     SESSION_LEADER_STEPPED_UP = "session_leader_stepped_up"  # and proved the second factor lately
     SESSION_LEADER_WATCHING = "session_leader_watching"  # or not long ago: what they opened goes on

@@ -322,7 +322,8 @@ class EnclosureChecker:
 
     def _signed(self, record: Mapping[str, Any], found: Sequence[Finding]) -> None:
         self.findings.found += found
-        if record["signed"] == len(record["signers"]) and any(one.level == "note" for one in found):
+        notes = sum(one.level == "note" for one in found)  # each passed signature has one too
+        if record["signed"] == len(record["signers"]) and notes > len(record.get("passed", ())):
             self.findings.caveats.append(_NOT_INDEPENDENT)
 
     def _of_strange_key(self, sealed: Mapping[str, Any]) -> bool:

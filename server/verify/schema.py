@@ -25,6 +25,7 @@ ISSUED: Shape = {
         ),
         **dict.fromkeys(("version", "seq", "signed", "unsigned_size"), int),
         "signers": [dict],
+        "passed?": [dict],
     },
     "signature": str,
 }

@@ -9,7 +9,7 @@ from tests.e2e.eyes import barriers, flaws
 from tests.e2e.fictional import PHONE
 from tests.e2e.screens import ARTEFACTS, DESKTOP, chromium
 from tests.server.documents.issuing.conftest import authorities, cell_side, committee, pair
-from tests.server.documents.issuing.office import PASSWORD, reported, tended
+from tests.server.documents.issuing.office import PASSWORD, leaves, reported, tended
 from tests.server.federation.installations import SESSION, until
 
 __all__ = ["authorities", "cell_side", "committee", "pair"]
@@ -27,21 +27,21 @@ async def sees(page: Page, words: str, picture: str = "") -> None:
         assert await flaws(page) + await barriers(page) == []
 
 
+async def opened(browser, site, cookie: str, path: str, size=PHONE) -> Page:
+    context = await browser.new_context(viewport=size, reduced_motion="reduce")
+    await context.add_cookies([{"name": "chibo", "value": cookie, "url": site.url}])
+    page = await context.new_page()
+    await page.goto(site.url + path)
+    return page
+
+
 async def test_written_signed_returned_by_part_and_answered(pair, authorities):
     cell, above = pair
     for site in pair:
         authorities.trusted(site.config.signing.trust_dir)
     await reported(cell)
     async with chromium() as browser, await above.officer() as signed_in:
-
-        async def opened(site, cookie: str, path: str, size=PHONE) -> Page:
-            context = await browser.new_context(viewport=size, reduced_motion="reduce")
-            await context.add_cookies([{"name": "chibo", "value": cookie, "url": site.url}])
-            page = await context.new_page()
-            await page.goto(site.url + path)
-            return page
-
-        scribe = await opened(cell, "p03", f"/phien/{SESSION}")
+        scribe = await opened(browser, cell, "p03", f"/phien/{SESSION}")
         await press(scribe, "Văn bản và chữ ký", "link")
         await sees(scribe, "Hạn ký và gửi", "list")
         await press(scribe, "Nghị quyết số 01-NQ", "link")
@@ -64,7 +64,7 @@ async def test_written_signed_returned_by_part_and_answered(pair, authorities):
         await press(scribe, "Gửi tệp đã ký")
         await sees(scribe, "Chờ đồng chí Đảng viên 01 ký")
 
-        chair = await opened(cell, "p01", f"/phien/{SESSION}/van-ban/minutes")
+        chair = await opened(browser, cell, "p01", f"/phien/{SESSION}/van-ban/minutes")
         await press(chair, "Ký văn bản")
         await chair.get_by_label("Mật khẩu đăng nhập").fill(PASSWORD)
         await press(chair.get_by_role("dialog"), "Ký")
@@ -72,7 +72,9 @@ async def test_written_signed_returned_by_part_and_answered(pair, authorities):
         for site in pair:
             await tended(site.services)
 
-        officer = await opened(above, signed_in.cookies["chibo"], f"/ho-so/{SESSION}", DESKTOP)
+        officer = await opened(
+            browser, above, signed_in.cookies["chibo"], f"/ho-so/{SESSION}", DESKTOP
+        )
         await sees(officer, "Nội dung đúng từng byte", "officer")
         await press(officer, "Trả lại để bổ sung")
         await officer.get_by_label("Nêu riêng từng phần").select_option("Điểm danh")
@@ -88,3 +90,31 @@ async def test_written_signed_returned_by_part_and_answered(pair, authorities):
         await press(chair, "Niêm phong và gửi bản số 2")
         (answer,) = await until(lambda: cell.events("report-corrected"))
         assert answer.event.text == "[Điểm danh] Không có ai."
+
+
+async def test_one_signer_transfers_and_still_signs_and_a_leader_signs_for_the_other(pair):
+    cell = pair[0]
+    chair, _, scribe, _ = await reported(cell)
+    await leaves(scribe)
+    await leaves(chair, "died")
+
+    async def sign(page: Page) -> None:
+        await press(page, "Ký văn bản")
+        await page.get_by_label("Mật khẩu đăng nhập").fill(PASSWORD)
+        await press(page.get_by_role("dialog"), "Ký")
+
+    async with chromium() as browser:
+        former = await opened(browser, cell, "p03", "/")
+        await sees(former, "Chi bộ cũ đang chờ đồng chí ký biên bản", "former")
+        await press(former, "Đọc và ký", "link")
+        await press(former, "Biên bản", "link")
+        await sign(former)
+        await sees(former, "Đồng chí đã ký xong", "former-done")
+
+        deputy = await opened(browser, cell, "p02", f"/phien/{SESSION}/van-ban/minutes", DESKTOP)
+        await sees(deputy, "đã từ trần nên không ký được", "impeded")
+        await press(deputy, "Không chờ chữ ký này nữa")
+        await sees(deputy, "Đảng viên 02 ký thay", "passing")
+        await press(deputy, "Xác nhận")
+        await sign(deputy)
+        await sees(deputy, "Đã ký đủ", "passed")

@@ -51,6 +51,8 @@ MAY: dict[Who, set[str]] = {
     Who.CELL_KEEPER: LEADERS | ADMINISTRATORS,
     Who.PARTICIPANT: ON_ROSTER,
     Who.PARTICIPANT_STEPPED_UP: ON_ROSTER,
+    Who.SIGNER: ON_ROSTER | {"former"},
+    Who.SIGNER_STEPPED_UP: ON_ROSTER | {"former"},
     Who.SESSION_LEADER: LEADERS,
     Who.SESSION_LEADER_STEPPED_UP: LEADERS,
     Who.SESSION_LEADER_WATCHING: LEADERS,
@@ -325,7 +327,7 @@ async def test_everybody_gets_where_the_table_says_and_nowhere_else(world: World
 
 
 async def test_a_draft_is_only_for_those_who_lead_the_cell(world: World) -> None:
-    routes = [r for r in ROUTES if r.who in (Who.PARTICIPANT, Who.SESSION_LEADER)]
+    routes = [r for r in ROUTES if r.who in (Who.PARTICIPANT, Who.SIGNER, Who.SESSION_LEADER)]
     found = await let_in_by(world, routes, session="draft")
     assert set(map(frozenset, found.values())) == {frozenset(LEADERS)}
 
@@ -342,7 +344,11 @@ async def test_other_cells_sessions_are_closed_to_us(
     world: World, session: str, participants: set[str]
 ) -> None:
     leaders = {"sibling secretary"} & participants
-    for who, allowed in ((Who.PARTICIPANT, participants), (Who.SESSION_LEADER, leaders)):
+    for who, allowed in (
+        (Who.PARTICIPANT, participants),
+        (Who.SIGNER, participants),
+        (Who.SESSION_LEADER, leaders),
+    ):
         routes = [r for r in ROUTES if r.who is who]
         found = await let_in_by(world, routes, session=session)
         assert len(found) == len(routes) > 0

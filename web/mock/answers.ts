@@ -125,7 +125,7 @@ const plain: Record<string, () => unknown> = {
   '/api/demo/people': demo,
   '/api/me/notices': notices,
   '/api/me/sign-ins': signIns,
-  '/api/me/tasks': () => ({ tasks: calendar().tasks }),
+  '/api/me/tasks': () => ({ tasks: calendar().tasks, signatures: [] }),
   '/api/officer/calendars': calendars,
   '/api/sessions': listed,
   '/api/search/speech': () => ({ sessions: [], next: null }),

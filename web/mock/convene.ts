@@ -37,6 +37,7 @@ export function members(): Member[] {
     circumstance: index % 3 === 0 ? 'none' : index % 3 === 1 ? 'work_far_from_home' : 'health_duty',
     honour: person.honour,
     left_at: null,
+    left_reason: 'transferred',
     roles: index === 0 ? ['secretary'] : index === 3 ? ['deputy'] : [],
     has_factor: index !== 20,
   }));

@@ -65,6 +65,7 @@ export const calendar = (): CellCalendar => ({
     },
   ],
   tasks: [{ ...task, member_id: 'm1' }],
+  orphaned: [],
   petitions: [{ ...answered, made_on: '2026-11-03' }],
 });
 

@@ -1,13 +1,21 @@
 /** A session's documents: minutes that the scribe has signed, and a resolution to be written. */
 import type { IssuedDocuments } from '../src/lib/api/types.ts';
 
-const untouched = { about: '', owed: true, outdated: false, revision: 0, versions: [] };
+const untouched = {
+  about: '',
+  owed: true,
+  outdated: false,
+  impeded: null,
+  revision: 0,
+  versions: [],
+};
 
 export const issued = (): IssuedDocuments => ({
   title: 'Sinh hoạt thường kỳ tháng 12',
   due_at: '2026-12-05T14:00:00Z',
   overdue: false,
   sealing: false,
+  former: false,
   ways: ['server', 'outside'],
   documents: [
     {

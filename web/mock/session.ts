@@ -14,6 +14,7 @@ export function baseView(): SessionView {
     work: {
       step: 'discussion',
       reviewed: [],
+      orphaned: [],
       answers: [],
       tasks: [],
       petitions: [],

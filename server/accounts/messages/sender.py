@@ -144,7 +144,7 @@ def _needed_by(conn: Connection, message: AddressedMessage, now: datetime) -> da
 
 def _is_idle(conn: Connection, message: AddressedMessage) -> bool:
     """Whether nobody needs it any more."""
-    if message.left_at is not None:
+    if message.left_at is not None and message.kind != "sign":
         return True
     if message.kind in ("cancelled", "sign"):
         return False

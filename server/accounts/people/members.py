@@ -215,6 +215,10 @@ def _validated_values(actor: Actor, body: MemberBody, present: str) -> dict[str,
         values["email"] = mail_address(body.email)
         if values["email"] is None:
             raise BadInput("bad_email", email=shorten(body.email.strip(), 80))
+    if body.left_at is None:
+        values["left_reason"] = "transferred"
+    elif body.left_reason is None:
+        del values["left_reason"]
     return values | {"circumstance": body.circumstance.value}
 
 
@@ -267,7 +271,7 @@ def _differences(before: MemberRow, changed: Mapping[str, Any]) -> str:
         label = say(f"member_field.{name}")
         shown = (
             [_format_value(name, v) for v in (getattr(before, name), value)]
-            if name in _AUDITED
+            if name in (*_AUDITED, "left_reason")
             else []
         )
         parts.append(f"{label} {' → '.join(shown)}".strip())

@@ -9,7 +9,7 @@ from pydantic import Field
 from server.accounts.identity.models import Role
 from server.base.model import Model
 from server.base.revisions import Edit
-from server.store.accounts.rows import Temporary
+from server.store.accounts.rows import LeftReason, Temporary
 from voting.eligibility import Circumstance, NotCounted
 
 MemberKind = Literal["official", "probationary"]
@@ -50,6 +50,7 @@ class Member(Model):
     circumstance: Circumstance
     honour: str  # "Huy hiệu 50 năm tuổi Đảng"
     left_at: Day | None
+    left_reason: LeftReason  # means nothing without `left_at`
     roles: list[Role]
     has_factor: bool
     revision: str  # of the fields and the roles
@@ -81,6 +82,7 @@ class MemberBody(Edit):
     circumstance: Circumstance = Circumstance.NONE  # 03-HD/TW II.1.1
     honour: str = ""
     left_at: Day | None = None
+    left_reason: LeftReason | None = None  # null: as it is, at first `transferred`
 
 
 class RolesBody(Edit):

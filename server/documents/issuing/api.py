@@ -1,7 +1,8 @@
 """HTTP handlers for a session's issued documents at the cell.
 
 Leaders, the chair and the session secretary write and read all of them; the other
-members read what was signed for them. Each version names its signers.
+members read what was signed for them. Somebody who has transferred away reads and signs
+only what waits for their signature.
 """
 
 from starlette.datastructures import UploadFile
@@ -15,10 +16,17 @@ from server.accounts.identity import passwords
 from server.accounts.identity import throttling as slow
 from server.base.errors import BadInput, Conflict, Forbidden, NotFound
 from server.base.threads import in_thread_pool
-from server.documents.issuing import files, listing, signing, writing
+from server.documents.issuing import files, listing, passing, signing, writing
 from server.documents.issuing.drafting import draft_document
 from server.documents.issuing.kinds import FOR_MEMBERS, kind_of
-from server.documents.issuing.models import IssueBody, IssuedDocuments, SignBody, Way, WritingBody
+from server.documents.issuing.models import (
+    IssueBody,
+    IssuedDocuments,
+    PassBody,
+    SignBody,
+    Way,
+    WritingBody,
+)
 from server.documents.issuing.reminders import send_reminders
 from server.documents.issuing.session_documents import (
     DocumentVersion,
@@ -63,9 +71,7 @@ async def fix_version(call: Call[IssueBody]) -> IssuedDocuments:
 
 async def read_issued(call: Call) -> Response:
     folder, form = await _folder(call), call.path["form"]
-    version = folder.version(call.path["name"], call.path["version"])
-    if not _for_members(version) and not _writes(call, folder):
-        raise NotFound
+    version = _readable_version(call, folder)
     data = await files.read_version_file(call.services, folder.course, version, form)
     if not _for_members(version):
         await audit_log.log_access_once(
@@ -115,13 +121,44 @@ async def take_signed(call: Call) -> IssuedDocuments:
     return await _moved_on(call)
 
 
+async def pass_on(call: Call[PassBody]) -> IssuedDocuments:
+    """Passes on the signature of somebody who has left the cell or may no longer sign."""
+    folder = await _folder(call)
+    version = folder.version(call.path["name"], call.path["version"])
+    await passing.pass_signature(call.services, call.actor, folder, version, call.body.person)
+    return await _moved_on(call)
+
+
 async def _folder(call: Call) -> SessionDocuments:
-    return await load_session_documents(call.services, call.path["session_id"])
+    """Raises NotFound for a former member who has nothing to sign in this session."""
+    folder = await load_session_documents(call.services, call.path["session_id"])
+    if _is_former(call) and not folder.signable_by(folder.person(call.principal.account_id)):
+        raise NotFound
+    return folder
+
+
+def _is_former(call: Call) -> bool:
+    return call.principal.member_id is None
+
+
+def _readable(call: Call, folder: SessionDocuments, name: str) -> list[DocumentVersion]:
+    versions = folder.versions.get(name, [])
+    if _is_former(call):
+        signable = folder.signable_by(folder.person(call.principal.account_id))
+        return versions[-1:] if name in signable else []
+    return versions if _writes(call, folder) else list(filter(_for_members, versions))
+
+
+def _readable_version(call: Call, folder: SessionDocuments) -> DocumentVersion:
+    version = folder.version(call.path["name"], call.path["version"])
+    if version not in _readable(call, folder, call.path["name"]):
+        raise NotFound
+    return version
 
 
 def _writes(call: Call, folder: SessionDocuments) -> bool:
     state, person = folder.course.state, folder.person(call.principal.account_id)
-    in_office = bool(person) and person in (state.chair, state.secretary)
+    in_office = bool(person) and not _is_former(call) and person in (state.chair, state.secretary)
     return in_office or leads(call.principal, state.convened.cell_id)
 
 
@@ -141,6 +178,8 @@ async def _require_writer(call: Call) -> SessionDocuments:
 async def _require_signing_turn(call: Call) -> tuple[SessionDocuments, DocumentVersion, Signer]:
     folder = await _folder(call)
     version = folder.version(call.path["name"], call.path["version"])
+    if _is_former(call):
+        _readable_version(call, folder)
     person = folder.person(call.principal.account_id)
     return folder, version, signing.require_turn(folder, version, person)
 
@@ -156,7 +195,7 @@ async def _signing_methods(call: Call) -> list[Way]:
 
 
 async def _moved_on(call: Call) -> IssuedDocuments:
-    folder = await _folder(call)
+    folder = await load_session_documents(call.services, call.path["session_id"])
     await send_reminders(call.services, folder)
     return await _document_listing(call, folder)
 
@@ -165,13 +204,21 @@ async def _document_listing(call: Call, folder: SessionDocuments) -> IssuedDocum
     writes, reader = _writes(call, folder), folder.person(call.principal.account_id)
     base, documents = f"/api/sessions/{call.path['session_id']}", []
     for name, versions in folder.versions.items():
-        seen = [one for one in versions if writes or _for_members(one)]
-        one = listing.document_listing(folder.course, name, seen, base, reader)
+        seen = _readable(call, folder, name)
+        signer = reader if folder.may_sign(name, reader) else ""
+        one = listing.document_listing(folder.course, name, seen, base, signer)
+        if versions and leads(call.principal, folder.course.state.convened.cell_id):
+            impeded = passing.impeded_signer(folder, versions[-1].record)
+            one = one.model_copy(update={"impeded": impeded})
         if writes and folder.may_be_written(name):
             revision = folder.drafts[name].revision if name in folder.drafts else 0
             draft = {"places": writing.writing_places(folder, name), "revision": revision}
             documents.append(one.model_copy(update=draft))
         elif seen:
             documents.append(one)
-    more = {"sealing": folder.awaits_sealed_report, "ways": await _signing_methods(call)}
+    more = {
+        "sealing": folder.awaits_sealed_report,
+        "ways": await _signing_methods(call),
+        "former": _is_former(call),
+    }
     return listing.session_listing(folder.course, documents, call.now).model_copy(update=more)

@@ -158,7 +158,9 @@ def document_of(record: Record, course: SessionHistory) -> Document:
     if record.name in IN_SEALED_REPORT:
         return sealed_document(record.name, course)
     at, written = record.issued_at, (record.texts, record.reason)
-    issue = VersionInput(record.name, record.version, record.number, at, record.signers, *written)
+    issue = VersionInput(
+        record.name, record.version, record.number, at, record.printed_signers, *written
+    )
     return draft_document(course, issue)
 
 

@@ -2,6 +2,7 @@
 
 import json
 from collections.abc import Sequence
+from dataclasses import replace
 from datetime import datetime
 from pathlib import Path
 
@@ -10,6 +11,7 @@ from server.documents.issuing import offline_check
 from server.documents.issuing.drafting import document_of, editable_texts, sealed_document
 from server.documents.issuing.kinds import (
     IN_SEALED_REPORT,
+    OFFICES,
     UNUSABLE_LOG_ERRORS,
     SessionHistory,
     fold_history,
@@ -85,9 +87,40 @@ def _against(record: Record, file: bytes, entries: Sequence[Entry], as_sealed: s
     numbered = dict(course.state.numbers).get(name, record.number)
     if name not in issuable_names(course) or numbered != record.number:
         return _finding("broken", "other_log")
-    if record.signers != signers_of(course, name, [one.person for one in record.signers]):
+    printed = record.printed_signers
+    named_rightly = printed == signers_of(course, name, [one.person for one in printed])
+    if not named_rightly or not _passed_lawfully(record, course):
         return _finding("broken", "other_signers")
-    if name in IN_SEALED_REPORT and as_sealed:
+    found = _check_text(record, file, entries, course, as_sealed)
+    return Finding(found.level, " ".join((found.sentence, *_substitute_notes(record, course))))
+
+
+def _passed_lawfully(record: Record, course: SessionHistory) -> bool:
+    """The writer's signature may only lapse. The other may only pass to an official member."""
+    sides = {one.signer.left for one in record.passed}
+    expected = [one for one in record.printed_signers if one.left not in sides]
+    if False in sides:
+        person, state = record.signers[-1].person, course.state
+        if person not in state.members or not state.members[person].line.official:
+            return False
+        expected.append(replace(record.printed_signers[-1], person=person, name=state.name(person)))
+    return list(record.signers) == expected
+
+
+def _substitute_notes(record: Record, course: SessionHistory) -> list[str]:
+    last = record.signers[-1]
+    if (
+        last == record.printed_signers[-1]
+        or course.state.members[last.person].line.title in OFFICES
+    ):
+        return []
+    return [say("signers.new_leader", name=last.name)]
+
+
+def _check_text(
+    record: Record, file: bytes, entries: Sequence[Entry], course: SessionHistory, as_sealed: str
+) -> Finding:
+    if record.name in IN_SEALED_REPORT and as_sealed:
         same = as_sealed == record.unsigned_sha256
         return _finding("ok", "sealed") if same else _finding("broken", "not_sealed")
     return _check_wording(record, entries, course, isolation.read_visible_text(file))

@@ -16,6 +16,20 @@ class IssuedFinding(Model):
     sentence: str
 
 
+class ImpededSigner(Model):
+    """Somebody whose signature the reader may pass on."""
+
+    person: str
+    sentence: str  # who, why, and whether they can still sign
+    outcome: str  # of passing it on
+
+
+class OpenSignatures(Model):
+    session_id: str
+    title: str  # of the session
+    documents: list[str]  # titles
+
+
 class IssuedVersion(Model):
     version: int
     issued_at: datetime
@@ -45,6 +59,7 @@ class IssuedDocument(Model):
     outdated: bool = False  # a summons to an hour that was moved since
     places: list[WritingPlace] = Field(default_factory=list)  # none: the reader cannot write it
     revision: int = 0
+    impeded: ImpededSigner | None = None  # of the newest version; for the cell's leaders
     versions: list[IssuedVersion]  # the newest first
 
 
@@ -53,6 +68,7 @@ class IssuedDocuments(Model):
     due_at: datetime | None
     overdue: bool
     sealing: bool = False  # the report is being made; ask again
+    former: bool = False  # the reader has left the cell, and sees only what they are to sign
     ways: list[Way] = Field(default_factory=list)
     documents: list[IssuedDocument]
 
@@ -66,6 +82,10 @@ class IssueBody(Model):
     revision: int = Field(ge=0, le=1_000_000)
     version: int = Field(ge=1, le=1000)  # that this makes
     reason: str = Field("", max_length=500)
+
+
+class PassBody(Model):
+    person: str = Field(max_length=40)  # of `impeded`
 
 
 class SignBody(Model):

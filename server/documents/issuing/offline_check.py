@@ -6,7 +6,7 @@ from pathlib import Path
 
 from server.base.texts import say
 from server.base.times import stamp_vi
-from server.documents.issuing.record import Record, signature_findings
+from server.documents.issuing.record import Record, passing_findings, signature_findings
 from server.documents.signatures import isolation
 from server.documents.signatures.messages import INCONCLUSIVE_CODES, SignatureFault, ValidSignature
 from server.verify.enclosed import CLOCKS_DIFFER
@@ -37,7 +37,8 @@ def verify_signatures(
         for turn, one in enumerate(record.signers)
         if turn >= len(valid)
     ]
-    return (_back_dated(record, valid) or signature_findings(valid, server_key)) + missing
+    found = _back_dated(record, valid) or signature_findings(valid, server_key)
+    return [*found, *passing_findings(record), *missing]
 
 
 def _back_dated(record: Record, valid: Sequence[ValidSignature]) -> list[Finding]:

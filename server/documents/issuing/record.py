@@ -22,6 +22,17 @@ MAX_VERSIONS = 50
 Digest = Annotated[str, Field(pattern=r"^[0-9a-f]{64}$")]
 
 
+# Why somebody does not sign: how they left the cell, a suspension or detention, or a lost office.
+Impediment = Literal["transferred", "died", "expelled", "unknown", "barred", "out_of_office"]
+
+
+class PassedSignature(Model):
+    signer: Signer  # who does not sign
+    reason: Impediment
+    by: str = Field(max_length=200)  # the leader who says so
+    at: AwareDatetime
+
+
 class Record(Model):
     purpose: Literal["issued-document"] = "issued-document"
     session: str = Field(pattern=r"^[A-Za-z0-9]{1,40}$")
@@ -36,6 +47,7 @@ class Record(Model):
     reason: str = Field(max_length=2000)
     signers: tuple[Signer, ...] = Field(min_length=1, max_length=2)
     signed: int = Field(default=0, ge=0, le=2)  # how many of them have
+    passed: tuple[PassedSignature, ...] = Field(default=(), max_length=20)
     unsigned_size: int = Field(ge=1)  # the file's first bytes are the document without signatures
     unsigned_sha256: Digest
     sha256: Digest
@@ -48,6 +60,19 @@ class Record(Model):
     @property
     def next_signer(self) -> Signer | None:
         return self.signers[self.signed] if self.signed < len(self.signers) else None
+
+    @property
+    def unsigned(self) -> tuple[Signer, ...]:
+        return self.signers[self.signed :]
+
+    @property
+    def printed_signers(self) -> tuple[Signer, ...]:
+        """Those whom the pages name, even if their signature has since been passed on."""
+        if not self.passed:
+            return self.signers
+        latest_first = (*self.signers, *(one.signer for one in reversed(self.passed)))
+        by_side = {one.left: one for one in latest_first}
+        return tuple(by_side[left] for left in (True, False) if left in by_side)
 
     def file_name(self, form: str) -> str:
         return f"{self.name}-v{self.version}.{form}"
@@ -69,6 +94,8 @@ class Record(Model):
 
     def signed_json(self, key: PrivateKey) -> str:
         fields = self.model_dump(mode="json")
+        if not self.passed:
+            del fields["passed"]
         return Sealed(
             record=fields, key_id=key.key_id, signature=key.sign(fields)
         ).model_dump_json()
@@ -92,6 +119,21 @@ def unsigned_file_fields(pdf: bytes) -> dict[str, Any]:
     """The fields of a record that describe a file which nobody has signed yet."""
     digest = sha256_of(pdf)
     return {"unsigned_size": len(pdf), "unsigned_sha256": digest, "sha256": digest}
+
+
+def passing_findings(record: Record) -> list[Finding]:
+    """A note for each signature that was passed on: only the cell vouches for the reason."""
+    takers = [*(one.signer for one in record.passed), *record.signers]
+    found = []
+    for n, one in enumerate(record.passed, 1):
+        reason = say(f"signers.reason.{one.reason}")
+        words = say(
+            "signers.passed", name=one.signer.name, reason=reason, by=one.by, at=stamp_vi(one.at)
+        )
+        taker = next((later.name for later in takers[n:] if not later.left), "")
+        then = say("signers.lapsed") if one.signer.left else say("signers.instead", name=taker)
+        found.append(Finding("note", f"{words} {then}"))
+    return found
 
 
 def signature_findings(

@@ -26,20 +26,28 @@ REMINDER_PERIOD = timedelta(
 
 
 def pending_titles(folder: SessionDocuments) -> dict[str, list[str]]:
-    """Titles, by the person who has to write or sign them."""
+    """Titles, by the person who has to write or sign them.
+
+    The leaders get those that nobody can finish until they step in.
+    """
     found, state = defaultdict(list), folder.course.state
     for name, versions in folder.versions.items():
         if versions and (signer := versions[-1].record.next_signer):
-            found[signer.person].append(title_of(name))
+            people = {signer.person} if folder.may_sign(name, signer.person) else folder.leaders
         elif not versions and name in REQUIRED_DOCUMENTS:
-            found[state.secretary or state.chair].append(title_of(name))
+            writer = state.secretary or state.chair
+            people = folder.leaders if writer in folder.former else {writer}
+        else:
+            continue
+        for person in people:
+            found[person].append(title_of(name))
     return found
 
 
 async def send_reminders(services: CoreServices, folder: SessionDocuments) -> None:
     """Replaces each person's reminder, and removes it if they have nothing left to do."""
     state, now, due = folder.course.state, services.clock(), due_at(folder.course)
-    ids = {one: sha256_of(f"sign/{state.session}/{one}".encode())[:40] for one in folder.accounts}
+    ids = {one: sha256_of(f"sign/{state.session}/{one}".encode())[:40] for one in state.members}
     params = {"session": state.convened.title, "link": f"/phien/{state.session}/van-ban"}
     params["due"] = stamp_vi(due) if due else ""
     notices = [
@@ -51,7 +59,7 @@ async def send_reminders(services: CoreServices, folder: SessionDocuments) -> No
             "created_at": now,
         }
         for person, titles in pending_titles(folder).items()
-        if person in ids
+        if person in folder.accounts
     ]
     await services.database.write(store.replace_notices, list(ids.values()), notices)
     await services.database.write(store.drop_messages, state.session, _members(folder))

@@ -13,17 +13,19 @@ from server.documents.issuing.kinds import (
     SessionHistory,
     fold_history,
     issuable_names,
+    needs_cell_leader,
     recorded_title,
     signers_of,
 )
-from server.documents.issuing.record import Record
+from server.documents.issuing.record import Impediment, Record
+from server.documents.signatures.messages import Signer
 from server.store.accounts import accounts
 from server.store.archive import disposals
 from server.store.core import CoreServices
 from server.store.database import Connection
 from server.store.documents import issuing as store
 from server.store.documents import reports
-from server.store.documents.rows import IssuedDocumentRow, IssuedDraftRow
+from server.store.documents.rows import IssuedDocumentRow, IssuedDraftRow, RosterSigner
 from server.store.federation import outbox
 from server.store.meeting import events
 
@@ -54,8 +56,40 @@ class SessionDocuments:
     versions: Mapping[
         str, list[DocumentVersion]
     ]  # of all that is or can be issued, the oldest first
-    accounts: Mapping[str, str]  # by pseudonym
+    accounts: Mapping[str, str]  # by pseudonym, also of former members who may still sign
     leaders: frozenset[str]  # pseudonyms of those who lead the cell today
+    impediments: Mapping[str, Impediment]  # by pseudonym
+    former: frozenset[str]  # pseudonyms of those who have left the cell
+
+    @property
+    def able_leaders(self) -> frozenset[str]:
+        return self.leaders - self.impediments.keys()
+
+    def impediment(self, name: str, person: str) -> Impediment | None:
+        """Why a leader may pass on that person's signature of that document."""
+        out_of_office = needs_cell_leader(self.course, name) and person not in self.leaders
+        return self.impediments.get(person) or ("out_of_office" if out_of_office else None)
+
+    def impeded_signer(self, record: Record) -> tuple[Signer, Impediment] | None:
+        for signer in record.unsigned:
+            if reason := self.impediment(record.name, signer.person):
+                return signer, reason
+        return None
+
+    def may_sign(self, name: str, person: str) -> bool:
+        in_office = person in self.leaders or not needs_cell_leader(self.course, name)
+        return in_office and person in self.accounts
+
+    def waiting_for(self, person: str) -> list[str]:
+        """The documents whose newest version lacks that person's signature."""
+        return [
+            name
+            for name, versions in self.versions.items()
+            if versions and any(one.person == person for one in versions[-1].record.unsigned)
+        ]
+
+    def signable_by(self, person: str) -> list[str]:
+        return [name for name in self.waiting_for(person) if self.may_sign(name, person)]
 
     @property
     def awaits_sealed_report(self) -> bool:
@@ -111,10 +145,18 @@ def _folder(conn: Connection, course: SessionHistory) -> SessionDocuments:
             reported_version := _sealed_version(conn, course, name)
         ) and reported_version.record.version not in signed:
             versions[name].append(reported_version)
-    people = store.accounts_of(conn, session_id)
+    roster = store.roster_of(conn, session_id)
+    people = {one.person: one.account_id for one in roster if one.account_id and one.may_sign}
+    former = frozenset(one.person for one in roster if one.left_reason)
+    impediments = {one.person: reason for one in roster if (reason := _impediment(one))}
     leading = accounts.leaders_of(conn, course.state.convened.cell_id)
     leaders = frozenset(person for person, account in people.items() if account in leading)
-    return SessionDocuments(course, store.drafts(conn, session_id), versions, people, leaders)
+    drafts = store.drafts(conn, session_id)
+    return SessionDocuments(course, drafts, versions, people, leaders - former, impediments, former)
+
+
+def _impediment(one: RosterSigner) -> Impediment | None:
+    return one.left_reason or ("barred" if one.barred else None)
 
 
 def _sealed_version(conn: Connection, course: SessionHistory, name: str) -> DocumentVersion | None:

@@ -8,8 +8,8 @@ from typing import Any
 from server.base.errors import BadInput, Conflict, Forbidden, Refused, Unavailable
 from server.base.texts import catalogue
 from server.documents.issuing.files import read_issued_blob, read_version_file
-from server.documents.issuing.kinds import needs_cell_leader
-from server.documents.issuing.record import Record, sha256_of, signature_findings
+from server.documents.issuing.kinds import SessionHistory
+from server.documents.issuing.record import Record, passing_findings, sha256_of, signature_findings
 from server.documents.issuing.search_passages import index_issued
 from server.documents.issuing.session_documents import DocumentVersion, SessionDocuments
 from server.documents.signatures import isolation
@@ -48,8 +48,7 @@ def require_turn(folder: SessionDocuments, version: DocumentVersion, person: str
     """Raises Refused unless that person signs this version next."""
     record, name = version.record, folder.course.state.name(person)
     people = [one.person for one in record.signers]
-    out_of_office = needs_cell_leader(folder.course, record.name) and person not in folder.leaders
-    if person not in people or out_of_office:
+    if person not in people or not folder.may_sign(record.name, person):
         raise as_http_refusal(SignatureFault("no_authority", name=name))
     if version is not folder.versions[record.name][-1]:
         raise Conflict("issue_changed")
@@ -86,10 +85,8 @@ async def sign_version(
             raise SignatureFault("other_file")
     except SignatureFault as fault:
         raise as_http_refusal(fault) from None
-    for form in () if version.row else ("html", "docx"):
-        with suppress(Conflict):  # sealed in a wording that can no longer be rendered
-            data = await read_version_file(services, folder.course, version, form)
-            await services.blobs.put(record.blob_name(form), data)
+    if version.row is None:
+        await store_sealed_forms(services, folder.course, version)
     values = await _store_signed_file(services, record, done, actor.now)
 
     def keep(conn: Connection) -> None:
@@ -99,6 +96,16 @@ async def sign_version(
         actor.audit(conn, "issued.sign", f"{record.title}: {folder.course.state.convened.title}")
 
     await services.database.write(keep)
+
+
+async def store_sealed_forms(
+    services: CoreServices, course: SessionHistory, version: DocumentVersion
+) -> None:
+    """Copies page and Word file of a sealed document to where its own record names them."""
+    for form in ("html", "docx"):
+        with suppress(Conflict):  # sealed in a wording that can no longer be rendered
+            data = await read_version_file(services, course, version, form)
+            await services.blobs.put(version.record.blob_name(form), data)
 
 
 async def renew_timestamp(services: CoreServices, row: IssuedDocumentRow) -> bool:
@@ -144,7 +151,9 @@ async def _store_signed_file(
     )
     await services.blobs.put(record.blob_name(), done.pdf)
     return record.columns(store.OURS, record.signed_json(services.keys.seal)) | {
-        "findings": [asdict(one) for one in signature_findings(done.signatures)],
+        "findings": [
+            asdict(one) for one in (*signature_findings(done.signatures), *passing_findings(record))
+        ],
         "look_at": max(done.good_until - RENEW_BEFORE, now + A_WEEK),
         "send_at": None if record.next_signer else now,
     }

@@ -82,7 +82,13 @@ def next_version_input(
     folder: SessionDocuments, name: str, now: datetime, reason: str = "…"
 ) -> VersionInput:
     """The version that the draft would make now. Raises Conflict if nobody could sign it."""
-    signers = signers_of(folder.course, name, folder.leaders)
+    course = folder.course
+    signers = signers_of(course, name, folder.able_leaders) or signers_of(
+        course, name, folder.leaders
+    )
+    if not signers and folder.able_leaders:
+        # The pages name the leader of that day. A present leader then takes the signature over.
+        signers = signers_of(course, name, course.state.members)
     if not signers:
         raise Conflict("issue_nobody")
     taken = folder.drafts[name].number if name in folder.drafts else None

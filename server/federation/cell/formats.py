@@ -13,6 +13,7 @@ from server.federation.peers.formats import remember_formats
 from server.federation.protocol.chunked_upload import has_chunked_upload
 from server.federation.protocol.client import PeerClient, PeerRefused
 from server.federation.protocol.formats import (
+    PASSED_SIGNATURES,
     RELEASE_0_1_0,
     RELEASE_0_2_0,
     Formats,
@@ -45,6 +46,13 @@ async def require_supported_formats(
     if lacking := theirs.lacks(needed):
         log.info("committee_lacks_formats", release=theirs.release, lacking=lacking)
         raise RetryLater(say("outbox.error.formats", release=theirs.release))
+
+
+async def require_passed_signatures(services: CoreServices, client: PeerClient, to: Peer) -> None:
+    """Raises RetryLater if the committee would take a passed signature for a wrong signer."""
+    theirs = await _exchange(services, client, to)
+    if theirs.lacks(PASSED_SIGNATURES):
+        raise RetryLater(say("signers.committee_older", release=theirs.release))
 
 
 async def _exchange(services: CoreServices, client: PeerClient, to: Peer) -> Formats:

@@ -33,8 +33,12 @@ class Formats(Model):
         return later + sorted(set(needed.entry_types) - set(self.entry_types))
 
 
+# What it takes to judge a document whose record has `passed`.
+PASSED_SIGNATURES = Formats(release=VERSION, versions={"passed_signatures": 1}, entry_types=[])
+
+
 def own_formats() -> Formats:
-    versions = {"law": e.LAW, "wording": e.WORDING}
+    versions = {"law": e.LAW, "wording": e.WORDING, **PASSED_SIGNATURES.versions}
     return Formats(release=VERSION, versions=versions, entry_types=sorted(e.BY_TYPE))
 
 

@@ -10,6 +10,7 @@ from datetime import datetime, timedelta
 from server.accounts.access import audit_log
 from server.base.access_scope import Cell
 from server.base.texts import say
+from server.documents.issuing.open_signatures import open_signatures
 from server.http.call import Call
 from server.meeting.followup import models as m
 from server.meeting.followup.calendar import (
@@ -20,7 +21,8 @@ from server.meeting.followup.calendar import (
 )
 from server.meeting.followup.open_tasks import list_petitions, open_tasks
 from server.meeting.followup.session_summary import Roll
-from server.store.accounts import assignments
+from server.session.log.events import TaskLine
+from server.store.accounts import assignments, people, permissions
 from server.store.accounts.rulings import rules_on
 from server.store.database import Connection
 from server.store.meeting import followup as store
@@ -36,9 +38,12 @@ async def show_calendar(call: Call) -> m.CellCalendar:
         ]
         rules = rules_on(conn, call.actor.today)
         congress = next_congress(sittings, rules, call.actor.today)
+        tasks = [task.line for task in open_tasks(conn, cell_id)]
+        current = {one.id for one in people.current_members(conn, cell_id)}
         return m.CellCalendar(
             duties=[*calendar_duties(sittings, rules, call.now), *congress],
-            tasks=[task.line for task in open_tasks(conn, cell_id)],
+            tasks=tasks,
+            orphaned=[task.id for task in tasks if task.member_id not in current],
             petitions=[one for _, one in reversed(list_petitions(conn, cell_id))],
         )
 
@@ -74,12 +79,19 @@ async def list_calendars(call: Call) -> m.Calendars:
 
 
 async def list_my_tasks(call: Call) -> m.MyTasks:
-    def read(conn: Connection) -> m.MyTasks:
-        mine = store.memberships(conn, call.principal.account_id or "")
-        lines = (task.line for cell_id in mine.values() for task in open_tasks(conn, cell_id))
-        return m.MyTasks(tasks=[line for line in lines if line.member_id in mine])
+    account_id, database = call.principal.account_id or "", call.services.database
 
-    return await call.services.database.read(read)
+    def read(conn: Connection) -> tuple[list[TaskLine], list[str]]:
+        mine = store.memberships(conn, account_id)
+        lines = (task.line for cell_id in mine.values() for task in open_tasks(conn, cell_id))
+        tasks = [line for line in lines if line.member_id in mine]
+        return tasks, permissions.former_signers(conn, account_id)
+
+    tasks, former = await database.read(read)
+    signatures = []
+    for member_id in former:
+        signatures += await open_signatures(call.services, member_id, signable=True)
+    return m.MyTasks(tasks=tasks, signatures=signatures)
 
 
 def _since(call: Call) -> datetime:

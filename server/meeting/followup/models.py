@@ -3,6 +3,7 @@
 from typing import Literal
 
 from server.base.model import Model
+from server.documents.issuing.models import OpenSignatures
 from server.session.log.events import TaskLine
 
 Topic = Literal["month", "theme", "congress", "absence", "report"]
@@ -25,6 +26,7 @@ class PetitionListed(Model):
 class CellCalendar(Model):
     duties: list[Duty]
     tasks: list[TaskLine]  # still open
+    orphaned: list[str]  # ids of the tasks whose member has left the cell
     petitions: list[PetitionListed]  # the newest first
 
 
@@ -43,3 +45,4 @@ class Calendars(Model):
 
 class MyTasks(Model):
     tasks: list[TaskLine]
+    signatures: list[OpenSignatures]  # in cells that the member has left

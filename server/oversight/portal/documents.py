@@ -37,7 +37,7 @@ from server.store.database import Connection
 from server.store.documents import issuing as store
 from server.store.documents.rows import IssuedDocumentRow
 from server.store.federation import peer_keys, peers
-from server.store.federation.rows import ReceivedReport
+from server.store.federation.rows import InboxRow, ReceivedReport
 from voting.errors import VotingError
 from voting.signing import PublicKey
 
@@ -108,7 +108,7 @@ def _verify_record(sealed: bytes, pdf: bytes, keys: Sequence[str], now: datetime
     return record
 
 
-async def _require_report(call: Call, record: Record) -> ReceivedReport:
+async def _require_report(call: Call, record: Record) -> InboxRow:
     """Raises Conflict until the log is here that the document is judged by."""
     services, sender = call.services, call.principal.peer_id or ""
     report = await services.database.read(peers.inbox_row, sender, record.session)
@@ -121,7 +121,7 @@ async def _require_report(call: Call, record: Record) -> ReceivedReport:
     return report
 
 
-async def _history(call: Call, report: ReceivedReport) -> SessionHistory:
+async def _history(call: Call, report: InboxRow | ReceivedReport) -> SessionHistory:
     package = await load_received_package(call.services, report.blob)
     try:
         return await in_thread_pool(lambda: fold_history(entries_of(package)))

@@ -17,6 +17,7 @@ class WorkShown(Model):
     step: Step  # of the item at hand
     reviewed: list[course_facts.ReviewFacts]
     review_revisions: dict[str, str]  # by task id
+    orphaned: list[str]  # ids of those whose member is no longer on the roster
     answers: list[AnswerLine]
     tasks: list[course_facts.TaskFacts]
     petitions: list[course_facts.PetitionFacts]
@@ -35,6 +36,7 @@ def work_view(state: State) -> WorkShown:
         step=state.work.step_of(state.current),
         reviewed=list(facts.reviewed),
         review_revisions={one.id: review_revision(state, one.id) for one in facts.reviewed},
+        orphaned=_orphaned(state),
         answers=list(facts.answers),
         tasks=list(facts.tasks),
         petitions=list(facts.petitions),
@@ -45,3 +47,8 @@ def work_view(state: State) -> WorkShown:
         counted_from=duration_counted_from(state),
         secretary_unelected=facts.secretary_unelected,
     )
+
+
+def _orphaned(state: State) -> list[str]:
+    roster = {member.line.member_id for member in state.members.values()}
+    return [task.id for task in state.convened.tasks if task.member_id not in roster]

@@ -18,6 +18,10 @@ LEADERS = ("secretary", "deputy")
 REMOVED, STANDING = "removed", "standing-noted"
 
 _STAYS = member.c.left_at.is_(None)  # it is never set ahead
+# Of those who left, only a member in good standing who transferred may still sign.
+MAY_SIGN = _STAYS | and_(
+    member.c.left_reason == "transferred", ~member.c.suspended, ~member.c.detained
+)
 # Asked for every ballot, and dearer to build than to run.
 _SIGN_IN = (
     select(*sign_in_table.c["id", "account_id", "last_seen_at", "factor_at", "stepped_up_at"])
@@ -148,6 +152,24 @@ def session_relation(conn: Connection, session_id: str, account_id: str) -> Sess
     mine = on_roster.id if on_roster else member_in(conn, account_id, cell_id) if leads else None
     out = exclusion_reason(conn, session_id, on_roster.person) if on_roster else ""
     return SessionRelation(cell_id, stage, mine, leads, out)
+
+
+def is_former_signer(conn: Connection, session_id: str, account_id: str) -> bool:
+    """Whether the account was on the session's roster, has left the cell, and may still sign."""
+    query = (
+        select(summons.c.person)
+        .join(member, member.c.id == summons.c.member_id)
+        .where(summons.c.session_id == session_id, member.c.account_id == account_id)
+        .where(~_STAYS, MAY_SIGN)
+    )
+    person = conn.execute(query).scalar()
+    return person is not None and not exclusion_reason(conn, session_id, person)
+
+
+def former_signers(conn: Connection, account_id: str) -> list[str]:
+    """The account's memberships that have ended and may still sign."""
+    query = select(member.c.id).where(member.c.account_id == account_id, ~_STAYS, MAY_SIGN)
+    return list(conn.execute(query).scalars())
 
 
 def removed_from(conn: Connection, session_ids: Iterable[str], account_id: str) -> set[str]:

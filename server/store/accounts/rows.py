@@ -5,6 +5,7 @@ from dataclasses import dataclass
 from typing import Any, Literal
 
 FactorKind = Literal["totp", "card", "recovery", "passkey"]
+LeftReason = Literal["transferred", "died", "expelled", "unknown"]
 Temporary = Literal["none", "elsewhere", "here"]
 
 
@@ -69,6 +70,7 @@ class MemberRow:
     honour: str
     email: str
     left_at: dt.date | None
+    left_reason: LeftReason  # means nothing without `left_at`
     created_at: dt.datetime
 
 

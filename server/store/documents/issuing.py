@@ -3,14 +3,16 @@
 from collections.abc import Sequence
 from datetime import datetime
 
-from sqlalchemy import Connection, Table, delete, insert, select, update
+from sqlalchemy import Connection, Table, case, delete, insert, select, update
 from sqlalchemy.exc import IntegrityError
 
+from server.store.accounts.permissions import MAY_SIGN
 from server.store.documents import register
 from server.store.documents.rows import (
     DeliveredDocument,
     IssuedDocumentRow,
     IssuedDraftRow,
+    RosterSigner,
     SignaturesOwedRow,
     SigningKeyRow,
 )
@@ -23,7 +25,7 @@ from server.store.tables.documents import (
     signing_key,
     signing_reminder,
 )
-from server.store.tables.main import member, message, notice, session, summons
+from server.store.tables.main import event, event_payload, member, message, notice, session, summons
 
 OURS = ""  # in the place of a sender's id
 OUTBOX_KIND = "document"
@@ -137,14 +139,40 @@ def set_signature_status(conn: Connection, session_id: str, word: str) -> None:
     conn.execute(update(signatures_owed).filter_by(session_id=session_id).values(signatures=word))
 
 
-def accounts_of(conn: Connection, session_id: str) -> dict[str, str]:
-    """Of those summoned who are still in the cell, by their pseudonym in the session."""
+def roster_of(conn: Connection, session_id: str) -> Sequence[RosterSigner]:
+    left_reason = case((member.c.left_at.is_not(None), member.c.left_reason))
     query = (
-        select(summons.c.person, member.c.account_id)
+        select(summons.c.person, member.c.account_id, left_reason.label("left_reason"))
+        .add_columns((member.c.suspended | member.c.detained).label("barred"))
+        .add_columns(MAY_SIGN.label("may_sign"))
         .join(member, member.c.id == summons.c.member_id)
-        .where(summons.c.session_id == session_id, member.c.left_at.is_(None))
+        .where(summons.c.session_id == session_id)
     )
-    return {person: account for person, account in conn.execute(query) if account}
+    return fetch_all(conn, RosterSigner, query)
+
+
+def sessions_of(conn: Connection, member_id: str) -> list[tuple[str, str, int]]:
+    """Id, the member's pseudonym and the number of corrections; the newest session first."""
+    query = (
+        select(session.c.id, summons.c.person, session.c.corrections)
+        .join(summons, summons.c.session_id == session.c.id)
+        .where(summons.c.member_id == member_id, session.c.head_seq > 0)
+        .order_by(session.c.starts_at.desc())
+    )
+    return [(row.id, row.person, row.corrections) for row in conn.execute(query)]
+
+
+def held_office(conn: Connection, session_id: str, person: str) -> bool:
+    """Whether the person may have chaired the session, kept its minutes or corrected its report."""
+    same = (event_payload.c.session_id == event.c.session_id) & (event_payload.c.seq == event.c.seq)
+    types = ("opened", "secretary-named", "chair-handed", "chair-taken", "report-corrected")
+    query = (
+        select(event.c.seq)
+        .join(event_payload, same)
+        .where(event.c.session_id == session_id, event.c.type.in_(types))
+        .where((event.c.actor == person) | event_payload.c.body.contains(f'"{person}"'))
+    )
+    return conn.execute(query.limit(1)).first() is not None
 
 
 def key_of(conn: Connection, account_id: str) -> SigningKeyRow | None:

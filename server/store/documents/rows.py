@@ -5,6 +5,7 @@ from datetime import datetime
 from typing import Any
 
 from server.base.search_passage import Kind
+from server.store.accounts.rows import LeftReason
 
 
 @dataclass(frozen=True, slots=True)
@@ -104,3 +105,14 @@ class FoundPassage(PassageRow):
     cell_name: str
     title: str
     figures: dict[str, Any] | None
+
+
+@dataclass(frozen=True, slots=True)
+class RosterSigner:
+    """Somebody who was summoned to a session, as the member list has them today."""
+
+    person: str
+    account_id: str | None
+    left_reason: LeftReason | None  # None: still in the cell
+    barred: bool  # suspended or detained
+    may_sign: bool

@@ -74,6 +74,7 @@ member = Table(
     text("honour"),
     Column("email", BoundedString(254), nullable=False, server_default=""),
     Column("left_at", Date),
+    Column("left_reason", BoundedString(20), nullable=False, server_default="transferred"),
     at("created_at"),
     UniqueConstraint("cell_id", "phone"),
 )

@@ -204,6 +204,8 @@ def test_whatever_a_spreadsheet_writes_is_read_back(
             "circumstance": CIRCUMSTANCES[person["circumstance"]],
             "honour": "",
             "left_at": None,
+            "revision": None,
+            "left_reason": None,
         }
 
 

@@ -98,3 +98,9 @@ async def tended(services: CoreServices) -> None:
         await send_once(services, "document")
         while await services.database.read(store.next_due_for_check, services.clock()):
             await recheck_next_document(services)
+
+
+async def leaves(who: Person, reason: str = "transferred") -> None:
+    today = datetime.now(UTC).date()
+    left = t.member.update().filter_by(account_id=who.id).values(left_at=today, left_reason=reason)
+    await who.site.services.database.write(lambda conn: conn.execute(left))

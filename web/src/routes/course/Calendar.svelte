@@ -1,4 +1,4 @@
-<!-- A cell's calendar for its leaders: duties, open tasks, petitions and their answers. -->
+<!-- A cell's calendar for its leaders: duties, open tasks, orphaned, petitions and their answers. -->
 <script lang="ts">
   import { get } from '$lib/api/client';
   import { day } from '$lib/i18n/format';
@@ -16,7 +16,7 @@
 </script>
 
 <Loaded of={calendar}>
-  {#snippet children({ duties, tasks, petitions })}
+  {#snippet children({ duties, tasks, orphaned, petitions })}
     <p class="second">{t('only')}</p>
     {#each TOPICS as topic (topic)}
       <Duties title={t(topic)} duties={duties.filter((one) => one.topic === topic)} />
@@ -24,7 +24,7 @@
     {#each duties.filter((one) => one.topic === 'congress') as one (one.topic)}
       <Duties title={t('congress')} duties={[one]} />
     {/each}
-    <OpenTasks title={t('tasks')} {tasks} />
+    <OpenTasks title={t('tasks')} {tasks} {orphaned} />
     {#if petitions.length}
       <h2>{t('petitions')}</h2>
       <Rows>

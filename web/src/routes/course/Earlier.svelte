@@ -13,9 +13,12 @@
   interface Props {
     tasks?: T[];
     answers?: Work['answers'];
+    /** Ids of the tasks whose member is no longer on the roster. */
+    orphaned?: string[];
+    onpass?: (task: T) => void;
     onreview?: (task: T) => void;
   }
-  let { tasks = [], answers = [], onreview }: Props = $props();
+  let { tasks = [], answers = [], orphaned = [], onpass, onreview }: Props = $props();
 </script>
 
 {#if tasks.length}
@@ -23,15 +26,22 @@
   <Rows>
     {#each tasks as task (task.id)}
       {@const outcome: Reviewed['outcome'] | undefined = task.outcome}
+      {@const unowned = orphaned.includes(task.id) && (!outcome || outcome === 'ongoing')}
       <li>
         <div>
           <b>{task.text}</b>
           <span class="meta">{t('task.line', { name: task.name, day: day(task.due) })}</span>
+          {#if unowned}<span>{t('earlier.orphaned')}</span>{/if}
           {#if task.result}<span>{task.result}</span>{/if}
           {#if task.new_due}<span>{t('earlier.new_due', { day: day(task.new_due) })}</span>{/if}
         </div>
         {#if outcome}
           <Chip kind={outcome === 'done' ? 'ok' : 'quiet'}>{t(`outcome.${outcome}`)}</Chip>
+        {/if}
+        {#if onpass && unowned}
+          <Button small onclick={() => onpass(task)}>
+            {t('earlier.pass')}<span class="sr">: {task.text}</span>
+          </Button>
         {/if}
         {#if onreview}
           <Button small kind={outcome ? 'quiet' : 'second'} onclick={() => onreview(task)}>

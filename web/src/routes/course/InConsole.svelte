@@ -6,6 +6,7 @@
   import Panel from '../chair/panels/Panel.svelte';
   import Earlier from './Earlier.svelte';
   import Entered from './Entered.svelte';
+  import PassTaskDialog from './PassTaskDialog.svelte';
   import PetitionDialog from './PetitionDialog.svelte';
   import ReviewDialog from './ReviewDialog.svelte';
   import Score from './Score.svelte';
@@ -18,6 +19,7 @@
   const writes = $derived(controller.may('give-task') && !isSecret(controller.view));
   const STEPS = ['discussion', 'questions', 'self_criticism'] as const;
   const review = (task: Reviewed) => (controller.form = { Form: ReviewDialog, given: { task } });
+  const pass = (task: Reviewed) => (controller.form = { Form: PassTaskDialog, given: { task } });
 </script>
 
 {#if controller.may('claim-score')}
@@ -43,7 +45,13 @@
 {#if (writes || controller.view.stage === 'agenda') && work.reviewed.length + work.answers.length}<div
     class="earlier"
   >
-    <Earlier tasks={work.reviewed} answers={work.answers} onreview={writes ? review : undefined} />
+    <Earlier
+      tasks={work.reviewed}
+      answers={work.answers}
+      orphaned={work.orphaned}
+      onpass={writes ? pass : undefined}
+      onreview={writes ? review : undefined}
+    />
   </div>{/if}
 {#if controller.may('begin-step')}
   <Panel title={t('step.now', { step: t(`step.${work.step}`) })}>

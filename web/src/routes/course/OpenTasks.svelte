@@ -7,8 +7,13 @@
   import { t } from '$texts/vi/course';
   import type { CellCalendar } from './types';
 
-  let { title = t('task.mine'), tasks }: { title?: string; tasks: CellCalendar['tasks'] } =
-    $props();
+  interface Props {
+    title?: string;
+    tasks: CellCalendar['tasks'];
+    /** Ids of the tasks whose member has left the cell. */
+    orphaned?: string[];
+  }
+  let { title = t('task.mine'), tasks, orphaned = [] }: Props = $props();
   const over = (due: string) => Date.parse(`${due}T23:59:59+0${OFFSET}:00`) < Date.now();
 </script>
 
@@ -17,7 +22,10 @@
   <Rows>
     {#each tasks as { id, text, name, due } (id)}
       <li>
-        <div><b>{text}</b><span class="meta">{t('task.line', { name, day: day(due) })}</span></div>
+        <div>
+          <b>{text}</b><span class="meta">{t('task.line', { name, day: day(due) })}</span
+          >{#if orphaned.includes(id)}<span>{calendar('orphaned')}</span>{/if}
+        </div>
         {#if over(due)}<Chip kind="warn">{calendar('overdue')}</Chip>{/if}
       </li>
     {/each}

@@ -8,6 +8,7 @@
   import DocumentView from '$lib/ui/DocumentView.svelte';
   import Findings from './Findings.svelte';
   import { named, standing, t } from './issued';
+  import PassSignature from './PassSignature.svelte';
   import Signing from './Signing.svelte';
   import DocumentEditor from './DocumentEditor.svelte';
 
@@ -48,7 +49,11 @@
       <DocumentEditor {one} path="{base}/{one.name}" {onchange} ondone={() => (writing = false)} />
     {:else}
       {@const { kind, words } = standing(one)}
-      <Banner {kind} title={words} />
+      {#if one.impeded}
+        <PassSignature impeded={one.impeded} url="{base}/{one.name}/{last.version}" {onchange} />
+      {:else}
+        <Banner {kind} title={words} />
+      {/if}
       {#if last.mine}
         <Button kind="primary" wide onclick={() => (signing = last)}>{t('sign')}</Button>
       {:else if next}

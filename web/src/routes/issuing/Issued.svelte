@@ -15,7 +15,11 @@
 
   let { id, name = '' }: { id: string; name?: string } = $props();
   const base = $derived(`/api/sessions/${id}/issued` as const);
-  const all = resource(() => get(base)).poll(5000);
+  const all = resource(() => get(base));
+  const former = $derived(!!all.value?.former);
+  /** A former member's access ends with their last signature. */
+  const finished = $derived(former && !all.value?.documents.length);
+  all.poll(() => !finished && 5000);
   const list = $derived(`/phien/${id}/van-ban`);
   const chosen = $derived(all.value?.documents.find((one) => one.name === name));
   const title = $derived(chosen ? named(chosen) : t('title'));
@@ -46,13 +50,15 @@
   {title}
   detail={all.value?.title ?? ''}
   who={self.me?.name ?? ''}
-  back={name ? list : `/phien/${id}`}
+  back={name && !finished ? list : former ? '/' : `/phien/${id}`}
 />
 <main class={{ wide: chosen }}>
   <Loaded of={all}>
     {#snippet children(value)}
       {#if value.sealing}<Banner kind="quiet" title={t('sealing')} />{/if}
-      {#if chosen}
+      {#if finished}
+        <Banner kind="ok" title={t('former.done')} />
+      {:else if chosen}
         <DocumentDetail
           one={chosen}
           all={value}
@@ -61,7 +67,7 @@
           onchange={(now) => (all.value = now)}
         />
       {:else}
-        {#if name && !value.sealing}<Banner title={t('unknown')} />{/if}
+        {#if name && !value.sealing && !former}<Banner title={t('unknown')} />{/if}
         <Due of={value} />
         {@render group(
           t('owed'),

@@ -13,6 +13,7 @@ export function standing(one: IssuedDocument): { kind: 'ok' | 'warn' | 'quiet'; 
   if (!last) return { kind: 'quiet', words: t(one.revision ? 'state.draft' : 'state.none') };
   if (one.outdated) return { kind: 'warn', words: t('state.outdated') };
   if (last.mine) return { kind: 'warn', words: t('state.mine') };
+  if (one.impeded) return { kind: 'warn', words: one.impeded.sentence };
   if (last.waits_for) return { kind: 'quiet', words: t('state.waits', { name: last.waits_for }) };
   return { kind: 'ok', words: t(last.received_at ? 'state.received' : 'state.signed') };
 }

@@ -38,6 +38,7 @@
   const dismissal = new Action();
   const sessions = $derived(listed.value && order(listed.value.sessions));
   const given = $derived(myTasks.value?.tasks ?? []);
+  const signatures = $derived(myTasks.value?.signatures ?? []);
   const notices = $derived(news.value?.notices ?? []);
   const trouble = $derived(listed.error || myTasks.outage || news.outage || dismissal.error);
 
@@ -105,6 +106,10 @@
   </Header>
   <h1>{t('mySessions')}</h1>
 
+  {#if signatures.length}<Lazy
+      of={() => import('../issuing/ToSign.svelte')}
+      given={{ signatures }}
+    />{/if}
   {#if !sessions && !trouble}<p class="second" role="status">{t('loading')}</p>{/if}
   {#if sessions && !first && !past.length}<p class="second">{t('none')}</p>{/if}
   {#if first}

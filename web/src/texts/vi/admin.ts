@@ -190,6 +190,7 @@ export const admin = {
   'audit.do.cell.create': 'Thêm chi bộ',
   'audit.do.cell.change': 'Sửa chi bộ',
   'audit.do.peer.confirm': 'Xác nhận mã đối chiếu của máy bên kia',
+  'audit.do.issued.pass': 'Không chờ chữ ký nữa',
   'audit.do.issued.fix': 'Chốt nội dung văn bản',
   'audit.do.issued.sign': 'Ký văn bản',
   'audit.do.peer.remove': 'Gỡ máy chủ của chi bộ',

@@ -14,6 +14,7 @@ export const t = texts({
   met: 'Đã xong',
   none: 'Không có.',
   tasks: 'Việc đã giao, chưa xong',
+  orphaned: 'Người thực hiện đã thôi sinh hoạt tại chi bộ. Giao lại việc này ở buổi họp tới.',
   overdue: 'Quá hạn',
   petitions: 'Kiến nghị với cấp trên',
   made: 'Nêu ngày {day}',

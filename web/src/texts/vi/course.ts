@@ -30,6 +30,9 @@ export const course = {
 
   'earlier.title': 'Việc kỳ trước',
   'earlier.review': 'Kiểm điểm',
+  'earlier.orphaned': 'Người thực hiện không còn trong danh sách.',
+  'earlier.pass': 'Giao lại',
+  'earlier.passed': 'Giao lại cho đồng chí {name}',
   'earlier.outcome': 'Việc này đến đâu',
   'earlier.result': 'Kết quả hoặc lý do',
   'earlier.due': 'Hạn mới, nếu đổi',

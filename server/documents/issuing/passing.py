@@ -1,0 +1,111 @@
+"""Passes a signature on when its signer has left the cell or may no longer sign.
+
+The pages keep the names that the log gives. The document's record says who signs instead, and why.
+"""
+
+from dataclasses import asdict, replace
+
+from server.base.errors import Conflict
+from server.base.texts import say
+from server.documents.issuing.files import read_issued_blob
+from server.documents.issuing.kinds import OFFICES, needs_cell_leader, signers_of
+from server.documents.issuing.models import ImpededSigner, IssueBody
+from server.documents.issuing.record import PassedSignature, Record, passing_findings
+from server.documents.issuing.search_passages import index_issued
+from server.documents.issuing.session_documents import DocumentVersion, SessionDocuments
+from server.documents.issuing.signing import store_sealed_forms
+from server.documents.issuing.writing import freeze_version
+from server.documents.signatures.messages import Signer
+from server.store.accounts import accounts
+from server.store.caller import Actor
+from server.store.core import CoreServices
+from server.store.database import Connection
+from server.store.documents import issuing as store
+
+
+async def pass_signature(
+    services: CoreServices,
+    actor: Actor,
+    folder: SessionDocuments,
+    version: DocumentVersion,
+    person: str,
+) -> None:
+    """Raises Conflict unless the newest version waits for that person, who has an impediment."""
+    record, course = version.record, folder.course
+    signer, reason = folder.impeded_signer(record) or (None, None)
+    newest = version is folder.versions[record.name][-1]
+    if not newest or signer is None or reason is None or signer.person != person:
+        raise Conflict("issue_changed")
+    if can_be_reissued(folder, record.name):
+        why = say("signers.reissued", name=signer.name, reason=say(f"signers.reason.{reason}"))
+        revision = folder.drafts[record.name].revision
+        body = IssueBody(revision=revision, version=record.version + 1, reason=why)
+        await freeze_version(services, actor, folder, record.name, body)
+        return
+    leader = await services.database.read(accounts.by_id, actor.account_id or "")
+    by, at = leader.name if leader else "", actor.now.replace(microsecond=0)
+    record = _passed(folder, record, PassedSignature(signer=signer, reason=reason, by=by, at=at))
+    if version.row is None:
+        await store_sealed_forms(services, course, version)
+        pdf = await read_issued_blob(services, version.blobs["pdf"])
+        await services.blobs.put(record.blob_name(), pdf)
+    values = record.columns(store.OURS, record.signed_json(services.keys.seal))
+    earlier = version.row.findings if version.row else []
+    values["findings"] = [*earlier, asdict(passing_findings(record)[-1])]
+
+    def keep(conn: Connection) -> None:
+        if not store.put(conn, version.row, values):
+            raise Conflict("issue_changed")
+        index_issued(conn, store.OURS, record.session, course, record.name)
+        actor.audit(conn, "issued.pass", f"{record.title}: {course.state.convened.title}")
+
+    await services.database.write(keep)
+
+
+def impeded_signer(folder: SessionDocuments, record: Record) -> ImpededSigner | None:
+    """What a leader reads before passing a signature on."""
+    if (found := folder.impeded_signer(record)) is None:
+        return None
+    signer, reason = found
+    if can_be_reissued(folder, record.name):
+        taker = signers_of(folder.course, record.name, folder.able_leaders)[0].name
+        outcome = say("signers.new_version", name=taker)
+    elif signer.left:
+        outcome = say("signers.lapsed")
+    elif person := substitute(folder):
+        outcome = say("signers.instead", name=folder.course.state.name(person))
+    else:
+        outcome = say("refused.sign_no_substitute")
+    key = (
+        "signers.can_sign" if folder.may_sign(record.name, signer.person) else "signers.cannot_sign"
+    )
+    sentence = say(key, name=signer.name, reason=say(f"signers.reason.{reason}"))
+    return ImpededSigner(person=signer.person, sentence=sentence, outcome=outcome)
+
+
+def can_be_reissued(folder: SessionDocuments, name: str) -> bool:
+    """Whether a new version would bear the name of a leader who may sign it."""
+    if not (needs_cell_leader(folder.course, name) and folder.may_be_written(name)):
+        return False
+    return bool(signers_of(folder.course, name, folder.able_leaders))
+
+
+def substitute(folder: SessionDocuments) -> str | None:
+    """Who signs for the chair or the cell: the secretary, else a deputy, else a newer leader."""
+    members = folder.course.state.members
+    ranks = {title: rank for rank, title in enumerate(OFFICES)}
+    leaders = (person for person in members if person in folder.able_leaders)
+    return min(
+        leaders, key=lambda one: ranks.get(members[one].line.title, len(ranks)), default=None
+    )
+
+
+def _passed(folder: SessionDocuments, record: Record, passed: PassedSignature) -> Record:
+    """The writer's signature lapses, because nobody else wrote the text. The other passes on."""
+    gone = passed.signer
+    signers: list[Signer] = [one for one in record.signers if one != gone]
+    if not gone.left:
+        if (person := substitute(folder)) is None:
+            raise Conflict("sign_no_substitute")
+        signers.append(replace(gone, person=person, name=folder.course.state.name(person)))
+    return record.model_copy(update={"signers": tuple(signers), "passed": (*record.passed, passed)})
