@@ -64,6 +64,13 @@ if [ -f /etc/chibo/chibo.env ] && [ "$old" != "$new" ]; then
 	}
 fi
 install -m 644 "$packaged/chibo.service" /etc/systemd/system/chibo.service
+# Signing tokens are open to one group, which the service joins only if it is to use them.
+if [ -f "$packaged/chibo-token.rules" ]; then # releases before 0.3.0 have none
+	groupadd --system --force chibo-token
+	install -D -m 644 "$packaged/chibo-token.rules" /etc/polkit-1/rules.d/60-chibo-token.rules
+	! grep -qs '^[[:space:]]*CHIBO_PKCS11_MODULE=.*[[:alnum:]]' /etc/chibo/chibo.env ||
+		usermod -aG chibo-token chibo
+fi
 install -m 755 "$packaged/chibo.sh" /usr/local/bin/chibo
 # Sound and pictures that wait for a processor; the kernel's own bound keeps some 25 ms of them. A
 # container may not set it.
