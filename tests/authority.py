@@ -4,6 +4,7 @@ import base64
 import hashlib
 from dataclasses import dataclass, field
 from datetime import UTC, datetime, timedelta
+from ipaddress import ip_address
 from pathlib import Path
 
 from cryptography import x509
@@ -94,9 +95,13 @@ def _sign(
             critical=True,
         )
     if names:
-        found = x509.SubjectAlternativeName([x509.DNSName(name) for name in names])
+        found = x509.SubjectAlternativeName(list(map(_alternative_name, names)))
         builder = builder.add_extension(found, critical=False)
     return builder.sign(by, hashes.SHA256())
+
+
+def _alternative_name(name: str) -> x509.GeneralName:
+    return x509.IPAddress(ip_address(name)) if name == "127.0.0.1" else x509.DNSName(name)
 
 
 def _name(text: str) -> x509.Name:

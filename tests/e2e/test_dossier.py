@@ -134,7 +134,7 @@ async def test_command_and_page_give_the_verdict_of_the_table(
     forger, path = Forger(truth, who if who == "committee" else "cell"), folder / f"{row}.zip"
     known = [forger.rows[-1]["hash"]] if row.endswith("-known") else []
     known += [fingerprint(truth.keys["committee"].public)] if row == "own-acceptance" else []
-    trust = truth.others.trusted(folder / "trust") if row.endswith("-trusted") else None
+    trust = truth.others.trusted_with_sha1(folder / "trust") if row.endswith("-trusted") else None
     made = await asyncio.to_thread(EVERY[row], forger)
     path.write_bytes(made if isinstance(made, bytes) else made.sealed())
     means = Means(replay_findings, partial(signatures, trust), known)

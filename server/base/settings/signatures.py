@@ -2,6 +2,7 @@
 
 import re
 from dataclasses import dataclass, field
+from functools import partial
 from pathlib import Path
 from typing import Self
 
@@ -14,6 +15,7 @@ class SigningSettings:
     trust_dir: Path  # certificates of authorities, and their revocation lists
     stamp_url: str = field(repr=False)  # RFC 3161; empty: this installation stamps by itself
     module: str  # a PKCS#11 library
+    revocation_cache: Path | None = None  # None: revocation data is never fetched
 
     @classmethod
     def read(cls, read: SettingsReader, data: Path) -> Self:
@@ -25,4 +27,7 @@ class SigningSettings:
             read.problems.append(say("signatures.config.module", path=module))
         if url and not re.fullmatch(r"https?://[^\s/]\S*", url):
             read.problems.append(say("signatures.config.stamp"))
-        return cls(Path(folder or data / "trust").resolve(), url, module)
+        invalid = partial(say, "signatures.config.fetch")
+        fetch = read.number("CHIBO_FETCH_REVOCATION", 0, invalid, allowed=(0, 1))
+        cache = (data / "revocation-cache").resolve() if fetch else None
+        return cls(Path(folder or data / "trust").resolve(), url, module, cache)

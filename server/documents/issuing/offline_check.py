@@ -15,17 +15,22 @@ from voting.errors import VotingError
 
 
 def verify_signatures(
-    record: Record, pdf: bytes, now: datetime, trust_dir: Path | None, server_key: bool = True
+    record: Record,
+    pdf: bytes,
+    now: datetime,
+    trust_dir: Path | None,
+    server_key: bool = True,
+    revocation_cache: Path | None = None,
 ) -> list[Finding]:
-    """Verifies the signatures against the record. Blocks about a second on a subprocess."""
+    """Verifies the signatures against the record. Blocks about a second on a subprocess.
+
+    It uses the network only with a `revocation_cache`, which `chibo verify` never gives.
+    """
     if not record.matches_pdf(pdf):
         return [Finding("broken", say("issuing.found.other_file"))]
     try:
-        valid = (
-            isolation.verify_pdf(pdf, record.signature_expectations(now, trust_dir)).signatures
-            if record.signed
-            else ()
-        )
+        expected = record.signature_expectations(now, trust_dir, revocation_cache)
+        valid = isolation.verify_pdf(pdf, expected).signatures if record.signed else ()
     except SignatureFault as fault:
         return [
             Finding("unchecked" if fault.code in INCONCLUSIVE_CODES else "broken", fault.sentence)

@@ -87,10 +87,12 @@ class Record(Model):
         return (sha256_of(pdf), sha256_of(unsigned)) == (self.sha256, self.unsigned_sha256)
 
     def signature_expectations(
-        self, now: datetime, trust_dir: Path | None
+        self, now: datetime, trust_dir: Path | None, revocation_cache: Path | None = None
     ) -> SignatureExpectations:
         own = tuple(map(from_base64url, self.authorities))
-        return SignatureExpectations(self.unsigned_size, self.signers, now, trust_dir, own)
+        return SignatureExpectations(
+            self.unsigned_size, self.signers, now, trust_dir, own, revocation_cache
+        )
 
     def signed_json(self, key: PrivateKey) -> str:
         fields = self.model_dump(mode="json")
@@ -139,7 +141,7 @@ def passing_findings(record: Record) -> list[Finding]:
 def signature_findings(
     signatures: Iterable[ValidSignature], server_key: bool = True
 ) -> list[Finding]:
-    """A finding for each signature; only a note if it relies on the cell's own server.
+    """A finding for each signature; only a note if it relies on the cell's server or on SHA-1.
 
     If the rules allow no `server_key`, a signature made with one does not prove who signed.
     """
@@ -150,8 +152,11 @@ def signature_findings(
             say(f"signatures.{'' if one.independent else 'own_'}issuer", issuer=one.issuer),
             say(f"signatures.{'' if one.stamp_independent else 'own_'}stamp", by=one.stamped_by),
         )
-        independent = one.independent and one.stamp_independent
-        found.append(Finding("ok" if independent else "note", " ".join(words)))
+        sha1 = (
+            [say("signatures.sha1", issuers=one.sha1_authorities)] if one.sha1_authorities else []
+        )
+        sound = one.independent and one.stamp_independent and not sha1
+        found.append(Finding("ok" if sound else "note", " ".join((*words, *sha1))))
         if not (one.independent or server_key):
             found.append(Finding("unchecked", say("portal.verdict.server_key", name=one.name)))
     return found

@@ -31,6 +31,8 @@ from server.store.documents.rows import IssuedDocumentRow
 from voting.signing import to_base64url
 
 RENEW_BEFORE, A_WEEK = timedelta(days=180), timedelta(days=7)
+# Faults with a sentence of their own, which API clients know under a more general code.
+PUBLIC_CODES = {"weak_certificate": "weak", "sha1_authority": "weak", "certified_late": "locked"}
 
 
 def as_http_refusal(fault: SignatureFault) -> Refused:
@@ -39,9 +41,9 @@ def as_http_refusal(fault: SignatureFault) -> Refused:
         "order": Conflict,
         "stamp_away": Unavailable,
     }
-    code = f"sign_{fault.code}"
+    code, words = f"sign_{PUBLIC_CODES.get(fault.code, fault.code)}", f"sign_{fault.code}"
     refused = kinds.get(fault.code, BadInput)(code, fault=fault.sentence)
-    return refused if f"refused.{code}" in catalogue() else refused.with_message("sign_otherwise")
+    return refused.with_message(words if f"refused.{words}" in catalogue() else "sign_otherwise")
 
 
 def require_turn(folder: SessionDocuments, version: DocumentVersion, person: str) -> Signer:
@@ -138,7 +140,7 @@ def _prepare_signature(
     authority, settings = CertificateAuthority(services.keys), services.config.signing
     own = tuple(dict.fromkeys((*record.authorities, to_base64url(authority.certificate))))
     record = record.model_copy(update={"authorities": own})
-    expected = record.signature_expectations(now, settings.trust_dir)
+    expected = record.signature_expectations(now, settings.trust_dir, settings.revocation_cache)
     return record, expected, authority.timestamp_source(settings.stamp_url, now)
 
 

@@ -14,10 +14,12 @@ INCONCLUSIVE_CODES = (
     "no_list",
     "no_stamp",
     "stamp_lapsed",
-    "trust_unreadable",
+    "sha1_authority",
     "failed",
     "beyond_page",
 )
+# A fault with a parameter of such a name ends in the sentence `signatures.hint.<name>`.
+HINTS = ("stamp_root", "not_fetched", "bad_files")
 
 
 class SignatureFault(Exception):
@@ -25,11 +27,13 @@ class SignatureFault(Exception):
 
     def __init__(self, code: str, **params: str) -> None:
         super().__init__(code)
-        self.code, self.params = code, {key: value[:200] for key, value in params.items()}
+        self.code, self.params = code, {key: value[:600] for key, value in params.items()}
 
     @property
     def sentence(self) -> str:
-        return say(f"signatures.fault.{self.code}", **self.params)
+        hints = (f"signatures.hint.{one}" for one in HINTS if self.params.get(one))
+        keys = (f"signatures.fault.{self.code}", *hints)
+        return " ".join(say(key, **self.params) for key in keys)
 
 
 @dataclass(frozen=True, slots=True)
@@ -52,6 +56,7 @@ class SignatureExpectations:
     now: datetime
     trust_dir: Path | None
     authorities: tuple[bytes, ...]  # the cell's own, which are not independent of its operator
+    revocation_cache: Path | None = None  # None: revocation data is never fetched
 
 
 @dataclass(frozen=True, slots=True)
@@ -85,6 +90,7 @@ class ValidSignature:
     at: str  # ISO, by the time stamp
     stamped_by: str
     stamp_independent: bool
+    sha1_authorities: str = ""  # the names of those that it relies on, by the trust folder's choice
 
 
 @dataclass(frozen=True, slots=True)

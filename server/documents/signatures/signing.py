@@ -5,15 +5,17 @@ program.
 """
 
 import secrets
+import time
+from dataclasses import replace
+from datetime import datetime
 from io import BytesIO
 from tempfile import NamedTemporaryFile
 
-from asn1crypto import crl
+from asn1crypto import cms, x509
 from pyhanko.pdf_utils.incremental_writer import IncrementalPdfFileWriter
 from pyhanko.pdf_utils.layout import AxisAlignment, SimpleBoxLayoutRule
 from pyhanko.pdf_utils.reader import PdfFileReader
 from pyhanko.sign import fields, signers
-from pyhanko.sign.general import extract_certificate_info
 from pyhanko.sign.validation import DocumentSecurityStore, read_certification_data
 from pyhanko.stamp import StaticStampStyle
 
@@ -27,11 +29,15 @@ from server.documents.signatures.messages import (
     ValidatedPdf,
 )
 from server.documents.signatures.placement import signature_appearance, signature_box
-from server.documents.signatures.timestamps import TimestampClient
-from server.documents.signatures.trust import TrustStore
+from server.documents.signatures.revocation_data import RevocationData
+from server.documents.signatures.timestamps import stamp_chain, timestamper
+from server.documents.signatures.trust import Chain, TrustStore
 from server.documents.signatures.validation import check_integrity, validate_signatures
 
 WHOLE_BOX = SimpleBoxLayoutRule(AxisAlignment.ALIGN_MID, AxisAlignment.ALIGN_MID)
+STAMP_ATTEMPTS, STAMP_SECONDS = 16, 15
+# Room for an authority's stamp, in hex digits. A sample says little: its servers' chains differ.
+STAMP_BYTES = 32 << 10
 
 
 async def add_signature(
@@ -55,12 +61,15 @@ async def add_signature(
         signed = await signers.PdfSigner(
             about,
             signer,
-            timestamper=TimestampClient(stamping, expected.now),
+            timestamper=timestamper(stamping, expected.now),
             stamp_style=StaticStampStyle.from_pdf_file(
                 shown.name, border_width=0, background_layout=WHOLE_BOX
             ),
             new_field_spec=fields.SigFieldSpec(field, -1, (left, bottom, right, top)),
-        ).async_sign_pdf(IncrementalPdfFileWriter(BytesIO(pdf)))
+        ).async_sign_pdf(
+            IncrementalPdfFileWriter(BytesIO(pdf)),
+            bytes_reserved=2 * STAMP_BYTES if stamping.url else None,
+        )
     return await add_archive_timestamp(signed.getvalue(), expected, stamping, turn)
 
 
@@ -72,35 +81,64 @@ async def add_archive_timestamp(
     The signature at index `turn` is the new one and must be valid now; with None, only the
     time stamp is renewed. Raises SignatureFault.
     """
-    trust, stamper, paths = TrustStore(expected), TimestampClient(stamping, expected.now), []
-    trust.lists.append(crl.CertificateList.load(stamping.revocations))
+    trust, chains = TrustStore(expected), []
+    trust.known += RevocationData.parse(stamping.revocations)
     if turn is not None:
         _require_open(PdfFileReader(BytesIO(pdf)), len(expected.signers))
     signatures = (await check_integrity(pdf, expected, trust)).embedded_regular_signatures
     if turn is not None:
         if len(signatures) != turn + 1:
             raise SignatureFault("unsigned" if len(signatures) <= turn else "several")
-        paths.append((await trust.path(signatures[turn].signer_cert, expected.now))[0])
-    sample = extract_certificate_info((await stamper.async_dummy_response("sha256"))["content"])
-    trust.certificates += sample.other_certs
-    try:
-        paths.append((await trust.path(sample.signer_cert, expected.now))[0])
-    except SignatureFault as fault:
-        raise SignatureFault("stamp_unfit", why=fault.sentence) from None
-    issuers = {one.issuer.hashable for path in paths for one in path.iter_certs(True)}
-    lists = [one for one in trust.lists if one.issuer.hashable in issuers]
-    writer = IncrementalPdfFileWriter(BytesIO(pdf))
-    DocumentSecurityStore.supply_dss_in_writer(writer, None, paths=paths, crls=lists)
-    stamped = await signers.PdfTimeStamper(stamper).async_timestamp_pdf(writer, "sha256")
-    return await validate_signatures(stamped.getvalue(), expected)
+        chains.append(await trust.chain(signatures[turn].signer_cert, expected.now))
+    stamped = await _stamp_file(pdf, chains, trust, stamping, expected.now)
+    return await validate_signatures(stamped, replace(expected, revocation_cache=None))
+
+
+async def _stamp_file(
+    pdf: bytes, chains: list[Chain], trust: TrustStore, source: TimestampSource, now: datetime
+) -> bytes:
+    """Embeds `chains` with their revocation data, and stamps the result.
+
+    The stamp covers the data about its own server, and one address may have several servers.
+    So the file is stamped again until a trusted server answers whose data is embedded.
+    """
+    stamper, chains = timestamper(source, now), list(chains)
+    if not source.url:
+        chains.append(await trust.chain(x509.Certificate.load(source.key.certificate), now))
+    fault, deadline = SignatureFault("stamp_away"), time.monotonic() + STAMP_SECONDS
+    for _ in range(STAMP_ATTEMPTS):
+        paths = [one.path for one in chains]
+        data = (trust.known + trust.carried).about(one for path in paths for one in path)
+        writer = IncrementalPdfFileWriter(BytesIO(pdf))
+        DocumentSecurityStore.supply_dss_in_writer(
+            writer, None, paths=paths, crls=data.lists, ocsps=data.responses
+        )
+        stamped = await signers.PdfTimeStamper(stamper).async_timestamp_pdf(
+            writer, "sha256", bytes_reserved=STAMP_BYTES if source.url else None
+        )
+        token = PdfFileReader(stamped).embedded_timestamp_signatures[-1].pkcs7_content
+        try:
+            chain = await stamp_chain(cms.ContentInfo.load(token), trust, now)
+        except SignatureFault as unfit:
+            fault = unfit
+        else:
+            if chain.fingerprints in [one.fingerprints for one in chains]:
+                return bytes(stamped.getvalue())
+            chains.append(chain)
+        if time.monotonic() > deadline:
+            break
+    raise fault
 
 
 def _require_open(reader: PdfFileReader, people: int) -> None:
-    """A certifying signature, whatever it permits, bears none before it and no new visible field
-    after it. Once it was taken, the document could never be signed to its end."""
+    """Refuses a signature after which the document could never be signed to its end.
+
+    That is one that forbids all changes before the last signer, or certifies without being first.
+    """
     if people == 1 or reader.encrypted:
         return
-    followed = reader.embedded_regular_signatures[: people - 1]
-    locks = any(one.docmdp_level is fields.MDPPerm.NO_CHANGES for one in followed)
-    if locks or read_certification_data(reader):
+    signatures, certified = reader.embedded_regular_signatures, read_certification_data(reader)
+    if any(one.docmdp_level is fields.MDPPerm.NO_CHANGES for one in signatures[: people - 1]):
         raise SignatureFault("locked")
+    if certified and signatures and certified.author_sig != signatures[0].sig_object:
+        raise SignatureFault("certified_late")

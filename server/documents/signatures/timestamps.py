@@ -7,19 +7,41 @@ from datetime import datetime
 
 import httpx
 from asn1crypto import cms, core, tsp
+from pyhanko.sign.general import extract_certificate_info
 from pyhanko.sign.timestamps import TimeStamper, TimestampRequestError
 
 from server.documents.signatures.keys import memory_signer
-from server.documents.signatures.messages import SignatureFault, TimestampSource
+from server.documents.signatures.messages import SignatureFault, SoftwareKey, TimestampSource
+from server.documents.signatures.trust import WEAK_DIGESTS, Chain, TrustStore, may_stamp, name_of
 
 TSA_TIMEOUT = 8.0  # seconds; somebody waits with a phone in their hand
 ANY_POLICY = "2.5.29.32.0"
 
 
+def timestamper(source: TimestampSource, now: datetime) -> TimeStamper:
+    return TimestampClient(source.url) if source.url else OwnTimestamper(source.key, now)
+
+
+async def stamp_chain(token: cms.ContentInfo, trust: TrustStore, now: datetime) -> Chain:
+    """The chain of the server that issued `token`. Raises SignatureFault if it is unfit."""
+    signed = token["content"]
+    found = extract_certificate_info(signed)
+    trust.certificates += found.other_certs
+    name = name_of(found.signer_cert.subject)
+    try:
+        if signed["signer_infos"][0]["digest_algorithm"]["algorithm"].native in WEAK_DIGESTS:
+            raise SignatureFault("weak", name=name)
+        if not may_stamp(found.signer_cert):
+            raise SignatureFault("usage", name=name)
+        return await trust.chain(found.signer_cert, now)
+    except SignatureFault as fault:
+        raise SignatureFault("stamp_unfit", why=fault.sentence) from None
+
+
 class TimestampClient(TimeStamper):
-    def __init__(self, stamping: TimestampSource, now: datetime) -> None:
+    def __init__(self, url: str) -> None:
         super().__init__()  # type: ignore[no-untyped-call]
-        self.stamping, self.now = stamping, now
+        self._url, self._tls = url, ssl.create_default_context()
 
     async def async_timestamp(self, message_digest: bytes, md_algorithm: str) -> cms.ContentInfo:
         try:
@@ -29,25 +51,28 @@ class TimestampClient(TimeStamper):
             raise SignatureFault("stamp_away") from None
 
     async def async_request_tsa_response(self, req: tsp.TimeStampReq) -> tsp.TimeStampResp:
-        if not self.stamping.url:
-            return await self._own(req)
         kind = {"content-type": "application/timestamp-query"}
-        verify = ssl.create_default_context()
-        async with httpx.AsyncClient(trust_env=False, verify=verify, timeout=TSA_TIMEOUT) as http:
-            answer = await http.post(self.stamping.url, content=req.dump(), headers=kind)
+        async with httpx.AsyncClient(trust_env=False, verify=self._tls, timeout=None) as http:
+            answer = await http.post(self._url, content=req.dump(), headers=kind)
         return tsp.TimeStampResp.load(answer.raise_for_status().content)
 
-    async def _own(self, asked: tsp.TimeStampReq) -> tsp.TimeStampResp:
+
+class OwnTimestamper(TimeStamper):
+    def __init__(self, key: SoftwareKey, now: datetime) -> None:
+        super().__init__()  # type: ignore[no-untyped-call]
+        self._key, self._now = key, now
+
+    async def async_request_tsa_response(self, req: tsp.TimeStampReq) -> tsp.TimeStampResp:
         tst_info = {
             "version": "v1",
             "policy": ANY_POLICY,
-            "message_imprint": asked["message_imprint"],
+            "message_imprint": req["message_imprint"],
             "serial_number": secrets.randbits(120),
-            "gen_time": self.now.replace(microsecond=0),
-            "nonce": asked["nonce"],
+            "gen_time": self._now.replace(microsecond=0),
+            "nonce": req["nonce"],
         }
         content = core.ParsableOctetString(tsp.TSTInfo(tst_info).dump())
-        token = await memory_signer(self.stamping.key).async_sign_general_data(
+        token = await memory_signer(self._key).async_sign_general_data(
             cms.EncapsulatedContentInfo({"content_type": "tst_info", "content": content}),
             "sha256",
             detached=False,

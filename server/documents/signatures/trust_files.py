@@ -6,32 +6,58 @@ It accepts the formats in which authorities publish them and Windows saves them.
 import base64
 import codecs
 import re
-from collections.abc import Iterator
+from collections.abc import Sequence
+from dataclasses import dataclass, field
 from pathlib import Path
 from typing import TypeAlias
 
 from asn1crypto import cms, core, crl, x509
 
-from server.documents.signatures.messages import SignatureFault
-
 FILE_SUFFIXES = (".pem", ".crt", ".cer", ".der", ".p7b", ".p7c", ".crl")
+ALLOW_SHA1 = "allow-sha1-"  # begins the name of a file whose certificates may be signed with SHA-1
+PARSE_ERRORS = (ValueError, TypeError, LookupError, AttributeError)  # of asn1crypto
 _BLOCK = re.compile(r"^[ \t\ufeff]*-----BEGIN [^-]+-----([^-]+)-----END ", re.M)
 
 TrustItem: TypeAlias = x509.Certificate | crl.CertificateList
 
 
-def read_trust_folder(folder: Path | None) -> Iterator[TrustItem]:
-    """Raises SignatureFault for a file that cannot be read whole."""
+@dataclass(slots=True)
+class TrustFolder:
+    certificates: list[x509.Certificate] = field(default_factory=list)
+    lists: list[crl.CertificateList] = field(default_factory=list)
+    sha1_allowed: set[bytes] = field(default_factory=set)  # SHA-256 of each such certificate
+    bad_files: list[str] = field(default_factory=list)
+
+
+def read_trust_folder(folder: Path | None) -> TrustFolder:
+    """A file that cannot be read whole contributes nothing, and is named in `bad_files`."""
+    found = TrustFolder()
     for file in sorted(folder.glob("[!.]*")) if folder else ():
-        ending = file.suffix.lower()
-        if ending not in FILE_SUFFIXES:
+        if file.suffix.lower() not in FILE_SUFFIXES:
             continue
         try:
-            for der in _der_blocks(file.read_bytes()):
-                # Lists are fetched unattended: what comes in their place must never be a root.
-                yield from [_list(der)] if ending == ".crl" else _parse_trust_items(der)
-        except (OSError, ValueError, TypeError, LookupError):
-            raise SignatureFault("trust_unreadable", file=file.name) from None
+            items = _read_file(file)
+        except (OSError, *PARSE_ERRORS):
+            found.bad_files.append(file.name)
+            continue
+        certificates = [one for one in items if isinstance(one, x509.Certificate)]
+        found.certificates += certificates
+        found.lists += [one for one in items if isinstance(one, crl.CertificateList)]
+        if file.name.lower().startswith(ALLOW_SHA1):
+            found.sha1_allowed |= {one.sha256 for one in certificates}
+    return found
+
+
+def parse_lists(data: bytes) -> list[crl.CertificateList]:
+    """Raises one of PARSE_ERRORS for anything but revocation lists."""
+    return [_list(der) for der in _der_blocks(data)]
+
+
+def _read_file(file: Path) -> Sequence[TrustItem]:
+    if file.suffix.lower() == ".crl":
+        # Lists are fetched unattended: what comes in their place must never be a root.
+        return parse_lists(file.read_bytes())
+    return [one for der in _der_blocks(file.read_bytes()) for one in _parse_trust_items(der)]
 
 
 def _der_blocks(data: bytes) -> list[bytes]:
@@ -59,11 +85,15 @@ def _parse_trust_items(der: bytes) -> list[TrustItem]:
 
 def _certificate(der: bytes) -> x509.Certificate:
     one = x509.Certificate.load(der)
-    _ = one.issuer.native, one.not_valid_after, one.subject.native  # parsed only when read
+    # Fields are parsed only when read, and validation reads these of every certificate.
+    _ = one.issuer.native, one.not_valid_before, one.not_valid_after, one.subject.native
+    _ = one.self_issued, one.issuer_serial, one.key_identifier, one.authority_key_identifier
+    _ = one.ca, one.public_key.sha1, one["signature_algorithm"].native, one.signature
     return one
 
 
 def _list(der: bytes) -> crl.CertificateList:
     one = crl.CertificateList.load(der)
-    _ = one.issuer.native, one["tbs_cert_list"]["this_update"].native
+    _ = one.issuer.native, one.issuer.hashable, one.authority_key_identifier, one.signature
+    _ = [one["tbs_cert_list"][name].native for name in ("this_update", "next_update")]
     return one

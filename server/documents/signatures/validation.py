@@ -10,9 +10,11 @@ from dataclasses import dataclass
 from datetime import datetime
 from io import BytesIO
 
-from asn1crypto import crl, x509
+from asn1crypto import x509
 from pyhanko.pdf_utils.reader import PdfFileReader
-from pyhanko.sign.diff_analysis import ModificationLevel
+from pyhanko.sign import diff_analysis
+from pyhanko.sign.diff_analysis import DEFAULT_DIFF_POLICY, ModificationLevel
+from pyhanko.sign.fields import MDPPerm
 from pyhanko.sign.validation import (
     DocumentSecurityStore,
     EmbeddedPdfSignature,
@@ -31,9 +33,29 @@ from server.documents.signatures.messages import (
 )
 from server.documents.signatures.modifications import require_only_signatures
 from server.documents.signatures.placement import signature_box
-from server.documents.signatures.trust import TrustStore, is_issued_to, may_sign, name_of
+from server.documents.signatures.revocation_data import embedded_revocation_data
+from server.documents.signatures.trust import (
+    WEAK_DIGESTS,
+    Chain,
+    TrustStore,
+    is_issued_to,
+    may_sign,
+    may_stamp,
+    name_of,
+)
 
-WEAK = {"md2", "md5", "sha1"}
+# As Acrobat does, and unlike pyHanko's default, this permits visible signatures after a
+# certifying one. The Government Cipher Committee's program certifies every first signature.
+FURTHER_SIGNATURES = diff_analysis.StandardDiffPolicy(
+    DEFAULT_DIFF_POLICY.global_rules,
+    diff_analysis.FormUpdatingRule(
+        [
+            diff_analysis.SigFieldCreationRule(allow_new_visible_after_certify=True),
+            diff_analysis.SigFieldModificationRule(),
+            diff_analysis.GenericFieldModificationRule(),
+        ]
+    ),
+)
 LEEWAY = 36  # points above a signer's box: a hand that draws it covers no more than their title
 
 
@@ -42,27 +64,30 @@ class Timestamp:
     revision: int
     at: datetime
     certificate: x509.Certificate
-    independent: bool
+    chain: Chain
 
 
 async def validate_signatures(pdf: bytes, expected: SignatureExpectations) -> ValidatedPdf:
     """Raises SignatureFault with the first thing that is wrong."""
     trust = TrustStore(expected)
     reader = await check_integrity(pdf, expected, trust)
-    if "/DSS" in reader.root:
-        store = DocumentSecurityStore.read_dss(reader)
-        trust.certificates += store.load_certs()
-        trust.carried = [crl.CertificateList.load(one.get_object().data) for one in store.crls]
-    stamps, found = await _stamps(reader, trust, expected.now), []
+    (stamps, unknown), found = await _stamps(reader, trust, expected.now), []
     for one, signer in zip(reader.embedded_regular_signatures, expected.signers, strict=False):
-        stamp = next((stamp for stamp in stamps if stamp.revision > one.signed_revision), None)
-        if stamp is None:
-            raise SignatureFault("no_stamp", name=signer.name)
-        _, independent = await trust.path(one.signer_cert, stamp.at)
-        issuer, by = name_of(one.signer_cert.issuer), name_of(stamp.certificate.subject)
+        later = [stamp for stamp in stamps if stamp.revision > one.signed_revision]
+        if not later:
+            raise trust.missing("no_stamp", name=signer.name, stamp_root=", ".join(unknown))
+        stamp, chain = later[0], await trust.chain(one.signer_cert, later[0].at)
+        chains = (chain, *(each.chain for each in later))
+        sha1 = dict.fromkeys(name for each in chains for name in each.sha1_authorities)
         found.append(
             ValidSignature(
-                signer.name, issuer, independent, stamp.at.isoformat(), by, stamp.independent
+                name=signer.name,
+                issuer=name_of(one.signer_cert.issuer),
+                independent=chain.independent,
+                at=stamp.at.isoformat(),
+                stamped_by=name_of(stamp.certificate.subject),
+                stamp_independent=stamp.chain.independent,
+                sha1_authorities=", ".join(sha1),
             )
         )
     # pyHanko passes over what no cross-reference names; a viewer that repairs the file shows it.
@@ -74,7 +99,7 @@ async def validate_signatures(pdf: bytes, expected: SignatureExpectations) -> Va
 async def check_integrity(
     pdf: bytes, expected: SignatureExpectations, trust: TrustStore
 ) -> PdfFileReader:
-    """Checks that need no clock; adds embedded certificates to `trust`. Raises SignatureFault."""
+    """Checks that need no clock; adds what the file embeds to `trust`. Raises SignatureFault."""
     reader, unsigned = PdfFileReader(BytesIO(pdf)), pdf[: expected.unsigned_size]
     top = max(signature_box(unsigned, signer)[3] for signer in expected.signers) + LEEWAY
     require_only_signatures(reader, unsigned, top)
@@ -86,6 +111,9 @@ async def check_integrity(
         trust.certificates += one.other_embedded_certs
     for turn, one in enumerate(signatures):
         _require_signer(one.signer_cert, turn, expected.signers)
+    if "/DSS" in reader.root:
+        trust.certificates += DocumentSecurityStore.read_dss(reader).load_certs()
+    trust.carried = embedded_revocation_data(reader)
     return reader
 
 
@@ -93,9 +121,10 @@ async def _require_whole(one: EmbeddedPdfSignature) -> None:
     nobody = ValidationContext(trust_roots=[], allow_fetching=False)  # trust is asked apart
     is_stamp = one.sig_object_type == "/DocTimeStamp"
     validate = async_validate_pdf_timestamp if is_stamp else async_validate_pdf_signature
-    if {one.md_algorithm, one.external_md_algorithm} & WEAK:
+    if {one.md_algorithm, one.external_md_algorithm} & WEAK_DIGESTS:
         raise SignatureFault("weak", name=name_of(one.signer_cert.subject))
-    status = await validate(one, nobody)
+    policy = DEFAULT_DIFF_POLICY if one.docmdp_level is MDPPerm.NO_CHANGES else FURTHER_SIGNATURES
+    status = await validate(one, nobody, diff_policy=policy)
     level = status.modification_level
     if not status.intact or not status.valid or level in (None, ModificationLevel.OTHER):
         raise SignatureFault("changed")
@@ -112,27 +141,34 @@ def _require_signer(certificate: x509.Certificate, turn: int, signers: Sequence[
         raise SignatureFault("usage", name=name)
 
 
-async def _stamps(reader: PdfFileReader, trust: TrustStore, now: datetime) -> list[Timestamp]:
-    """Those of authorities that count here; a signer's own program may have added others."""
+async def _stamps(
+    reader: PdfFileReader, trust: TrustStore, now: datetime
+) -> tuple[list[Timestamp], list[str]]:
+    """The stamps of authorities that count here, and the issuers of the others' certificates.
+
+    Others are no fault: a signer's own program may have added them.
+    """
     stamps: list[Timestamp] = []
+    unknown = set()
     for one in reader.embedded_timestamp_signatures:
         certificate = one.signer_cert
         at = one.signed_data["encap_content_info"]["content"].parsed["gen_time"].native
-        uses = certificate.extended_key_usage_value
-        if uses is None or "time_stamping" not in uses.native:
+        if not may_stamp(certificate):
             continue
         try:
-            _, independent = await trust.path(certificate, at)
+            chain = await trust.chain(certificate, at)
         except SignatureFault as fault:
             if fault.code != "untrusted":
                 raise
+            unknown.add(name_of(certificate.issuer))
         else:
-            stamps.append(Timestamp(one.signed_revision, at, certificate, independent))
+            stamps.append(Timestamp(one.signed_revision, at, certificate, chain))
     for index, stamp in enumerate(stamps):
         # The cell's own clock cannot prolong what an independent authority vouched for.
-        later = (one.at for one in stamps[index + 1 :] if one.independent >= stamp.independent)
+        independent = stamp.chain.independent
+        later = (one.at for one in stamps[index + 1 :] if one.chain.independent >= independent)
         try:
-            await trust.path(stamp.certificate, max(stamp.at, next(later, now)), listed=False)
+            await trust.chain(stamp.certificate, max(stamp.at, next(later, now)), listed=False)
         except SignatureFault:
             raise SignatureFault("stamp_lapsed", at=stamp_vi(stamp.at)) from None
-    return stamps
+    return stamps, sorted(unknown)

@@ -36,12 +36,18 @@ async def verify_received_document(services: CoreServices, row: IssuedDocumentRo
     except BlobMissing:
         found = [Finding("unchecked", say("refused.issued_missing"))]
     else:
-        trust_dir = services.config.signing.trust_dir
+        settings = services.config.signing
         # By the day of receipt: the signing time may come from the cell's own server.
         day = (row.received_at or now).astimezone(VIETNAM).date()
         rules = await services.database.read(rules_on, day)
         found = await signing_queue(
-            offline_check.verify_signatures, record, data, now, trust_dir, rules.flag(SERVER_KEY)
+            offline_check.verify_signatures,
+            record,
+            data,
+            now,
+            settings.trust_dir,
+            rules.flag(SERVER_KEY),
+            settings.revocation_cache,
         )
         if not any(one.level == "broken" for one in found):
             found.append(

@@ -26,6 +26,7 @@ from server.ops.setting_names import SECRETS
 from server.ops.settings_file import decode_text, override_warnings, parse_entries
 from server.ops.setup.finding import FAULT, GOOD, NOTE, CheckResult, fault, good, note
 from server.ops.setup.media_check import describe_test, probe_installation, ready_message
+from server.ops.setup.signing_check import check_signing
 from server.ops.setup.stored_state import read_stored_status
 from server.ops.tls import validation
 from server.ops.tls.certificates import ServedCertificate, inspect_certificate, served_certificates
@@ -57,6 +58,7 @@ def check_machine(config: Config) -> Iterator[CheckResult]:
         yield note("no_alarms")
     yield from _data(config.data_dir)
     yield from _disks(config)
+    yield from check_signing(config.signing, datetime.now(UTC))
 
 
 def check_settings_file(file: Path, environ: Mapping[str, str]) -> Iterator[CheckResult]:

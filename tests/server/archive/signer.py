@@ -84,7 +84,8 @@ def outside(
 ) -> Forger:
     """With an RSA key and a stamp of the independent authority, on a server that takes anything."""
     others, at = f.truth.others, at or datetime.now(UTC)
-    expected = record_of(f).signature_expectations(at, others.trusted(others.folder / "forger", at))
+    trust = others.trusted_with_sha1(others.folder / "forger", at)
+    expected = record_of(f).signature_expectations(at, trust, others.folder / "cache")
     stamping = f.truth.authority.timestamp_source(f"{others.url}/tsa", at)
     pdf = edit(asyncio.run(others.signs(unsigned(f), label, **how)))
     with patch.object(others, "now", at), patch.object(validation, "_require_whole"):
@@ -118,6 +119,7 @@ SIGNED: dict[str, Callable[[Forger], Forger | bytes]] = {
     "outside": outside,
     "outside-trusted": outside,
     "pss-trusted": lambda f: outside(f, pss=True),
+    "sha1-trusted": lambda f: outside(f, "old-chair", certify=True),
     "stamp-dated-trusted": lambda f: outside(f, "chair-revoked", in_years(-1.5)),
     "forged-trusted": lambda f: outside(f, edit=without_the_key),
 }

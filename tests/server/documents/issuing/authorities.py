@@ -1,14 +1,18 @@
 """An independent certificate authority by Certomancer, its time stamps, and people's programs."""
 
+import socket
+import ssl
 import threading
 from collections.abc import Iterator
-from contextlib import contextmanager
+from contextlib import contextmanager, suppress
 from datetime import UTC, datetime, timedelta
-from http.server import BaseHTTPRequestHandler, HTTPServer
+from http.server import BaseHTTPRequestHandler, ThreadingHTTPServer
 from io import BytesIO
+from itertools import cycle
 from pathlib import Path
 
-from asn1crypto import tsp
+import pytest
+from asn1crypto import ocsp, tsp, x509
 from certomancer.registry import ArchLabel, CertLabel, CertomancerConfig, KeyLabel, ServiceLabel
 from cryptography.hazmat.primitives import serialization as form
 from cryptography.hazmat.primitives.asymmetric import ec, rsa
@@ -16,24 +20,37 @@ from pyhanko.pdf_utils.incremental_writer import IncrementalPdfFileWriter
 from pyhanko.sign import fields, signers
 
 from server.documents.signatures.keys import memory_signer
-from server.documents.signatures.messages import SoftwareKey
+from server.documents.signatures.messages import SignatureFault, SoftwareKey
 
 NOW = datetime.now(UTC).replace(microsecond=0)
 CHAIR, SCRIBE = "Đảng viên 01", "Đảng viên 03"  # of the meetings of the session tests
+ISSUERS = ("root", "ca", "old-root", "old-ca")
 
 
 def in_years(years: float) -> datetime:
     return NOW + timedelta(days=round(365 * years))
 
 
+async def refusal(work) -> SignatureFault:
+    with pytest.raises(SignatureFault) as raised:
+        await work
+    assert raised.value.sentence.endswith(".")
+    return raised.value
+
+
 class Authorities:
-    """`asked` are the paths that anybody has asked its server for."""
+    """Two generations: `root` and `ca`, and `old-root` with `old-ca`, which is signed with SHA-1.
+
+    `asked` are the paths that anybody has asked its server for. `answers` replaces what the
+    server says to `ocsp`, `crl` or a whole path, by status, headers and body.
+    """
 
     def __init__(self, folder: Path, url: str) -> None:
         self.folder, self.url, self.asked = folder, url, []
-        self.now, self.stamper = NOW, "tsa"
-        keys = {name: ec.generate_private_key(ec.SECP256R1()) for name in ("root", "ca", "tsa")}
-        keys["person"] = rsa.generate_private_key(65537, 2048)
+        self.now, self.stampers, self.answers, self.tls = NOW, cycle(["tsa"]), {}, None
+        small = ("root", "ca", "tsa", "old-ca", "ocsp")
+        keys = {name: ec.generate_private_key(ec.SECP256R1()) for name in small}
+        keys |= {name: rsa.generate_private_key(65537, 2048) for name in ("person", "old-root")}
         for name, key in keys.items():
             pem = key.private_bytes(
                 form.Encoding.PEM, form.PrivateFormat.PKCS8, form.NoEncryption()
@@ -41,17 +58,21 @@ class Authorities:
             (folder / f"{name}.key").write_bytes(pem)
         names = {"root": "Gốc Thử", "ca": "CA Thử", "tsa": "Giờ Thử", "other": "Đảng viên 05"}
         names |= {"scribe": SCRIBE, "chair": "DANG VIEN 01 - 012345678901"}
+        names |= {"old-root": "Gốc Cũ", "old-ca": "CA Cũ", "ocsp": "OCSP Thử"}
         lists = {"simulated-update-schedule": "P30D"}
         architecture = {
             "keyset": "keys",
             "entities": {key: {"common-name": name} for key, name in names.items()},
             "certs": _certificates(),
             "services": {
-                "crl-repo": {
-                    n: {"for-issuer": n, "signing-key": n, **lists} for n in ("root", "ca")
+                "crl-repo": {n: {"for-issuer": n, "signing-key": n, **lists} for n in ISSUERS},
+                "ocsp": {
+                    n: {"for-issuer": n, "responder-cert": by, "signing-key": by}
+                    for n, by in ({n: n for n in ISSUERS} | {"ca": "ocsp"}).items()
                 },
                 "time-stamping": {
-                    name: {"signing-key": "tsa", "signing-cert": name} for name in ("tsa", "next")
+                    name: {"signing-key": "tsa", "signing-cert": name}
+                    for name in ("tsa", "next", "old-tsa")
                 },
             },
         }
@@ -62,19 +83,45 @@ class Authorities:
         }
         self.pki = CertomancerConfig(config, str(folder)).get_pki_arch(ArchLabel("test"))
 
+    def cert(self, label: str) -> x509.Certificate:
+        return self.pki.get_cert(CertLabel(label))
+
     def key(self, label: str) -> SoftwareKey:
         private = self.pki.key_set.get_private_key(KeyLabel("person"))
         return SoftwareKey(self.pki.get_cert(CertLabel(label)).dump(), private.dump())
 
-    def trusted(self, folder: Path, lists_of: datetime | None = NOW) -> Path:
+    def trusted(
+        self, folder: Path, lists_of: datetime | None = NOW, issuers=("root", "ca")
+    ) -> Path:
         """A trust folder as an administrator fills it."""
         folder.mkdir(exist_ok=True)
-        for name in ("root", "ca"):
+        for name in issuers:
             (folder / f"{name}.cer").write_bytes(self.pki.get_cert(CertLabel(name)).dump())
             if lists_of:
                 found = self.pki.service_registry.get_crl(ServiceLabel(name), at_time=lists_of)
                 (folder / f"{name}.crl").write_bytes(found.dump())
         return folder
+
+    def trusted_with_sha1(self, folder: Path, lists_of: datetime | None = NOW) -> Path:
+        """Both generations, the first without lists."""
+        self.trusted(self.trusted(folder, lists_of), None, ["old-root"])
+        (folder / "allow-sha1-old-ca.cer").write_bytes(self.cert("old-ca").dump())
+        return folder
+
+    def answer(self, path: str, body: bytes) -> tuple[int, dict[str, str], bytes]:
+        services, parts = self.pki.service_registry, path.split("/")
+        for name in (path, "ocsp" if "ocsp" in parts else "crl" if "crls" in parts else None):
+            if name in self.answers:
+                return self.answers[name]
+        if path == "/tsa":
+            stamper = services.summon_timestamper(ServiceLabel(next(self.stampers)), self.now)
+            return 200, {}, stamper.request_tsa_response(tsp.TimeStampReq.load(body)).dump()
+        if "ocsp" in parts:
+            responder = services.summon_responder(ServiceLabel(parts[-1]), self.now)
+            return 200, {}, responder.build_ocsp_response(ocsp.OCSPRequest.load(body)).dump()
+        if "crls" in parts:
+            return 200, {}, services.get_crl(ServiceLabel(parts[-2]), at_time=self.now).dump()
+        return 503, {}, b""
 
     async def signs(
         self, pdf: bytes, label: str, box=(100, 60, 250, 80), edit=None, pss=False, **how
@@ -93,30 +140,45 @@ class Authorities:
 
 
 def _certificates() -> dict:
-    def one(subject, until, usage="digital_signature", since=-2, revoked=None):
-        issuer = "root" if subject in ("root", "ca") else "ca"
-        uses = ["key_cert_sign", "crl_sign"] if issuer == "root" else [usage]
+    def one(subject, until, usage="digital_signature", since=-2, revoked=None, issuer="ca"):
+        uses = ["key_cert_sign", "crl_sign"] if subject in ISSUERS else [usage]
+        responder = {"schema": "aia-urls", "params": {"ocsp-responder-names": [issuer]}}
         listed = {"schema": "crl-dist-url", "params": {"crl-repo-names": [issuer]}}
         extensions = [
             {"id": "key_usage", "smart-value": {"schema": "key-usage", "params": uses}},
-            {"id": "basic_constraints", "critical": True, "value": {"ca": issuer == "root"}},
+            {"id": "basic_constraints", "critical": True, "value": {"ca": subject in ISSUERS}},
             {"id": "crl_distribution_points", "smart-value": listed},
+            {"id": "authority_information_access", "smart-value": responder},
         ]
+        if subject == "ocsp":
+            extensions += [
+                {"id": "extended_key_usage", "value": ["ocsp_signing"]},
+                {"id": "ocsp_no_check"},
+            ]
         if subject == "tsa":
             extensions += [
                 {"id": "extended_key_usage", "critical": True, "value": ["time_stamping"]}
             ]
         life = {"valid-from": in_years(since).isoformat(), "valid-to": in_years(until).isoformat()}
-        key = subject if subject in ("root", "ca", "tsa") else "person"
+        key = subject if subject in (*ISSUERS, "tsa", "ocsp") else "person"
         made = {"subject": subject, "subject-key": key, "issuer": issuer, "validity": life}
         if revoked is not None:
             since = in_years(revoked).isoformat()
             made["revocation"] = {"revoked-since": since, "reason": "key_compromise"}
         return made | {"extensions": extensions}
 
+    sha1 = {"digest-algo": "sha1"}
     return {
-        "root": one("root", 40),
-        "ca": one("ca", 40),
+        "root": one("root", 40, issuer="root"),
+        "ca": one("ca", 40, issuer="root"),
+        "ocsp": one("ocsp", 40),
+        "old-root": one("old-root", 40, issuer="old-root") | sha1,
+        "old-ca": one("old-ca", 40, issuer="old-root") | sha1,
+        "old-tsa": one("tsa", 10, issuer="old-root"),
+        "old-scribe": one("scribe", 2, issuer="old-ca"),
+        "old-chair": one("chair", 2, issuer="old-ca"),
+        "old-revoked": one("scribe", 2, revoked=-1, issuer="old-ca"),
+        "sha1-scribe": one("scribe", 2, issuer="old-root") | sha1,
         "tsa": one("tsa", 10),
         "next": one("tsa", 30),
         "scribe": one("scribe", 2, revoked=1),
@@ -134,17 +196,36 @@ def _certificates() -> dict:
 def running(folder: Path) -> Iterator[Authorities]:
     class Handler(BaseHTTPRequestHandler):
         def do_POST(self) -> None:
-            asked = tsp.TimeStampReq.load(self.rfile.read(int(self.headers["content-length"])))
-            services = found.pki.service_registry
-            stamper = services.summon_timestamper(ServiceLabel(found.stamper), found.now)
-            self.send_response(200 if self.path == "/tsa" else 503)
+            asked = self.rfile.read(int(self.headers["content-length"] or 0))
+            status, headers, body = found.answer(self.path, asked)
+            if found.tls and not isinstance(self.request, ssl.SSLSocket):
+                status, headers, body = 404, {}, b"<html>404</html>"
+            self.send_response(status)
+            for name, value in headers.items():
+                self.send_header(name, value)
             self.end_headers()
-            self.wfile.write(stamper.request_tsa_response(asked).dump())
+            with suppress(ConnectionError):
+                self.wfile.write(body)
+
+        def do_GET(self) -> None:
+            self.do_POST()
+
+        def setup(self) -> None:
+            """With `tls`, the same port serves HTTPS, and HTTP has nothing any more."""
+            if found.tls and self.request.recv(1, socket.MSG_PEEK) == b"\x16":
+                self.request = found.tls.wrap_socket(self.request, server_side=True)
+            super().setup()
+
+        def handle(self) -> None:
+            with self.request:
+                if self.rfile.peek(1)[:1] != b"\x16":  # HTTPS, where it is not served
+                    super().handle()
+                self.wfile.flush()
 
         def log_message(self, *_) -> None:
             found.asked.append(self.path)
 
-    with HTTPServer(("127.0.0.1", 0), Handler) as server:
+    with ThreadingHTTPServer(("127.0.0.1", 0), Handler) as server:
         found = Authorities(folder, f"http://127.0.0.1:{server.server_port}")
         threading.Thread(target=server.serve_forever, args=(0.05,), daemon=True).start()
         try:

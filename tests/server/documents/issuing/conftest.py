@@ -2,8 +2,15 @@
 
 import pytest
 
-from tests.server.documents.issuing.authorities import running
+from server.base.keys import Keyring
+from server.documents.issuing.kinds import fold_history, signers_of
+from server.documents.render.pdf import render_pdf
+from server.documents.signatures.authority import CertificateAuthority
+from server.documents.signatures.messages import SignatureExpectations
+from server.session.minutes.minutes import minutes_document
+from tests.server.documents.issuing.authorities import NOW, running
 from tests.server.federation.conftest import cell_side, committee, pair
+from tests.server.session.meeting import at_vote
 
 __all__ = ["cell_side", "committee", "pair"]
 
@@ -12,3 +19,19 @@ __all__ = ["cell_side", "committee", "pair"]
 def authorities(tmp_path_factory):
     with running(tmp_path_factory.mktemp("authorities")) as found:
         yield found
+
+
+@pytest.fixture(scope="module")
+def own(authorities) -> CertificateAuthority:
+    return CertificateAuthority(Keyring.open(authorities.folder / "keys"))
+
+
+@pytest.fixture(scope="module")
+def desk(authorities, own):
+    """Unsigned minutes, what they are held against, and independent time stamps."""
+    course = fold_history(at_vote().voted(p01="approve").to_close().entries)
+    unsigned = render_pdf(minutes_document(course.ended, course.read), NOW)
+    trust = authorities.trusted(authorities.folder / "trust")
+    signers = signers_of(course, "minutes", ())
+    expected = SignatureExpectations(len(unsigned), signers, NOW, trust, (own.certificate,))
+    return unsigned, expected, own.timestamp_source(f"{authorities.url}/tsa", NOW)

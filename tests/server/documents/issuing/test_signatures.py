@@ -3,6 +3,7 @@
 import subprocess
 from dataclasses import replace
 from io import BytesIO
+from itertools import cycle
 
 import pkcs11
 import pytest
@@ -14,17 +15,11 @@ from pyhanko.pdf_utils.incremental_writer import IncrementalPdfFileWriter
 from pyhanko.pdf_utils.reader import PdfFileReader
 from pyhanko.sign.fields import MDPPerm
 
-from server.base.keys import Keyring
-from server.documents.issuing.kinds import fold_history, signers_of
-from server.documents.render.pdf import render_pdf
-from server.documents.signatures.authority import CertificateAuthority
-from server.documents.signatures.messages import Pkcs11Token, SignatureExpectations, SignatureFault
+from server.documents.signatures.messages import Pkcs11Token, SignatureExpectations
 from server.documents.signatures.signing import add_archive_timestamp, add_signature
 from server.documents.signatures.trust import TrustStore
 from server.documents.signatures.validation import validate_signatures
-from server.session.minutes.minutes import minutes_document
-from tests.server.documents.issuing.authorities import CHAIR, NOW, SCRIBE, in_years
-from tests.server.session.meeting import at_vote
+from tests.server.documents.issuing.authorities import CHAIR, NOW, SCRIBE, in_years, refusal
 
 SOFTHSM = "/usr/lib/softhsm/libsofthsm2.so"
 
@@ -33,27 +28,8 @@ def run(*command) -> str:
     return subprocess.run(command, check=True, capture_output=True, text=True).stdout
 
 
-@pytest.fixture(scope="module")
-def own(authorities) -> CertificateAuthority:
-    return CertificateAuthority(Keyring.open(authorities.folder / "keys"))
-
-
-@pytest.fixture(scope="module")
-def desk(authorities, own):
-    """Unsigned minutes, what they are held against, and independent time stamps."""
-    course = fold_history(at_vote().voted(p01="approve").to_close().entries)
-    unsigned = render_pdf(minutes_document(course.ended, course.read), NOW)
-    trust = authorities.trusted(authorities.folder / "trust")
-    signers = signers_of(course, "minutes", ())
-    expected = SignatureExpectations(len(unsigned), signers, NOW, trust, (own.certificate,))
-    return unsigned, expected, own.timestamp_source(f"{authorities.url}/tsa", NOW)
-
-
 async def fault(work) -> str:
-    with pytest.raises(SignatureFault) as raised:
-        await work
-    assert raised.value.sentence.endswith(".")
-    return raised.value.code
+    return (await refusal(work)).code
 
 
 async def test_what_rests_on_the_server_itself_is_not_called_independent(desk, own):
@@ -134,7 +110,6 @@ def a_script(writer) -> None:
         ("scribe", {"edit": a_script}, "changed"),
         ("scribe", {"box": (80, 60, 560, 800)}, "covers"),
         ("scribe", {"certify": True, "docmdp_permissions": MDPPerm.NO_CHANGES}, "locked"),
-        ("scribe", {"certify": True, "docmdp_permissions": MDPPerm.FILL_FORMS}, "locked"),
     ],
 )
 async def test_each_wrong_signature_has_its_own_reason(desk, authorities, label, how, code):
@@ -174,7 +149,7 @@ async def test_what_the_server_lacks_is_named_and_never_fetched(desk, authoritie
         assert await fault(add_archive_timestamp(signed, bare, stamping, 0)) == "no_list"
     assert authorities.asked == []  # though each certificate says where its list is
     (tmp_path / "ca.crl").write_text("<html>404</html>")
-    assert await fault(add_archive_timestamp(signed, bare, stamping, 0)) == "trust_unreadable"
+    assert await fault(add_archive_timestamp(signed, bare, stamping, 0)) == "no_list"
     down = replace(stamping, url=f"{authorities.url}/down")
     assert await fault(add_archive_timestamp(signed, expected, down, 0)) == "stamp_away"
 
@@ -194,12 +169,12 @@ async def test_a_signature_outlives_its_certificate_as_long_as_stamps_are_renewe
 
     old_lists = replace(expected, now=in_years(8))
     revoked = authorities.pki.get_cert(CertLabel("revoked"))
-    assert await fault(TrustStore(old_lists).path(revoked, in_years(1), listed=False)) == "revoked"
+    assert await fault(TrustStore(old_lists).chain(revoked, in_years(1), listed=False)) == "revoked"
     for later in (after(5, lists=True), after(8), old_lists):
         assert (await validate_signatures(done.pdf, later)).signatures == done.signatures
     assert await fault(validate_signatures(done.pdf, after(25))) == "stamp_lapsed"
     monkeypatch.setattr(authorities, "now", in_years(9))
-    monkeypatch.setattr(authorities, "stamper", "next")
+    monkeypatch.setattr(authorities, "stampers", cycle(["next"]))
     renewed = await add_archive_timestamp(done.pdf, after(9, lists=True), stamping, None)
     assert renewed.good_until == in_years(30)
     assert (await validate_signatures(renewed.pdf, after(25))).signatures == done.signatures

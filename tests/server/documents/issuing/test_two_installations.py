@@ -3,6 +3,7 @@
 import json
 import shutil
 from dataclasses import replace
+from itertools import cycle
 
 from server.accounts.messages.sender import address, link_to
 from server.documents.issuing import offline_check, signing
@@ -107,7 +108,7 @@ async def test_submitted_returned_corrected_signed_accepted_and_all_of_it_after_
     ok(await scribe.issue("resolution", "Nhầm số mét", plan="Làm 300 m mương."))
     assert [v["version"] for v in (await chair.documents())["addendum"]["versions"]] == [2]
     unsigned = (await scribe("GET", f"{ISSUED}/minutes/1.pdf")).content
-    signed = await authorities.signs(unsigned, "scribe")
+    signed = await authorities.signs(unsigned, "scribe", certify=True)
     ok(await scribe("POST", f"{ISSUED}/minutes/1/signed", files={"file": signed}))
     assert "biên bản, nghị quyết, báo cáo" in await chair.notices()
 
@@ -315,7 +316,7 @@ async def test_the_worker_stamps_anew_in_time_or_says_that_it_cannot(
         assert "chưa gia hạn được" in (await administrator.get("/api/me/notices")).text
     first, then = (await issued_files(committee.services, SESSION))["report-v1.pdf"], in_years(9.8)
     monkeypatch.setattr(authorities, "now", then)
-    monkeypatch.setattr(authorities, "stamper", "next")
+    monkeypatch.setattr(authorities, "stampers", cycle(["next"]))
     authorities.trusted(config.signing.trust_dir, then)
     for _ in ("stamped", "sent"):
         await tended(replace(services, clock=lambda: then))

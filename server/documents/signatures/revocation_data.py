@@ -1,0 +1,70 @@
+"""Revocation lists (CRLs) and OCSP responses, and where a signed PDF carries them."""
+
+from collections.abc import Iterable, Iterator
+from contextlib import suppress
+from dataclasses import dataclass, field
+from typing import Self
+
+from asn1crypto import crl, ocsp, x509
+from pyhanko.pdf_utils.reader import PdfFileReader
+from pyhanko.sign.validation import DocumentSecurityStore
+
+from server.documents.signatures.trust_files import PARSE_ERRORS, parse_lists
+
+
+@dataclass(frozen=True, slots=True)
+class RevocationData:
+    """Well-formed, but not yet authenticated."""
+
+    lists: list[crl.CertificateList] = field(default_factory=list)
+    responses: list[ocsp.OCSPResponse] = field(default_factory=list)
+
+    @classmethod
+    def parse(cls, data: bytes) -> Self:
+        """Empty unless `data` is lists or a successful OCSP response."""
+        with suppress(*PARSE_ERRORS):
+            return cls(parse_lists(data))
+        with suppress(*PARSE_ERRORS):
+            response = ocsp.OCSPResponse.load(data)
+            if response.native["response_status"] == "successful" and _serials(response):
+                return cls([], [ocsp.OCSPResponse.load(data)])
+        return cls()
+
+    def __add__(self, other: "RevocationData") -> "RevocationData":
+        return RevocationData(self.lists + other.lists, self.responses + other.responses)
+
+    def __bool__(self) -> bool:
+        return bool(self.lists or self.responses)
+
+    def responses_about(self, certificate: x509.Certificate) -> list[ocsp.OCSPResponse]:
+        return [one for one in self.responses if certificate.serial_number in _serials(one)]
+
+    def about(self, certificates: Iterable[x509.Certificate]) -> "RevocationData":
+        wanted = list(certificates)
+        issuers = {one.issuer.hashable for one in wanted}
+        return RevocationData(
+            [one for one in self.lists if one.issuer.hashable in issuers],
+            [response for one in wanted for response in self.responses_about(one)],
+        )
+
+
+def embedded_revocation_data(reader: PdfFileReader) -> RevocationData:
+    """From the document security store, and from the signatures, where Adobe and iText put it."""
+    return sum(map(RevocationData.parse, dict.fromkeys(_embedded(reader))), RevocationData())
+
+
+def _embedded(reader: PdfFileReader) -> Iterator[bytes]:
+    if "/DSS" in reader.root:
+        store = DocumentSecurityStore.read_dss(reader)
+        yield from (one.get_object().data for one in (*store.crls, *store.ocsps))
+    for signature in reader.embedded_regular_signatures:
+        for attribute in signature.signer_info["signed_attrs"] or ():
+            if attribute["type"].native == "adobe_revocation_info_archival":
+                with suppress(*PARSE_ERRORS):
+                    for kind in ("crl", "ocsp"):
+                        yield from (one.dump() for one in attribute["values"][0][kind] or ())
+
+
+def _serials(response: ocsp.OCSPResponse) -> set[int]:
+    answers = response.basic_ocsp_response["tbs_response_data"]["responses"]
+    return {one["cert_id"]["serial_number"].native for one in answers}

@@ -1,0 +1,89 @@
+"""Reports what the trust folder holds and lacks, for the administrator."""
+
+import secrets
+from dataclasses import dataclass
+from datetime import datetime
+from pathlib import Path
+
+from asn1crypto import crl, x509
+from cryptography.exceptions import InvalidSignature
+from pyhanko_certvalidator.sig_validate import DefaultSignatureValidator
+
+from server.documents.signatures.messages import SignatureExpectations, SignatureFault
+from server.documents.signatures.revocation_fetch import NO_CACHE
+from server.documents.signatures.timestamps import TimestampClient, stamp_chain
+from server.documents.signatures.trust import TrustStore, is_sha1_authority, name_of
+from server.documents.signatures.trust_files import PARSE_ERRORS, read_trust_folder
+
+TRIAL_STAMPS = 6  # to meet each of the servers behind one address
+
+
+@dataclass(frozen=True, slots=True)
+class AuthorityReport:
+    name: str
+    has_root: bool  # it is a root, or its issuer is in the folder
+    has_list: bool
+    list_ends: datetime | None  # of its newest list; None also if that names no end
+    sha1: bool  # its certificate is signed with SHA-1
+    sha1_allowed: bool
+
+
+@dataclass(frozen=True, slots=True)
+class TrustReport:
+    bad_files: list[str]
+    authorities: list[AuthorityReport]  # without expired ones, which serve only old documents
+
+
+def inspect_trust_folder(path: Path, now: datetime) -> TrustReport:
+    folder = read_trust_folder(path)
+    subjects = {one.subject.hashable for one in folder.certificates}
+    authorities = []
+    for one in {one.sha256: one for one in folder.certificates}.values():
+        if not (one.ca or one.self_issued) or one.not_valid_after < now:
+            continue
+        lists = [each for each in folder.lists if _is_signed_by(each, one)]
+        ends = (each["tbs_cert_list"]["next_update"].native for each in lists)
+        authorities.append(
+            AuthorityReport(
+                name=name_of(one.subject),
+                has_root=one.issuer.hashable in subjects,
+                has_list=bool(lists),
+                list_ends=max(filter(None, ends), default=None),
+                sha1=is_sha1_authority(one) and not one.self_issued,
+                sha1_allowed=one.sha256 in folder.sha1_allowed,
+            )
+        )
+    return TrustReport(folder.bad_files, authorities)
+
+
+async def try_timestamps(
+    url: str, trust_dir: Path, now: datetime, *, fetch: bool
+) -> tuple[list[str], list[str]]:
+    """The roots of the stamps that `url` gives, and a sentence for each way in which it failed."""
+    roots, faults, client = set(), set(), TimestampClient(url)
+    cache = NO_CACHE if fetch else None  # root must leave nothing in the service's own cache
+    trust = TrustStore(SignatureExpectations(0, (), now, trust_dir, (), cache))
+    for _ in range(TRIAL_STAMPS):
+        try:
+            token = await client.async_timestamp(secrets.token_bytes(32), "sha256")
+            chain = await stamp_chain(token, trust, now)
+            roots.add(name_of(chain.path.trust_anchor.authority.name))
+        except SignatureFault as fault:
+            faults.add(fault.sentence)
+            if fault.code == "stamp_away":
+                break
+    return sorted(roots), sorted(faults)
+
+
+def _is_signed_by(listed: crl.CertificateList, authority: x509.Certificate) -> bool:
+    """The name does not suffice: an authority keeps it when it changes its key."""
+    if listed.issuer != authority.subject:
+        return False
+    signed, how = listed["tbs_cert_list"].dump(), listed["signature_algorithm"]
+    try:
+        DefaultSignatureValidator().validate_signature(
+            listed.signature, signed, authority.public_key, how
+        )
+    except (InvalidSignature, NotImplementedError, *PARSE_ERRORS):
+        return False
+    return True

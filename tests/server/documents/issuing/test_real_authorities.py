@@ -1,0 +1,117 @@
+"""Signatures, chains and time stamps of the shapes that Vietnam's authorities really make."""
+
+from dataclasses import replace
+from io import BytesIO
+from itertools import cycle
+
+import pytest
+from pyhanko.pdf_utils.incremental_writer import IncrementalPdfFileWriter
+from pyhanko.sign.fields import MDPPerm
+
+from server.documents.issuing.record import signature_findings
+from server.documents.issuing.signing import as_http_refusal
+from server.documents.signatures.messages import INCONCLUSIVE_CODES
+from server.documents.signatures.signing import add_archive_timestamp, add_signature
+from server.documents.signatures.trust import TrustStore
+from server.documents.signatures.validation import validate_signatures
+from tests.server.documents.issuing.authorities import CHAIR, ISSUERS, NOW, SCRIBE, refusal
+from tests.server.documents.issuing.test_signatures import another_page
+
+CERTIFIES = {"certify": True, "docmdp_permissions": MDPPerm.FILL_FORMS}
+
+
+async def test_a_certifying_signature_is_followed_by_signatures_and_by_nothing_else(
+    desk, authorities
+):
+    unsigned, expected, stamping = desk
+    certified = await authorities.signs(unsigned, "scribe", **CERTIFIES)
+    first = (await add_archive_timestamp(certified, expected, stamping, 0)).pdf
+    outside = await authorities.signs(first, "chair", (350, 60, 500, 80))
+    for done in (
+        await add_archive_timestamp(outside, expected, stamping, 1),
+        await add_signature(first, expected, stamping, 1, authorities.key("chair")),
+    ):
+        assert [one.name for one in done.signatures] == [SCRIBE, CHAIR]
+    for code, how in {
+        "changed": {"edit": another_page},
+        "covers": {"box": (9, 9, 560, 800)},
+    }.items():
+        second = await authorities.signs(first, "chair", **how)
+        assert (await refusal(add_archive_timestamp(second, expected, stamping, 1))).code == code
+    writer = IncrementalPdfFileWriter(edited := BytesIO(done.pdf))
+    another_page(writer)
+    writer.write_in_place()
+    assert (await refusal(validate_signatures(edited.getvalue(), expected))).code == "changed"
+
+
+async def test_a_sha1_intermediate_counts_only_where_its_file_is_named_so(
+    desk, authorities, tmp_path
+):
+    unsigned, expected, stamping = desk
+    cell = replace(expected, trust_dir=authorities.trusted(tmp_path / "cell", NOW, ISSUERS))
+    committee = replace(expected, trust_dir=authorities.trusted(tmp_path / "upper", NOW, ISSUERS))
+    signed = await authorities.signs(unsigned, "old-scribe")
+
+    def allow(name: str) -> None:
+        (cell.trust_dir / f"{name}.cer").rename(cell.trust_dir / f"allow-sha1-{name}.cer")
+
+    allow("old-root")  # says nothing of what the root has signed
+    refused = as_http_refusal(await refusal(add_archive_timestamp(signed, cell, stamping, 0)))
+    assert refused.code == "sign_weak"
+    assert all(word in refused.message for word in ("CA Cũ", "SHA-1", "allow-sha1-", "quản trị"))
+    assert "SHA-256" not in refused.message
+
+    allow("old-ca")
+    done = await add_archive_timestamp(signed, cell, stamping, 0)
+    (found,) = signature_findings(done.signatures)
+    assert found.level == "note"
+    assert "CA Cũ, ký bằng SHA-1" in found.sentence
+    unwilling = await refusal(validate_signatures(done.pdf, committee))
+    assert unwilling.code == "sha1_authority"
+    assert unwilling.code in INCONCLUSIVE_CODES
+
+    by_sha1 = await authorities.signs(unsigned, "old-scribe", md_algorithm="sha1")
+    assert (await refusal(add_archive_timestamp(by_sha1, cell, stamping, 0))).code == "weak"
+    (cell.trust_dir / "allow-sha1-person.cer").write_bytes(
+        authorities.key("sha1-scribe").certificate
+    )
+    for label, code in {"sha1-scribe": "weak_certificate", "old-revoked": "revoked"}.items():
+        assert (await refusal(TrustStore(cell).chain(authorities.cert(label), NOW))).code == code
+
+
+@pytest.mark.parametrize("servers", [("old-tsa", "tsa"), ("next", "old-tsa", "tsa")])
+async def test_stamps_of_an_unknown_root_are_passed_over(desk, authorities, monkeypatch, servers):
+    unsigned, expected, stamping = desk
+    monkeypatch.setattr(authorities, "stampers", cycle(servers))
+    signed = await authorities.signs(unsigned, "scribe")
+    (one,) = (await add_archive_timestamp(signed, expected, stamping, 0)).signatures
+    assert one.stamp_independent
+
+
+async def test_the_file_carries_the_lists_of_the_server_that_stamped_it(
+    desk, authorities, tmp_path, monkeypatch
+):
+    unsigned, expected, stamping = desk
+    monkeypatch.setattr(authorities, "stampers", iter(["tsa", "old-tsa", "old-tsa"]))
+    both = replace(expected, trust_dir=authorities.trusted(tmp_path / "cell", NOW, ISSUERS))
+    done = await add_archive_timestamp(
+        await authorities.signs(unsigned, "scribe"), both, stamping, 0
+    )
+    no_lists = replace(expected, trust_dir=authorities.trusted(tmp_path / "upper", None, ISSUERS))
+    assert (await validate_signatures(done.pdf, no_lists)).signatures == done.signatures
+    one_root = await refusal(validate_signatures(done.pdf, expected))
+    assert one_root.code == "no_stamp"
+    assert "chưa có chứng thư gốc của Gốc Cũ" in one_root.sentence
+
+
+async def test_a_bad_file_stops_only_what_depends_on_it(desk, authorities, own, tmp_path):
+    unsigned, expected, stamping = desk
+    expected = replace(expected, trust_dir=authorities.trusted(tmp_path))
+    (tmp_path / "ca.crl").write_text("<html>404</html>")
+    (tmp_path / "folder.cer").mkdir()
+    by_password = own.issue_personal_key(SCRIBE, NOW)
+    assert (await add_signature(unsigned, expected, replace(stamping, url=""), 0, by_password)).pdf
+    fault = await refusal(TrustStore(expected).chain(authorities.cert("revoked"), NOW))
+    assert fault.code == "no_list"
+    assert "CA Thử" in fault.sentence
+    assert "ca.crl, folder.cer" in fault.sentence
