@@ -106,7 +106,7 @@ def _picture(stream: Any, clip: Clip, shot: Shot, scale: int) -> Any:
     phase = clip.start % FRAME_MS
     size = cards.WIDTH * scale, cards.HEIGHT * scale
     return (
-        # `tpad` needs the frame rate, which `setpts` discards since ffmpeg 7.
+        # `tpad` needs the frame rate, which the `setpts` of ffmpeg 7 discards.
         stream.filter("tpad", stop=-1, stop_mode="clone")
         .setpts(f"PTS+{phase / 1000}/TB")
         .filter("fps", FPS, start_time=0)

@@ -52,13 +52,14 @@ async def test_frames_keep_their_time_and_the_last_one_stays(
     assert flashes(tmp_path / "part.mkv") == expected
 
 
-def test_the_last_frame_stays_with_the_filters_of_a_new_ffmpeg(tmp_path: Path) -> None:
-    assert av.library_versions["libavfilter"] >= (10,)  # ffmpeg 7
+def test_the_last_frame_stays_if_setpts_discards_the_frame_rate(tmp_path: Path) -> None:
+    """ffmpeg 7 always does. In PyAV's libraries it is the option `strip_fps`."""
     clip(tmp_path, {0: "black", 500: "white"})
     picture = render._picture(ffmpeg.input(CLIP.file), CLIP, shot(1000, 3000, CLIP), 1)
     arguments = picture.trim(end_frame=40).output("-").get_args()
     graph = arguments[arguments.index("-filter_complex") + 1].rpartition("[")[0]
     graph = graph.replace("[0]", f"movie={CLIP.file},")
+    graph = graph.replace("setpts=", "setpts=strip_fps=1:expr=")
     count = "import av, sys; print(len([*av.open(sys.argv[1], format='lavfi').decode()]))"
     command = [sys.executable, "-c", count, graph]
     assert subprocess.check_output(command, cwd=tmp_path, timeout=30) == b"40\n"
