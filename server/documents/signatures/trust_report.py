@@ -5,15 +5,15 @@ from dataclasses import dataclass
 from datetime import datetime
 from pathlib import Path
 
-from asn1crypto import crl, x509
-from cryptography.exceptions import InvalidSignature
+from asn1crypto import x509
+from cryptography.exceptions import InvalidSignature, UnsupportedAlgorithm
 from pyhanko_certvalidator.sig_validate import DefaultSignatureValidator
 
 from server.documents.signatures.messages import SignatureExpectations, SignatureFault
 from server.documents.signatures.revocation_fetch import NO_CACHE
 from server.documents.signatures.timestamps import TimestampClient, stamp_chain
 from server.documents.signatures.trust import TrustStore, is_sha1_authority, name_of
-from server.documents.signatures.trust_files import PARSE_ERRORS, read_trust_folder
+from server.documents.signatures.trust_files import PARSE_ERRORS, TrustItem, read_trust_folder
 
 TRIAL_STAMPS = 6  # to meet each of the servers behind one address
 
@@ -21,7 +21,7 @@ TRIAL_STAMPS = 6  # to meet each of the servers behind one address
 @dataclass(frozen=True, slots=True)
 class AuthorityReport:
     name: str
-    has_root: bool  # it is a root, or its issuer is in the folder
+    has_root: bool  # it is a root, or a certificate of the folder has signed it
     has_list: bool
     list_ends: datetime | None  # of its newest list; None also if that names no end
     sha1: bool  # its certificate is signed with SHA-1
@@ -36,7 +36,6 @@ class TrustReport:
 
 def inspect_trust_folder(path: Path, now: datetime) -> TrustReport:
     folder = read_trust_folder(path)
-    subjects = {one.subject.hashable for one in folder.certificates}
     authorities = []
     for one in {one.sha256: one for one in folder.certificates}.values():
         if not (one.ca or one.self_issued) or one.not_valid_after < now:
@@ -46,7 +45,7 @@ def inspect_trust_folder(path: Path, now: datetime) -> TrustReport:
         authorities.append(
             AuthorityReport(
                 name=name_of(one.subject),
-                has_root=one.issuer.hashable in subjects,
+                has_root=any(_is_signed_by(one, each) for each in folder.certificates),
                 has_list=bool(lists),
                 list_ends=max(filter(None, ends), default=None),
                 sha1=is_sha1_authority(one) and not one.self_issued,
@@ -75,15 +74,15 @@ async def try_timestamps(
     return sorted(roots), sorted(faults)
 
 
-def _is_signed_by(listed: crl.CertificateList, authority: x509.Certificate) -> bool:
+def _is_signed_by(item: TrustItem, authority: x509.Certificate) -> bool:
     """The name does not suffice: an authority keeps it when it changes its key."""
-    if listed.issuer != authority.subject:
+    if item.issuer != authority.subject:
         return False
-    signed, how = listed["tbs_cert_list"].dump(), listed["signature_algorithm"]
+    signed, how = item[0].dump(), item["signature_algorithm"]
     try:
         DefaultSignatureValidator().validate_signature(
-            listed.signature, signed, authority.public_key, how
+            item.signature, signed, authority.public_key, how
         )
-    except (InvalidSignature, NotImplementedError, *PARSE_ERRORS):
+    except (InvalidSignature, UnsupportedAlgorithm, NotImplementedError, *PARSE_ERRORS):
         return False
     return True

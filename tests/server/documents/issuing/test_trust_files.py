@@ -72,3 +72,7 @@ def test_check_names_each_file_list_and_root_that_needs_attention(
     assert not [line for line in fetching if "Chép danh sách" in line]
     assert re.match("✓ .*Gốc Thử", fetching[3])
     assert not (tmp_path / "cache").exists()
+
+    intact = (tmp_path / "ca.cer").read_bytes()
+    (tmp_path / "ca.cer").write_bytes(intact[:-1] + bytes([intact[-1] ^ 1]))
+    assert "tệp của CA Thử bị hỏng" in said()[1]
