@@ -4,9 +4,9 @@ from dataclasses import replace
 from io import BytesIO
 from itertools import cycle
 
-import pytest
 from pyhanko.pdf_utils.incremental_writer import IncrementalPdfFileWriter
 from pyhanko.sign.fields import MDPPerm
+from pyhanko.sign.signers import PdfSigner
 
 from server.documents.issuing.record import signature_findings
 from server.documents.issuing.signing import as_http_refusal
@@ -44,6 +44,25 @@ async def test_a_certifying_signature_is_followed_by_signatures_and_by_nothing_e
     assert (await refusal(validate_signatures(edited.getvalue(), expected))).code == "changed"
 
 
+async def test_only_the_first_signature_certifies_and_it_must_let_the_second_follow(
+    desk, authorities, monkeypatch
+):
+    unsigned, expected, stamping = desk
+    monkeypatch.setattr(PdfSigner, "_enforce_certification_constraints", lambda *_: None)
+    late = await authorities.signs(
+        await authorities.signs(unsigned, "scribe"), "chair", **CERTIFIES
+    )
+    fault = await refusal(add_archive_timestamp(late, expected, stamping, 1))
+    assert "không chọn chứng nhận" in as_http_refusal(fault).message
+    locked = await authorities.signs(
+        unsigned, "scribe", certify=True, docmdp_permissions=MDPPerm.NO_CHANGES
+    )
+    fault = await refusal(add_archive_timestamp(locked, expected, stamping, 0))
+    assert "chọn mức cho phép" in as_http_refusal(fault).message
+    both = await authorities.signs(locked, "chair")
+    assert (await refusal(validate_signatures(both, expected))).code == "changed"
+
+
 async def test_a_sha1_intermediate_counts_only_where_its_file_is_named_so(
     desk, authorities, tmp_path
 ):
@@ -79,10 +98,9 @@ async def test_a_sha1_intermediate_counts_only_where_its_file_is_named_so(
         assert (await refusal(TrustStore(cell).chain(authorities.cert(label), NOW))).code == code
 
 
-@pytest.mark.parametrize("servers", [("old-tsa", "tsa"), ("next", "old-tsa", "tsa")])
-async def test_stamps_of_an_unknown_root_are_passed_over(desk, authorities, monkeypatch, servers):
+async def test_stamps_of_an_unknown_root_are_passed_over(desk, authorities, monkeypatch):
     unsigned, expected, stamping = desk
-    monkeypatch.setattr(authorities, "stampers", cycle(servers))
+    monkeypatch.setattr(authorities, "stampers", cycle(["old-tsa", "next", "tsa"]))
     signed = await authorities.signs(unsigned, "scribe")
     (one,) = (await add_archive_timestamp(signed, expected, stamping, 0)).signatures
     assert one.stamp_independent

@@ -10,12 +10,15 @@ from pyhanko_certvalidator import ValidationContext
 from pyhanko_certvalidator.authority import AuthorityWithCert
 from pyhanko_certvalidator.fetchers.common_utils import format_ocsp_request
 
+from server.base.settings.signatures import SigningSettings
 from server.documents.issuing.offline_check import verify_signed_document
 from server.documents.issuing.record import Record, sha256_of, unsigned_file_fields
-from server.documents.signatures import revocation_fetch
+from server.documents.signatures import isolation, revocation_fetch
 from server.documents.signatures.revocation_data import RevocationData
 from server.documents.signatures.signing import add_archive_timestamp
+from server.documents.signatures.subprocess_main import task_of
 from server.documents.signatures.trust import TrustStore
+from signaling.shared.settings import SettingsReader
 from tests.authority import Authority
 from tests.server.documents.issuing.authorities import NOW, in_years, refusal
 from voting.signing import PrivateKey
@@ -47,6 +50,16 @@ def chain_of(authorities, expected, label: str = "chair"):
     return TrustStore(expected).chain(authorities.cert(label), expected.now)
 
 
+def test_fetching_is_off_until_it_is_turned_on(tmp_path):
+    def read(**env: str):
+        reader = SettingsReader(env, unreadable=str)
+        return SigningSettings.read(reader, tmp_path).revocation_cache, len(reader.problems)
+
+    assert read() == read(CHIBO_FETCH_REVOCATION="0") == (None, 0)
+    assert read(CHIBO_FETCH_REVOCATION="1") == (tmp_path / "revocation-cache", 0)
+    assert read(CHIBO_FETCH_REVOCATION="yes") == (None, 1)
+
+
 @pytest.mark.parametrize("down", ["crl", "ocsp"])
 async def test_what_was_fetched_is_embedded_so_that_verify_needs_no_network(
     desk, authorities, fetching, down, monkeypatch
@@ -73,6 +86,7 @@ async def test_what_was_fetched_is_embedded_so_that_verify_needs_no_network(
     sealed = record.signed_json(PrivateKey.generate()).encode()
     authorities.asked.clear()
     monkeypatch.setenv("CHIBO_FETCH_REVOCATION", "1")
+    monkeypatch.setattr(isolation, "_run", lambda task, *given: asyncio.run(task_of(task)(*given)))
     found = await asyncio.to_thread(
         verify_signed_document, sealed, done.pdf, in_years(5), fetching.trust_dir
     )

@@ -75,7 +75,8 @@ async def test_submitted_returned_corrected_signed_accepted_and_all_of_it_after_
     pair, authorities, tmp_path
 ):
     cell, committee = pair
-    authorities.trusted(cell.config.signing.trust_dir)
+    authorities.trusted(cell.config.signing.trust_dir, None)  # the cell fetches revocation data
+    object.__setattr__(cell.config.signing, "revocation_cache", tmp_path / "revocation-cache")
     officer, data = await committee.officer(), committee.config.data_dir
     await committee.stop()
     shutil.copytree(data, tmp_path / "backup")
