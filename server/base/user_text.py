@@ -1,44 +1,110 @@
-"""Normalisation of text that users enter, much of which is pasted from Word."""
+"""Normalisation of text that users enter, much of which is pasted from Word or Excel.
+
+The committee replays logged text through these functions. So whatever they return, in this
+release or an earlier one, must pass through them unchanged.
+"""
 
 import re
 import unicodedata
+from collections.abc import Callable, Iterator
+from itertools import groupby
 from typing import Annotated
 
-from pydantic import AfterValidator
+from pydantic import ValidatorFunctionWrapHandler, WrapValidator
 
 from server.base.names import normalized
+from server.base.symbol_fonts import BULLETS, SIGNS, UNREADABLE
 
-# A list's own mark, in the symbol fonts that Word takes it from.
-_SYMBOL_BULLET = re.compile(r"^\s*[\ue000-\uf8ff]\s*")
-# "2.", "3)", "II.", "a)" or a bullet before the words. A year, a decimal or an initial is none.
-_NUMBER = re.compile(
-    r"(?:\d{1,2}(?:\.\d{1,2})*[.)]|[IVX]{1,5}[.)](?!\s+\w\.)|[a-zđ]\)|[-–—•*+·▪])\s+(?=\S)"
+_WORD_HYPHENS = str.maketrans({"\x1e": "-", "\x1f": None})  # non-breaking, optional
+_SYMBOL_BULLET = re.compile(rf"^\s*[{BULLETS}](?!\d)")
+# Word's bullet of the second level. Before a single space, "o" is a word: aunt.
+_SECOND_BULLET = re.compile(r"^\s*o(?:\t(?!.*\t)|[ \xa0]{2})(?=\s*\S)")
+_BULLET = r"[-–—−•*+·▪■●○◦◆❖►➢➤]"
+_ROMAN = r"(?=[IVX])X{0,2}(?:IX|IV|V?I{0,3})"
+_ARABIC = r"\d{1,2}(?:\.\d{1,2})*"
+_LETTER = r"[^\W\d_]"
+# A year, a decimal, a date, a range, a signed number or an initial is no list mark.
+_LIST_MARK = re.compile(
+    rf"""(?:
+        {_ARABIC}(?:\.?\)|\.[/-]?)\s+                         # 2.  1.2.  3)  4./
+      | {_ARABIC}(?:\.?\)|\.[/-]?|\s?[/:–-])\s*(?={_LETTER}{{2}}|[“"ÝYỞ])  # 3.Đảng  2/ Thông
+      | \d{{1,2}}/\s+(?=\d+\s+{_LETTER})(?!\d{{1,2}}\s+năm)   # 2/ 30 hộ
+      | (?:{_ROMAN}\.|(?:{_ROMAN}|[A-EĐ])(?:[)/]|\s?[–-]))\s+(?!\w\.)  # IV.  IV-  B)
+      | {_ROMAN}[.)/–-](?={_LETTER}{{2}})(?<![VX][.–-])       # II.Đảng
+      | [a-zđ](?:\)|[./]\s)\s*                                # b)  c.
+      | \((?:\d{{1,2}}|[a-zđ])\)\s*                           # (1)
+      | {_BULLET}(?:\s+|(?={_LETTER}))
+    )(?=\S)""",
+    re.VERBOSE,
+)
+_MARK_BEFORE_TAB = re.compile(
+    rf"(?:{_ARABIC}[.)/]|\d\.\d|[IVX]+[.)/-]|[a-zđA-ZĐ][.)/]|\(\w{{1,2}}\)|[^\w\s]|.*:) *"
 )
 _BLANK_LINES = re.compile(r"\n{3,}")
 
 
 def one_line(text: str) -> str:
     """Composed Unicode, single spaces, no control characters, and nothing hidden within a word:
-    a soft hyphen would part it wherever it is shown."""
-    plain = "".join(_visible_char(char) for char in text)
-    return " ".join(normalized("NFC", plain).split())
+    a soft hyphen would part it wherever it is shown. Cells of a table's row stay apart."""
+    lines = _lines(text)
+    if sum(line.count("\t") for line in lines) > 1:
+        return _plain(" ".join(_with_cells(lines)))
+    return _plain(" ".join(lines))
 
 
 def paragraphs(text: str) -> str:
-    """Applies `one_line` to each line and keeps the line breaks."""
-    lines = [one_line(_SYMBOL_BULLET.sub("- ", line)) for line in text.splitlines()]
-    return _BLANK_LINES.sub("\n\n", "\n".join(lines)).strip()
+    """As `one_line`, but keeps the line breaks."""
+    return _BLANK_LINES.sub("\n\n", "\n".join(_with_cells(_lines(text)))).strip()
 
 
 def without_number(title: str) -> str:
-    """A heading without the number it had where it was copied: ours is put before it."""
-    return _NUMBER.sub("", title, count=1) if _NUMBER.match(title) else title
+    """A heading without the marks that it had in the list it came from: ours are put around it."""
+    if mark := _LIST_MARK.match(title):
+        title = title[mark.end() :]
+    return re.sub(r"(?<=[^\s;,]) ?[;,]$", "", title)
+
+
+def _lines(text: str) -> list[str]:
+    lines = text.translate(_WORD_HYPHENS).splitlines()
+    return [_SECOND_BULLET.sub("+ ", _SYMBOL_BULLET.sub("- ", line)) for line in lines]
+
+
+def _with_cells(lines: list[str]) -> Iterator[str]:
+    """Tabs become bars in neighbouring lines with as many tabs, if one of them is surely a row."""
+    for _, group in groupby(lines, lambda line: line.count("\t")):
+        rows = [line.split("\t") for line in group]
+        separator = " | " if any(map(_is_row, rows)) else " "
+        yield from (_plain(separator.join(cells)) for cells in rows)
+
+
+def _is_row(cells: list[str]) -> bool:
+    """Tabs also indent a line, and follow a list mark or a label."""
+    filled = [cell.strip() for cell in cells if cell.strip()]
+    return len(filled) > 2 or (len(filled) == 2 and not _MARK_BEFORE_TAB.fullmatch(filled[0]))
+
+
+def _plain(text: str) -> str:
+    return " ".join(normalized("NFC", "".join(map(_visible_char, text))).split())
 
 
 def _visible_char(char: str) -> str:
     category = unicodedata.category(char)
-    return "" if category == "Cf" else " " if category[0] == "C" else char
+    if category in ("Co", "Cs") or ord(char) & 0xFFFE == 0xFFFE:  # the last: not allowed in XML
+        return SIGNS.get(char, UNREADABLE)
+    # A character that this Python does not know yet, such as a new emoji, stays.
+    return "" if category == "Cf" else " " if category == "Cc" else char
 
 
-OneLine = Annotated[str, AfterValidator(one_line)]
-Paragraphs = Annotated[str, AfterValidator(paragraphs)]
+def _validator(tidy: Callable[[str], str]) -> WrapValidator:
+    def validate(value: object, check: ValidatorFunctionWrapHandler) -> str:
+        typed = check(value)
+        text = tidy(typed)
+        if len(text) > len(typed):
+            check(text)  # a replay would refuse logged text that is longer than the field allows
+        return text
+
+    return WrapValidator(validate)
+
+
+OneLine = Annotated[str, _validator(one_line)]
+Paragraphs = Annotated[str, _validator(paragraphs)]

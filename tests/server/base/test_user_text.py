@@ -15,7 +15,7 @@ TIDY = "Thông qua nghị quyết:\n- Làm đường nước sạch;\n- Góp cô
 
 def test_nothing_hidden_parts_a_word() -> None:
     assert one_line("Nghị quy\u00adết\u00a0số\t12\n\ufeff") == "Nghị quyết số 12"
-    assert one_line(PASTED) == "Thông qua nghị quyết: Làm đường nước sạch; - Góp công."
+    assert one_line(PASTED) == "Thông qua nghị quyết: - Làm đường nước sạch; - Góp công."
 
 
 def test_lines_stay_where_they_mean_something() -> None:
@@ -32,6 +32,15 @@ def test_lines_stay_where_they_mean_something() -> None:
         ("b) Nước sạch", "Nước sạch"),
         ("• Nước sạch", "Nước sạch"),
         ("1.2. Nước sạch", "Nước sạch"),
+        ("2/ Thông tin", "Thông tin"),
+        ("3.Đảng phí", "Đảng phí"),
+        ("IV- Thông qua;", "Thông qua"),
+        ("II.Đảng phí", "Đảng phí"),
+        ("4 - Ý kiến", "Ý kiến"),
+        ("(5) Bế mạc", "Bế mạc"),
+        ("c. Bế mạc", "Bế mạc"),
+        ("-Bế mạc", "Bế mạc"),
+        ("2. 30 hộ nghèo", "30 hộ nghèo"),
         ("2026, năm của bản", "2026, năm của bản"),
         ("12.5 triệu đồng cho đường", "12.5 triệu đồng cho đường"),
         ("3 việc tháng tới", "3 việc tháng tới"),
@@ -42,6 +51,56 @@ def test_lines_stay_where_they_mean_something() -> None:
 )
 def test_a_heading_leaves_the_number_it_had(pasted: str, kept: str) -> None:
     assert without_number(pasted) == kept
+
+
+@pytest.mark.parametrize(
+    "title",
+    [
+        "3.5 tấn thóc",
+        "2/9 ở bản",
+        "2-3 hộ",
+        "1 - 2 hộ",
+        "-5% hộ nghèo",
+        "V/v thu quỹ",
+        "X-quang",
+        "5S ở trường",
+        "20/11: thăm trường",
+        "3-D",
+        "V.Lênin",
+        "✓ Đã xong",
+        "A. Lăng Nhơn báo cáo",
+    ],
+)
+def test_a_number_or_an_initial_is_no_list_mark(title: str) -> None:
+    assert without_number(title) == title
+
+
+@pytest.mark.parametrize(
+    ("pasted", "kept"),
+    [
+        ("giảm \uf0b3 2%, \uf0b1 5%, 25\uf0b0C \uf0e0 xong", "giảm ≥ 2%, ± 5%, 25°C → xong"),
+        ("\uf0a3 3 hộ\n\uf02d5 độ", "≤ 3 hộ\n−5 độ"),
+        ("\uf0fc\tMương\n\uf0fb\tCầu", "✓ Mương\n✗ Cầu"),
+        ("xã \uf0ab bản \ue123", "xã \ufffd bản \ufffd"),  # ↔ or ★; no known font
+        ("2025\x1e2030 \U0001fae9", "2025-2030 \U0001fae9"),
+        ("Hộ\tNộp\tNợ\nAn\t\t200\nBan\t200\t", "Hộ | Nộp | Nợ\nAn | | 200\nBan | 200 |"),
+        ("\tNộp\tNợ\nAn\t\t\n\t\t5", "| Nộp | Nợ\nAn | |\n| | 5"),
+        ("1.\tMương\n\tThụt vào\nHạn:\t\tmai", "1. Mương\nThụt vào\nHạn: mai"),
+        ("\uf0b7\tMương\no\tĐoạn 1\no   Đoạn 2\no Lan", "- Mương\n+ Đoạn 1\n+ Đoạn 2\no Lan"),
+    ],
+)
+def test_pasted_signs_cells_and_bullets_keep_their_meaning(pasted: str, kept: str) -> None:
+    assert paragraphs(pasted) == kept
+    assert paragraphs(kept) == kept  # as the committee replays it
+
+
+def test_a_row_pasted_into_one_line_keeps_its_cells() -> None:
+    assert one_line("An\t\t200") == "An | | 200"
+
+
+def test_text_that_grows_past_the_limit_is_refused_before_it_is_logged() -> None:
+    with pytest.raises(ValidationError, match="string_too_long"):
+        Conclude(command_id="12345678", text="1\t" * 1500)
 
 
 def test_what_a_session_is_told_is_tidy_too() -> None:
