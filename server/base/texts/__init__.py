@@ -30,11 +30,21 @@ def say(code: str, /, **params: Any) -> str:
     try:
         text = template(code)
         for name, value in params.items():
-            if isinstance(value, str) and value.endswith(_STOPS):
+            if isinstance(value, str) and has_stop(value):
                 text = text.replace(f"{{{name}}}.", f"{{{name}}}")
         return text.format(**params)
     except (KeyError, IndexError) as error:
         raise UnknownText(f"{code}: {error}") from None
+
+
+def has_stop(words: str) -> bool:
+    """Whether a full stop after these words would be a second stop.
+
+    Typed punctuation is never replaced: verifiers look for the logged words in the documents.
+    """
+    if wording_before(2):
+        return words.endswith(_STOPS)
+    return words.endswith((";", ":", ",", "|")) or words.rstrip('”"').endswith(_STOPS)
 
 
 @contextmanager

@@ -46,6 +46,7 @@ from server.session.minutes.minutes import (
 )
 from server.session.minutes.numbers import format_document_number
 from server.session.minutes.paper_ballots import paper_table
+from server.session.minutes.titles import within_sentence
 from voting.decision import DecisionKind
 
 # The upper committee decides on these; the cell's vote asks it to.
@@ -175,7 +176,7 @@ def _subject(course: SessionHistory, name: str) -> str:
     if kind_of(name) == "decision":
         vote = decisions(course.ended)[name]
         about = next(item.title for item in course.ended.items if vote in item.votes)
-    return text(f"{kind_of(name)}.subject", title=quoted(about[:1].lower() + about[1:]))
+    return text(f"{kind_of(name)}.subject", title=quoted(within_sentence(about)))
 
 
 def _recipients(written: str) -> tuple[str, ...]:

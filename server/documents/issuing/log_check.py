@@ -152,7 +152,9 @@ def _check_wording(
         return _finding("ok", "drafted", *_added_text_notes(record, course))
     # Another version may word the rest otherwise; what was voted, every version quotes.
     for vote in course.ended.votes if kind_of(record.name) in ("resolution", "decision") else ():
-        if lacks_words(document, printed, vote.text):
+        with in_wording(own):
+            lacking = lacks_words(document, printed, vote.text)
+        if lacking:
             return Finding("broken", say("issuing.found.not_voted", words=quoted(vote.text)))
     return _finding("unchecked", "not_drafted", say("issuing.found.from", words=quoted(passage)))
 

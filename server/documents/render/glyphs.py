@@ -1,5 +1,6 @@
-"""Replaces characters that the documents' font lacks, so that any input renders."""
+"""What the documents' fonts can print, and what stands in for the rest."""
 
+import re
 import unicodedata
 from functools import cache
 from pathlib import Path
@@ -7,18 +8,29 @@ from typing import Any
 
 from fontTools.ttLib import TTFont
 
+from server.base.texts import wording_before
+
 FONTS = Path(__file__).parent / "fonts"
+TEXT_FACES = ("Tinos", "Tinos-Bold", "Tinos-Italic")
+SYMBOL_FACE = "ChiboSymbols"
 UNKNOWN = "□"
-# Bullets and arrows as Word pastes them: Wingdings and Symbol, in no alphabet.
+MAX_MARKS = 2  # on one composed letter; more would reach into the next line
+MARK_GAP = 0.04  # em, between a mark and what it stands on
+MARKED_LETTER = re.compile(r"[^\s\u0300-\u036f][\u0300-\u036f]+")
+# Coloured pictures of chat programs, and the signs of the same meaning that the fonts have.
+EQUIVALENTS = dict(zip("✅❌❎➕➖➗❗❕❓❔⭐⭕⬜⬛", "✔✘☒+−÷!!??★○☐■", strict=True))
+# Of Tinos: Latin, Greek, Cyrillic, punctuation and signs. Not Hebrew, which runs from the right.
+_BLOCKS = ((0x20, 0x52F), (0x1D00, 0x1DBF), (0x1E00, 0x2C7F), (0xA720, 0xA7FF), (0xFFFD, 0xFFFD))
+_NO_INK = re.compile(r"[\ufe00-\ufe0f\u20e3\u034f\U0001f3fb-\U0001f3ff]")  # variants, skin tones
 _BULLETS = dict.fromkeys("\uf0b7\uf0a7\uf0d8\uf0a8\uf076\uf02d", "•")
-_PASTED = str.maketrans(_BULLETS | {"\uf0e0": "→"})
+_PASTED_BEFORE_WORDING_2 = str.maketrans(_BULLETS | {"\uf0e0": "→"})
 
 
 def printable(value: Any) -> Any:
-    """The same data, whose texts have a □ for each letter or picture that the face lacks."""
+    """The same data, whose texts have a □ for each letter or picture that the fonts lack."""
     match value:
         case str():
-            return _text(value)
+            return _text_before_wording_2(value) if wording_before(2) else _text(value)
         case dict():
             return {key: printable(one) for key, one in value.items()}
         case list() | tuple():
@@ -27,22 +39,105 @@ def printable(value: Any) -> Any:
             return value
 
 
+def font_file(face: str) -> Path:
+    return FONTS / (f"{face}.ttf" if "-" in face else f"{face}-Regular.ttf")
+
+
 @cache
-def _supported_codepoints() -> frozenset[int]:
-    """What every cut of the face has."""
-    cuts = [frozenset(TTFont(path, lazy=True).getBestCmap()) for path in FONTS.glob("*.ttf")]
-    return frozenset.intersection(*cuts) | {ord("\n"), ord("\t")}
+def printable_characters() -> frozenset[str]:
+    """The characters that are printed as themselves. `is_mark` ones need a letter before them."""
+    return frozenset(
+        char
+        for char in _in_text_faces() | set(map(chr, _font(SYMBOL_FACE).getBestCmap()))
+        if char not in _in_text_faces() or any(a <= ord(char) <= b for a, b in _BLOCKS)
+        if unicodedata.category(char)[0] not in "CM" or is_mark(char)
+        if unicodedata.is_normalized("NFC", char) and not _NO_INK.match(char)
+    )
+
+
+def is_mark(char: str) -> bool:
+    return len(char) == 1 and "\u0300" <= char <= "\u036f"
+
+
+def mark_offsets(face: str, letter: str) -> list[tuple[float, float]]:
+    """For each mark of a letter such as ô̆, its origin right of and above the letter's, in em.
+
+    The marks are set one by one. If the typesetter placed them, the PDF would give the whole
+    letter as the text of each of its glyphs, and the text could not be compared with the page.
+    """
+    left, bottom, right, top = _bounds(face, letter[0])
+    offsets = []
+    for mark in letter[1:]:
+        mark_left, mark_bottom, mark_right, mark_top = _bounds(face, mark)
+        up = 0.0
+        if unicodedata.combining(mark) >= 230:  # above
+            up = top + MARK_GAP - mark_bottom
+        elif mark_top < 0:
+            up = min(bottom, 0) - MARK_GAP - mark_top
+        top, bottom = max(top, mark_top + up), min(bottom, mark_bottom + up)
+        offsets.append(((left + right - mark_left - mark_right) / 2, up))
+    return offsets
+
+
+@cache
+def _font(face: str) -> Any:
+    font = TTFont(font_file(face), lazy=True)
+    font.getBestCmap()  # parsed before other threads get the font
+    return font
+
+
+@cache
+def _bounds(face: str, char: str) -> tuple[float, float, float, float]:
+    """Left, bottom, right and top of the ink, in em."""
+    glyphs, em = _outlines(face)
+    glyph = glyphs[_font(face).getBestCmap()[ord(char)]]
+    left, bottom, right, top = (
+        getattr(glyph, side, 0) / em for side in ("xMin", "yMin", "xMax", "yMax")
+    )
+    return left, bottom, right, top
+
+
+@cache
+def _outlines(face: str) -> tuple[Any, int]:
+    font = TTFont(font_file(face), lazy=True)
+    return font["glyf"], font["head"].unitsPerEm
+
+
+@cache
+def _in_text_faces() -> frozenset[str]:
+    cuts = [frozenset(map(chr, _font(face).getBestCmap())) for face in TEXT_FACES]
+    return frozenset.intersection(*cuts) | {"\n", "\t"}
 
 
 def _text(text: str) -> str:
-    known = _supported_codepoints()
-    if all(ord(letter) in known for letter in text):
+    known, room = printable_characters(), 0  # for marks on the last letter
+    printed: list[str] = []
+    for typed in unicodedata.normalize("NFC", _NO_INK.sub("", text)):
+        char, category = EQUIVALENTS.get(typed, typed), unicodedata.category(typed)
+        if char.isspace():
+            printed.append(char if char in "\n\xa0" else " ")
+            room = 0
+        elif category[0] == "M":
+            if room and char in known:
+                printed.append(char)
+                room -= 1
+            elif printed[-1:] != [UNKNOWN]:  # one box for a letter with its marks
+                printed.append(UNKNOWN)
+                room = 0
+        elif category not in ("Cc", "Cf"):
+            printed.append(char if char in known else UNKNOWN)
+            room = MAX_MARKS if char in known and category[0] == "L" else 0
+    return "".join(printed)
+
+
+def _text_before_wording_2(text: str) -> str:
+    """Tinos alone, and marks that it lacks are left out."""
+    known = _in_text_faces()
+    if known.issuperset(text):
         return text
-    text = unicodedata.normalize("NFC", text.translate(_PASTED))
-    return "".join(letter if ord(letter) in known else _instead(letter) for letter in text)
-
-
-def _instead(letter: str) -> str:
-    # Marks and joiners change the letter before them, which is there already.
-    invisible = unicodedata.category(letter) in ("Cc", "Cf", "Mn", "Me")
-    return "" if invisible else UNKNOWN
+    text = unicodedata.normalize("NFC", text.translate(_PASTED_BEFORE_WORDING_2))
+    return "".join(
+        char if char in known else UNKNOWN
+        for char in text
+        if char in known or unicodedata.category(char) not in ("Cc", "Cf", "Mn", "Me")
+    )

@@ -5,7 +5,7 @@ All text in it is escaped.
 
 from html import escape
 
-from server.base.texts import say
+from server.base.texts import say, wording_before
 from server.session.minutes.document import Block, Document, Heading, Paragraph, Signature, Table
 
 STYLE = """
@@ -22,6 +22,7 @@ th,td{border:1px solid;padding:.3em .4em;text-align:left;vertical-align:top}
 .signatures .name{margin-top:4em;font-weight:bold}.recipients{text-align:left;font-size:.9rem}
 footer{margin-top:3em;font-size:.8rem;color:#444}
 """
+WRAP_LONG_RUNS = "body{overflow-wrap:break-word}td,header,.signatures{overflow-wrap:anywhere}\n"
 
 
 def render_html(document: Document) -> bytes:
@@ -36,10 +37,11 @@ def render_html(document: Document) -> bytes:
         "</header>"
     )
     addressee = f"<p>{escape(document.addressee)}</p>" if document.addressee else ""
+    style = STYLE if wording_before(2) else STYLE + WRAP_LONG_RUNS
     page = (
         f'<!doctype html>\n<html lang="vi">\n<head>\n<meta charset="utf-8">\n'
         f'<meta name="viewport" content="width=device-width">\n<title>{title}</title>\n'
-        f"<style>{STYLE}</style>\n</head>\n<body>\n{head}\n"
+        f"<style>{style}</style>\n</head>\n<body>\n{head}\n"
         f"<h1>{escape(document.title)}</h1>\n"
         f'<p class="subject">{escape(document.subject)}</p>\n<div class="body">\n{addressee}\n'
         + "\n".join(map(_block, document.blocks))

@@ -1,4 +1,5 @@
 // Every document on A4; margins and sizes after 05-HD/VPTW. All text comes as data.
+#import "fit.typ": faces, fit
 #let doc = json(bytes(sys.inputs.document))
 #set document(title: doc.title + " " + doc.subject)
 #set page(
@@ -7,36 +8,38 @@
   header: context if counter(page).get().first() > 1 {
     align(center, text(size: 13pt, counter(page).display()))
   },
-  footer: align(center, text(size: 8pt, fill: luma(70), doc.footer)),
+  footer: align(center, text(size: 8pt, fill: luma(70), fit(doc.footer, 165mm))),
 )
-#set text(font: "Tinos", size: 14pt, lang: "vi", hyphenate: false, fallback: false)
+#set text(font: faces, size: 14pt, lang: "vi", hyphenate: false, fallback: false)
 #set par(justify: true, leading: 0.62em, spacing: 0.75em)
-#let lines(words) = words.split("\n").join(linebreak())
+#let lines(words, width: 155mm) = words.split("\n").map(line => fit(line, width)).join(linebreak())
+#let column(words) = fit(words, 73mm)
 #let left-margin = 10mm
 #let sign(signature) = align(center, {
   set par(justify: false)
   for line in signature.lines {
-    text(weight: "bold", line)
+    text(weight: "bold", column(line))
     linebreak()
   }
   v(20mm)
-  text(weight: "bold", signature.name)
+  text(weight: "bold", column(signature.name))
 })
 #let block-table(found) = {
   set text(size: 11pt)
   set par(justify: false, leading: 0.5em)
+  let widths = found.weights.map(weight => 165mm * weight / found.weights.sum() - 2mm)
   table(
     columns: found.weights.map(weight => weight * 1fr),
     stroke: 0.5pt,
     inset: (x: 1.5mm, y: 1.8mm),
-    table.header(..found.head.map(cell => text(weight: "bold", cell))),
-    ..found.rows.flatten().map(lines),
+    table.header(..found.head.zip(widths).map(((cell, width)) => text(weight: "bold", fit(cell, width)))),
+    ..found.rows.map(row => row.zip(widths).map(((cell, width)) => lines(cell, width: width))).flatten(),
   )
 }
 #let shown(part) = {
   if part.type == "table" { return block-table(part) }
   par(first-line-indent: (amount: left-margin, all: true), {
-    if part.type == "heading" { text(weight: "bold", part.text) } else {
+    if part.type == "heading" { text(weight: "bold", fit(part.text, 155mm)) } else {
       for run in part.runs {
         if run.bold { text(weight: "bold", lines(run.text)) } else { lines(run.text) }
       }
@@ -49,9 +52,9 @@
   column-gutter: 6mm,
   align(center, {
     set par(justify: false)
-    text(size: 13pt, doc.superior)
+    text(size: 13pt, column(doc.superior))
     linebreak()
-    text(size: 13pt, weight: "bold", doc.issuer)
+    text(size: 13pt, weight: "bold", column(doc.issuer))
     linebreak()
     text(size: 13pt)[\*]
     linebreak()
@@ -62,7 +65,7 @@
     box(stroke: (bottom: 0.7pt), outset: (bottom: 3pt), text(size: 14pt, weight: "bold", doc.party))
     if doc.place_date != "" {
       v(2mm, weak: false)
-      text(style: "italic", doc.place_date)
+      text(style: "italic", column(doc.place_date))
     }
   }),
 )
@@ -71,7 +74,7 @@
   set par(justify: false)
   text(size: 16pt, weight: "bold", doc.title)
   linebreak()
-  text(weight: "bold", doc.subject)
+  text(weight: "bold", fit(doc.subject, 165mm))
   if doc.place_date != "" {
     linebreak()
     text[\-\-\-\-\-]
@@ -79,7 +82,7 @@
 })
 #v(3mm)
 #if doc.addressee != "" {
-  align(center, text(style: "italic", doc.addressee))
+  align(center, text(style: "italic", fit(doc.addressee, 165mm)))
   v(2mm)
 }
 // What is sealed keeps its bytes, for the committee makes it anew and compares.
@@ -87,7 +90,7 @@
 #for part in doc.blocks.slice(0, -1) {
   if part.type == "heading" and doc.kind == "decision" {
     set par(justify: false)
-    block(sticky: true, width: 100%, spacing: 1.2em, align(center, text(weight: "bold", part.text)))
+    block(sticky: true, width: 100%, spacing: 1.2em, align(center, text(weight: "bold", fit(part.text, 165mm))))
   } else if part.type == "heading" and not sealed { block(sticky: true, shown(part)) } else { shown(part) }
 }
 // The last paragraph stays with the signatures: a page of signatures alone proves nothing.
@@ -101,7 +104,7 @@
       set text(size: 12pt)
       set par(justify: false)
       underline(text(weight: "bold", style: "italic", doc.recipients.first()))
-      for line in doc.recipients.slice(1) { linebreak(); line }
+      for line in doc.recipients.slice(1) { linebreak(); column(line) }
     } else if doc.left != none { sign(doc.left) },
     sign(doc.right),
   )

@@ -1,5 +1,6 @@
 """Renders a document as PDF/A with typst and the bundled fonts."""
 
+import json
 from dataclasses import asdict
 from datetime import datetime
 from functools import cache
@@ -8,8 +9,15 @@ from pathlib import Path
 import pypdfium2
 import typst
 
-from server.base.texts import say
-from server.documents.render.glyphs import FONTS, UNKNOWN, printable
+from server.base.texts import say, wording_before
+from server.documents.render.glyphs import (
+    FONTS,
+    MARKED_LETTER,
+    TEXT_FACES,
+    UNKNOWN,
+    mark_offsets,
+    printable,
+)
 from server.session.minutes.document import Block, Document, Heading, Paragraph, Table
 from voting.signing import canonical_bytes
 
@@ -36,15 +44,26 @@ def footer_of(document: Document) -> str:
 
 def typeset(source: bytes, data: object, at: datetime) -> bytes:
     """`source` is ours and reads `data` as JSON: people's words are never markup."""
+    words = canonical_bytes(data).decode()
     compiler = typst.Compiler(input=source, root=HERE, font_paths=_fonts())
     made = compiler.compile(
         format="pdf",
-        sys_inputs={"document": canonical_bytes(data).decode()},
+        sys_inputs={"document": words, "fitting": json.dumps(_fitting(words))},
         pdf_standards="a-2b",  # PDF/A-2b: what an archive can still open
         timestamp=int(at.timestamp()),
     )
     assert isinstance(made, bytes)
     return made
+
+
+def _fitting(words: str) -> dict[str, object] | None:
+    """What fit.typ needs. Documents of earlier wordings keep their bytes, and are not fitted."""
+    if wording_before(2):
+        return None
+    return {
+        letter: {face: mark_offsets(face, letter) for face in TEXT_FACES}
+        for letter in MARKED_LETTER.findall(words)
+    }
 
 
 def page_count(data: bytes) -> int:

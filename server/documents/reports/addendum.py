@@ -23,6 +23,7 @@ from server.session.minutes.document import (
 )
 from server.session.minutes.facts import SessionFacts
 from server.session.minutes.minutes import comrade, footer, group_hex_digits, sentence
+from server.session.minutes.titles import within_sentence
 
 
 @dataclass(frozen=True, slots=True)
@@ -62,7 +63,7 @@ def addendum_document(facts: SessionFacts, made: Sequence[CorrectionFacts]) -> D
         number=text("number", version=last.version),
         place_date=place_date(facts.committee, last.at),
         title=text("title"),
-        subject=text("subject", title=facts.title[:1].lower() + facts.title[1:]),
+        subject=text("subject", title=within_sentence(facts.title)),
         addressee=say("reports.report.to", committee=facts.committee),
         blocks=tuple(_blocks(facts, made)),
         left=Signature((text("writer"),), last.by),

@@ -37,6 +37,7 @@ from server.session.minutes.minutes import (
 )
 from server.session.minutes.numbers import format_document_number
 from server.session.minutes.paper_ballots import paper_outcome, paper_table, slip_count_paragraph
+from server.session.minutes.titles import within_sentence
 from voting.kinds import ONE_ROOM
 
 WEIGHTS = (2, 9, 3, 3, 3, 3, 2, 4)
@@ -59,7 +60,7 @@ def report_document(facts: SessionFacts) -> Document:
         number=format_document_number("report", facts.numbers),
         place_date=place_date(facts.committee, facts.ended_at),
         title=text("title"),
-        subject=text("subject", title=facts.title[:1].lower() + facts.title[1:]),
+        subject=text("subject", title=within_sentence(facts.title)),
         addressee=text("to", committee=facts.committee),
         blocks=tuple(_blocks(facts)),
         left=None,

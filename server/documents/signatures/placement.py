@@ -12,11 +12,13 @@ Box = tuple[float, float, float, float]  # left, bottom, right, top; points from
 WIDTH, HEIGHT, GAP = 190, 46, 8
 MIDDLE = 319  # between the two columns of signatures in reports/page.typ
 _MARK = f"""
+#import "fit.typ": faces, fit
 #set page(width: {WIDTH}pt, height: {HEIGHT}pt, margin: 1pt, fill: none)
-#set text(font: "Tinos", size: 9pt, lang: "vi", fill: rgb("123c8c"), fallback: false)
+#set text(font: faces, size: 9pt, lang: "vi", fill: rgb("123c8c"), fallback: false)
 #set par(leading: 0.45em)
 #rect(width: 100%, height: 100%, radius: 3pt, stroke: 0.6pt + rgb("123c8c"),
-  align(center + horizon, json(bytes(sys.inputs.document)).join(linebreak())))
+  align(center + horizon,
+    json(bytes(sys.inputs.document)).map(line => fit(line, 175pt)).join(linebreak())))
 """
 
 

@@ -6,26 +6,34 @@ position in our own font, and the page must match that rendering.
 """
 
 import ctypes
+import math
 import unicodedata
 from collections.abc import Iterator
 from dataclasses import dataclass
 from itertools import groupby, pairwise
-from pathlib import Path
 from typing import Any
 
 import pypdfium2
 from pypdfium2 import raw
 
+from server.documents.render.glyphs import (
+    SYMBOL_FACE,
+    TEXT_FACES,
+    font_file,
+    is_mark,
+    mark_offsets,
+    printable_characters,
+)
 from server.documents.signatures.messages import SignatureFault, TextSpan, VisibleText
 from server.documents.signatures.placement import Box
 
-FONTS = Path(__file__).parents[1] / "render/fonts"
 MAX_PAGES, LONGEST_SIDE = 200, 1200  # A3 has 1191 points
 SMALLEST, LARGEST, THICKEST_RULE = 7, 24, 2.5  # points; pdfium doubles the width of a stroke
 SCALE = 3  # pixels a point: the dot under a letter has several
 # Shades of 255: where one picture is darker than the first of a pair, the other must be darker
 # than the second, within a pixel.
 FADED, ADDED = (60, 170), (235, 255)
+NEIGHBOURS = 4  # runs before a mark among which its letter is looked for
 _LIGATURES = {"fi": "\ufb01", "fl": "\ufb02"}
 
 
@@ -36,6 +44,7 @@ class Letter:
     y: float
     left: float
     right: float
+    marks: str = ""  # set on their own, above or below it
 
 
 @dataclass(frozen=True, slots=True)
@@ -49,7 +58,8 @@ class Run:
     def stretch(self, boxes: list[Box]) -> TextSpan:
         left, right, y = self.letters[0].left, self.letters[-1].right, self.letters[0].y
         covered = any(_meet(box, (left, y, right, y + self.size)) for box in boxes)
-        return TextSpan("".join(one.text for one in self.letters), left, right, y, covered)
+        text = "".join(one.text + one.marks for one in self.letters)
+        return TextSpan(text, left, right, y, covered)
 
 
 def extract_visible_text(pdf: bytes, bare: bool = False) -> VisibleText:
@@ -58,8 +68,7 @@ def extract_visible_text(pdf: bytes, bare: bool = False) -> VisibleText:
         if len(document) > MAX_PAGES or (bare and raw.FPDF_GetFormType(document)):
             raise SignatureFault("unreadable")
         faces = {
-            path.stem.removesuffix("-Regular"): _face(copy, path.read_bytes())
-            for path in FONTS.glob("*.ttf")
+            name: _face(copy, font_file(name).read_bytes()) for name in (*TEXT_FACES, SYMBOL_FACE)
         }
         try:
             return tuple(_page(document, n, copy, faces) for n in range(len(document)))
@@ -80,7 +89,7 @@ def _page(document: Any, index: int, copy: Any, faces: dict[str, Any]) -> tuple[
     if not legible or max(width, height) > LONGEST_SIDE:
         raise disguised
     boxes = list(_annotated(page))
-    stretches = tuple(one.stretch(boxes) for one in runs)
+    stretches = tuple(one.stretch(boxes) for one in _with_marks_attached(runs))
     for path in page.get_objects([raw.FPDF_PAGEOBJ_PATH], max_depth=1):
         if _is_rule(path, stretches):
             raw.FPDFPageObj_SetIsActive(path, False)
@@ -113,6 +122,31 @@ def _runs(page: Any) -> Iterator[Run]:
         raw.FPDFText_GetFontInfo(text, n, name, len(name), None)
         face = name.value.decode("latin-1").rpartition("+")[2].removesuffix("-Regular")
         yield Run(face, raw.FPDFText_GetFontSize(text, n), letters)
+
+
+def _with_marks_attached(runs: list[Run]) -> list[Run]:
+    """Without the runs that are one mark on a letter; that letter gets the mark."""
+    kept: list[Run] = []
+    for run in runs:
+        if not any(_attach(run, base) for base in reversed(kept[-NEIGHBOURS:])):
+            kept.append(run)
+    return kept
+
+
+def _attach(run: Run, base: Run) -> bool:
+    """Only exactly where we set it: elsewhere a mark could hide in the ink of a letter."""
+    mark, letter = run.letters[0], base.letters[-1]
+    if len(run.letters) > 1 or not is_mark(mark.text) or run.face not in TEXT_FACES:
+        return False
+    whole = letter.text + letter.marks + mark.text
+    same_font = (run.face, run.size) == (base.face, base.size)
+    if not same_font or not whole[0].isalpha() or not printable_characters().issuperset(whole):
+        return False
+    right, up = mark_offsets(run.face, whole)[-1]
+    if math.dist((mark.x, mark.y), (letter.x + right * run.size, letter.y + up * run.size)) > 0.1:
+        return False
+    letter.marks += mark.text
+    return True
 
 
 def _legible(run: Run, width: float, height: float) -> bool:

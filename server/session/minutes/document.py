@@ -7,7 +7,7 @@ import re
 from dataclasses import dataclass
 from datetime import datetime
 
-from server.base.texts import say, wording_before
+from server.base.texts import has_stop, say, wording_before
 from server.base.times import VIETNAM
 
 # Where a document is dated: the commune whose body the cell reports to, if its name tells one.
@@ -75,7 +75,7 @@ def paragraph(text: str, lead: str = "") -> Paragraph:
 
 def sentence(words: str) -> str:
     """What somebody typed, ended by a stop."""
-    return words if words.rstrip()[-1:] in (".", "!", "?", "…", "") else words.rstrip() + "."
+    return words if not words.strip() or has_stop(words.rstrip()) else words.rstrip() + "."
 
 
 def plain(paragraph: Paragraph) -> str:

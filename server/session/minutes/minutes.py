@@ -40,6 +40,7 @@ from server.session.minutes.facts import (
 )
 from server.session.minutes.numbers import format_document_number
 from server.session.minutes.paper_ballots import paper_paragraphs
+from server.session.minutes.titles import within_sentence
 from voting.kinds import ONE_ROOM
 
 
@@ -89,7 +90,7 @@ def text(key: str, **params: object) -> str:
 
 
 def _subject(facts: SessionFacts) -> str:
-    return text("subject", title=facts.title[:1].lower() + facts.title[1:])
+    return text("subject", title=within_sentence(facts.title))
 
 
 def footer(facts: SessionFacts) -> str:
@@ -200,7 +201,8 @@ def _proceedings(facts: SessionFacts) -> Iterable[Paragraph]:
         before = names(map(comrade, facts.secretaries_before))
         yield paragraph(text("secretaries_before", names=before))
     yield from _attendance(facts)
-    items = names(text("agenda_item", number=i.number, title=i.title) for i in facts.items)
+    listed = str if wording_before(2) else quoted
+    items = names(text("agenda_item", number=i.number, title=listed(i.title)) for i in facts.items)
     if facts.items:
         wording = text("agenda", count=len(facts.items), items=items)
         at = facts.agenda_approved_at
