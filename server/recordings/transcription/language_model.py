@@ -21,6 +21,7 @@ from server.recordings.transcription import storage as transcription_storage
 from server.recordings.transcription.models import (
     Advice,
     AdviceBody,
+    AdviceFailure,
     SpokenLine,
     Suggestion,
     Transcript,
@@ -38,9 +39,21 @@ MAX_PROMPT_CHARS = (
 MAX_TOKENS, MAX_ANSWERS = 1200, 60  # of one part
 MAX_CONCURRENT_REQUESTS = 2  # questions of this process
 MONTHS = 12  # sessions that are compared
+# Ollama reads the first option, llama.cpp and vLLM the second. Strict servers reject either.
+_EFFORT: dict[str, object] = {"reasoning_effort": "none"}
+_TEMPLATE: dict[str, object] = {"chat_template_kwargs": {"enable_thinking": False}}
+NO_THINKING: Sequence[dict[str, object]] = (_EFFORT | _TEMPLATE, _TEMPLATE, _EFFORT, {})
 Prompt = tuple[str, Callable[[object], Suggestion | None]]  # the material, and its guard
 log = structlog.get_logger()
 _running_queries: set[asyncio.Task[None]] = set()
+
+
+class _NoAnswer(ModelUnavailable):
+    """The model replied, but without an answer."""
+
+    def __init__(self, cause: AdviceFailure, reason: str) -> None:
+        super().__init__(reason)
+        self.cause = cause
 
 
 async def request_suggestions(
@@ -95,7 +108,9 @@ async def query_language_model(
                 judged += await asyncio.to_thread(list, map(guard, _answers(reply)))
     except (ModelUnavailable, TimeoutError) as error:
         log.warning("language_model", reason=str(error) or "too slow")
-        return asked.model_copy(update={"state": "failed"})
+        slow = "slow" if isinstance(error, TimeoutError) else None
+        cause = error.cause if isinstance(error, _NoAnswer) else slow
+        return asked.model_copy(update={"state": "failed", "cause": cause})
     unique = {(one.text, *one.cites): one for one in judged if one}.values()
     found = {
         "suggestions": sorted(unique, key=lambda one: one.topic),
@@ -162,15 +177,28 @@ def _session_counts(text: Transcript) -> dict[str, int]:
 
 async def _reply(server: ModelServer, task: str, material: str) -> str:
     messages = [{"role": "system", "content": task}, {"role": "user", "content": material}]
-    body = {"model": server.model, "temperature": 0, "max_tokens": MAX_TOKENS}
+    body = {"model": server.model, "temperature": 0, "max_tokens": MAX_TOKENS, "messages": messages}
+    requests = [{"json": body | options} for options in NO_THINKING]
     seconds = LLM_TIMEOUT.total_seconds()
-    asked = private_http.post_to_model_server(
-        server, "chat/completions", seconds, json=body | {"messages": messages}
-    )
-    match await asked:
-        case {"choices": [{"message": {"content": str(reply)}}, *_]}:
-            return reply
+    match await private_http.post_first_accepted(server, "chat/completions", seconds, requests):
+        case {"choices": [{"message": dict(message)} as choice, *_]}:
+            return _answer_text(message, choice.get("finish_reason") == "length")
     raise ModelUnavailable("the answer has no text")
+
+
+def _answer_text(message: dict[str, object], cut_off: bool) -> str:
+    """The answer without the model's thoughts. Raises ModelUnavailable if none is left."""
+    content = message.get("content")
+    whole = content if isinstance(content, str) else ""
+    text = whole.rpartition("</think>")[2].partition("<think>")[0]
+    thought = text != whole or message.get("reasoning") or message.get("reasoning_content")
+    if "}" not in text and thought and (cut_off or not text.strip()):
+        raise _NoAnswer("thinking", "the model spent its tokens on thinking")
+    if "}" not in text and cut_off:
+        raise _NoAnswer("cut_off", f"the model gave no answer within {MAX_TOKENS} tokens")
+    if not text.strip():
+        raise ModelUnavailable("the answer has no text")
+    return text
 
 
 def _answers(reply: str) -> list[object]:

@@ -38,6 +38,9 @@ class Suggestion(Model):
     topic: str
 
 
+AdviceFailure = Literal["thinking", "cut_off", "slow"]
+
+
 class Advice(Model):
     about: Help
     item: str | None
@@ -45,6 +48,7 @@ class Advice(Model):
     state: Literal["waiting", "done", "failed"]
     suggestions: list[Suggestion]
     dropped: int
+    cause: AdviceFailure | None = None  # of a failure, if the model was reached
 
     def without(self, changed: set[int]) -> "Advice":
         """What quotes an utterance that was corrected since is no quotation any more."""

@@ -8,6 +8,7 @@ import json
 import socket
 import ssl
 from collections.abc import Sequence
+from contextlib import suppress
 from typing import Any
 
 import httpx
@@ -15,6 +16,10 @@ import httpx
 from server.base.settings.transcription import ModelServer, ModelUnavailable, is_private_address
 
 MAX_RESPONSE_BYTES = 1024 * 1024
+
+
+class RequestRejected(ModelUnavailable):
+    """The server did not accept a request's fields."""
 
 
 def pick_private_address(addresses: Sequence[str]) -> str:
@@ -25,6 +30,16 @@ def pick_private_address(addresses: Sequence[str]) -> str:
     if not addresses or not all(map(is_private_address, addresses)):
         raise ModelUnavailable("the name leads outside the body's own network")
     return min(addresses, key=lambda address: ":" in address)
+
+
+async def post_first_accepted(
+    server: ModelServer, route: str, patience: float, requests: Sequence[dict[str, Any]]
+) -> Any:
+    """Try variants of a request in turn, since servers reject options that they do not know."""
+    for content in requests[:-1]:
+        with suppress(RequestRejected):
+            return await post_to_model_server(server, route, patience, **content)
+    return await post_to_model_server(server, route, patience, **requests[-1])
 
 
 async def post_to_model_server(
@@ -52,6 +67,8 @@ async def _post(server: ModelServer, url: httpx.URL, content: dict[str, Any]) ->
         httpx.AsyncClient(headers=headers, trust_env=False, verify=trusted, timeout=None) as http,
         http.stream("POST", to, extensions={"sni_hostname": url.host}, **content) as answer,
     ):
+        if answer.status_code in (400, 422):
+            raise RequestRejected(f"status {answer.status_code}")
         if answer.status_code != 200:
             raise ModelUnavailable(f"status {answer.status_code}")
         async for piece in answer.aiter_raw():

@@ -38,7 +38,7 @@
     {#if advice}
       {@const empty = advice.state === 'done' && !advice.suggestions.length}
       <p class="meta" role="status">
-        {t(empty ? 'advice.empty' : `advice.${advice.state}`)}
+        {t(empty ? 'advice.empty' : `advice.${advice.cause ?? advice.state}`)}
         {#if advice.dropped}{t('advice.dropped', { count: advice.dropped })}{/if}
       </p>
       <ul>

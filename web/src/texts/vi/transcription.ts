@@ -40,6 +40,11 @@ export const transcription = {
   'ask.months': 'So với các buổi họp trước',
   'advice.waiting': 'Máy đang làm, có thể mất vài phút.',
   'advice.failed': 'Mô hình ngôn ngữ không trả lời. Mời đồng chí bấm lại, hoặc báo người quản trị.',
+  'advice.thinking':
+    'Mô hình ngôn ngữ chỉ suy nghĩ mà không trả lời. Mời đồng chí nhờ người quản trị tắt chế độ suy nghĩ.',
+  'advice.cut_off':
+    'Mô hình ngôn ngữ viết quá dài mà chưa trả lời. Mời đồng chí nhờ người quản trị đổi mô hình.',
+  'advice.slow': 'Mô hình ngôn ngữ làm quá lâu mà chưa xong. Mời đồng chí báo người quản trị.',
   'advice.done': 'Gợi ý của máy, dùng hay không do đồng chí quyết định. Dấu … là chỗ lược bớt.',
   'advice.empty': 'Máy không đưa ra được gợi ý nào dùng được.',
   'advice.dropped': 'Đã bỏ {count} câu không khớp với buổi họp.',
