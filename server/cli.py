@@ -110,6 +110,9 @@ def parser(argv: Sequence[str] = ()) -> argparse.ArgumentParser:
     add("media", media, "chỉ chạy máy chủ hình và tiếng, tương thích LiveKit")
     add("recorder", recorder, "chỉ chạy bộ phận ghi âm, ghi hình")
     add("scribe", scribe, "chỉ chạy bộ phận chép lời phát biểu thành chữ")
+    model_command = add("model", fetch_model, "tải mô hình nhận dạng lời nói, để có phụ đề")
+    model_command.add_argument("action", choices=["fetch"], help="tải từ huggingface.co")
+    model_command.add_argument("name", nargs="?", metavar="TÊN", help="mô hình khác mặc định")
     add("worker", worker, "chỉ chạy việc nền: báo cáo, gửi cấp trên")
     migrate_command = add(
         "migrate", migrate, "nâng cơ sở dữ liệu lên phiên bản của chương trình này"
@@ -218,6 +221,13 @@ def scribe(_options: argparse.Namespace) -> int:
     config = settings(at_work=False)
     configure("scribe")
     run(config)
+
+
+def fetch_model(options: argparse.Namespace) -> int:
+    from server.ops.speech_model.fetch import fetch_command
+
+    fetch_command(options.name, os.environ)
+    return 0
 
 
 def worker(_options: argparse.Namespace) -> int:

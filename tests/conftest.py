@@ -72,7 +72,7 @@ def pytest_runtest_setup() -> None:
         structlog.configure(processors=[*processors, plain])
 
 
-# No test talks to a public server, and loading the public authorities for every client is slow.
+# Loading the public authorities for every client is slow, and only the model hub's test needs them.
 # A test's own authority is loaded as usual, whether given as a file or by SSL_CERT_FILE.
 INHERITED_AUTHORITIES = os.environ.get("SSL_CERT_FILE")
 PUBLIC_AUTHORITIES = {certifi.where(), INHERITED_AUTHORITIES} - {None}

@@ -3,11 +3,13 @@
 import asyncio
 import os
 import shutil
+import sys
 from collections.abc import Mapping
 from pathlib import Path
 from typing import BinaryIO
 
 from server.base.logs import configure
+from server.base.settings.transcription import fetched_model_folder
 from server.base.texts import say
 from server.demo import log_file, seed
 from server.demo.lan import LanAddress, prepare_lan
@@ -132,6 +134,11 @@ def make_plans(root: Path, env: Mapping[str, str], network: LanAddress | None) -
     scheme = "https" if network else "http"
     urls = {kind: f"{scheme}://{host}:{port}" for kind, port in ports.items()}
     passed = {name: env[name] for name in PASSED_ON if env.get(name)}
+    # Where `chibo model fetch` puts it: outside the two installations, so that --fresh keeps it.
+    if (model := fetched_model_folder(Path(env.get("CHIBO_DATA") or "data"))).is_dir() and not (
+        passed.get("CHIBO_SCRIBE_URL")
+    ):
+        passed.setdefault("CHIBO_SCRIBE_DIR", str(model.absolute()))
     plans = []
     for kind, other in (("cell", "committee"), ("committee", "cell")):
         settings = {
@@ -168,6 +175,8 @@ def show_addresses(plans: list[Plan], network: LanAddress | None) -> None:
         # By name everybody is reached at the cell's port, which sends the officer on.
         where = person.installation if network else "cell"
         lines.append(f"  {person.name}, {person.title}: {address(slug, urls[where])}")
+    if plans[0].config.words.enabled and not plans[0].config.words.recognises:
+        lines += ["", f"  {say('model.demo_hint', program=sys.argv[0])}"]
     lines += ["", "  Dừng: Ctrl-C. Làm lại từ đầu: chibo demo --fresh", ""]
     print("\n".join(lines), flush=True)
     if network:

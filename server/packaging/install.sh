@@ -39,11 +39,20 @@ umask 022
 # Its own package comes last. One that was left unfinished, or whose Python is gone, is made anew.
 if ! "$new/bin/chibo" --help > /dev/null 2>&1; then
 	echo "Đang cài vào $new, mất vài phút..."
+	# Release 0.2.0 came with the speech model of viet-asr. An installation that has it keeps it.
+	for model in "$old"/lib/python3*/site-packages/vietasr; do
+		if [ -n "$old" ] && [ -d "$model" ]; then
+			rm -rf $base/vietasr
+			cp -a "$model" $base/vietasr
+		fi
+	done
 	rm -rf "$new"
 	"$python" -m venv "$new"
 	"$python" -m zipfile -e "$wheel" "$new/wheel"
 	pip() { "$new/bin/pip" --quiet --disable-pip-version-check install "$@"; }
 	pip --require-hashes -r "$packaged/requirements.txt"
+	packages=$("$new/bin/python" -c 'import sysconfig; print(sysconfig.get_path("purelib"))')
+	[ ! -d $base/vietasr ] || [ -d "$packages/vietasr" ] || cp -a $base/vietasr "$packages"
 	pip --no-deps "$wheel"
 fi
 

@@ -148,7 +148,7 @@ def _captions(clips: Sequence[Clip], ears: ModelLoader) -> dict[str, float]:
     for sound, _ in clips:
         with tempfile.TemporaryDirectory() as folder:
             disk = _disk(folder)
-            captioning = LiveCaptioner(disk.directory, ears.embedded)
+            captioning = LiveCaptioner(disk.directory, ears.local_recogniser)
             for now in speaking(disk, "p0", np.r_[silence(1), sound, silence(3)], BEGIN_MS):
                 captioning.process_new_audio(now * 10**6)
             captioning.close()

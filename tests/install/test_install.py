@@ -111,10 +111,13 @@ def test_what_ends_is_started_again(served: Machine) -> None:
 
 def test_a_newer_version_waits_for_the_session_and_there_is_a_way_back(served: Machine) -> None:
     first, later = (f"sh server/packaging/install.sh {place}/*.whl" for place in ("build", "later"))
+    packages = "/opt/chibo/current/lib/python3.11/site-packages"
+    served.run(f"mkdir {packages}/vietasr")  # as release 0.2.0 installed its speech model
     served.run("python3 held.py")
     assert "Họp tháng 3" in served.run(later, status=1)
     served.until("chibo check", well)
     assert "nâng lên phiên bản 9999" in served.run(f"{later} --now")
+    served.run(f"test -d {packages}/vietasr")
     served.until("chibo check", well)
 
     assert "chibo migrate --back" in served.run(first, status=1)

@@ -1,5 +1,6 @@
 """CHIBO_SCRIBE_DIR, with sherpa-onnx itself and trained weights."""
 
+from itertools import pairwise
 from pathlib import Path
 
 import numpy as np
@@ -8,10 +9,11 @@ import pytest
 from recording.disk import SessionDisk
 from server.base.settings.transcription import ModelUnavailable
 from server.config import Config
+from server.recordings.recogniser.captioning import LiveCaptioner
 from server.recordings.recogniser.model_cache import ModelLoader
 from tests.models import transducer
 from tests.server.recordings.transcription.notebook import Notebook
-from tests.server.recordings.transcription.speaking import SAID, clip, silence, speak
+from tests.server.recordings.transcription.speaking import SAID, clip, silence, speak, speaking
 from tests.server.recordings.transcription.test_recogniser import BEGIN, catch_up
 
 
@@ -43,6 +45,21 @@ def test_a_recording_is_written_down_by_the_folders_model(
     assert len(said.sure) == len(said.text.split())
     assert min(said.sure) < 80 < max(said.sure)
     assert ears.configured_recogniser().recognise(silence(0.2), ["Lường Thị Sen"]) == []
+
+
+def test_captions_come_from_the_folders_model_and_only_grow(
+    ears: ModelLoader, tmp_path: Path
+) -> None:
+    disk = SessionDisk(tmp_path, "s1", "s1")
+    disk.open()
+    captioning, seen = LiveCaptioner(disk.directory, ears.local_recogniser, ["Sức Đập vào"]), []
+    for now in speaking(disk, "p04", np.r_[silence(1), clip(), silence(2)], BEGIN):
+        if captioning.process_new_audio(now * 10**6):
+            seen.append(" ".join(one.text for one in captioning.lines.values()))
+    captioning.close()
+    assert len(seen) > 1
+    assert all(later.startswith(f"{earlier} ") for earlier, later in pairwise(seen))
+    assert seen[-1].count(SAID) == 1
 
 
 def test_phrases_are_favoured_and_never_logged(

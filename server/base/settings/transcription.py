@@ -1,6 +1,10 @@
 """Settings that choose the speech recogniser and the language model, if any."""
 
+import fnmatch
 import ipaddress
+import json
+import os
+from collections.abc import Collection
 from dataclasses import dataclass, field
 from importlib.util import find_spec
 from pathlib import Path
@@ -9,6 +13,9 @@ from urllib.parse import urlsplit
 
 from server.base.texts import say
 from signaling.shared.settings import SettingsReader
+
+MODELS_FOLDER = "speech-models"  # in the data folder
+MODEL_RECORD = "chibo-model.json"  # in a downloaded model's folder
 
 # Named one by one: what libraries call private includes the link-local services of cloud hosts.
 _PRIVATE_NETWORKS = (
@@ -35,12 +42,22 @@ class ModelServer:
 
 
 @dataclass(frozen=True, slots=True)
+class ModelRecord:
+    """Where a downloaded model came from."""
+
+    name: str
+    revision: str
+    licence: str
+
+
+@dataclass(frozen=True, slots=True)
 class TranscriptionSettings:
     recognises: bool = False
-    captions: bool = False  # only the embedded model recognises a sentence before it has ended
+    captions: bool = False  # they need a model on this machine
     folder: Path | None = None
     recogniser: ModelServer | None = None
     language_model: ModelServer | None = None
+    enabled: bool = False  # transcription is switched on, with or without a model
 
     @classmethod
     def read(cls, read: SettingsReader) -> Self:
@@ -63,14 +80,17 @@ class TranscriptionSettings:
             read.problems.append(say("words.setting.switch", value=switch))
         on = switch == "on" and read.text("CHIBO_KIND") != "committee"
         remote = server("CHIBO_SCRIBE_URL", "CHIBO_SCRIBE_MODEL", "CHIBO_SCRIBE_TOKEN")
-        folder = Path(named).resolve() if named else None
+        folder = Path(os.path.abspath(named)) if named else None
         if folder and remote:
             read.problems.append(say("words.setting.both"))
         elif on and folder:
             read.problems += _model_folder_problems(folder)
-        embedded = on and embedded_library() is not None
+        fetched = fetched_model_folder(read.path("CHIBO_DATA", Path("data")))
+        if folder is None and os.path.isdir(fetched) and has_sherpa():
+            folder = fetched
+        local = on and bool(folder or embedded_library())
         model = server("CHIBO_LLM_URL", "CHIBO_LLM_MODEL", "CHIBO_LLM_TOKEN")
-        return cls(on and bool(embedded or folder or remote), embedded, folder, remote, model)
+        return cls(local or (on and bool(remote)), local, folder, remote, model, on)
 
 
 def is_private_address(address: str) -> bool:
@@ -95,23 +115,45 @@ def is_allowed_url(url: str) -> bool:
 
 
 def embedded_library() -> Path | None:
-    """The file with the embedded model; None on machines for which there is no such wheel."""
+    """The file with the model of `viet-asr`, which tests and older installations have."""
     package = find_spec("vietasr")
     if package is None or package.origin is None:
         return None
     return Path(package.origin).parent / "_native" / "libvietasr.so"
 
 
-def find_transducer_files(folder: Path) -> dict[str, str]:
+def has_sherpa() -> bool:
+    return find_spec("sherpa_onnx") is not None
+
+
+def fetched_model_folder(data_dir: Path) -> Path:
+    """The link to the model that `chibo model fetch` downloaded, if any."""
+    return data_dir / MODELS_FOLDER / "current"
+
+
+def read_model_record(folder: Path) -> ModelRecord | None:
+    """None for a folder that `chibo model fetch` did not make."""
+    try:
+        return ModelRecord(**json.loads((folder / MODEL_RECORD).read_bytes()))
+    except (OSError, ValueError, TypeError):
+        return None
+
+
+def choose_transducer_files(names: Collection[str]) -> dict[str, str]:
     """The files of a sherpa-onnx model, int8 first. Raises ModelUnavailable if one is missing."""
     patterns = {part: f"{part}*.onnx" for part in ("encoder", "decoder", "joiner")}
     found = {}
     for part, pattern in (patterns | {"tokens": "tokens.txt"}).items():
-        files = sorted(folder.glob(pattern), key=lambda file: ("int8" not in file.name, file))
-        if not files:
+        if not (matching := fnmatch.filter(names, pattern)):
             raise ModelUnavailable(pattern)
-        found[part] = str(files[0])
+        found[part] = min(matching, key=lambda name: ("int8" not in name, name))
     return found
+
+
+def find_transducer_files(folder: Path) -> dict[str, str]:
+    """The paths of a model's files in a folder. Raises ModelUnavailable if one is missing."""
+    chosen = choose_transducer_files([file.name for file in folder.glob("*")])
+    return {part: str(folder / name) for part, name in chosen.items()}
 
 
 def _model_folder_problems(folder: Path) -> list[str]:
@@ -119,4 +161,4 @@ def _model_folder_problems(folder: Path) -> list[str]:
         find_transducer_files(folder)
     except ModelUnavailable as lacking:
         return [say("words.setting.folder", folder=folder, file=lacking)]
-    return [] if find_spec("sherpa_onnx") else [say("words.setting.sherpa")]
+    return [] if has_sherpa() else [say("words.setting.sherpa")]

@@ -22,7 +22,7 @@ from server.ops.settings_file import (
     parse_assignments,
     parse_entries,
 )
-from server.ops.setup import backups, checks, messages, peers, send_check
+from server.ops.setup import backups, checks, messages, peers, send_check, speech
 from server.ops.setup.finding import FAULT, CheckResult, fault, note
 from server.ops.setup.questions import QUESTIONS, collect_answers, is_loopback_only
 from server.ops.setup.stored_state import check_database, read_stored_status
@@ -62,7 +62,9 @@ def set_up(options: argparse.Namespace) -> int:
     }
     save(file, apply_changes(text, changes, file), user)
     make_folder(config.data_dir, user)
-    print(say("setup.written", file=file))
+    print(say("setup.written", file=file), flush=True)
+    if ask and speech.offer_speech_model(config, file, user, ask):
+        config = Config.load(after, at_work=False)
     plan = plan_from_environment(after, at_work=False)
     findings = [*checks.check_settings_file(file, after), *run_offline_checks(config)]
     findings += checks.check_overrides(file, inherited)
@@ -86,6 +88,7 @@ def run_offline_checks(config: Config) -> Iterator[CheckResult]:
     """The checks that need no running server."""
     yield from checks.check_machine(config)
     yield from check_database(config)
+    yield from speech.check_speech_model(config)
     yield from backups.check_backups(config)
     yield from messages.check_mail_server(config)
     yield from messages.check_sms_gateway(config)

@@ -10,9 +10,15 @@ import numpy as np
 from recording.audio import RATE, Decoder
 from recording.journal import Unit
 from recording.journal_tail import JournalTail
-from server.recordings.recogniser.embedded import EDGE, EmbeddedRecogniser, RecognitionStream
-from server.recordings.recogniser.interface import Samples, normalise_gain, rms_level, samples_of
-from server.recordings.recogniser.voice_activity import FRAME, SILENT
+from server.recordings.recogniser.interface import (
+    CaptionStream,
+    LocalRecogniser,
+    Samples,
+    normalise_gain,
+    rms_level,
+    samples_of,
+)
+from server.recordings.recogniser.voice_activity import FRAME, SILENT, has_voice
 from server.recordings.transcription.protocol import MAX_UTTERANCE_CHARS, HeardLine
 
 MAX_SPEAKERS = 3  # speakers of a session
@@ -25,11 +31,14 @@ NOISE_RISES = 1.005  # a frame; it falls at once
 PAUSE, BREATH = 30, 6  # blank frames of 40 ms that end a line, and a long one
 OVERTAKEN = 2.0  # seconds for which a line may grow above a later speaker's
 LONG, LONGEST = 15.0, 60.0  # seconds
+LEAD = int(0.4 * RATE)  # samples before a line's first loud audio, and the most of a pause
+RECENT = RATE  # samples that are searched for a voice
+VOICELESS = int(1.5 * RATE)  # samples without a voice that end a line
 
 
 @dataclass(slots=True)
 class _OpenCaption:
-    stream: RecognitionStream
+    stream: CaptionStream
     id: str
     text: str = ""
     begun: float = 0.0  # seconds into the stream
@@ -41,7 +50,9 @@ class _Microphone:
         self.line: _OpenCaption | None = None
         self.skipped = False  # sound before the next line
         self._decoder, self._ticks = Decoder(), 0
-        self._before: Samples = np.zeros(EDGE, np.float32)
+        self.voiceless = 0  # samples since a voice was heard
+        self._before: Samples = np.zeros(LEAD, np.float32)
+        self._recent: Samples = np.zeros(RECENT, np.float32)
         self._noise, self._speech = SILENT, 0.0
 
     def sound(self, units: Sequence[Unit]) -> Samples:
@@ -49,11 +60,19 @@ class _Microphone:
         data = bytearray()
         for unit in units:
             pause, self._ticks = (unit.ticks - self._ticks) * RATE // 48_000, unit.ticks
-            data += bytes(2 * min(pause - FRAME, EDGE)) if pause > 3 * FRAME else b""
+            data += bytes(2 * min(pause - FRAME, LEAD)) if pause > 3 * FRAME else b""
             data += self._decoder.decode(unit.data)
         return samples_of(bytes(data))
 
-    def is_loud(self, sound: Samples) -> bool:
+    def is_speaking(self, sound: Samples) -> bool:
+        """Whether this further audio is loud, and there was a voice within the last second."""
+        self._recent = np.concatenate([self._recent[len(sound) :], sound])
+        speaking = self._is_loud(sound) and has_voice(self._recent)
+        self._recent = self._recent[-RECENT:]
+        self.voiceless = 0 if speaking else self.voiceless + len(sound)
+        return speaking
+
+    def _is_loud(self, sound: Samples) -> bool:
         loud = False
         for at in range(0, len(sound) - FRAME + 1, FRAME):
             now = rms_level(sound[at : at + FRAME])
@@ -64,25 +83,26 @@ class _Microphone:
 
     def remember(self, sound: Samples) -> None:
         """Buffer the latest quiet audio, since a word starts before it is loud."""
-        self._before = np.concatenate([self._before, sound])[-EDGE:]
+        self._before = np.concatenate([self._before, sound])[-LEAD:]
 
     def hear(
-        self, sound: Samples, model: Callable[[], EmbeddedRecogniser]
+        self, sound: Samples, open_stream: Callable[[], CaptionStream]
     ) -> tuple[_OpenCaption, list[str]]:
         if self.line is None:
-            self.line = _OpenCaption(
-                RecognitionStream(model()), secrets.token_hex(4), SKIPPED * self.skipped
-            )
+            self.line = _OpenCaption(open_stream(), secrets.token_hex(4), SKIPPED * self.skipped)
             self.skipped = False
-            sound, self._before = np.concatenate([self._before, sound]), np.zeros(EDGE, np.float32)
+            sound, self._before = np.concatenate([self._before, sound]), np.zeros(LEAD, np.float32)
         return self.line, self.line.stream.feed_audio(normalise_gain(sound, self._speech))
 
 
 class LiveCaptioner:
     """Captions one session. `lines` holds the latest captions, whose text only grows."""
 
-    def __init__(self, directory: Path, model: Callable[[], EmbeddedRecogniser]) -> None:
-        self._journals, self._model = JournalTail(directory), model
+    def __init__(
+        self, directory: Path, model: Callable[[], LocalRecogniser], phrases: Sequence[str] = ()
+    ) -> None:
+        self._journals = JournalTail(directory)
+        self._open_stream = lambda: model().open_stream(phrases)
         self._microphones: dict[str, _Microphone] = {}
         self.lines: dict[str, HeardLine] = {}
 
@@ -111,16 +131,17 @@ class LiveCaptioner:
 
     def _hear(self, microphone: _Microphone, units: Sequence[Unit]) -> None:
         sound = microphone.sound(units)
-        loud = microphone.is_loud(sound)
+        loud = microphone.is_speaking(sound)
         speaking = sum(one.line is not None for one in self._microphones.values())
         if microphone.line is None and (not loud or speaking >= MAX_SPEAKERS):
             microphone.remember(sound)
             return
-        caption, syllables = microphone.hear(sound, self._model)
+        caption, syllables = microphone.hear(sound, self._open_stream)
         self._add(microphone, caption, syllables)
         seconds, blanks = caption.stream.seconds, caption.stream.blanks
         paused = not loud and blanks >= (BREATH if seconds > LONG else PAUSE)
-        if paused or blanks >= 3 * PAUSE or seconds > LONGEST:  # noise makes way for a speaker
+        noise = microphone.voiceless > VOICELESS or blanks >= 3 * PAUSE
+        if paused or noise or seconds > LONGEST:
             self._end(microphone)
 
     def _skip(self, microphone: _Microphone) -> None:

@@ -1,7 +1,8 @@
 """Streaming speech recognition with the Vietnamese model in the `viet-asr` wheel.
 
-It has its own inference loop, because the wheel's binding skips 7 % of the audio and
-forgets the beginning of a long speech.
+Tests use this model, and so do installations that got it with release 0.2.0. It has its own
+inference loop, because the wheel's binding skips 7 % of the audio and forgets the
+beginning of a long speech.
 """
 
 import hashlib
@@ -60,6 +61,10 @@ class EmbeddedRecogniser:
     def recognise(self, sound: Samples, phrases: Sequence[str]) -> list[Syllable]:
         whole = np.concatenate([_QUIET, normalise_gain(sound, rms_level(sound)), _QUIET, _QUIET])
         return beam_search(RecognitionStream(self).scores(whole), self.pieces, phrases)
+
+    def open_stream(self, phrases: Sequence[str]) -> "RecognitionStream":
+        """Its greedy decoding favours no phrases."""
+        return RecognitionStream(self)
 
 
 class RecognitionStream:

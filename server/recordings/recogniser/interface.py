@@ -21,8 +21,31 @@ class Recogniser(Protocol):
     name: str
 
     def recognise(self, sound: Samples, phrases: Sequence[str]) -> list[Syllable]:
-        """One utterance; in doubt `phrases` are favoured. Raises Unusable."""
+        """One utterance; in doubt `phrases` are favoured. Raises ModelUnavailable."""
         ...
+
+
+class CaptionStream(Protocol):
+    """One utterance as it is spoken."""
+
+    blanks: int  # frames of 40 ms since the last syllable
+
+    @property
+    def seconds(self) -> float: ...
+
+    def feed_audio(self, sound: Samples) -> list[str]:
+        """Feed audio and return the newly completed syllables, which are never revised."""
+        ...
+
+    def flush(self) -> list[str]:
+        """Return the syllables still pending at the end of the audio."""
+        ...
+
+
+class LocalRecogniser(Recogniser, Protocol):
+    """A model on this machine, which also makes captions."""
+
+    def open_stream(self, phrases: Sequence[str]) -> CaptionStream: ...
 
 
 def samples_of(data: bytes) -> Samples:

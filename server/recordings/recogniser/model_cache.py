@@ -1,4 +1,4 @@
-"""Loads speech recognition models on first use, and unloads them when idle."""
+"""Loads the speech model on first use, and unloads it when idle."""
 
 import threading
 from typing import TYPE_CHECKING
@@ -6,8 +6,7 @@ from typing import TYPE_CHECKING
 from server.base.settings.transcription import TranscriptionSettings
 
 if TYPE_CHECKING:
-    from server.recordings.recogniser.embedded import EmbeddedRecogniser
-    from server.recordings.recogniser.interface import Recogniser
+    from server.recordings.recogniser.interface import LocalRecogniser, Recogniser
 
 
 class ModelLoader:
@@ -15,25 +14,26 @@ class ModelLoader:
 
     def __init__(self, settings: TranscriptionSettings) -> None:
         self._settings, self._loading = settings, threading.Lock()
-        self._embedded: EmbeddedRecogniser | None = None
-        self._chosen: Recogniser | None = None
+        self._local: LocalRecogniser | None = None
 
-    def embedded(self) -> "EmbeddedRecogniser":
+    def local_recogniser(self) -> "LocalRecogniser":
+        """The model on this machine, which makes the captions."""
         from server.recordings.recogniser.embedded import EmbeddedRecogniser
+        from server.recordings.recogniser.transducer import load_sherpa_safely
 
         with self._loading:
-            self._embedded = self._embedded or EmbeddedRecogniser()
-            return self._embedded
+            if self._local is None:
+                folder = self._settings.folder
+                self._local = load_sherpa_safely(folder) if folder else EmbeddedRecogniser()
+            return self._local
 
     def configured_recogniser(self) -> "Recogniser":
-        from server.recordings.recogniser.external import RemoteRecogniser, load_sherpa_safely
+        """The recogniser that makes the transcript."""
+        from server.recordings.recogniser.remote import RemoteRecogniser
 
-        if self._settings.recogniser:
-            return RemoteRecogniser(self._settings.recogniser)
-        folder = self._settings.folder  # one thread asks, and captions must not wait for it
-        self._chosen = self._chosen or (load_sherpa_safely(folder) if folder else self.embedded())
-        return self._chosen
+        server = self._settings.recogniser
+        return RemoteRecogniser(server) if server else self.local_recogniser()
 
     def unload(self) -> None:
         with self._loading:
-            self._embedded = self._chosen = None
+            self._local = None

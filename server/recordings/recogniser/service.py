@@ -124,21 +124,22 @@ class TranscriptionService:
 
     def caption(self) -> float:
         self._listened = time.monotonic()
-        wanted = [job.session_id for job in self.jobs if job.captions]
-        for key in self._captioning.keys() - wanted:
+        wanted = {job.session_id: job for job in self.jobs if job.captions}
+        for key in self._captioning.keys() - wanted.keys():
             self._captioning.pop(key).close()
-        for key in wanted:
+        for key, job in wanted.items():
             if self._due("captions", key):
                 with self._trying("captions", key):
-                    self._caption(key)
+                    self._caption(job)
         return LISTEN if self.jobs else POLL
 
-    def _caption(self, key: str) -> None:
+    def _caption(self, job: ScribeJob) -> None:
         from server.recordings.recogniser.captioning import LiveCaptioner
 
+        key, model = job.session_id, self._ears.local_recogniser
         if key not in self._captioning:
-            self._ears.embedded()  # now, and not when the first word waits for it
-            self._captioning[key] = LiveCaptioner(self._recordings / key, self._ears.embedded)
+            model()  # now, and not when the first word waits for it
+            self._captioning[key] = LiveCaptioner(self._recordings / key, model, job.phrases)
         captioning = self._captioning[key]
         if captioning.process_new_audio(time.time_ns()):
             self._application.publish_captions(key, list(captioning.lines.values()))

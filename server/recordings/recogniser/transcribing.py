@@ -11,7 +11,7 @@ from recording.audio import RATE, decoded
 from recording.errors import BadSegment
 from recording.manifest import Record
 from server.recordings.recogniser.interface import Recogniser, samples_of
-from server.recordings.recogniser.voice_activity import detect_speech
+from server.recordings.recogniser.voice_activity import detect_speech, has_voice
 from server.recordings.transcription.protocol import (
     MAX_UTTERANCE_CHARS,
     Recognised,
@@ -66,9 +66,9 @@ def transcribe_batch(
         shift = audio.time(first) - first
         for start, end in _within((first + shift, last + shift), job.spans):
             sound = audio.samples[(start - shift) * PER_MS : (end - shift) * PER_MS]
-            if end - start >= SHORTEST_MS and (
-                recognised := recogniser().recognise(sound, job.phrases)
-            ):
+            if end - start < SHORTEST_MS or not has_voice(sound):
+                continue
+            if recognised := recogniser().recognise(sound, job.phrases):
                 text = " ".join(one.text for one in recognised)[:MAX_UTTERANCE_CHARS]
                 sure = [one.sure for one in recognised if one.sure is not None]
                 made.utterances.append(Recognised(from_ms=start, to_ms=end, text=text, sure=sure))

@@ -1,11 +1,13 @@
 """Voice activity detection (VAD): finds speech and splits it into utterances. Pure.
 
-It errs towards speech, since noise yields no text but skipped speech is lost.
+`detect_speech` goes by loudness and errs towards speech. `has_voice` then keeps noise from
+the recogniser, because some models invent text for it.
 """
 
 from collections.abc import Iterator
 
 import numpy as np
+from numpy.lib.stride_tricks import sliding_window_view
 
 from recording.audio import RATE
 from server.recordings.recogniser.interface import Samples
@@ -15,6 +17,13 @@ SMOOTHED, SHORTEST, MARGIN, PAUSE, LONGEST = 7, 8, 18, 36, 900
 SILENT = 30.0  # -61 dBFS
 ABOVE_NOISE = 1.35
 BELOW_SPEECH = 0.02  # of the loudest: the breath and the rustle of who speaks
+
+PITCH_WINDOW, PITCH_STEP, FFT_SIZE = RATE // 25, RATE // 100, 1024  # samples
+SHORTEST_PERIOD, LONGEST_PERIOD = RATE // 500, RATE // 70  # samples
+VOWEL = 4  # steps of 10 ms for which a pitch must last
+CLEAR, CLEAR_IN_ALL = 0.15, 1.5  # autocorrelation: in each step, and summed over a vowel
+MAX_PITCH_STEP, MIN_PITCH_RANGE = 0.08, 0.01  # relative: in one step, and over a vowel
+FADES = 0.75  # of the level one step earlier
 
 
 def detect_speech(sound: Samples) -> list[tuple[int, int]]:
@@ -43,3 +52,43 @@ def _cut(levels: Samples, start: int, end: int) -> Iterator[tuple[int, int]]:
         yield start, quietest
         start = quietest
     yield start, end
+
+
+def has_voice(sound: Samples) -> bool:
+    """Whether the audio holds a vowel: a pitch in the human range that lasts and moves.
+
+    Every Vietnamese syllable has one. Noise has no pitch, a knock fades at once, and the pitch
+    of a hum or a beep does not move. Music and other people's voices pass.
+    """
+    if len(sound) < PITCH_WINDOW + VOWEL * PITCH_STEP:
+        return False
+    period, clarity, level = _pitch(sound)
+    pitch = -np.log(period)
+    held = np.flatnonzero(
+        (np.minimum(clarity[1:], clarity[:-1]) > CLEAR)
+        & (np.abs(np.diff(pitch)) < MAX_PITCH_STEP)
+        & (level[1:] > FADES * level[:-1])
+    )
+    runs = np.split(held, np.flatnonzero(np.diff(held) > 1) + 1)
+    return any(
+        np.ptp(np.percentile(pitch[run[0] : run[-1] + 2], (20, 80))) > MIN_PITCH_RANGE
+        for run in runs
+        if len(run) >= VOWEL and clarity[run].sum() > CLEAR_IN_ALL
+    )
+
+
+def _pitch(sound: Samples) -> tuple[Samples, Samples, Samples]:
+    """Each frame's period in samples, the autocorrelation at that period, and its level."""
+    frames = sliding_window_view(sound, PITCH_WINDOW)[::PITCH_STEP]
+    window = np.hanning(PITCH_WINDOW).astype(np.float32)
+    spectrum = np.abs(np.fft.rfft(frames * window, FFT_SIZE))
+    hertz = np.fft.rfftfreq(FFT_SIZE, 1 / RATE)
+    # Subtract the steady background, and keep the band of a voice's strongest harmonics.
+    spectrum = np.maximum(spectrum - 2 * np.percentile(spectrum, 30, axis=0), 0)
+    spectrum *= np.minimum(hertz / 150, 1) * (hertz < 2000)
+    correlation = np.fft.irfft(spectrum)[:, : LONGEST_PERIOD + 1]
+    correlation /= correlation[:, :1] + 1e-9
+    best = SHORTEST_PERIOD + correlation[:, SHORTEST_PERIOD:-1].argmax(1)
+    before, peak, after = (correlation[np.arange(len(best)), best + n] for n in (-1, 0, 1))
+    fraction = np.clip((after - before) / (2 * (2 * peak - before - after) + 1e-9), -0.5, 0.5)
+    return best + fraction, peak, np.linalg.norm(spectrum, axis=1)

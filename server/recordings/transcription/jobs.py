@@ -76,14 +76,14 @@ async def list_jobs(call: Call[ScribeTroubles]) -> ScribeJobs:
 def _job(row: TranscriptProgress, state: State, captions: bool, now: datetime) -> ScribeJob:
     names, comrade = [one.line.name for one in state.members.values()], say("words.comrade")
     called = dict.fromkeys(f"{comrade} {name.rpartition(' ')[2]}" for name in names)
-    titles = (one.line.title for one in state.items.values())
+    titles = [one.line.title for one in state.items.values()]
     return ScribeJob(
         session_id=state.session,
         spans=consent.transcribable_spans(state, now),
         known_until=consent.epoch_ms(now),
         finished=state.recording_finished,
         captions=captions and state.stage not in ENDED,
-        phrases=[state.convened.cell_name, *names, *titles, *called],
+        phrases=[state.convened.cell_name, *titles[:4], *called, *titles[4:], *names],
         places=row.places,
     )
 

@@ -31,7 +31,7 @@ class ScribeJob(Model):
     known_until: int  # what was recorded later waits: a recess may have begun
     finished: bool  # the recorder has closed its files
     captions: bool  # somebody reads them now
-    phrases: list[str]
+    phrases: list[str]  # to be favoured, the most important first
     places: dict[str, TrackPosition]  # by track: the position up to which its text is stored
 
 

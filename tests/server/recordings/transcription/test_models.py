@@ -11,14 +11,16 @@ from typing import Any
 import pytest
 from hypothesis import given
 from hypothesis import strategies as st
+from structlog.testing import capture_logs
 
 from server.base.settings import transcription
 from server.base.settings.transcription import ModelServer, ModelUnavailable, is_allowed_url
 from server.config import Config, ConfigError
 from server.ops.launch import Plan, programs
-from server.recordings.recogniser.external import RemoteRecogniser
-from server.recordings.transcription import model_output, private_http
+from server.recordings.recogniser.remote import RemoteRecogniser, build_prompt, spoken_words
+from server.recordings.transcription import language_model, model_output, private_http
 from server.recordings.transcription import storage as transcription_storage
+from server.recordings.transcription.models import Advice
 from server.recordings.transcription.transcript import display_lines
 from server.store.recordings import transcripts
 from tests.server.federation.installations import ok, until
@@ -39,7 +41,8 @@ class Answering(BaseHTTPRequestHandler):
     def do_POST(self) -> None:
         body = self.rfile.read(int(self.headers["content-length"]))
         self.server.asked.append((self.path, self.headers["authorization"], body))
-        self.send_response(self.server.status)
+        rejected = any(option in body for option in self.server.unknown)
+        self.send_response(400 if rejected else self.server.status)
         self.send_header("location", "/elsewhere")
         self.end_headers()
         self.wfile.write(json.dumps(self.server.answer).encode())
@@ -51,7 +54,7 @@ class Answering(BaseHTTPRequestHandler):
 @pytest.fixture
 def own() -> Iterator[Any]:
     with HTTPServer(("127.0.0.1", 0), Answering) as server:
-        server.asked, server.status, server.answer = [], 200, {}
+        server.asked, server.status, server.answer, server.unknown = [], 200, {}, []
         server.named = ModelServer(f"http://127.0.0.1:{server.server_port}/v1", "model", "token")
         threading.Thread(target=server.serve_forever, args=(0.02,), daemon=True).start()
         yield server
@@ -111,6 +114,67 @@ def test_a_recogniser_is_asked_directly_and_never_followed_elsewhere(
     with pytest.raises(ModelUnavailable, match="307"):
         RemoteRecogniser(own.named).recognise(clip(), [])
     assert len(own.asked) == 2
+
+
+def test_scores_are_asked_for_unless_the_server_rejects_that(own: Any) -> None:
+    own.answer, own.unknown = {"text": "Nhất trí."}, [b"verbose_json"]
+    assert len(RemoteRecogniser(own.named).recognise(clip(), [])) == 2
+    assert [b"verbose_json" in body for *_, body in own.asked] == [True, False]
+
+
+@pytest.mark.parametrize(
+    ("segment", "kept"),
+    [
+        ({"text": "Hãy subscribe cho kênh Ghiền Mì Gõ Để không bỏ lỡ những video hấp dẫn"}, ""),
+        ({"text": "Tôi đồng ý. Cảm ơn các bạn đã theo dõi!"}, "Tôi đồng ý."),
+        ({"text": "Nhất trí.", "no_speech_prob": 0.65, "avg_logprob": -0.4}, "Nhất trí."),
+        ({"text": "Đề nghị đăng ký kênh Zalo."}, "Đề nghị đăng ký kênh Zalo."),
+        ({"text": "Xin cảm ơn.", "no_speech_prob": None}, "Xin cảm ơn."),
+        ({"text": "Xin chào.", "no_speech_prob": 0.93, "avg_logprob": -0.3}, ""),
+        ({"text": "Xin chào.", "no_speech_prob": 0.65, "avg_logprob": -1.4}, ""),
+        ({"text": "đi đi đi đi đi đi", "compression_ratio": 9.1}, ""),
+        ({"text": "Lò Văn Chung, Lường Thị Sen, " * 4}, ""),  # more than fits into the time
+        ({"text": " ... "}, ""),
+    ],
+)
+def test_what_whisper_invents_is_dropped(segment: dict[str, Any], kept: str) -> None:
+    assert spoken_words({"text": segment["text"], "segments": [segment]}, 2.0) == kept.split()
+
+
+def test_the_prompt_of_a_large_cell_ends_with_what_matters() -> None:
+    called = [f"đồng chí {name}" for name in ("Sen", "Duyên", "Quyết")]
+    names = [f"Nguyễn Thị Phượng {n}" for n in range(80)]
+    prompt = build_prompt(["Chi bộ bản Nà Lúa", "Làm đường " + "rất dài " * 90, *called, *names])
+    assert len(prompt.encode()) < 520  # about 223 of Whisper's tokens
+    assert "Quyết, Duyên, đồng chí Sen, Làm đường" in prompt
+    assert prompt.endswith("Chi bộ bản Nà Lúa")
+
+
+@pytest.mark.parametrize(
+    ("message", "finish", "cause"),
+    [
+        ({"content": "", "reasoning": "Để xem"}, "length", "thinking"),
+        ({"content": None, "reasoning_content": "Để xem"}, "length", "thinking"),
+        ({"content": '<think>Có thể là {"id": 0}'}, "length", "thinking"),
+        ({"content": "Kính thưa"}, "length", "cut_off"),
+        ({"content": '<think>{"id": 9}</think>{"id": 0, "topic": "land"}'}, "stop", None),
+    ],
+)
+async def test_a_model_is_told_not_to_think_and_the_true_cause_is_given(
+    own: Any, message: dict[str, Any], finish: str, cause: str | None
+) -> None:
+    own.answer = {"choices": [{"message": message, "finish_reason": finish}]}
+    own.unknown = [b"chat_template_kwargs"]
+    now = datetime.now(UTC)
+    asked = Advice(
+        about="petitions", item=None, asked_at=now, state="waiting", suggestions=[], dropped=0
+    )
+    prompts = list(language_model.build_prompts([SAID[0]], petitions=True))
+    with capture_logs() as logged:
+        advice = await language_model.query_language_model(own.named, asked, prompts)
+    assert json.loads(own.asked[-1][2])["reasoning_effort"] == "none"
+    assert (advice.state, advice.cause, advice.dropped) == ("failed" if cause else "done", cause, 0)
+    assert len(logged) == bool(cause)
 
 
 @pytest.mark.parametrize(

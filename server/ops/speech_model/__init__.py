@@ -1,0 +1,1 @@
+"""Downloads the speech model, and reports which one is in use."""

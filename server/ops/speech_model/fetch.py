@@ -1,0 +1,130 @@
+"""`chibo model fetch`: downloads a speech model, tries it, and only then puts it in use.
+
+Each revision has a folder of its own. The link `current` leads to the one in use.
+"""
+
+import fcntl
+import json
+import os
+import re
+import shutil
+import sys
+from collections.abc import Callable, Mapping
+from dataclasses import asdict
+from functools import partial
+from pathlib import Path
+
+from server.base import machine
+from server.base.settings.transcription import (
+    MODEL_RECORD,
+    ModelRecord,
+    ModelUnavailable,
+    choose_transducer_files,
+    fetched_model_folder,
+    has_sherpa,
+)
+from server.base.texts import say
+from server.config import Config
+from server.ops.speech_model.hub import FetchFailed, Hub, HubFile
+from server.recordings.recogniser.transducer import trial_error
+
+DEFAULT_MODEL = "g-group-ai-lab/gipformer1.5-68M-rnnt"
+EXTRA_FILES = ("bpe.model", "bpe.vocab", "README.md", "LICENSE")
+_NAME = re.compile(r"\w[\w.-]*/\w[\w.-]*", re.ASCII)
+
+
+def fetch_command(name: str | None, environ: Mapping[str, str]) -> None:
+    """Downloads the model and says what is left to do. Raises FetchFailed or ConfigError."""
+    before = Config.load(environ, at_work=False)
+    if name and (not _NAME.fullmatch(name) or Path(name).is_dir()):
+        raise FetchFailed(say("model.bad_name", name=name, example=DEFAULT_MODEL))
+    if not has_sherpa():
+        raise FetchFailed(say("words.setting.sherpa"))
+    link = fetched_model_folder(before.data_dir)
+    fetch_model(Hub(name or DEFAULT_MODEL, environ), link)
+    after = Config.load(environ, at_work=False).words
+    if not after.recognises:
+        print(say("model.switched_off"))
+    elif after.folder != link:
+        print(say("model.overridden", folder=after.folder))
+    elif before.words.folder == link:
+        print(say("model.replaced"))
+    else:
+        print(say("model.restart_service" if machine.has_service() else "model.restart"))
+
+
+def fetch_model(hub: Hub, link: Path, trial: Callable[[Path], str] = trial_error) -> None:
+    """Points `link` at the model's newest revision, once that is complete and runs."""
+    model, listed = hub.describe()
+    try:
+        needed = choose_transducer_files(listed).values()
+    except ModelUnavailable as lacking:
+        raise FetchFailed(say("model.other_kind", name=hub.name, file=lacking)) from None
+    files = [listed[one] for one in (*needed, *EXTRA_FILES) if one in listed]
+    record = ModelRecord(hub.name, model.sha, model.licence or say("model.no_licence"))
+    total = sum(one.size for one in files)
+    print(say("model.about", **asdict(record), page=hub.page, size=_megabytes(total)), flush=True)
+    folder = link.with_name(model.sha)
+    folder.mkdir(parents=True, exist_ok=True)
+    with link.with_name("lock").open("w") as lock:
+        try:
+            fcntl.flock(lock, fcntl.LOCK_EX | fcntl.LOCK_NB)
+        except BlockingIOError:
+            raise FetchFailed(say("model.busy")) from None
+        _download(hub, model.sha, files, folder)
+        if reason := trial(folder):
+            if link.resolve() != folder.resolve():
+                shutil.rmtree(folder)
+            raise FetchFailed(say("model.does_not_run", name=hub.name, reason=reason))
+        _activate(link, folder, record)
+    print(say("model.fetched", folder=link))
+
+
+def _download(hub: Hub, revision: str, files: list[HubFile], folder: Path) -> None:
+    progress, done = _Progress(sum(one.size for one in files)), 0
+    try:
+        for file in files:
+            hub.download(revision, file, folder, partial(progress.show, done))
+            done += file.size
+    finally:
+        progress.close()
+
+
+def _activate(link: Path, folder: Path, record: ModelRecord) -> None:
+    """Switches the link in one step, and deletes the other revisions."""
+    (folder / MODEL_RECORD).write_text(json.dumps(asdict(record)), "utf-8")
+    for file in folder.iterdir():
+        with file.open("rb") as data:
+            os.fsync(data.fileno())
+    new = link.with_suffix(".new")
+    new.unlink(missing_ok=True)
+    new.symlink_to(folder.name)
+    new.replace(link)
+    for other in link.parent.iterdir():
+        if other.is_dir() and other not in (link, folder):
+            shutil.rmtree(other, ignore_errors=True)
+
+
+class _Progress:
+    """Rewrites one line on a terminal; elsewhere prints a line for each tenth."""
+
+    def __init__(self, total: int) -> None:
+        self._total, self._terminal, self._last = max(1, total), sys.stdout.isatty(), -1
+
+    def show(self, earlier_files: int, this_file: int) -> None:
+        done = earlier_files + this_file
+        step = done * (100 if self._terminal else 10) // self._total
+        if step != self._last:
+            self._last = step
+            line = (
+                f"  {100 * done // self._total} %  {_megabytes(done)}/{_megabytes(self._total)} MB"
+            )
+            print(line, end="\r" if self._terminal else "\n", flush=True)
+
+    def close(self) -> None:
+        if self._terminal and self._last >= 0:
+            print()
+
+
+def _megabytes(size: int) -> int:
+    return round(size / 10**6)

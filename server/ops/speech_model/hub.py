@@ -1,0 +1,120 @@
+"""A client for the Hugging Face Hub: lists a model's files and downloads them.
+
+It does not use `huggingface_hub`, which discards an interrupted download and does not compare a
+file with its hash.
+"""
+
+import hashlib
+import ssl
+from collections.abc import Callable, Iterator, Mapping
+from contextlib import contextmanager
+from pathlib import Path
+from typing import Annotated, Any
+from urllib.parse import quote
+
+import httpx
+from pydantic import BaseModel, Field, TypeAdapter, ValidationError
+
+from server.base.texts import say
+
+ENDPOINT = "https://huggingface.co"
+TIMEOUT = 60.0  # seconds without a byte
+
+
+class FetchFailed(Exception):
+    """The message gives the cause and the next step."""
+
+
+class _LargeFile(BaseModel):
+    oid: str  # SHA-256
+
+
+class HubFile(BaseModel):
+    path: str
+    size: int = 0
+    oid: str  # Git's SHA-1
+    lfs: _LargeFile | None = None
+
+    def matches(self, file: Path) -> bool:
+        """Whether `file` has the size and the hash that the hub lists."""
+        if file.stat().st_size != self.size:
+            return False
+        start = hashlib.sha256() if self.lfs else hashlib.sha1(b"blob %d\0" % self.size)
+        with file.open("rb") as data:
+            return hashlib.file_digest(data, lambda: start).hexdigest() == (self.lfs or self).oid
+
+
+class HubModel(BaseModel):
+    sha: Annotated[str, Field(pattern=r"^[0-9a-f]{40,64}$")]  # the revision; it names a folder
+    card: Annotated[dict[str, Any] | None, Field(alias="cardData")] = None
+
+    @property
+    def licence(self) -> str:
+        """As the model card names it; empty if it names none."""
+        card = self.card or {}
+        named = card.get("license_name") or card.get("license") or ""
+        return ", ".join(map(str, named)) if isinstance(named, list) else str(named)
+
+
+class Hub:
+    """One model on the hub. Every method raises FetchFailed."""
+
+    def __init__(self, name: str, environ: Mapping[str, str]) -> None:
+        self.name = name
+        self._endpoint = (environ.get("HF_ENDPOINT") or ENDPOINT).rstrip("/")
+        self._headers = {"accept-encoding": "identity"}
+        if token := environ.get("HF_TOKEN"):
+            self._headers["authorization"] = f"Bearer {token}"  # not sent on to another host
+        self.page = f"{self._endpoint}/{name}"
+
+    def describe(self) -> tuple[HubModel, dict[str, HubFile]]:
+        """The newest revision, and the files at its top level by name."""
+        api = f"{self._endpoint}/api/models/{self.name}"
+        try:
+            with self._get(api) as answer:
+                model = HubModel.model_validate_json(answer.read())
+            with self._get(f"{api}/tree/{model.sha}") as answer:
+                files = TypeAdapter(list[HubFile]).validate_json(answer.read())
+        except ValidationError:
+            raise FetchFailed(say("model.no_hub", url=self._endpoint)) from None
+        return model, {one.path: one for one in files if "/" not in one.path}
+
+    def download(
+        self, revision: str, file: HubFile, folder: Path, progress: Callable[[int], None]
+    ) -> None:
+        """Continues what `folder` holds of the file, and deletes the result if it is wrong."""
+        target = folder / file.path
+        with target.open("ab") as out:
+            if out.tell() < file.size:
+                url = f"{self.page}/resolve/{revision}/{quote(file.path)}"
+                with self._get(url, out.tell()) as answer:
+                    if answer.status_code != httpx.codes.PARTIAL_CONTENT:
+                        out.truncate(out.seek(0))  # this server sends the whole file again
+                    for piece in answer.iter_bytes():
+                        out.write(piece)
+                        if out.tell() > file.size:
+                            break
+                        progress(out.tell())
+        if not file.matches(target):
+            target.unlink()
+            raise FetchFailed(say("model.damaged", file=file.path))
+
+    @contextmanager
+    def _get(self, url: str, start: int = 0) -> Iterator[httpx.Response]:
+        headers = self._headers | ({"range": f"bytes={start}-"} if start else {})
+        trusted = ssl.create_default_context() if url.startswith("https:") else True
+        try:
+            with httpx.stream(
+                "GET", url, headers=headers, follow_redirects=True, timeout=TIMEOUT, verify=trusted
+            ) as answer:
+                if answer.status_code in (401, 403, 404):
+                    status = answer.status_code
+                    raise FetchFailed(say("model.refused", page=self.page, status=status))
+                if not answer.is_success:
+                    raise FetchFailed(self._interrupted(f"HTTP {answer.status_code}"))
+                yield answer
+        except (httpx.HTTPError, httpx.InvalidURL) as error:
+            raise FetchFailed(self._interrupted(str(error) or type(error).__name__)) from None
+
+    def _interrupted(self, reason: str) -> str:
+        return say("model.interrupted", url=self._endpoint, reason=reason)

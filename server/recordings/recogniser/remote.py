@@ -1,0 +1,92 @@
+"""Speech recognition by the body's own server, which usually runs a Whisper model."""
+
+import asyncio
+import math
+import re
+from collections.abc import Iterator, Sequence
+
+import numpy as np
+
+from recording.audio import RATE, wav
+from server.base.settings.transcription import ModelServer, ModelUnavailable
+from server.base.texts import say
+from server.base.user_text import one_line
+from server.recordings.recogniser.interface import Samples, Syllable, normalise_gain, rms_level
+from server.recordings.transcription import private_http
+from server.recordings.transcription.spelling import find_phrase, syllables
+
+REQUEST_TIMEOUT = 120.0  # seconds
+MAX_PROMPT_TOKENS = 223  # Whisper drops the beginning of a longer prompt
+MAX_PHRASE_SYLLABLES = 8
+# Whisper's own thresholds, except the first: it is often confident of what it invents.
+SURELY_SILENT, PROBABLY_SILENT, LOW_LOG_PROBABILITY, REPETITIVE = 0.8, 0.6, -1.0, 2.4
+MAX_SYLLABLES_PER_SECOND = 10  # fast speech has seven
+
+
+class RemoteRecogniser:
+    """Client for a `/v1/audio/transcriptions` server. It gives no confidence scores."""
+
+    def __init__(self, server: ModelServer) -> None:
+        self._server, self.name = server, server.model
+
+    def recognise(self, sound: Samples, phrases: Sequence[str]) -> list[Syllable]:
+        file = wav(normalise_gain(sound, rms_level(sound)).astype(np.int16).tobytes())
+        data = {"model": self.name, "language": "vi", "prompt": build_prompt(phrases)}
+        requests = [
+            {"data": data | options, "files": {"file": ("speech.wav", file, "audio/wav")}}
+            for options in ({"response_format": "verbose_json"}, {})
+        ]
+        answer = asyncio.run(
+            private_http.post_first_accepted(
+                self._server, "audio/transcriptions", REQUEST_TIMEOUT, requests
+            )
+        )
+        return [Syllable(one, None) for one in spoken_words(answer, len(sound) / RATE)]
+
+
+def build_prompt(phrases: Sequence[str]) -> str:
+    """As many phrases as Whisper reads. They are given with the most important first."""
+    comrade, kept, room = say("words.comrade"), list[str](), MAX_PROMPT_TOKENS
+    for phrase in phrases:
+        short = " ".join(phrase.split()[:MAX_PHRASE_SYLLABLES])
+        if any(one.startswith(comrade) for one in kept):
+            short = short.removeprefix(f"{comrade} ")
+        if short and short not in kept and estimate_tokens(short) + 1 <= room:
+            kept.append(short)
+            room -= estimate_tokens(short) + 1
+    return ", ".join(reversed(kept))  # if the estimate is too low, the least important is dropped
+
+
+def estimate_tokens(text: str) -> int:
+    """Whisper's vocabulary has about one token for each two bytes of a Vietnamese name."""
+    return sum(math.ceil(len(word.encode()) / 2) for word in text.split())
+
+
+def spoken_words(answer: object, seconds: float) -> list[str]:
+    """The words of an answer, without what the model invented. Raises ModelUnavailable."""
+    invented = [syllables(one) for one in say("words.invented").split(",")]
+    words = [
+        word
+        for text in _spoken_segments(answer)
+        for sentence in re.split(r"(?<=[.!?…])\s", one_line(text))
+        if (said := syllables(sentence)) and not any(find_phrase(one, said) for one in invented)
+        for word in sentence.split()
+    ]
+    return words if len(words) <= MAX_SYLLABLES_PER_SECOND * seconds else []
+
+
+def _spoken_segments(answer: object) -> Iterator[str]:
+    match answer:
+        case {"segments": [_, *_] as segments}:
+            for segment in segments:
+                yield from _spoken_segments(segment)
+        case {"text": str(text)} if isinstance(answer, dict):
+            scores = {key: one for key, one in answer.items() if isinstance(one, int | float)}
+            unsure = scores.get("avg_logprob", 0) < LOW_LOG_PROBABILITY
+            silent = scores.get("no_speech_prob", 0) > (
+                PROBABLY_SILENT if unsure else SURELY_SILENT
+            )
+            if not silent and scores.get("compression_ratio", 0) <= REPETITIVE:
+                yield text
+        case _:
+            raise ModelUnavailable("the answer has no text")
