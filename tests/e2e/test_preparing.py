@@ -2,8 +2,10 @@
 
 import re
 import shutil
+import sqlite3
 import time
 from collections.abc import AsyncIterator, Iterator
+from contextlib import closing
 from datetime import datetime, timedelta
 from pathlib import Path
 from typing import Any
@@ -356,7 +358,33 @@ async def test_a_session_from_nothing_to_summons(
     await chung.step().click()
     await chung.page.get_by_role("dialog").get_by_role("button", name="Triệu tập").click()
     await chung.sees("Thông báo triệu tập")
+    await unconfirmed_messages_are_resent(stack, chung)
     await a_member_replies_and_reads(stack, browser, chung)
+
+
+async def unconfirmed_messages_are_resent(stack: Stack, chung: Screen) -> None:
+    """The demo has no gateway, so the outcome is written into its database."""
+    doubt = "Chưa rõ tin nhắn đã đi chưa: tổng đài sms.example.vn không trả lời."
+    (file,) = stack.data.rglob("cell/chibo.db")
+    with closing(sqlite3.connect(file)) as database:
+        under_way = (
+            "SELECT 1 FROM message WHERE kind = 'summons' AND error = ''"
+            " AND state IN ('waiting', 'sending')"
+        )
+        stack.wait(lambda: not database.execute(under_way).fetchall(), 20)
+        database.execute(
+            "UPDATE message SET state = 'unknown', sent_at = NULL, error = ?"
+            " WHERE way = 'sms' AND kind = 'summons'"
+            " AND member_id IN (SELECT id FROM member WHERE name IN (?, ?, ?))",
+            (doubt, DEPUTY, SEN, LOI),
+        )
+        database.commit()
+    await chung.page.reload()
+    await chung.sees("Gửi lại cho 3 người chưa rõ")
+    await chung.look("52-unconfirmed")
+    await chung.press(f"Gửi lại cho {SEN}")
+    await chung.press("Gửi lại cho 2 người chưa rõ")
+    await expect(chung.page.get_by_text(doubt)).to_have_count(0)
 
 
 async def a_member_replies_and_reads(stack: Stack, browser: Browser, chung: Screen) -> None:
