@@ -8,8 +8,6 @@ from datetime import datetime
 from functools import partial
 from urllib.parse import unquote
 
-from sqlalchemy.exc import SQLAlchemyError
-
 from server.base.texts import say
 from server.config import Config
 from server.ops.backup.schedule import backup_status
@@ -60,7 +58,7 @@ def check_database(config: Config) -> Iterator[CheckResult]:
         place = database.url.render_as_string(hide_password=True)
         try:
             found = run_with_timeout(ANSWERS, partial(_schema_version, database))
-        except (SQLAlchemyError, OSError) as error:  # TimeoutError is an OSError
+        except Exception as error:  # whatever the driver raises is the finding
             reason = str(getattr(error, "orig", error)).strip().partition("\n")[0] or "timeout"
             if database.sqlite:
                 yield fault("database_file", file=database.url.database, reason=reason)

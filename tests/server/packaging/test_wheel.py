@@ -75,7 +75,7 @@ def test_an_installed_wheel_has_its_files_and_the_manual(python: Path, tmp_path:
     assert PAGE in said
     assert said.split("\n")[-2] == ("Python" if build.missing() else "native code")
     (metadata,) = python.parents[1].glob("lib/*/site-packages/chibo-*.dist-info/METADATA")
-    assert "Requires-Dist: httpcore<" in metadata.read_text("utf-8")  # which only httpx asks for
+    assert "Requires-Dist: httpcore>=" in metadata.read_text("utf-8")  # an indirect dependency
     installed = python.parents[1] / "share/doc/chibo"
     manual = [page.relative_to(ROOT) for page in ROOT.glob("docs/operating/**/*.md")]
     assert Path("docs/operating/vi/install.md") in manual
