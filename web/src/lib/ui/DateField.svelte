@@ -3,9 +3,10 @@
 <script lang="ts">
   import { untrack } from 'svelte';
   import { texts } from '$lib/i18n';
+  import { deviceClock } from '$lib/i18n/format';
   import { later } from '$texts/vi/ui-later';
   import Field from './Field.svelte';
-  import { parseDate, formatDate } from './date-input';
+  import { parseDate, formatDate, moment } from './date-input';
 
   interface Props {
     label: string;
@@ -36,6 +37,13 @@
     if (value !== untrack(() => parseDate(text, hour))) text = formatDate(value);
   });
 
+  /** On a device in another time zone: which clock the field means. */
+  const zone = $derived.by(() => {
+    const here = hour && deviceClock(value ? moment(value) : new Date());
+    if (!here) return '';
+    return value ? t('when.abroad', { here }) : t('when.abroad.empty');
+  });
+
   function leave() {
     left = true;
     if (value) text = formatDate(value);
@@ -44,7 +52,7 @@
 
 <Field
   {label}
-  hint={hint || t(hour ? 'when.hour' : 'when.day')}
+  hint={[hint || t(hour ? 'when.hour' : 'when.day'), zone].filter(Boolean).join('. ')}
   bind:value={text}
   error={error || (left && text.trim() && !value ? t(hour ? 'when.no_hour' : 'when.no_day') : '')}
   autocomplete="off"

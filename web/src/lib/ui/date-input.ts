@@ -1,4 +1,5 @@
 /** Parses and formats dates between Vietnamese notation and `2026-12-03T19:30`. */
+import { OFFSET } from '../i18n/format';
 
 const KEPT = /^(\d{4})-(\d\d)-(\d\d)(?:T(\d\d):(\d\d))?$/;
 const DAY = /(\d{1,2})\s*[/.-]\s*(\d{1,2})\s*[/.-]\s*(\d{4})/;
@@ -37,3 +38,6 @@ export function formatDate(value: string): string {
   const [, y, m, d, h, min] = KEPT.exec(value) ?? [];
   return y ? `${d}/${m}/${y}${h ? ` ${h}:${min}` : ''}` : '';
 }
+
+/** The moment that a field's `2026-12-03T19:30` means: it is Vietnamese time on every device. */
+export const moment = (local: string): Date => new Date(`${local}+0${OFFSET}:00`);

@@ -8,6 +8,8 @@ export const later = {
   picturePaused: 'Hình tạm dừng để giữ tiếng',
   'when.day': 'Ngày/tháng/năm, như 03/12/2026',
   'when.hour': 'Ngày/tháng/năm và giờ, như 03/12/2026 19:30',
+  'when.abroad': 'Giờ Việt Nam ({here} theo máy này)',
+  'when.abroad.empty': 'Giờ Việt Nam',
   'when.no_day': 'Mời đồng chí viết ngày như 03/12/2026.',
   'when.no_hour': 'Mời đồng chí viết ngày và giờ như 03/12/2026 19:30.',
   demo: 'Người và việc đều hư cấu.',
