@@ -22,6 +22,7 @@ export const peers = (): Peers => ({
       key_id: 'khoa-cap-tren',
       fingerprint: PRINT,
       confirmed: true,
+      revision: '1',
       enrolled_at: at('08:00:00'),
       removed_at: null,
       proposed: null,
@@ -39,6 +40,7 @@ export const peers = (): Peers => ({
       key_id: 'khoa-khac',
       fingerprint: PRINT,
       confirmed: false,
+      revision: '1',
       enrolled_at: at('09:00:00'),
       removed_at: null,
       proposed: null,
@@ -61,12 +63,13 @@ export const followers = (): Followers => ({
       peer_id: 'peer1',
       cell_id: 'c1',
       name: 'Chi bộ bản Nậm Sao',
+      revision: '1',
       officers: [
         { account_id: 'tk8', name: 'Điêu Chính Quyết', officer: true },
         { account_id: 'tk7', name: 'Lò Văn Páo', officer: false },
       ],
     },
-    { peer_id: 'peer1', cell_id: 'c2', name: 'Chi bộ Công an xã', officers: [] },
+    { peer_id: 'peer1', cell_id: 'c2', name: 'Chi bộ Công an xã', revision: '1', officers: [] },
   ],
 });
 

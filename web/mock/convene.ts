@@ -17,6 +17,7 @@ export const cells: Cell[] = [
     committee: 'Đảng ủy xã Mường Tha',
     code: '14.001.002.003.004',
     official: 20,
+    revision: '1',
     probationary: 2,
   },
 ];
@@ -39,6 +40,7 @@ export function members(): Member[] {
     left_at: null,
     left_reason: 'transferred',
     roles: index === 0 ? ['secretary'] : index === 3 ? ['deputy'] : [],
+    revision: '1',
     has_factor: index !== 20,
   }));
 }
@@ -125,6 +127,7 @@ export function detail(stage: SessionDetail['stage'] = 'draft'): SessionDetail {
     withdrawn: [],
     roster_changed: [],
     not_summoned: [],
+    revision: '1',
     i_lead: true,
   };
 }

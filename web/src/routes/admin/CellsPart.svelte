@@ -2,17 +2,22 @@
 <script lang="ts">
   import Pencil from '@lucide/svelte/icons/pencil';
   import Plus from '@lucide/svelte/icons/plus';
+  import Trash from '@lucide/svelte/icons/trash-2';
   import UserCog from '@lucide/svelte/icons/user-cog';
   import Users from '@lucide/svelte/icons/users';
-  import { get, post, put } from '$lib/api/client';
-  import type { Cell, CellBody } from '$lib/api/types';
+  import { untrack } from 'svelte';
+  import { del, get, post, put } from '$lib/api/client';
+  import type { Cell } from '$lib/api/types';
+  import { Edit } from '$lib/edit.svelte';
   import { texts } from '$lib/i18n';
   import { resource } from '$lib/resource.svelte';
   import Button from '$lib/ui/Button.svelte';
   import Field from '$lib/ui/Field.svelte';
   import FormDialog from '$lib/ui/FormDialog.svelte';
+  import OthersChanges from '$lib/ui/OthersChanges.svelte';
   import Rows from '$lib/ui/Rows.svelte';
   import { admin } from '$texts/vi/admin';
+  import { fieldValue } from '$texts/vi/edit';
   import FirstSteps from './FirstSteps.svelte';
   import Loaded from '$lib/ui/Loaded.svelte';
   import Roles from './Roles.svelte';
@@ -21,23 +26,36 @@
   const cells = resource(() => get('/api/cells'));
   let editing = $state.raw<Cell | 'new' | null>(null);
   let roles = $state.raw<Cell | null>(null);
-  let name = $state('');
-  let committee = $state('');
-  let code = $state('');
+  let deleting = $state.raw<Cell | null>(null);
 
-  function edit(cell: Cell | 'new') {
-    const from = cell === 'new' ? (cells.value?.cells[0] ?? null) : cell;
-    name = cell === 'new' ? '' : cell.name;
-    committee = from?.committee ?? '';
-    code = cell === 'new' ? '' : cell.code;
-    editing = cell;
+  function open(cell: Cell | null) {
+    const committee = cells.value?.cells[0]?.committee ?? '';
+    return new Edit(cell, {
+      formOf: (one) => ({
+        name: one?.name ?? '',
+        committee: one?.committee ?? committee,
+        code: one?.code ?? '',
+      }),
+      reload: async () => (await get('/api/cells')).cells.find(({ id }) => id === cell?.id),
+      describe: ({ path, after }) =>
+        fieldValue(t(`cell.${path[0] as 'name' | 'committee' | 'code'}`), after),
+    });
   }
+  const edit = $derived(editing && untrack(() => open(editing === 'new' ? null : editing)));
 
   async function save() {
-    const body: CellBody = { name: name.trim(), committee: committee.trim(), code: code.trim() };
-    if (editing === 'new') await post('/api/cells', body);
-    else if (editing) await put(`/api/cells/${editing.id}`, body);
+    await edit?.save((form, read) =>
+      read
+        ? put(`/api/cells/${read.id}`, { ...form, revision: read.revision })
+        : post('/api/cells', form),
+    );
     editing = null;
+    void cells.reload();
+  }
+
+  async function remove() {
+    await del(`/api/cells/${deleting?.id}`);
+    deleting = null;
     void cells.reload();
   }
 </script>
@@ -45,12 +63,12 @@
 {#if cells.value}
   <FirstSteps
     cells={cells.value.cells}
-    onadd={() => edit('new')}
+    onadd={() => (editing = 'new')}
     ongive={(cell) => (roles = cell)}
   />
 {/if}
 <div>
-  <Button small onclick={() => edit('new')}>
+  <Button small onclick={() => (editing = 'new')}>
     {#snippet icon()}<Plus size={20} />{/snippet}
     {t('cells.add')}
   </Button>
@@ -78,10 +96,16 @@
               {#snippet icon()}<UserCog size={20} />{/snippet}
               {t('cells.roles')}<span class="sr"> {cell.name}</span>
             </Button>
-            <Button small kind="quiet" onclick={() => edit(cell)}>
+            <Button small kind="quiet" onclick={() => (editing = cell)}>
               {#snippet icon()}<Pencil size={18} />{/snippet}
               {t('cells.edit')}<span class="sr"> {cell.name}</span>
             </Button>
+            {#if !cell.official && !cell.probationary}
+              <Button small kind="quiet" onclick={() => (deleting = cell)}>
+                {#snippet icon()}<Trash size={18} />{/snippet}
+                {t('cell.delete')}<span class="sr"> {cell.name}</span>
+              </Button>
+            {/if}
           </li>
         {/each}
       </Rows>
@@ -90,7 +114,7 @@
     {/if}
   {/snippet}
 </Loaded>
-{#if editing}
+{#if edit}
   <FormDialog
     title={editing === 'new' ? t('cell.title.new') : t('cell.title.edit')}
     act={t('save')}
@@ -98,9 +122,26 @@
     onact={save}
     onclose={() => (editing = null)}
   >
-    <Field label={t('cell.name')} bind:value={name} maxlength={120} />
-    <Field label={t('cell.committee')} bind:value={committee} maxlength={120} />
-    <Field label={t('cell.code')} hint={t('cell.code.hint')} bind:value={code} maxlength={40} />
+    <Field label={t('cell.name')} bind:value={edit.form.name} maxlength={120} />
+    <Field label={t('cell.committee')} bind:value={edit.form.committee} maxlength={120} />
+    <Field
+      label={t('cell.code')}
+      hint={t('cell.code.hint')}
+      bind:value={edit.form.code}
+      maxlength={40}
+    />
+    <OthersChanges {edit} />
+  </FormDialog>
+{/if}
+{#if deleting}
+  <FormDialog
+    title={t('cell.delete.sure', { name: deleting.name })}
+    act={t('cell.delete')}
+    cancel={t('cancel')}
+    onact={remove}
+    onclose={() => (deleting = null)}
+  >
+    <p>{t('cell.delete.line')}</p>
   </FormDialog>
 {/if}
 {#if roles}

@@ -3,14 +3,17 @@
   import { Action } from '$lib/action.svelte';
   import { get, put } from '$lib/api/client';
   import type { CellFollowed } from '$lib/api/types';
+  import { Edit } from '$lib/edit.svelte';
   import { texts } from '$lib/i18n';
   import { resource } from '$lib/resource.svelte';
   import Button from '$lib/ui/Button.svelte';
   import FormDialog from '$lib/ui/FormDialog.svelte';
+  import OthersChanges from '$lib/ui/OthersChanges.svelte';
   import Rows from '$lib/ui/Rows.svelte';
   import Checkboxes from '$lib/ui/Checkboxes.svelte';
   import { access } from '$texts/vi/access';
   import { admin } from '$texts/vi/admin';
+  import { fieldValue } from '$texts/vi/edit';
   import StepUp from '../member/StepUp.svelte';
   import GrantList from '../officer/GrantList.svelte';
   import Loaded from '$lib/ui/Loaded.svelte';
@@ -21,7 +24,26 @@
   const grants = resource(() => get('/api/admin/grants'));
   const action = new Action({ stepUp: true });
   let changing = $state.raw<CellFollowed | null>(null);
-  let chosen = $state<string[]>([]);
+  const options = $derived(
+    followers.value?.officers.map((one) => ({ value: one.account_id, label: one.name })) ?? [],
+  );
+  const edit = $derived(
+    changing &&
+      new Edit(changing, {
+        formOf: ({ officers }) => ({
+          officers: officers.filter((one) => one.officer).map((one) => one.account_id),
+        }),
+        async reload() {
+          followers.value = await get('/api/admin/followers');
+          return followers.value.cells.find(
+            (one) => one.peer_id === changing?.peer_id && one.cell_id === changing.cell_id,
+          );
+        },
+        describe: ({ after }) => fieldValue(t('follow.officers'), after, options),
+        // Two removals could add up to none, which opens the cell to every officer.
+        whole: ['officers'],
+      }),
+  );
 
   const words = (cell: CellFollowed) =>
     cell.officers
@@ -30,14 +52,13 @@
 
   function change(cell: CellFollowed) {
     action.error = '';
-    chosen = cell.officers.filter((one) => one.officer).map((one) => one.account_id);
     changing = cell;
   }
 
   async function save() {
-    const { peer_id, cell_id } = changing!;
-    const body = { peer_id, cell_id, officers: chosen };
-    followers.value = await put('/api/admin/followers', body);
+    await edit?.save(async (form, { peer_id, cell_id, revision }) => {
+      followers.value = await put('/api/admin/followers', { peer_id, cell_id, revision, ...form });
+    });
     changing = null;
   }
 </script>
@@ -62,7 +83,7 @@
         {/each}
       </Rows>
     {/if}
-    {#if changing && !action.awaitingStepUp}
+    {#if changing && edit && !action.awaitingStepUp}
       <FormDialog
         title={t('follow.title', { name: changing.name })}
         act={common('save')}
@@ -72,14 +93,11 @@
         onclose={() => (changing = null)}
       >
         {#if value.officers.length}
-          <Checkboxes
-            label={t('follow.officers')}
-            options={value.officers.map((one) => ({ value: one.account_id, label: one.name }))}
-            bind:chosen
-          />
+          <Checkboxes label={t('follow.officers')} {options} bind:chosen={edit.form.officers} />
         {:else}
           <p>{t('follow.no_officers')}</p>
         {/if}
+        <OthersChanges {edit} />
       </FormDialog>
     {/if}
   {/snippet}

@@ -14,6 +14,7 @@
   import Dialog from '$lib/ui/Dialog.svelte';
   import Field from '$lib/ui/Field.svelte';
   import FormDialog from '$lib/ui/FormDialog.svelte';
+  import OthersChanges from '$lib/ui/OthersChanges.svelte';
   import Rows from '$lib/ui/Rows.svelte';
   import ErrorText from '$lib/ui/ErrorText.svelte';
   import { admin } from '$texts/vi/admin';
@@ -22,6 +23,7 @@
   import StepUp from '../member/StepUp.svelte';
   import PeerOutbox from './PeerOutbox.svelte';
   import Loaded from '$lib/ui/Loaded.svelte';
+  import { editPeer } from './peer-edit';
 
   const t = texts(admin);
   const first = texts(firstSteps);
@@ -35,8 +37,10 @@
   let removing = $state.raw<Peer | null>(null);
   let reason = $state('');
   let naming = $state.raw<Peer | null>(null);
-  let contact = $state({ name: '', phone: '' });
-  let moved = $state(''); // the new address, as it is typed
+  const contact = $derived(
+    naming && editPeer(naming, (peer) => ({ name: peer.contact, phone: peer.phone })),
+  );
+  const address = $derived(moving && editPeer(moving, ({ url }) => ({ url })));
   let heard = $state('');
   let url = $state('');
   let theirs = $state('');
@@ -68,12 +72,13 @@
 
   function relocate(peer: Peer) {
     action.error = '';
-    moved = peer.url;
     moving = peer;
   }
 
   async function move() {
-    await post(`/api/admin/peers/${moving?.id}/address`, { url: moved.trim() });
+    await address?.save(({ url }, { id, revision }) =>
+      post(`/api/admin/peers/${id}/address`, { url: url.trim(), revision }),
+    );
     moving = null;
     void peers.reload();
   }
@@ -91,12 +96,13 @@
 
   function askWhom(peer: Peer) {
     action.error = '';
-    contact = { name: peer.contact, phone: peer.phone };
     naming = peer;
   }
 
   async function name() {
-    await post(`/api/admin/peers/${naming?.id}/contact`, contact);
+    await contact?.save((form, { id, revision }) =>
+      post(`/api/admin/peers/${id}/contact`, { ...form, revision }),
+    );
     naming = null;
     void peers.reload();
   }
@@ -223,7 +229,7 @@
     <p>{t('peers.confirm.help')}</p>
   </FormDialog>
 {/if}
-{#if moving && !action.awaitingStepUp}
+{#if moving && address && !action.awaitingStepUp}
   <FormDialog
     title={t('peers.move.title', { name: moving.name })}
     act={t('peers.move.yes')}
@@ -236,9 +242,10 @@
       label={t('peers.enrol.url')}
       hint={t('peers.enrol.url.hint')}
       type="url"
-      bind:value={moved}
+      bind:value={address.form.url}
     />
     <p>{t('peers.move.help')}</p>
+    <OthersChanges edit={address} />
   </FormDialog>
 {/if}
 {#if removing && !action.awaitingStepUp}
@@ -254,7 +261,7 @@
     <Field label={t('peers.remove.reason')} bind:value={reason} maxlength={500} />
   </FormDialog>
 {/if}
-{#if naming}
+{#if naming && contact}
   <FormDialog
     title={t('peers.contact.title', { name: naming.name })}
     act={t('peers.contact.yes')}
@@ -263,14 +270,15 @@
     onact={name}
     onclose={() => (naming = null)}
   >
-    <Field label={t('peers.contact.name')} bind:value={contact.name} autocomplete="off" />
+    <Field label={t('peers.contact.name')} bind:value={contact.form.name} autocomplete="off" />
     <Field
       label={t('peers.contact.phone')}
       type="tel"
-      bind:value={contact.phone}
+      bind:value={contact.form.phone}
       autocomplete="off"
     />
     <p>{t('peers.contact.help')}</p>
+    <OthersChanges edit={contact} />
   </FormDialog>
 {/if}
 {#if judging?.proposed && !action.awaitingStepUp}

@@ -3,13 +3,16 @@
   import { Action } from '$lib/action.svelte';
   import { get, put } from '$lib/api/client';
   import type { Cell, Member } from '$lib/api/types';
+  import { Edit } from '$lib/edit.svelte';
   import { texts } from '$lib/i18n';
   import { resource } from '$lib/resource.svelte';
   import Button from '$lib/ui/Button.svelte';
   import Dialog from '$lib/ui/Dialog.svelte';
   import FormDialog from '$lib/ui/FormDialog.svelte';
+  import OthersChanges from '$lib/ui/OthersChanges.svelte';
   import Checkboxes from '$lib/ui/Checkboxes.svelte';
   import { admin } from '$texts/vi/admin';
+  import { fieldValue } from '$texts/vi/edit';
   import StepUp from '../member/StepUp.svelte';
   import Loaded from '$lib/ui/Loaded.svelte';
 
@@ -19,10 +22,25 @@
   const ROLES = ['secretary', 'deputy', 'officer', 'administrator'] as const;
   const action = new Action({ stepUp: true });
   let changing = $state.raw<Member | null>(null);
-  let chosen = $state<(typeof ROLES)[number][]>([]);
+  const options = ROLES.map((value) => ({ value, label: t(`role.${value}`) }));
+  const edit = $derived(
+    changing &&
+      new Edit(changing, {
+        formOf: ({ roles }) => ({ roles }),
+        reload: async () =>
+          (await get(`/api/cells/${cell.id}/members`)).members.find(
+            ({ id }) => id === changing?.id,
+          ),
+        describe: ({ after }) => fieldValue(t('cells.roles'), after, options),
+        // Nobody grants a combination of rights that they have not seen.
+        whole: ['roles'],
+      }),
+  );
 
   async function save() {
-    await put(`/api/members/${changing?.id}/roles`, { roles: chosen });
+    await edit?.save((form, { id, revision }) =>
+      put(`/api/members/${id}/roles`, { ...form, revision }),
+    );
     changing = null;
     void members.reload();
   }
@@ -34,7 +52,7 @@
 
 {#if action.awaitingStepUp}
   <StepUp {action} />
-{:else if changing}
+{:else if changing && edit}
   <FormDialog
     wide
     title={t('roles.of', { name: changing.name })}
@@ -45,11 +63,8 @@
     onclose={() => (changing = null)}
   >
     <p class="second">{t('roles.help')}</p>
-    <Checkboxes
-      label={t('cells.roles')}
-      options={ROLES.map((value) => ({ value, label: t(`role.${value}`) }))}
-      bind:chosen
-    />
+    <Checkboxes label={t('cells.roles')} {options} bind:chosen={edit.form.roles} />
+    <OthersChanges {edit} />
   </FormDialog>
 {:else}
   <Dialog wide title={t('roles.title', { cell: cell.name })} {onclose}>
@@ -67,7 +82,6 @@
                 kind="quiet"
                 onclick={() => {
                   action.error = '';
-                  chosen = [...member.roles];
                   changing = member;
                 }}
               >

@@ -1,14 +1,17 @@
 <!-- The page that prepares a session: draft, documents, obstacles, convening, summons. -->
 <script lang="ts">
   import Send from '@lucide/svelte/icons/send';
+  import Trash from '@lucide/svelte/icons/trash-2';
   import TriangleAlert from '@lucide/svelte/icons/triangle-alert';
+  import { tick } from 'svelte';
   import { Action } from '$lib/action.svelte';
-  import { get, post, put } from '$lib/api/client';
+  import { del, get, post, put } from '$lib/api/client';
   import type { SessionBody } from '$lib/api/types';
   import { texts } from '$lib/i18n';
   import { clock, day, weekday } from '$lib/i18n/format';
   import { self } from '$lib/me.svelte';
   import { resource } from '$lib/resource.svelte';
+  import { go } from '$lib/router.svelte';
   import Banner from '$lib/ui/Banner.svelte';
   import Button from '$lib/ui/Button.svelte';
   import Card from '$lib/ui/Card.svelte';
@@ -16,9 +19,9 @@
   import WorkHeader from '$lib/ui/WorkHeader.svelte';
   import Dialog from '$lib/ui/Dialog.svelte';
   import ErrorText from '$lib/ui/ErrorText.svelte';
+  import FormDialog from '$lib/ui/FormDialog.svelte';
   import NextStepBar from '$lib/ui/NextStepBar.svelte';
   import { convene } from '$texts/vi/convene';
-  import { itemsOf, localTime, type Draft } from './agenda';
   import Changes from './Changes.svelte';
   import DiskSpaceWarning from '../retention/DiskSpaceWarning.svelte';
   import Documents from './Documents.svelte';
@@ -33,30 +36,29 @@
   const session = $derived(detail.value);
   const convening = new Action();
   let asking = $state(false);
+  let deleting = $state(false);
   let dirty = $state(false);
 
   // Messages go out and answers come in while the secretary looks at whom to phone.
   const summoned = $derived(session?.stage === 'convened' || session?.stage === 'waiting');
   detail.poll(() => summoned && 10_000);
 
-  const draft = $derived<Draft | null>(
-    session && {
-      title: session.title,
-      starts: localTime(new Date(session.starts_at)),
-      place: session.place,
-      mode: session.mode,
-      kind: session.kind,
-      participants: session.participants ?? [],
-      lines: itemsOf(session),
-    },
-  );
+  const save = async (body: SessionBody) => (detail.value = await put(`/api/sessions/${id}`, body));
+  const reload = async () => (detail.value = await get(`/api/sessions/${id}`));
 
-  const written = $derived(
-    session && JSON.stringify([session.title, session.starts_at, session.place, session.items]),
-  );
+  async function deleteDraft() {
+    const cell = session?.cell_id;
+    await del(`/api/sessions/${id}`);
+    // The form goes first, or it would ask whether to save the draft.
+    detail.value = null;
+    await tick();
+    go(`/chi-bo/${cell}`, { replace: true });
+  }
 
-  async function save(body: SessionBody) {
-    detail.value = await put(`/api/sessions/${id}`, body);
+  /** The question names the time as stored now, which somebody else may have changed. */
+  function askToConvene() {
+    asking = true;
+    void detail.reload();
   }
 
   async function conveneNow() {
@@ -84,7 +86,7 @@
 
 {#if detail.error && !session}
   <main><Banner urgent title={detail.error} /></main>
-{:else if !session || !draft}
+{:else if !session}
   <main aria-busy="true"><p>{t('loading')}</p></main>
 {:else}
   <WorkHeader
@@ -108,8 +110,9 @@
     <div class="columns">
       <div class="form">
         {#if session.stage === 'draft'}
-          <!-- A paper added beside it leaves alone what is being written. -->
-          {#key written}<DraftForm cell={session.cell_id} {draft} {save} bind:dirty />{/key}
+          {#key session.id}
+            <DraftForm cell={session.cell_id} from={session} {save} {reload} bind:dirty />
+          {/key}
         {:else}
           <h2>{t('draft.agenda')}</h2>
           <Card rows>
@@ -143,6 +146,14 @@
         {/if}
         <Earlier tasks={session.tasks} answers={session.answers} />
         <Documents {session} onchange={detail.reload} />
+        {#if session.stage === 'draft'}
+          <div>
+            <Button small kind="quiet" onclick={() => (deleting = true)}>
+              {#snippet icon()}<Trash size={18} />{/snippet}
+              {t('draft.delete')}
+            </Button>
+          </div>
+        {/if}
       </div>
     </div>
   </main>
@@ -153,7 +164,7 @@
       refused={!!blocked}
     >
       {#snippet step()}
-        <Button kind="primary" {blocked} quietReason onclick={() => (asking = true)}>
+        <Button kind="primary" {blocked} quietReason onclick={askToConvene}>
           {#snippet icon()}<Send size={22} />{/snippet}
           {t('draft.convene')}
         </Button>
@@ -165,6 +176,17 @@
         <Button kind="primary" href={entryPath(session!)}>{t('draft.enter')}</Button>
       {/snippet}
     </NextStepBar>
+  {/if}
+  {#if deleting}
+    <FormDialog
+      title={t('draft.delete.sure', { title: session.title })}
+      act={t('draft.delete')}
+      cancel={t('cancel')}
+      onact={deleteDraft}
+      onclose={() => (deleting = false)}
+    >
+      <p>{t('draft.delete.line')}</p>
+    </FormDialog>
   {/if}
   {#if asking}
     <Dialog

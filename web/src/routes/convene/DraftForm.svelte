@@ -6,12 +6,14 @@
   import Trash from '@lucide/svelte/icons/trash-2';
   import { tick, untrack } from 'svelte';
   import { Action } from '$lib/action.svelte';
-  import { post, put, ApiError } from '$lib/api/client';
+  import { get, post, put, ApiError } from '$lib/api/client';
   import type { SessionBody, SessionDetail } from '$lib/api/types';
+  import { Edit } from '$lib/edit.svelte';
   import { texts } from '$lib/i18n';
   import Button from '$lib/ui/Button.svelte';
   import ErrorText from '$lib/ui/ErrorText.svelte';
   import Field from '$lib/ui/Field.svelte';
+  import OthersChanges from '$lib/ui/OthersChanges.svelte';
   import Select from '$lib/ui/Select.svelte';
   import Unsaved from '$lib/ui/Unsaved.svelte';
   import DateField from '$lib/ui/DateField.svelte';
@@ -20,6 +22,7 @@
   import { thresholds } from '../chair/thresholds.svelte';
   import {
     bodyOf,
+    draftOf,
     inWords,
     itemsOf,
     localTime,
@@ -29,26 +32,38 @@
     newItem,
     retitled,
     total,
-    serialize,
     type Draft,
     type Missing,
   } from './agenda';
   import { t as k } from '$texts/vi/kinds';
   import Declare from './Declare.svelte';
+  import { describeChange } from './draft-changes';
   import Kind from './Kind.svelte';
 
   interface Props {
     cell: string;
-    draft: Draft;
-    save: (body: SessionBody) => Promise<void>;
+    /** The stored draft, or what a new one starts from. */
+    from: SessionDetail | Draft;
+    save: (body: SessionBody) => Promise<SessionDetail | void>;
+    reload?: () => Promise<SessionDetail>;
     /** Unsaved changes exist. */
     dirty?: boolean;
   }
-  let { cell, draft: given, save, dirty = $bindable(false) }: Props = $props();
+  let { cell, from, save, reload, dirty = $bindable(false) }: Props = $props();
   const t = texts(convene);
   thresholds.load();
 
-  let draft = $state(untrack(() => structuredClone(given)));
+  const edit = new Edit(
+    untrack(() => from),
+    {
+      formOf: (one) => ('id' in one ? draftOf(one) : one),
+      reload: () => reload?.(),
+      describe: describeChange,
+      // The first participant of a group presides, so their order has a meaning.
+      whole: ['participants'],
+    },
+  );
+  const draft = $derived(edit.form);
   let wrong = $state<Missing | null>(null);
   const action = new Action();
   let announcement = $state('');
@@ -56,7 +71,6 @@
   let barred = $state('');
   let apart = $state.raw<SessionDetail | null>(null);
   const barredAt = $derived(draft.lines.findIndex((line) => line.key === barred));
-  const saved = $derived(serialize(given));
   const minutes = $derived(total(draft.lines));
   const LEAST: Partial<Record<Draft['kind'], string>> = {
     monthly: 'session.min_minutes',
@@ -66,7 +80,11 @@
   const least = $derived(Number(thresholds.valueOf(LEAST[draft.kind] ?? '')) || 0);
 
   $effect(() => {
-    dirty = serialize(draft) !== saved;
+    dirty = edit.dirty;
+  });
+  $effect(() => {
+    const newest = from;
+    untrack(() => edit.follow(newest));
   });
 
   const kinds = (['report', 'discussion', 'vote', 'other'] as const).map((value) => ({
@@ -79,7 +97,10 @@
   }));
 
   /** The last whole date: while one is typed, there is none. */
-  let dated = untrack(() => given.starts);
+  let dated = untrack(() => draft.starts);
+  $effect(() => {
+    dated = draft.starts || dated;
+  });
   function appoint(starts: string) {
     draft.starts = starts;
     if (!starts) return;
@@ -91,10 +112,10 @@
     dated = starts;
   }
 
-  async function move(from: number, by: number) {
-    const line = draft.lines[from];
-    draft.lines = moved(draft.lines, from, by);
-    announcement = t('draft.item.moved', { title: line?.title ?? '', number: from + by + 1 });
+  async function move(at: number, by: number) {
+    const line = draft.lines[at];
+    draft.lines = moved(draft.lines, at, by);
+    announcement = t('draft.item.moved', { title: line?.title ?? '', number: at + by + 1 });
     // The pressed button moved with its line: keep the keyboard on it.
     await tick();
     const row = document.getElementById(line?.key ?? '');
@@ -118,21 +139,27 @@
   }
 
   async function setApart() {
-    const body = bodyOf({
-      ...draft,
-      title: k('apart.title'),
-      starts: localTime(new Date(Date.parse(toIso(draft.starts)) + 86_400_000)),
-      mode: 'in_room',
-      kind: draft.kind === 'committee' ? 'committee' : 'extraordinary',
-      lines: [...(apart ? itemsOf(apart) : []), { ...draft.lines[barredAt]!, id: null }],
-    });
+    const stored = apart && (await get(`/api/sessions/${apart.id}`));
+    const body = bodyOf(
+      {
+        ...draft,
+        title: k('apart.title'),
+        starts: localTime(new Date(Date.parse(toIso(draft.starts)) + 86_400_000)),
+        mode: 'in_room',
+        kind: draft.kind === 'committee' ? 'committee' : 'extraordinary',
+        lines: [...(stored ? itemsOf(stored) : []), draft.lines[barredAt]!],
+      },
+      stored,
+    );
     apart = await (apart
       ? put(`/api/sessions/${apart.id}`, body)
       : post(`/api/cells/${cell}/sessions`, body));
     remove(barredAt);
   }
 
-  async function submit(act = () => save(bodyOf(draft))) {
+  const saveDraft = () => edit.save((form, read) => save(bodyOf(form, 'id' in read ? read : null)));
+
+  async function submit(act = saveDraft) {
     wrong = missing(draft);
     action.error = '';
     if (wrong) return;
@@ -155,7 +182,7 @@
     void submit();
   }}
 >
-  <Kind {cell} bind:draft />
+  <Kind {cell} bind:draft={edit.form} />
   <Field
     label={t('draft.name')}
     bind:value={draft.title}
@@ -264,6 +291,7 @@
   {#if wrong === 'items' || wrong === 'motion'}
     <p class="warn" role="alert">{t(`draft.missing.${wrong}`)}</p>
   {/if}
+  <OthersChanges {edit} />
   <ErrorText text={action.error} />
   {#if action.error && barredAt >= 0}
     <div>

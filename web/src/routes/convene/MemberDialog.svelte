@@ -3,16 +3,20 @@
   import CreditCard from '@lucide/svelte/icons/credit-card';
   import KeyRound from '@lucide/svelte/icons/key-round';
   import MailOpen from '@lucide/svelte/icons/mail-open';
+  import Trash from '@lucide/svelte/icons/trash-2';
   import { untrack } from 'svelte';
   import { Action } from '$lib/action.svelte';
-  import { post, put } from '$lib/api/client';
-  import type { Card, Invitation, Member, MemberBody } from '$lib/api/types';
+  import { del, get, post, put } from '$lib/api/client';
+  import type { Card, Invitation, Member } from '$lib/api/types';
+  import { Edit } from '$lib/edit.svelte';
   import { texts } from '$lib/i18n';
   import { isGeneratedNumber } from '$lib/i18n/phone';
   import { self } from '$lib/me.svelte';
   import Button from '$lib/ui/Button.svelte';
   import Dialog from '$lib/ui/Dialog.svelte';
   import Field from '$lib/ui/Field.svelte';
+  import FormDialog from '$lib/ui/FormDialog.svelte';
+  import OthersChanges from '$lib/ui/OthersChanges.svelte';
   import Select from '$lib/ui/Select.svelte';
   import Checkboxes from '$lib/ui/Checkboxes.svelte';
   import ErrorText from '$lib/ui/ErrorText.svelte';
@@ -22,8 +26,8 @@
   import StepUp from '../member/StepUp.svelte';
   import { dayInWords } from './agenda';
   import CardDialog from './CardDialog.svelte';
-  import { CIRCUMSTANCES } from './circumstances';
   import InvitationLink from './InvitationLink.svelte';
+  import { CHOICES, describeChange, memberBody, memberForm } from './member-form';
   import { permissionsOver } from './permissions';
 
   interface Props {
@@ -34,18 +38,15 @@
   }
   let { cell, member, onclose, onsaved }: Props = $props();
   const t = texts(convene);
-  const STANDINGS = ['exempt', 'suspended', 'detained'] as const;
   // The dialog lives for one member.
   const first = untrack(() => member);
-  let name = $state(first?.name ?? '');
-  let phone = $state(isGeneratedNumber(first?.phone ?? '') ? '' : (first?.phone ?? ''));
-  let email = $state(first?.email ?? '');
-  let kind = $state<MemberBody['kind']>(first?.kind ?? 'official');
-  let standing = $state(STANDINGS.filter((one) => first?.[one]));
-  let temporary = $state<Member['temporary']>(first?.temporary ?? 'none');
-  let circumstance = $state<Member['circumstance']>(first?.circumstance ?? 'none');
-  let honour = $state(first?.honour ?? '');
-  let left = $state(first?.left_at ?? '');
+  const edit = new Edit(first, {
+    formOf: memberForm,
+    reload: async () =>
+      (await get(`/api/cells/${cell}/members`)).members.find(({ id }) => id === first?.id),
+    describe: describeChange,
+  });
+  const form = $derived(edit.form);
   const powers = first && permissionsOver(first, self.me);
   const action = new Action({ stepUp: true });
 
@@ -55,30 +56,19 @@
   let reason = $state('');
   let announcement = $state('');
 
-  const written = $derived<MemberBody>({
-    name: name.trim(),
-    phone: phone.trim(),
-    email: email.trim(),
-    kind,
-    exempt: standing.includes('exempt'),
-    suspended: standing.includes('suspended'),
-    detained: standing.includes('detained'),
-    temporary,
-    circumstance,
-    honour: honour.trim().replace(/\s+/g, ' '),
-    left_at: left || null,
-  });
-  let saved = $state(untrack(() => JSON.stringify(written)));
   let number = $state(first?.phone ?? '');
-  const dirty = $derived(JSON.stringify(written) !== saved);
+  const dirty = $derived(edit.dirty);
   let unsaved = $state<Unsaved>();
+  let deleting = $state(false);
 
-  async function keep() {
-    const body = written;
-    if (member) number = (await put(`/api/members/${member.id}`, body)).phone;
-    else await post(`/api/cells/${cell}/members`, body);
-    saved = JSON.stringify(body);
-  }
+  const keep = () =>
+    edit.save(async (sent, read) => {
+      const body = memberBody(sent);
+      if (!read) return void (await post(`/api/cells/${cell}/members`, body));
+      const saved = await put(`/api/members/${read.id}`, { ...body, revision: read.revision });
+      number = saved.phone;
+      return saved;
+    });
   const save = () =>
     action.run(async () => {
       await keep();
@@ -110,25 +100,26 @@
       announcement = t('member.reset.sent');
     });
 
-  const kinds = (['official', 'probationary'] as const).map((value) => ({
-    value,
-    label: t(`member.kind.${value}`),
-  }));
-  const standings = STANDINGS.map((value) => ({ value, label: t(`member.${value}`) }));
-  const places = (['none', 'elsewhere', 'here'] as const).map((value) => ({
-    value,
-    label: t(`member.temporary.${value}`),
-  }));
-  const circumstances = CIRCUMSTANCES.map((value) => ({
-    value,
-    label: t(`circumstance.${value}`),
-  }));
+  async function remove() {
+    await del(`/api/members/${member?.id}`);
+    onsaved();
+  }
 </script>
 
 {#if card}
   <CardDialog {card} phone={number} onclose={onsaved} />
 {:else if invitation}
   <InvitationLink {invitation} phone={number} onclose={onsaved} />
+{:else if deleting && member}
+  <FormDialog
+    title={t('member.delete.sure', { name: member.name })}
+    act={t('member.delete')}
+    cancel={t('cancel')}
+    onact={remove}
+    onclose={() => (deleting = false)}
+  >
+    <p>{t('member.delete.line')}</p>
+  </FormDialog>
 {:else}
   <Dialog
     wide
@@ -137,39 +128,51 @@
     onsubmit={save}
   >
     <div class="grid">
-      <Field label={t('member.name')} bind:value={name} autocomplete="off" required />
+      <Field label={t('member.name')} bind:value={form.name} autocomplete="off" required />
       <Field
         label={t('member.phone')}
         hint={isGeneratedNumber(first?.phone ?? '')
           ? t('member.phone.made', { number: first?.phone ?? '' })
           : t('member.phone.hint')}
         type="tel"
-        bind:value={phone}
+        bind:value={form.phone}
         autocomplete="off"
       />
       <Field
         label={t('member.email')}
         hint={t('member.email.hint')}
         type="email"
-        bind:value={email}
+        bind:value={form.email}
         autocomplete="off"
       />
-      <Select label={t('member.kind')} bind:value={kind} options={kinds} />
-      <Select label={t('member.temporary')} bind:value={temporary} options={places} />
-      <Select label={t('member.circumstance')} bind:value={circumstance} options={circumstances} />
+      <Select label={t('member.kind')} bind:value={form.kind} options={CHOICES.kind} />
+      <Select
+        label={t('member.temporary')}
+        bind:value={form.temporary}
+        options={CHOICES.temporary}
+      />
+      <Select
+        label={t('member.circumstance')}
+        bind:value={form.circumstance}
+        options={CHOICES.circumstance}
+      />
       <!-- Two lines: a decoration's name is longer than a phone is wide. -->
       <Field
         label={t('member.honour')}
         rows={2}
-        bind:value={honour}
+        bind:value={form.honour}
         placeholder={t('member.honour.hint')}
       />
       <DateField
         label={t('member.left_at')}
-        hint={left ? dayInWords(left) : t('member.left_at.hint')}
-        bind:value={left}
+        hint={form.left_at ? dayInWords(form.left_at) : t('member.left_at.hint')}
+        bind:value={form.left_at}
       />
-      <Checkboxes label={t('member.standing')} options={standings} bind:chosen={standing} />
+      <Checkboxes
+        label={t('member.standing')}
+        options={CHOICES.standing}
+        bind:chosen={form.standing}
+      />
     </div>
     {#if member && !member.left_at}
       <div class="services">
@@ -191,6 +194,12 @@
             {t('member.reset')}
           </Button>
         {/if}
+        {#if !member.roles.length}
+          <Button small kind="quiet" onclick={() => (deleting = true)}>
+            {#snippet icon()}<Trash size={20} />{/snippet}
+            {t('member.delete')}
+          </Button>
+        {/if}
       </div>
       {#if !powers?.card}
         <p class="second">{t(powers?.leads ? 'member.card.above' : 'member.card.leaders')}</p>
@@ -207,6 +216,7 @@
       {/if}
     {/if}
     {#if announcement}<p role="status"><b>{announcement}</b></p>{/if}
+    <OthersChanges {edit} />
     <ErrorText text={action.error} />
     {#snippet foot()}
       <Button onclick={onclose}>{t('cancel')}</Button>

@@ -37,7 +37,7 @@
 
 <svelte:head><title>{t('draft.title.new')}</title></svelte:head>
 <WorkHeader title={t('draft.title.new')} back="/chi-bo/{cell}" />
-<main><DraftForm {cell} {draft} {save} /></main>
+<main><DraftForm {cell} from={draft} {save} /></main>
 
 <style>
   main {

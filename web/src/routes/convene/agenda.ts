@@ -3,6 +3,7 @@
  */
 import type { AgendaItemBody, Authorisation, SessionBody, SessionDetail } from '$lib/api/types';
 import { clock, day, OFFSET, weekday } from '$lib/i18n/format';
+import { moment } from '$lib/ui/date-input';
 
 export interface DraftItem {
   /** Only this page's: keeps the line's fields together while lines move. */
@@ -80,7 +81,7 @@ export function usualAgenda(kind: Draft['kind'] = 'monthly'): DraftItem[] {
 }
 
 /** Without what only this page knows of a line. */
-export const serialize = (part: Draft | DraftItem[]): string =>
+const serialize = (part: DraftItem[]): string =>
   JSON.stringify(part, (name, value: unknown) => (name === 'key' ? undefined : value));
 
 /** The month in a title follows the day, unless it was another than the day's already. */
@@ -99,6 +100,7 @@ const withheld = (line: DraftItem): DraftItem =>
 export const itemsOf = (session: SessionDetail): DraftItem[] =>
   session.items.map((item) =>
     newItem({
+      key: `line-${item.id}`,
       id: item.id,
       kind: item.kind,
       title: item.title,
@@ -134,6 +136,16 @@ export interface Draft {
   lines: DraftItem[];
 }
 
+export const draftOf = (session: SessionDetail): Draft => ({
+  title: session.title,
+  starts: localTime(new Date(session.starts_at)),
+  place: session.place,
+  mode: session.mode,
+  kind: session.kind,
+  participants: session.participants ?? [],
+  lines: itemsOf(session),
+});
+
 export type Missing = 'title' | 'starts' | 'place' | 'items' | 'motion';
 
 export function missing(draft: Draft): Missing | null {
@@ -149,8 +161,9 @@ export function missing(draft: Draft): Missing | null {
   return null;
 }
 
-/** Only of a draft that lacks nothing. */
-export const bodyOf = (draft: Draft): SessionBody => ({
+/** Only of a draft that lacks nothing. A line that the stored draft no longer has is a new one. */
+export const bodyOf = (draft: Draft, stored: SessionDetail | null = null): SessionBody => ({
+  revision: stored?.revision,
   title: draft.title.trim(),
   starts_at: toIso(draft.starts),
   place: draft.place.trim(),
@@ -158,7 +171,7 @@ export const bodyOf = (draft: Draft): SessionBody => ({
   kind: draft.kind,
   participants: draft.participants,
   items: draft.lines.map(withheld).map((line) => ({
-    id: line.id,
+    id: stored?.items.some((item) => item.id === line.id) ? line.id : null,
     kind: line.kind,
     title: line.title.trim(),
     minutes: Number.parseInt(line.minutes, 10),
@@ -171,8 +184,6 @@ export const bodyOf = (draft: Draft): SessionBody => ({
 /** `2026-12-03T19:30`, the time of Việt Nam, for a `When` field. */
 export const localTime = (when: Date): string =>
   new Date(when.getTime() + OFFSET * 3600_000).toISOString().slice(0, 16);
-
-const moment = (local: string) => new Date(`${local}+0${OFFSET}:00`);
 
 /** The moment that a `When` field tells, in ISO 8601. */
 export const toIso = (local: string): string => moment(local).toISOString();
@@ -191,4 +202,4 @@ export const dayInWords = (date: string): string =>
 
 /** Whether the committee's leave to meet online still runs today. */
 export const isValidToday = (permit: Authorisation): boolean =>
-  Date.parse(`${permit.valid_until}T23:59:59`) >= Date.now();
+  moment(`${permit.valid_until}T23:59:59`).getTime() >= Date.now();

@@ -1,9 +1,11 @@
 <!-- The dialog that reviews a task of an earlier session. -->
 <script lang="ts">
+  import { Edit } from '$lib/edit.svelte';
   import Field from '$lib/ui/Field.svelte';
   import Select from '$lib/ui/Select.svelte';
   import DateField from '$lib/ui/DateField.svelte';
   import { t } from '$texts/vi/course';
+  import { fieldValue } from '$texts/vi/edit';
   import type { ConsoleController } from '../chair/controller.svelte';
   import { dayInWords } from '../convene/agenda';
   import ActDialog from './ActDialog.svelte';
@@ -14,12 +16,28 @@
     task,
     onclose,
   }: { controller: ConsoleController; task: Reviewed; onclose: () => void } = $props();
-  // svelte-ignore state_referenced_locally
-  const said = $state({
-    outcome: task.outcome || 'done',
-    result: task.result,
-    due: task.new_due ?? '',
+  function stored() {
+    const { reviewed, review_revisions } = controller.view.work;
+    const review = reviewed.find(({ id }) => id === task.id) ?? task;
+    return { ...review, revision: review_revisions[task.id] ?? '' };
+  }
+  const edit = new Edit(stored(), {
+    formOf: ({ outcome, result, new_due }) => ({
+      outcome: outcome || 'done',
+      result,
+      due: new_due ?? '',
+    }),
+    reload: stored,
+    describe({ path, after }, theirs): string {
+      const field = path[0] as keyof typeof theirs;
+      return fieldValue(
+        t(`earlier.${field}`),
+        field === 'due' ? dayInWords(theirs.due) : after,
+        options,
+      );
+    },
   });
+  const said = $derived(edit.form);
   const options = (['done', 'ongoing', 'dropped'] as const).map((value) => ({
     value,
     label: t(`outcome.${value}`),
@@ -27,7 +45,7 @@
   const body = () => ({ task: task.id, ...said, due: said.due || null });
 </script>
 
-<ActDialog {controller} title={t('earlier.review')} command="review-task" {body} {onclose}>
+<ActDialog {controller} title={t('earlier.review')} command="review-task" {body} {edit} {onclose}>
   <p><b>{task.text}</b></p>
   <Select label={t('earlier.outcome')} {options} bind:value={said.outcome} />
   <Field label={t('earlier.result')} bind:value={said.result} rows={2} maxlength={1000} />

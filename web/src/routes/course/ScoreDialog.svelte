@@ -1,16 +1,25 @@
 <!-- The dialog that scores the criteria which the session judges itself. -->
 <script lang="ts">
+  import { Edit } from '$lib/edit.svelte';
   import { t } from '$texts/vi/course';
+  import { fieldValue } from '$texts/vi/edit';
   import type { ConsoleController } from '../chair/controller.svelte';
   import ActDialog from './ActDialog.svelte';
   import ScoreLines from './ScoreLines.svelte';
 
   let { controller, onclose }: { controller: ConsoleController; onclose: () => void } = $props();
-  // Nothing begins at full marks: each criterion is somebody's choice.
-  // svelte-ignore state_referenced_locally
-  const points = $state<Record<string, number | null>>(
-    Object.fromEntries(controller.view.work.score?.lines.map((one) => [one.key, one.points]) ?? []),
-  );
+  const stored = () => ({ ...controller.view.work, revision: controller.view.work.score_revision });
+  const edit = new Edit(stored(), {
+    // Nothing begins at full marks: each criterion is somebody's choice.
+    formOf: ({ score }): Record<string, number | null> =>
+      Object.fromEntries(
+        score?.lines.filter((one) => !one.whole).map((one) => [one.key, one.points]) ?? [],
+      ),
+    reload: stored,
+    describe: ({ path: [key], after }) =>
+      fieldValue(controller.view.work.sheet.find((one) => one.key === key)?.label ?? '', after),
+  });
+  const points = $derived(edit.form);
   const lines = $derived(
     controller.view.work.sheet.map((one) =>
       one.whole ? one : { ...one, points: points[one.key] ?? 0 },
@@ -25,7 +34,7 @@
   }
 </script>
 
-<ActDialog {controller} title={t('score.claim')} command="claim-score" {body} {onclose}>
+<ActDialog {controller} title={t('score.claim')} command="claim-score" {body} {edit} {onclose}>
   <p class="second">{t('score.help')}</p>
   <ScoreLines {lines}>
     {#snippet judged({ key, label, most })}

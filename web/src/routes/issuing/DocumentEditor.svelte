@@ -2,14 +2,17 @@
 <script lang="ts">
   import { untrack } from 'svelte';
   import { Action } from '$lib/action.svelte';
-  import { post, put } from '$lib/api/client';
+  import { get, post, put } from '$lib/api/client';
   import type { SessionUrl } from '$lib/api/routes';
   import type { IssuedDocument, IssuedDocuments } from '$lib/api/types';
+  import { Edit } from '$lib/edit.svelte';
   import Button from '$lib/ui/Button.svelte';
   import Field from '$lib/ui/Field.svelte';
   import FormDialog from '$lib/ui/FormDialog.svelte';
+  import OthersChanges from '$lib/ui/OthersChanges.svelte';
   import ErrorText from '$lib/ui/ErrorText.svelte';
   import Unsaved from '$lib/ui/Unsaved.svelte';
+  import { fieldValue } from '$texts/vi/edit';
   import { t } from './issued';
 
   interface Props {
@@ -19,46 +22,58 @@
     ondone: () => void;
   }
   let { one, path, onchange, ondone }: Props = $props();
-  // As it was when the writing began: the server tells if somebody else has written since.
-  const { places = [], versions, name, revision: first } = untrack(() => one);
-  const version = versions.length + 1;
-  let revision = $state(first);
-  const texts = $state(Object.fromEntries(places.map(({ key, text }) => [key, text])));
-  let saved = $state(JSON.stringify(texts));
-  const changed = $derived(JSON.stringify(texts) !== saved);
+  const first = untrack(() => one);
+  const { places = [], name } = first;
+  const version = first.versions.length + 1;
+  /** Of the text in the form, whatever the page has loaded since. */
+  let revision = first.revision;
+  const edit = new Edit(first, {
+    formOf: (read) => Object.fromEntries(read.places?.map(({ key, text }) => [key, text]) ?? []),
+    async reload() {
+      const list = path.slice(0, path.lastIndexOf('/')) as `${SessionUrl}/issued`;
+      return shown(await get(list));
+    },
+    describe: ({ path: [key], after }) =>
+      fieldValue(places.find((place) => place.key === key)?.label ?? '', after),
+  });
   let fixing = $state(false);
   let reason = $state('');
   let unsaved: Unsaved;
   const action = new Action();
 
-  async function save() {
-    const sent = JSON.stringify(texts);
-    const now = await put(path, { revision, texts });
-    revision = now.documents.find((other) => other.name === name)?.revision ?? revision;
-    saved = sent;
+  /** Hands the page the newest list, and returns this document from it. */
+  function shown(now: IssuedDocuments): IssuedDocument | undefined {
     onchange(now);
+    const stored = now.documents.find((other) => other.name === name);
+    revision = stored?.revision ?? revision;
+    return stored;
   }
+
+  const save = () => edit.save(async (texts) => shown(await put(path, { revision, texts })));
 
   async function preview() {
     await save();
-    document.querySelector('article')?.scrollIntoView();
+    if (!edit.others.length) document.querySelector('article')?.scrollIntoView();
   }
 
   async function fix() {
-    await save();
+    // Nobody issues another person's changes unread: the dialog closes to show them.
+    await save().finally(() => (fixing &&= !edit.others.length));
+    if (!fixing) return;
     onchange(await post(path, { revision, version, reason }));
     ondone();
     scrollTo(0, 0);
   }
 </script>
 
-<Unsaved bind:this={unsaved} when={() => changed} />
+<Unsaved bind:this={unsaved} when={() => edit.dirty} />
 <p class="second">{t('write.help')}</p>
 {#each places as { key, label, most } (key)}
-  <Field {label} bind:value={texts[key]} rows={most < 1000 ? 3 : 5} />
+  <Field {label} bind:value={edit.form[key]} rows={most < 1000 ? 3 : 5} />
 {/each}
+<OthersChanges {edit} />
 <ErrorText text={action.error} />
-<p class="meta" role="status">{revision && !changed ? t('write.saved') : ''}</p>
+<p class="meta" role="status">{one.revision && !edit.dirty ? t('write.saved') : ''}</p>
 <Button wide busy={action.busy} onclick={() => action.run(preview)}>{t('write.save')}</Button>
 <Button wide kind="primary" onclick={() => (fixing = true)}>{t('write.fix')}</Button>
 {#if one.versions.length}

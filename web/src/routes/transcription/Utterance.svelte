@@ -2,12 +2,15 @@
 <script lang="ts">
   import Play from '@lucide/svelte/icons/play';
   import { Action } from '$lib/action.svelte';
+  import { Edit } from '$lib/edit.svelte';
   import { texts } from '$lib/i18n';
   import { clockSeconds } from '$lib/i18n/format';
   import Button from '$lib/ui/Button.svelte';
   import Chip from '$lib/ui/Chip.svelte';
   import Field from '$lib/ui/Field.svelte';
+  import OthersChanges from '$lib/ui/OthersChanges.svelte';
   import ErrorText from '$lib/ui/ErrorText.svelte';
+  import { fieldValue } from '$texts/vi/edit';
   import { transcription } from '$texts/vi/transcription';
   import { splitDoubtful } from './utterances';
   import type { Notes, SpokenLine } from './types';
@@ -22,15 +25,19 @@
   let { line, current = false, onplay, onmend, notes }: Props = $props();
   const t = texts(transcription);
   const action = new Action();
-  /** As it stood when the correcting began. */
-  let before = $state<string | null>(null);
-  let text = $state('');
+  let edit = $state.raw<Edit<SpokenLine, { text: string }> | null>(null);
+  const correct = () =>
+    (edit = new Edit(line, {
+      formOf: ({ text }) => ({ text }),
+      reload: () => line,
+      describe: ({ after }) => fieldValue(line.mended_by || line.name, after),
+    }));
   const entry = $derived(notes?.entry(line));
 
   const save = () =>
     action.run(async () => {
-      if (text !== before) await onmend?.(before ?? '', text);
-      before = null;
+      if (edit?.dirty) await edit.save(async ({ text }, read) => onmend?.(read.text, text));
+      edit = null;
     });
 
   function byKeys(around: HTMLElement) {
@@ -38,7 +45,7 @@
     field.focus();
     field.onkeydown = (event) => {
       if (event.isComposing) return; // Telex and VNI end a syllable with these keys
-      if (event.key === 'Escape') before = null;
+      if (event.key === 'Escape') edit = null;
       if (event.key !== 'Enter') return;
       event.preventDefault();
       void save();
@@ -51,16 +58,17 @@
     <b>{line.name}</b>
     {#if line.likely}<Chip kind="line">{t(`likely.${line.likely}`)}</Chip>{/if}
   </div>
-  {#if before !== null}
+  {#if edit}
     <div {@attach byKeys}>
       <Field
         label={t('mendLabel', { name: line.name })}
         hint={t('mendHint')}
-        bind:value={text}
+        bind:value={edit.form.text}
         rows={3}
         maxlength={2000}
       />
     </div>
+    <OthersChanges {edit} />
   {:else if line.text}
     <p>
       {#each splitDoubtful(line) as piece, n (n)}{#if n % 2}<u>{piece}</u>{:else}{piece}{/if}{/each}
@@ -77,12 +85,12 @@
       {#snippet icon()}<Play size={18} />{/snippet}
       {t('listen', { time: clockSeconds(new Date(line.from_ms)) })}
     </Button>
-    {#if before !== null}
+    {#if edit}
       <Button small busy={action.busy} onclick={save}>{t('save')}</Button>
-      <Button small kind="quiet" onclick={() => (before = null)}>{t('cancel')}</Button>
+      <Button small kind="quiet" onclick={() => (edit = null)}>{t('cancel')}</Button>
     {:else}
       {#if onmend}
-        <Button small kind="quiet" onclick={() => (before = text = line.text)}>{t('mend')}</Button>
+        <Button small kind="quiet" onclick={correct}>{t('mend')}</Button>
       {/if}
       {#if entry && !entry.outdated}
         <Chip kind="ok">{t('taken')}</Chip>

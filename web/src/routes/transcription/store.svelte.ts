@@ -36,7 +36,7 @@ export class TranscriptStore {
     try {
       this.#take(await put(`${this.#editable}/lines/${line.id}`, { text, before }));
     } catch (error) {
-      if (errorCode(error) === 'words_changed') void this.#loaded.reload();
+      if (errorCode(error) === 'words_changed') await this.#loaded.reload();
       throw error;
     }
   }

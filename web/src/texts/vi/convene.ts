@@ -197,6 +197,7 @@ export const convene = {
   'draft.item.kind.other': 'Việc khác',
   'draft.item.minutes': 'Phút',
   'draft.item.motion': 'Nội dung biểu quyết',
+  'draft.item.decision': 'Loại quyết định',
   'draft.item.up': 'Lên',
   'draft.item.down': 'Xuống',
   'draft.item.first': 'Mục này đã ở đầu.',
