@@ -14,7 +14,7 @@ from server.accounts.people.lists.standing import MemberKindResolver
 from server.accounts.people.lists.table import MAX_COLUMNS, Row, Table, find_table
 from server.accounts.people.lists.titles import field_of
 from server.accounts.people.models import CsvLine, MemberBody, MemberKind
-from server.base.names import fold_for_matching, normalise_name, same_name
+from server.base.names import fold_for_matching, normalise_name, normalized, same_name
 from server.base.settings.messages import mail_address
 from server.base.shortening import shorten
 from server.base.texts import say
@@ -145,7 +145,7 @@ def _rows_by_cell(table: Table, named: str, names: dict[str, str]) -> dict[str, 
         written = row.cells.get("party_cell", "")
         if _is_person(_with_name(row), table):
             named = named if c.has_no_phone(written) or written == "nt" else written
-            named = " ".join(named.split())[:120]
+            named = " ".join(normalized("NFC", named).split())[:120]
             name = names.setdefault(party_cells.key_of(named), named)
             found.setdefault(name, []).extend(between)
             between = []

@@ -1,5 +1,6 @@
 """A list that names several cells, or another cell, is never imported as it is."""
 
+import unicodedata
 from dataclasses import replace
 
 import pytest
@@ -43,6 +44,7 @@ def assert_divided(source: str | bytes) -> None:
 @pytest.mark.parametrize("form", SEVERAL)
 def test_several_cells_stop_the_list_until_one_is_chosen(form: str) -> None:
     assert_divided(SEVERAL[form])
+    assert_divided(unicodedata.normalize("NFD", SEVERAL[form]))
 
 
 @pytest.mark.parametrize("prefix", ["", "CB "])
