@@ -168,6 +168,13 @@
         hint={form.left_at ? dayInWords(form.left_at) : t('member.left_at.hint')}
         bind:value={form.left_at}
       />
+      {#if form.left_at}
+        <Select
+          label={t('member.left_reason')}
+          options={CHOICES.left_reason}
+          bind:value={form.left_reason}
+        />
+      {/if}
       <Checkboxes
         label={t('member.standing')}
         options={CHOICES.standing}

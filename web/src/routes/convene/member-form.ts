@@ -21,6 +21,7 @@ export const memberForm = (member: Member | null) => ({
   circumstance: member?.circumstance ?? 'none',
   honour: member?.honour ?? '',
   left_at: member?.left_at ?? '',
+  left_reason: member?.left_reason ?? 'transferred',
 });
 export type MemberForm = ReturnType<typeof memberForm>;
 
@@ -45,6 +46,10 @@ export const CHOICES = {
   temporary: (['none', 'elsewhere', 'here'] as const).map((value) => ({
     value,
     label: t(`member.temporary.${value}`),
+  })),
+  left_reason: (['transferred', 'died', 'expelled', 'unknown'] as const).map((value) => ({
+    value,
+    label: t(`member.left.${value}`),
   })),
   circumstance: CIRCUMSTANCES.map((value) => ({ value, label: t(`circumstance.${value}`) })),
 };
