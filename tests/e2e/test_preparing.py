@@ -365,6 +365,7 @@ async def test_a_session_from_nothing_to_summons(
 async def unconfirmed_messages_are_resent(stack: Stack, chung: Screen) -> None:
     """The demo has no gateway, so the outcome is written into its database."""
     doubt = "Chưa rõ tin nhắn đã đi chưa: tổng đài sms.example.vn không trả lời."
+    await chung.sees(re.compile(r"\d+/\d+ đã xem"))  # convened, so the messages are queued
     (file,) = stack.data.rglob("cell/chibo.db")
     with closing(sqlite3.connect(file)) as database:
         under_way = (
