@@ -6,6 +6,7 @@ from datetime import datetime
 
 from server.accounts.messages.queue import enqueue_notifications
 from server.base.errors import BadInput, Conflict, NotFound
+from server.base.revisions import require_revision
 from server.base.texts import say
 from server.base.times import clock_vi, date_vi, to_text
 from server.base.user_text import one_line
@@ -30,6 +31,7 @@ from server.meeting.convening.preparation import (
     rule_violations,
     with_noted_standings,
 )
+from server.meeting.convening.revision import require_session_revision
 from server.meeting.convening.views import session_detail
 from server.session.law import convened as law
 from server.session.law.case import Events
@@ -51,6 +53,7 @@ async def reschedule(call: Call[RescheduleBody]) -> SessionDetail:
         raise BadInput("bad_start")
     session_id = call.path["session_id"]
     before = await _state(call)
+    await call.services.database.write(require_session_revision, session_id, body.revision)
     roster = await call.services.database.read(_preparation_at, session_id, body.starts_at)
     prepared = with_noted_standings(roster, before)
     ahead = before.stage is Stage.CONVENED  # otherwise the law says what is wrong
@@ -61,6 +64,8 @@ async def reschedule(call: Call[RescheduleBody]) -> SessionDetail:
         raise Conflict("cannot_reschedule", why=" ".join(found))
 
     def to(state: State) -> e.Rescheduled:
+        if body.revision is not None:  # nor may another move have come since the check above
+            require_revision(len(before.moves), len(state.moves))
         rules = prepared.rules if prepared.rules.version != state.rules.version else None
         return e.Rescheduled(
             to_text(body.starts_at),

@@ -69,7 +69,7 @@ class ReplyBody(Model):
     reason: str = ""
 
 
-class RescheduleBody(Model):
+class RescheduleBody(Edit):
     """Another time and place of a convened session."""
 
     starts_at: datetime
