@@ -31,6 +31,7 @@ export const words = (): SessionWords => ({
       state: 'done',
       suggestions: [{ text: '… kiến nghị xã sửa đoạn đường vào bản …', cites: [0], topic: '' }],
       dropped: 2,
+      cause: null,
     },
   ],
 });
