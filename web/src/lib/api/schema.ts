@@ -3455,6 +3455,23 @@ export interface paths {
         patch?: never;
         trace?: never;
     };
+    "/api/sessions/{session_id}/issued/{name}/{version}/pass": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        get?: never;
+        put?: never;
+        /** pass on */
+        post: operations["post_sessions_session_id_issued_name_version_pass"];
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
     "/api/peer/issued": {
         parameters: {
             query?: never;
@@ -4949,6 +4966,11 @@ export interface components {
             suggestions: components["schemas"]["Suggestion"][];
             /** Dropped */
             dropped: number;
+            /**
+             * Cause
+             * @default null
+             */
+            cause: ("thinking" | "cut_off" | "slow") | null;
         };
         /** AdviceBody */
         AdviceBody: {
@@ -5355,6 +5377,8 @@ export interface components {
             duties: components["schemas"]["Duty"][];
             /** Tasks */
             tasks: components["schemas"]["TaskLine"][];
+            /** Orphaned */
+            orphaned: string[];
             /** Petitions */
             petitions: components["schemas"]["PetitionListed"][];
         };
@@ -5815,6 +5839,8 @@ export interface components {
             notes_shown?: boolean;
             /** Without Wrong */
             without_wrong?: boolean;
+            /** Only Cell */
+            only_cell?: string;
         };
         /** CsvLine */
         CsvLine: {
@@ -5845,6 +5871,8 @@ export interface components {
             guesses: string[];
             /** Asks Kind */
             asks_kind: boolean;
+            /** Cells */
+            cells: string[];
         };
         /** Damaged */
         Damaged: {
@@ -6940,6 +6968,18 @@ export interface components {
             disposed: string[];
         };
         /**
+         * ImpededSigner
+         * @description Somebody whose signature the reader may pass on.
+         */
+        ImpededSigner: {
+            /** Person */
+            person: string;
+            /** Sentence */
+            sentence: string;
+            /** Outcome */
+            outcome: string;
+        };
+        /**
          * Installation
          * @description Who runs this server; shown before anybody signs in.
          */
@@ -7019,6 +7059,8 @@ export interface components {
              * @default 0
              */
             revision: number;
+            /** @default null */
+            impeded: components["schemas"]["ImpededSigner"] | null;
             /** Versions */
             versions: components["schemas"]["IssuedVersion"][];
         };
@@ -7035,6 +7077,11 @@ export interface components {
              * @default false
              */
             sealing: boolean;
+            /**
+             * Former
+             * @default false
+             */
+            former: boolean;
             /** Ways */
             ways?: ("server" | "token" | "outside")[];
             /** Documents */
@@ -7361,6 +7408,11 @@ export interface components {
             honour: string;
             /** Left At */
             left_at: string | null;
+            /**
+             * Left Reason
+             * @enum {string}
+             */
+            left_reason: "transferred" | "died" | "expelled" | "unknown";
             /** Roles */
             roles: ("secretary" | "deputy" | "officer" | "administrator")[];
             /** Has Factor */
@@ -7399,6 +7451,8 @@ export interface components {
             honour?: string;
             /** Left At */
             left_at?: string | null;
+            /** Left Reason */
+            left_reason?: ("transferred" | "died" | "expelled" | "unknown") | null;
         };
         /** Members */
         Members: {
@@ -7525,6 +7579,8 @@ export interface components {
         MyTasks: {
             /** Tasks */
             tasks: components["schemas"]["TaskLine"][];
+            /** Signatures */
+            signatures: components["schemas"]["OpenSignatures"][];
         };
         /** NameSecretary */
         NameSecretary: {
@@ -7685,6 +7741,15 @@ export interface components {
             /** Text */
             text: string;
         };
+        /** OpenSignatures */
+        OpenSignatures: {
+            /** Session Id */
+            session_id: string;
+            /** Title */
+            title: string;
+            /** Documents */
+            documents: string[];
+        };
         /**
          * OpenVote
          * @description A reason that is sent empty is refused where one is due; one left out is minuted as none.
@@ -7791,6 +7856,11 @@ export interface components {
                 string,
                 string
             ][];
+        };
+        /** PassBody */
+        PassBody: {
+            /** Person */
+            person: string;
         };
         /**
          * PasskeyAnswer
@@ -8518,6 +8588,8 @@ export interface components {
          * @description Another time and place of a convened session.
          */
         RescheduleBody: {
+            /** Revision */
+            revision?: string | null;
             /**
              * Starts At
              * Format: date-time
@@ -10133,6 +10205,8 @@ export interface components {
             review_revisions: {
                 [key: string]: string;
             };
+            /** Orphaned */
+            orphaned: string[];
             /** Answers */
             answers: components["schemas"]["AnswerLine"][];
             /** Tasks */
@@ -17376,6 +17450,43 @@ export interface operations {
             cookie?: never;
         };
         requestBody?: never;
+        responses: {
+            /** @description OK */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["IssuedDocuments"];
+                };
+            };
+            /** @description Refused */
+            default: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["Problem"];
+                };
+            };
+        };
+    };
+    post_sessions_session_id_issued_name_version_pass: {
+        parameters: {
+            query?: never;
+            header?: never;
+            path: {
+                session_id: string;
+                name: string;
+                version: string;
+            };
+            cookie?: never;
+        };
+        requestBody: {
+            content: {
+                "application/json": components["schemas"]["PassBody"];
+            };
+        };
         responses: {
             /** @description OK */
             200: {
