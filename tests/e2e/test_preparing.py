@@ -9,6 +9,7 @@ from contextlib import closing
 from datetime import datetime, timedelta
 from pathlib import Path
 from typing import Any
+from urllib.parse import urljoin, urlsplit
 
 import pyotp
 import pytest
@@ -435,6 +436,52 @@ async def put_off_and_called_off(chung: Screen, thinh: Screen) -> None:
     await thinh.sees("Bão số 12")
     await expect(thinh.button("Tôi không dự được")).to_have_count(0)
     await thinh.look("58-called-off")
+
+
+async def test_two_leaders_edit_one_draft_and_delete_it(stack: Stack, browser: Browser) -> None:
+    chung = await signed_in(stack, browser, SECRETARY, DESKTOP)
+    await chung.press(re.compile("^Chi bộ: "))
+    await chung.press("Soạn buổi họp mới")
+    await chung.page.get_by_label("Tên buổi họp").fill("Bản nháp soạn nhầm")
+    await chung.page.get_by_label("Địa điểm").fill("Nhà văn hóa")
+    await chung.press("Lưu bản nháp")
+    await chung.button("Xóa bản nháp").wait_for()
+    men = await signed_in(stack, browser, DEPUTY, PHONE)
+    await men.page.goto(urljoin(men.person.url, urlsplit(chung.page.url).path))
+    item, place = men.page.get_by_label("Nội dung").first, men.page.get_by_label("Địa điểm")
+    await place.fill("Trường tiểu học")
+
+    async def saved_by_chung(label: str, text: str) -> None:
+        await chung.page.get_by_label(label).first.fill(text)
+        await chung.press("Lưu bản nháp")
+        await expect(chung.page.get_by_text("Có thay đổi chưa lưu")).to_have_count(0)
+
+    await saved_by_chung("Nội dung", "Chào cờ, khai mạc")
+    await men.press("Lưu bản nháp")
+    await men.sees("Mục 1: “Chào cờ, khai mạc”")
+    await expect(item).to_have_value("Chào cờ, khai mạc")
+    await expect(men.page.get_by_text("Có thay đổi chưa lưu")).to_have_count(0)
+
+    await saved_by_chung("Tên buổi họp", "Bản nháp thừa")
+    await expect(chung.page.get_by_label("Địa điểm")).to_have_value("Trường tiểu học")
+    await saved_by_chung("Địa điểm", "Trạm y tế")
+    await place.fill("Nhà bí thư")
+    await men.press("Lưu bản nháp")
+    await expect(men.page.get_by_role("alert")).to_contain_text("Địa điểm: “Trạm y tế”")
+    await expect(place).to_have_value("Nhà bí thư")
+    await men.look("55-edit-conflict")
+    await men.press("Lưu bản nháp")
+    await expect(men.page.get_by_text("Có thay đổi chưa lưu")).to_have_count(0)
+    await chung.page.reload()
+    await expect(chung.page.get_by_label("Địa điểm")).to_have_value("Nhà bí thư")
+
+    await chung.page.get_by_label("Địa điểm").fill("Chưa lưu")
+    await chung.press("Xóa bản nháp")
+    await chung.look("56-delete-draft")
+    await chung.page.get_by_role("dialog").get_by_role("button", name="Xóa bản nháp").click()
+    await chung.button("Soạn buổi họp mới").wait_for()
+    await expect(chung.page.get_by_text("Bản nháp thừa")).to_have_count(0)
+    no_complaints(chung, men)
 
 
 async def test_a_stranger_finds_the_way(stack: Stack, browser: Browser) -> None:
