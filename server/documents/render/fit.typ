@@ -2,6 +2,8 @@
 // `offsets` are those of `mark_offsets` in glyphs.py; none for documents before wording 2.
 #let offsets = json(bytes(sys.inputs.fitting))
 #let faces = if offsets == none { "Tinos" } else { ("Tinos", "Chibo Symbols") }
+// Tinos kerns some pairs (’’) so tightly that the check takes them for overprinted.
+#let kerning = offsets == none
 
 #let marked(letter) = context {
   let face = if text.weight == "bold" { "Tinos-Bold" } else if text.style == "italic" { "Tinos-Italic" } else { "Tinos" }
@@ -18,12 +20,13 @@
 // A line may break between any two boxes, and never within one.
 #let word(typed, width) = context {
   let letters = typed.matches(one-letter).map(found => found.text)
-  let parts = letters.map(letter => if letter in offsets { marked(letter) } else { letter })
-  if measure(typed).width > width { parts.map(box).join() } else if letters.any(letter => letter in offsets) { box(parts.join()) } else { typed }
+  let parts = letters.map(letter => if letter in offsets { marked(letter) } else if letter == "·" { box(letter) } else { letter })
+  if measure(typed).width > width { parts.map(box).join() } else if parts != letters { box(parts.join()) } else { typed }
 }
 
-// A word that is long or has marks; or signs between spaces, before which no line may break.
-#let special = regex("(?<word>\S*[\u{300}-\u{36f}]\S*|[\S\u{a0}]{7,})|(?:[^\p{L}\p{N}\s]{1,6} ){4,}")
+// A word that is long, has marks, or has two middle dots, which typst would squeeze as Chinese
+// punctuation; or signs between spaces, before which no line may break.
+#let special = regex("(?<word>\S*(?:[\u{300}-\u{36f}]|··)\S*|[\S\u{a0}]{7,})|(?:[^\p{L}\p{N}\s]{1,6} ){4,}")
 #let fit(words, width) = {
   if offsets == none { return words }
   let done = 0

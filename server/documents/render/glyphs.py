@@ -21,6 +21,8 @@ MARKED_LETTER = re.compile(r"[^\s\u0300-\u036f][\u0300-\u036f]+")
 EQUIVALENTS = dict(zip("✅❌❎➕➖➗❗❕❓❔⭐⭕⬜⬛", "✔✘☒+−÷!!??★○☐■", strict=True))
 # Of Tinos: Latin, Greek, Cyrillic, punctuation and signs. Not Hebrew, which runs from the right.
 _BLOCKS = ((0x20, 0x52F), (0x1D00, 0x1DBF), (0x1E00, 0x2C7F), (0xA720, 0xA7FF), (0xFFFD, 0xFFFD))
+# Glyphs that reach over their neighbours, or that the typesetter builds from two.
+_OVERLAPPING = re.compile(r"[\u02de\u0358\u035c-\u0362\u1da0\u1da1\ua720\ua721⅟↚↛↮≉≢≮≯≰≱]")
 _NO_INK = re.compile(r"[\ufe00-\ufe0f\u20e3\u034f\U0001f3fb-\U0001f3ff]")  # variants, skin tones
 _BULLETS = dict.fromkeys("\uf0b7\uf0a7\uf0d8\uf0a8\uf076\uf02d", "•")
 _PASTED_BEFORE_WORDING_2 = str.maketrans(_BULLETS | {"\uf0e0": "→"})
@@ -52,6 +54,7 @@ def printable_characters() -> frozenset[str]:
         if char not in _in_text_faces() or any(a <= ord(char) <= b for a, b in _BLOCKS)
         if unicodedata.category(char)[0] not in "CM" or is_mark(char)
         if unicodedata.is_normalized("NFC", char) and not _NO_INK.match(char)
+        if not _OVERLAPPING.match(char)
     )
 
 
@@ -70,7 +73,7 @@ def mark_offsets(face: str, letter: str) -> list[tuple[float, float]]:
     for mark in letter[1:]:
         mark_left, mark_bottom, mark_right, mark_top = _bounds(face, mark)
         up = 0.0
-        if unicodedata.combining(mark) >= 230:  # above
+        if unicodedata.combining(mark) in (230, 232):  # above
             up = top + MARK_GAP - mark_bottom
         elif mark_top < 0:
             up = min(bottom, 0) - MARK_GAP - mark_top
@@ -118,7 +121,7 @@ def _text(text: str) -> str:
             printed.append(char if char in "\n\xa0" else " ")
             room = 0
         elif category[0] == "M":
-            if room and char in known:
+            if room and char in known and not _collide(printed[-1], char):
                 printed.append(char)
                 room -= 1
             elif printed[-1:] != [UNKNOWN]:  # one box for a letter with its marks
@@ -128,6 +131,12 @@ def _text(text: str) -> str:
             printed.append(char if char in known else UNKNOWN)
             room = MAX_MARKS if char in known and category[0] == "L" else 0
     return "".join(printed)
+
+
+def _collide(before: str, mark: str) -> bool:
+    """Marks stack above and below a letter. Two strokes through it would stand in one place."""
+    place = unicodedata.combining(mark)
+    return place == unicodedata.combining(before) and place not in (220, 230)
 
 
 def _text_before_wording_2(text: str) -> str:

@@ -1,5 +1,5 @@
 // Every document on A4; margins and sizes after 05-HD/VPTW. All text comes as data.
-#import "fit.typ": faces, fit
+#import "fit.typ": faces, fit, kerning
 #let doc = json(bytes(sys.inputs.document))
 #set document(title: doc.title + " " + doc.subject)
 #set page(
@@ -10,7 +10,7 @@
   },
   footer: align(center, text(size: 8pt, fill: luma(70), fit(doc.footer, 165mm))),
 )
-#set text(font: faces, size: 14pt, lang: "vi", hyphenate: false, fallback: false)
+#set text(font: faces, kerning: kerning, size: 14pt, lang: "vi", hyphenate: false, fallback: false)
 #set par(justify: true, leading: 0.62em, spacing: 0.75em)
 #let lines(words, width: 155mm) = words.split("\n").map(line => fit(line, width)).join(linebreak())
 #let column(words) = fit(words, 73mm)

@@ -17,6 +17,7 @@ import pypdfium2
 from pypdfium2 import raw
 
 from server.documents.render.glyphs import (
+    MAX_MARKS,
     SYMBOL_FACE,
     TEXT_FACES,
     font_file,
@@ -33,7 +34,7 @@ SCALE = 3  # pixels a point: the dot under a letter has several
 # Shades of 255: where one picture is darker than the first of a pair, the other must be darker
 # than the second, within a pixel.
 FADED, ADDED = (60, 170), (235, 255)
-NEIGHBOURS = 4  # runs before a mark among which its letter is looked for
+NEIGHBOURS = 4  # runs on each side of a mark among which its letter is looked for
 _LIGATURES = {"fi": "\ufb01", "fl": "\ufb02"}
 
 
@@ -126,11 +127,13 @@ def _runs(page: Any) -> Iterator[Run]:
 
 def _with_marks_attached(runs: list[Run]) -> list[Run]:
     """Without the runs that are one mark on a letter; that letter gets the mark."""
-    kept: list[Run] = []
-    for run in runs:
-        if not any(_attach(run, base) for base in reversed(kept[-NEIGHBOURS:])):
-            kept.append(run)
-    return kept
+    loose = [n for n, run in enumerate(runs) if is_mark(run.letters[0].text)]
+    attached: set[int] = set()
+    for n in loose * MAX_MARKS:  # pdfium orders them from left to right, not as they were set
+        near = runs[max(n - NEIGHBOURS, 0) : n + NEIGHBOURS + 1]
+        if n not in attached and any(_attach(runs[n], base) for base in near):
+            attached.add(n)
+    return [run for n, run in enumerate(runs) if n not in attached]
 
 
 def _attach(run: Run, base: Run) -> bool:

@@ -1,0 +1,175 @@
+"""A document that chibo makes from lawful text keeps its meaning and passes chibo's own check."""
+
+import io
+import json
+from dataclasses import replace
+from pathlib import Path
+
+import pypdfium2
+import pytest
+from docx import Document as opened
+from hypothesis import given, settings
+from hypothesis import strategies as st
+
+from server.base.names import normalise_name
+from server.base.texts import in_wording, say
+from server.base.user_text import one_line, paragraphs
+from server.documents.issuing.text_check import first_difference
+from server.documents.render.docx import render_docx
+from server.documents.render.glyphs import is_mark, printable, printable_characters
+from server.documents.render.pdf import footer_of, render_pdf
+from server.documents.signatures.messages import SignatureFault
+from server.documents.signatures.visible_text import extract_visible_text
+from server.session.minutes.document import Heading, Signature, Table, paragraph, sentence
+from server.session.minutes.titles import within_sentence
+from tests.server.documents import characters
+from tests.server.documents.issuing.samples import documents, empty, set_otherwise
+from tests.server.session.meeting import START
+
+NAMES = (
+    "Y Dhăm Ênuô̆l",
+    "H’Ƀlă Niê Kdăm",
+    "Ksor Čư̆ H'Ĕm",
+    "Đinh Ơ̆i B̆ơ̆ng",
+    "Rơ Châm Ñŭ Ĭch Ê̆ban",
+    "Thạch Sô Phêa",
+    "Inrasara Pô Klŏng",
+    "Vàng A Ntxhoo",
+)
+RIGHT_MARGIN = 558  # points, with the punctuation that hangs over it
+EXAMPLES = 5 if settings.default.derandomize else 300
+
+signs = st.sampled_from(sorted(printable_characters()))
+marks = st.text(st.characters(min_codepoint=0x300, max_codepoint=0x36F), min_size=1, max_size=4)
+pieces = st.one_of(
+    st.sampled_from((*NAMES, "nghị quyết", "✅", "❌", "\t", "\n", "ស្រី", "שלום", "👍🏽", "1️⃣")),
+    st.text(signs, max_size=12),
+    st.text(max_size=6),
+    st.text(st.characters(min_codepoint=0xF020, max_codepoint=0xF0FF), max_size=3),
+    st.builds(str.__add__, st.sampled_from("aiÔơđWqẬ1 "), marks),
+    st.builds(
+        str.__mul__,
+        signs | st.sampled_from(("…", "_", ". ", "! ", "( ", "W", "ô̆", "-", "/ ", "1")),
+        st.integers(2, 150),
+    ),
+)
+typed = st.builds(str.join, st.sampled_from((" ", "")), st.lists(pieces, min_size=1, max_size=6))
+
+
+@pytest.fixture(scope="module")
+def notice():
+    *_, (document, _) = documents(empty())
+    return document
+
+
+def with_text(document, *lines: str):
+    return replace(document, blocks=(*map(paragraph, lines), paragraph("Hết.")))
+
+
+def checked(document) -> bytes:
+    made = render_pdf(document, START)
+    printed = extract_visible_text(made)
+    assert first_difference(document, printed) is None
+    assert max(span.right for page in printed for span in page) < RIGHT_MARGIN + 10
+    return made
+
+
+def copied(pdf: bytes) -> str:
+    pages = pypdfium2.PdfDocument(pdf)
+    return "".join("".join(page.get_textpage().get_text_range() for page in pages).split())
+
+
+@settings(max_examples=EXAMPLES)
+@given(long=typed, short=typed)
+def test_a_document_with_any_text_in_any_place_passes_the_check(notice, long, short):
+    text, title = paragraphs(long), one_line(short)[:200].strip()
+    assert paragraphs(text) == text
+    name = title[:80]
+    table = Table((6, 4, 3, 6), ("Việc", "Ai", "Hạn", "Kết quả"), ((text, name, "", title),))
+    document = replace(
+        notice,
+        issuer=name.upper(),
+        place_date=f"{name}, ngày 03",
+        subject=title,
+        addressee=title,
+        blocks=(Heading(title), paragraph(text, title), table, paragraph("Hết.")),
+        recipients=("Nơi nhận:", f"- {title};"),
+        right=Signature(("BÍ THƯ",), name),
+        footer=f"{name} · trang",
+    )
+    checked(document)
+
+
+def test_every_character_said_to_be_printable_passes_the_check(notice):
+    every = ["o" + one if is_mark(one) else one for one in sorted(printable_characters())]
+    checked(with_text(notice, " ".join(every)))
+
+
+def test_marks_that_stand_left_of_their_letter_pass_the_check(notice):
+    odd = "i\u0336\u0338 Æy\u0345/1 " * 3
+    checked(replace(with_text(notice, odd), subject=odd, addressee=odd))
+
+
+def test_names_signs_and_long_runs_stand_in_pdf_and_docx(notice):
+    assert [normalise_name(name) for name in NAMES] == list(NAMES)
+    runs = ("a··b", "Ghi chú: " + "…" * 40, "_" * 140, "Ký tên" + " ." * 150)
+    document = with_text(notice, *NAMES, "✅ xong ❌ chưa ✓ ✗ ☑ ☐ ⇒ ①", *runs)
+    in_pdf = copied(checked(document))
+    file = opened(io.BytesIO(render_docx(document, START)))
+    in_docx = "".join("".join(one.text for one in file.paragraphs).split())
+    for words in (*NAMES, "✔ xong ✘ chưa ✓ ✗ ☑ ☐ ⇒ ①", *runs):
+        assert "".join(words.split()) in in_pdf
+        assert "".join(words.split()) in in_docx
+    assert footer_of(document) == document.footer
+
+
+def test_what_the_fonts_lack_leaves_a_mark_and_a_note(notice):
+    assert printable("Sơn ស្រី, v\u20d7, ❤️ 1️⃣") == "Sơn □□, v□, ❤ 1"
+    assert footer_of(with_text(notice, "v\u20d7")).endswith(say("reports.unprintable"))
+
+
+@pytest.mark.parametrize(
+    "rules",
+    [
+        '#show "\u0306": set text(white)',
+        '#show "✘": set text(white)',
+        '#show "✘": it => box(it + place(horizon, rect(width: 12pt, height: 14pt, fill: white)))',
+    ],
+)
+def test_a_hidden_mark_or_sign_is_found(notice, rules):
+    with pytest.raises(SignatureFault, match="disguised"):
+        extract_visible_text(set_otherwise(with_text(notice, "Ênuô̆l ❌"), rules))
+
+
+@pytest.mark.parametrize(
+    "rules", ['#show "\u0306": it => move(dy: 6pt, it)', '#show "\u0306": none', '#show "✘": [✔]']
+)
+def test_a_moved_or_changed_mark_or_sign_is_found(notice, rules):
+    document = with_text(notice, "Ênuô̆l ❌")
+    printed = extract_visible_text(set_otherwise(document, rules))
+    assert first_difference(document, printed) == "Ênuô̆l ❌"
+
+
+def test_a_title_keeps_the_capital_of_an_abbreviation_or_a_name():
+    for kept in ("UBND xã dự họp", "Hồ Chí Minh với bản", "Tết trồng cây", "Y Dhăm", "HỌP CHI BỘ"):
+        assert within_sentence(kept) == kept
+    assert within_sentence("Sinh hoạt tháng 12") == "sinh hoạt tháng 12"
+    assert within_sentence("Bầu Ban chi ủy") == "bầu Ban chi ủy"
+
+
+def test_a_sentence_gets_one_stop():
+    for ended in ("Thu quỹ;", "Gồm:", "Nói: “Làm ngay.”", "Ban | 200 |"):
+        assert sentence(ended) == ended
+    assert sentence("Thu quỹ (đợt 2)") == "Thu quỹ (đợt 2)."
+    assert say("course.minutes.petition", number=1, text="Sửa cầu;") == "(1) Sửa cầu;"
+
+
+def test_an_earlier_session_keeps_its_wording(notice):
+    with in_wording(1):
+        assert (within_sentence("UBND"), sentence("Thu quỹ;")) == ("uBND", "Thu quỹ;.")
+        assert "□xong□chưa" in copied(checked(with_text(notice, "✅ xong ✗ chưa")))
+
+
+def test_the_pages_warn_by_the_same_tables():
+    """`python -m tests.server.documents.characters` writes the file."""
+    assert json.loads(Path(characters.FILE).read_text("utf-8")) == characters.tables()
