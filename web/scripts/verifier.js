@@ -35,7 +35,7 @@ const own = `'sha256-${createHash('sha256').update(page).digest('base64')}'`;
 const policy = `default-src 'none'; style-src 'unsafe-inline'; script-src ${own} 'wasm-unsafe-eval'; worker-src blob:`;
 const html = [
   '<!doctype html><html lang="vi"><meta charset="utf-8">',
-  '<!-- Holds Pyodide (MPL-2.0, source: github.com/pyodide/pyodide), Python (PSF), noble-curves (MIT), Tinos (OFL), and Python wheels, each with its licence inside. -->',
+  '<!-- Holds Pyodide (MPL-2.0, source: github.com/pyodide/pyodide), Python (PSF), noble-curves (MIT), Tinos (OFL), a subset of DejaVu Sans (Bitstream Vera licence), and Python wheels, each with its licence inside. -->',
   `<meta http-equiv="Content-Security-Policy" content="${policy}">`,
   readFileSync(at('src/verifier/page.html')),
   `<script>${page}</script>`,

@@ -7,6 +7,7 @@
   import type { LiveSession } from '$lib/session/live.svelte';
   import Banner from '$lib/ui/Banner.svelte';
   import Button from '$lib/ui/Button.svelte';
+  import CharacterNotice from '$lib/ui/CharacterNotice.svelte';
   import Field from '$lib/ui/Field.svelte';
   import Unsaved from '$lib/ui/Unsaved.svelte';
   import { correction } from '$texts/vi/correction';
@@ -50,6 +51,7 @@
         />
       {/each}
       <Field label={t('label')} bind:value={text} rows={5} error={action.error} />
+      <CharacterNotice {text} />
       <Button
         kind="primary"
         wide

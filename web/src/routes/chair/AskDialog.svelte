@@ -4,6 +4,7 @@
   import { untrack } from 'svelte';
   import Button from '$lib/ui/Button.svelte';
   import Dialog from '$lib/ui/Dialog.svelte';
+  import CharacterNotice from '$lib/ui/CharacterNotice.svelte';
   import Field from '$lib/ui/Field.svelte';
   import Select from '$lib/ui/Select.svelte';
   import DateField from '$lib/ui/DateField.svelte';
@@ -98,10 +99,10 @@
         if (text.trim().length < 3 && !noReasonNeeded) return t('ask.reason.missing');
         return { ...body, reason: text.trim() };
       case 'conclusion':
-        return { ...body, [command === 'conclude' ? 'text' : 'conclusion']: text.trim() };
+        return { ...body, [command === 'conclude' ? 'text' : 'conclusion']: text };
       case 'motion':
         if (text.trim().length < 3) return t('ask.motion.missing');
-        return { ...body, text: text.trim(), decision, why_ordinary: whyOrdinary };
+        return { ...body, text, decision, why_ordinary: whyOrdinary };
       case 'seconds':
         return {
           ...body,
@@ -180,6 +181,7 @@
       maxlength={500}
       error={missing === t('ask.reason.missing') ? missing : ''}
     />
+    <CharacterNotice {text} />
   {/if}
   {#if kind === 'adjourn'}
     <DateField
@@ -192,6 +194,7 @@
   {/if}
   {#if kind === 'conclusion' && !isSecret(controller.view)}
     <Field label={t('ask.conclusion')} bind:value={text} rows={5} maxlength={4000} />
+    <CharacterNotice {text} />
   {/if}
   {#if kind === 'motion'}
     <Field
@@ -201,6 +204,7 @@
       maxlength={2000}
       error={missing === t('ask.motion.missing') ? missing : ''}
     />
+    <CharacterNotice {text} />
     <DecisionSelect bind:value={decision} {text} />
   {/if}
   {#if due.doubt || controller.refusedAs.startsWith('wording_')}
@@ -246,6 +250,8 @@
     color: var(--warn);
   }
   .quote {
+    white-space: pre-line;
+    overflow-wrap: anywhere;
     padding-left: 16px;
     border-left: 4px solid var(--line-strong);
     font-weight: 600;

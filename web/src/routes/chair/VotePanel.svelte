@@ -227,6 +227,8 @@
     font-weight: 600;
   }
   h2 {
+    white-space: pre-line;
+    overflow-wrap: anywhere;
     font-size: 1.5625rem;
     font-weight: 700;
     line-height: 1.35;

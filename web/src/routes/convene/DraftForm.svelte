@@ -12,6 +12,7 @@
   import { texts } from '$lib/i18n';
   import Button from '$lib/ui/Button.svelte';
   import ErrorText from '$lib/ui/ErrorText.svelte';
+  import CharacterNotice from '$lib/ui/CharacterNotice.svelte';
   import Field from '$lib/ui/Field.svelte';
   import OthersChanges from '$lib/ui/OthersChanges.svelte';
   import Select from '$lib/ui/Select.svelte';
@@ -189,6 +190,7 @@
     maxlength={200}
     error={wrong === 'title' ? t('draft.missing.title') : ''}
   />
+  <CharacterNotice text={draft.title} />
   <div class="pair">
     <DateField
       label={t('draft.starts')}
@@ -206,6 +208,7 @@
     maxlength={200}
     error={wrong === 'place' ? t('draft.missing.place') : ''}
   />
+  <CharacterNotice text={draft.place} />
   <div class="head">
     <h2>{t('draft.agenda')}</h2>
     <span class={minutes < least ? 'warn' : 'meta'} role="status">
@@ -251,6 +254,7 @@
         <Declare what="item" bind:value={line.content} />
         {#if line.content !== 'state_secret'}
           <Field label={t('draft.item.title')} bind:value={line.title} maxlength={300} />
+          <CharacterNotice text={line.title} />
         {/if}
         <div class="pair">
           <Select label={t('draft.item.kind')} bind:value={line.kind} options={kinds} />
@@ -271,6 +275,7 @@
               rows={2}
               maxlength={2000}
             />
+            <CharacterNotice text={line.motion} />
           {/if}
           <DecisionSelect
             bind:value={line.decision}

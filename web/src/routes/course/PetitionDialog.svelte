@@ -1,5 +1,6 @@
 <!-- The dialog that enters a petition to the upper committee. -->
 <script lang="ts">
+  import CharacterNotice from '$lib/ui/CharacterNotice.svelte';
   import Field from '$lib/ui/Field.svelte';
   import { t } from '$texts/vi/course';
   import type { ConsoleController } from '../chair/controller.svelte';
@@ -20,6 +21,7 @@
     rows={3}
     maxlength={2000}
   />
+  <CharacterNotice {text} />
   <PersonSelect
     people={controller.view.people}
     label={t('petition.who')}

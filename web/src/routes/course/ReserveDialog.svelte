@@ -2,6 +2,7 @@
 <script lang="ts">
   import type { AgendaItem, SessionView } from '$lib/api/types';
   import type { LiveSession } from '$lib/session/live.svelte';
+  import CharacterNotice from '$lib/ui/CharacterNotice.svelte';
   import Field from '$lib/ui/Field.svelte';
   import FormDialog from '$lib/ui/FormDialog.svelte';
   import Select from '$lib/ui/Select.svelte';
@@ -48,5 +49,6 @@
       maxlength={1000}
       required
     />
+    <CharacterNotice {text} />
   {/if}
 </FormDialog>

@@ -1,5 +1,6 @@
 <!-- The dialog that assigns a task, with its deadline and the decision that it follows from. -->
 <script lang="ts">
+  import CharacterNotice from '$lib/ui/CharacterNotice.svelte';
   import Field from '$lib/ui/Field.svelte';
   import Select from '$lib/ui/Select.svelte';
   import DateField from '$lib/ui/DateField.svelte';
@@ -33,6 +34,7 @@
 
 <ActDialog {controller} title={t('task.give')} command="give-task" {body} {onclose}>
   <Field label={t('task.text')} bind:value={task.text} rows={2} maxlength={1000} />
+  <CharacterNotice text={task.text} />
   <PersonSelect
     people={controller.view.people}
     label={t('task.who')}

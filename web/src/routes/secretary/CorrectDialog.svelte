@@ -2,6 +2,7 @@
 <script lang="ts">
   import type { Note } from '$lib/api/types';
   import { Edit } from '$lib/edit.svelte';
+  import CharacterNotice from '$lib/ui/CharacterNotice.svelte';
   import Field from '$lib/ui/Field.svelte';
   import { t } from '$texts/vi/course';
   import { fieldValue } from '$texts/vi/edit';
@@ -37,4 +38,5 @@
     rows={5}
     maxlength={4000}
   />
+  <CharacterNotice {text} />
 </ActDialog>

@@ -3,6 +3,7 @@
   import { untrack } from 'svelte';
   import type { Note } from '$lib/api/types';
   import Button from '$lib/ui/Button.svelte';
+  import CharacterNotice from '$lib/ui/CharacterNotice.svelte';
   import Field from '$lib/ui/Field.svelte';
   import Select from '$lib/ui/Select.svelte';
   import { t } from '$texts/vi/chair';
@@ -59,7 +60,7 @@
       await controller.send('note', {
         item,
         person: person ?? (named || null),
-        text: text.trim(),
+        text,
         kind,
       })
     ) {
@@ -99,6 +100,7 @@
     maxlength={4000}
     error={missing}
   />
+  <CharacterNotice {text} />
   <Select label={t('notes.kind')} bind:value={kind} options={kinds} small />
   {#if !person}<PersonSelect
       people={controller.view.people}

@@ -24,7 +24,7 @@
         ? `, ${controller.name(note.person)}`
         : ''}:</b
     >
-    {note.text}
+    <span class="typed">{note.text}</span>
     <span class="meta">
       {note.own
         ? t('note.own')
@@ -62,5 +62,8 @@
   p {
     flex: 1 1 220px;
     overflow-wrap: anywhere;
+  }
+  .typed {
+    white-space: pre-line;
   }
 </style>

@@ -288,6 +288,7 @@
     font-size: 1.0625rem;
   }
   h1 {
+    white-space: pre-line;
     overflow-wrap: anywhere;
   }
   ul {
