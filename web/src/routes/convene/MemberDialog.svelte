@@ -14,6 +14,7 @@
   import { self } from '$lib/me.svelte';
   import Button from '$lib/ui/Button.svelte';
   import Dialog from '$lib/ui/Dialog.svelte';
+  import CharacterNotice from '$lib/ui/CharacterNotice.svelte';
   import Field from '$lib/ui/Field.svelte';
   import FormDialog from '$lib/ui/FormDialog.svelte';
   import OthersChanges from '$lib/ui/OthersChanges.svelte';
@@ -129,6 +130,7 @@
   >
     <div class="grid">
       <Field label={t('member.name')} bind:value={form.name} autocomplete="off" required />
+      <CharacterNotice text={form.name} />
       <Field
         label={t('member.phone')}
         hint={isGeneratedNumber(first?.phone ?? '')

@@ -175,7 +175,7 @@ export const bodyOf = (draft: Draft, stored: SessionDetail | null = null): Sessi
     kind: line.kind,
     title: line.title.trim(),
     minutes: Number.parseInt(line.minutes, 10),
-    motion: line.kind === 'vote' ? line.motion.trim() : null,
+    motion: line.kind === 'vote' ? line.motion : null,
     decision: line.kind === 'vote' ? line.decision : 'ordinary',
     contents: line.content ? [line.content] : [],
   })),

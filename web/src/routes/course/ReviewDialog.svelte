@@ -1,6 +1,7 @@
 <!-- The dialog that reviews a task of an earlier session. -->
 <script lang="ts">
   import { Edit } from '$lib/edit.svelte';
+  import CharacterNotice from '$lib/ui/CharacterNotice.svelte';
   import Field from '$lib/ui/Field.svelte';
   import Select from '$lib/ui/Select.svelte';
   import DateField from '$lib/ui/DateField.svelte';
@@ -49,6 +50,7 @@
   <p><b>{task.text}</b></p>
   <Select label={t('earlier.outcome')} {options} bind:value={said.outcome} />
   <Field label={t('earlier.result')} bind:value={said.result} rows={2} maxlength={1000} />
+  <CharacterNotice text={said.result} />
   {#if said.outcome === 'ongoing'}
     <DateField label={t('earlier.due')} hint={dayInWords(said.due)} bind:value={said.due} />
   {/if}

@@ -7,6 +7,7 @@
   import type { IssuedDocument, IssuedDocuments } from '$lib/api/types';
   import { Edit } from '$lib/edit.svelte';
   import Button from '$lib/ui/Button.svelte';
+  import CharacterNotice from '$lib/ui/CharacterNotice.svelte';
   import Field from '$lib/ui/Field.svelte';
   import FormDialog from '$lib/ui/FormDialog.svelte';
   import OthersChanges from '$lib/ui/OthersChanges.svelte';
@@ -70,6 +71,7 @@
 <p class="second">{t('write.help')}</p>
 {#each places as { key, label, most } (key)}
   <Field {label} bind:value={edit.form[key]} rows={most < 1000 ? 3 : 5} />
+  <CharacterNotice text={edit.form[key]} />
 {/each}
 <OthersChanges {edit} />
 <ErrorText text={action.error} />

@@ -38,5 +38,5 @@
     rows={5}
     maxlength={4000}
   />
-  <CharacterNotice {text} />
+  <CharacterNotice text={edit.form.text} />
 </ActDialog>
