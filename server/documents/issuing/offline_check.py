@@ -43,7 +43,7 @@ def verify_signatures(
         if turn >= len(valid)
     ]
     found = _back_dated(record, valid) or signature_findings(valid, server_key)
-    return [*found, *passing_findings(record), *missing]
+    return [*found, *passing_findings(record), *record.name_findings(), *missing]
 
 
 def _back_dated(record: Record, valid: Sequence[ValidSignature]) -> list[Finding]:

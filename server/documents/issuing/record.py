@@ -5,6 +5,7 @@ It states how the version was derived from the log. The cell's installation sign
 
 import hashlib
 from collections.abc import Iterable
+from dataclasses import replace
 from datetime import datetime
 from pathlib import Path
 from typing import Annotated, Any, Literal, Self
@@ -12,6 +13,7 @@ from typing import Annotated, Any, Literal, Self
 from pydantic import AwareDatetime, Field
 
 from server.base.model import Model
+from server.base.names import fold_for_matching
 from server.base.texts import say
 from server.base.times import stamp_vi
 from server.documents.signatures.messages import SignatureExpectations, Signer, ValidSignature
@@ -52,6 +54,10 @@ class Record(Model):
     unsigned_sha256: Digest
     sha256: Digest
     authorities: tuple[str, ...] = Field(default=(), max_length=10)  # its own, base64url
+    # By pseudonym: a signer's name as the roster corrected it after the log was written.
+    corrected_names: dict[str, Annotated[str, Field(max_length=200)]] = Field(
+        default_factory=dict, max_length=2
+    )
 
     @classmethod
     def from_signed_json(cls, sealed: str | bytes) -> Self:
@@ -90,12 +96,28 @@ class Record(Model):
         self, now: datetime, trust_dir: Path | None, revocation_cache: Path | None = None
     ) -> SignatureExpectations:
         own = tuple(map(from_base64url, self.authorities))
-        return SignatureExpectations(
-            self.unsigned_size, self.signers, now, trust_dir, own, revocation_cache
+        signers = tuple(
+            replace(one, name=self.corrected_names.get(one.person, one.name))
+            for one in self.signers
         )
+        return SignatureExpectations(
+            self.unsigned_size, signers, now, trust_dir, own, revocation_cache
+        )
+
+    def name_findings(self) -> list[Finding]:
+        """Only the cell vouches for a correction. More than other diacritics needs a look."""
+        found = []
+        for one in self.signers:
+            if corrected := self.corrected_names.get(one.person):
+                slight = fold_for_matching(corrected) == fold_for_matching(one.name)
+                words = say("issuing.found.name_corrected", logged=one.name, corrected=corrected)
+                found.append(Finding("note" if slight else "unchecked", words))
+        return found
 
     def signed_json(self, key: PrivateKey) -> str:
         fields = self.model_dump(mode="json")
+        if not self.corrected_names:
+            del fields["corrected_names"]
         if not self.passed:
             del fields["passed"]
         return Sealed(

@@ -23,6 +23,7 @@ from server.documents.signatures.messages import (
     TimestampSource,
     ValidatedPdf,
 )
+from server.store.accounts.people import member_by_id
 from server.store.caller import Actor
 from server.store.core import CoreServices
 from server.store.database import Connection
@@ -33,6 +34,7 @@ from voting.signing import to_base64url
 RENEW_BEFORE, A_WEEK = timedelta(days=180), timedelta(days=7)
 # Faults with a sentence of their own, which API clients know under a more general code.
 PUBLIC_CODES = {"weak_certificate": "weak", "sha1_authority": "weak", "certified_late": "locked"}
+_OTHER_NAME = ("person", "order", "no_token")  # faults of a certificate that bears another name
 
 
 def as_http_refusal(fault: SignatureFault) -> Refused:
@@ -73,18 +75,14 @@ async def sign_version(
     record, pdf = version.record, await read_issued_blob(services, version.blobs["pdf"])
     if not record.matches_pdf(pdf):
         raise Unavailable("issued_missing")
-    record, expected, stamping = _prepare_signature(services, record, actor.now)
     try:
-        if not isinstance(by, bytes):
-            done = await isolation.signing_queue(
-                isolation.sign_pdf, pdf, expected, stamping, record.signed, by
-            )
-        elif by.startswith(pdf):
-            done = await isolation.signing_queue(
-                isolation.timestamp_pdf, by, expected, stamping, record.signed
-            )
-        else:
-            raise SignatureFault("other_file")
+        try:
+            record, done = await _add_signature(services, record, pdf, by, actor.now)
+        except SignatureFault as fault:
+            corrected = await services.database.read(_with_corrected_name, folder, record)
+            if fault.code not in _OTHER_NAME or corrected is None:
+                raise
+            record, done = await _add_signature(services, corrected, pdf, by, actor.now)
     except SignatureFault as fault:
         raise as_http_refusal(fault) from None
     if version.row is None:
@@ -108,6 +106,43 @@ async def store_sealed_forms(
         with suppress(Conflict):  # sealed in a wording that can no longer be rendered
             data = await read_version_file(services, course, version, form)
             await services.blobs.put(version.record.blob_name(form), data)
+
+
+async def _add_signature(
+    services: CoreServices,
+    record: Record,
+    pdf: bytes,
+    by: SoftwareKey | Pkcs11Token | bytes,
+    now: datetime,
+) -> tuple[Record, ValidatedPdf]:
+    """Raises SignatureFault."""
+    record, expected, stamping = _prepare_signature(services, record, now)
+    if not isinstance(by, bytes):
+        return record, await isolation.signing_queue(
+            isolation.sign_pdf, pdf, expected, stamping, record.signed, by
+        )
+    if not by.startswith(pdf):
+        raise SignatureFault("other_file")
+    return record, await isolation.signing_queue(
+        isolation.timestamp_pdf, by, expected, stamping, record.signed
+    )
+
+
+def _with_corrected_name(
+    conn: Connection, folder: SessionDocuments, record: Record
+) -> Record | None:
+    """The record with its next signer's present name, if that is not the one in the document.
+
+    None for a session before law 2, whose committee may not know of corrected names.
+    """
+    state, signer = folder.course.state, record.next_signer
+    if signer is None or signer.person not in state.members or not state.convened.under_law(2):
+        return None
+    member = member_by_id(conn, state.members[signer.person].line.member_id)
+    if member is None or member.name == signer.name:
+        return None
+    names = record.corrected_names | {signer.person: member.name}
+    return record.model_copy(update={"corrected_names": names})
 
 
 async def renew_timestamp(services: CoreServices, row: IssuedDocumentRow) -> bool:
@@ -154,7 +189,12 @@ async def _store_signed_file(
     await services.blobs.put(record.blob_name(), done.pdf)
     return record.columns(store.OURS, record.signed_json(services.keys.seal)) | {
         "findings": [
-            asdict(one) for one in (*signature_findings(done.signatures), *passing_findings(record))
+            asdict(one)
+            for one in (
+                *signature_findings(done.signatures),
+                *passing_findings(record),
+                *record.name_findings(),
+            )
         ],
         "look_at": max(done.good_until - RENEW_BEFORE, now + A_WEEK),
         "send_at": None if record.next_signer else now,
