@@ -43,7 +43,7 @@ from server.http.rate_limits import (
 )
 from server.http.routing import Route, Who
 from server.meeting.convening import api as convening
-from server.meeting.convening import changes, copying, resend
+from server.meeting.convening import changes, copying, member_effects, resend
 from server.meeting.convening import models as c
 from server.meeting.convening.page_images import MAX_PDF
 from server.meeting.followup import api as followup
@@ -142,6 +142,7 @@ ROUTES: list[Route] = [
     Route("DELETE", "/api/cells/{cell_id}", None, Done, Who.ADMINISTRATOR, people.delete_cell),
     Route("GET", "/api/cells/{cell_id}/members", None, p.Members, Who.CELL_KEEPER, people.list_members),
     Route("POST", "/api/cells/{cell_id}/members", p.MemberBody, p.Member, Who.CELL_KEEPER, people.create_member),
+    Route("POST", "/api/cells/{cell_id}/members/effects", member_effects.MemberChange, member_effects.MemberEffects, Who.CELL_KEEPER, member_effects.preview_effects),
     Route("PUT", "/api/members/{member_id}", p.MemberBody, p.Member, Who.KEEPER_OF_MEMBER, people.change_member),
     Route("DELETE", "/api/members/{member_id}", None, Done, Who.KEEPER_OF_MEMBER, people.delete_member),
     Route("PUT", "/api/members/{member_id}/roles", p.RolesBody, p.Member, Who.ADMINISTRATOR_STEPPED_UP, people.change_roles),
@@ -170,6 +171,7 @@ ROUTES: list[Route] = [
     Route("POST", "/api/sessions/{session_id}/convene", None, c.SessionDetail, Who.SESSION_LEADER, convening.convene),
     Route("POST", "/api/sessions/{session_id}/resend", resend.ResendBody, Done, Who.SESSION_LEADER, resend.resend),
     Route("POST", "/api/sessions/{session_id}/reschedule", c.RescheduleBody, c.SessionDetail, Who.SESSION_LEADER, changes.reschedule),
+    Route("POST", "/api/sessions/{session_id}/amend", c.ReasonBody, c.SessionDetail, Who.SESSION_LEADER, changes.amend),
     Route("POST", "/api/sessions/{session_id}/cancel", c.ReasonBody, c.SessionDetail, Who.SESSION_LEADER, changes.cancel),
     Route("POST", "/api/sessions/{session_id}/copy", c.CopyBody, c.SessionDetail, Who.SESSION_LEADER, copying.copy_session, rate=HEAVY_RATE),
     Route("POST", "/api/sessions/{session_id}/documents/{document_id}/withdraw", c.ReasonBody, c.SessionDetail, Who.SESSION_LEADER, changes.withdraw_document),

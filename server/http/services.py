@@ -48,6 +48,7 @@ class Sessions(Protocol):
         now: datetime,
         decided: Callable[[State, str], Events],
         beside: Callable[[Connection, State], None],
+        joins_as: str | None = None,
     ) -> State: ...
 
     async def revoke_keys(

@@ -15,11 +15,13 @@ CONVENER = "convener"  # a leader of the cell who is not of the party group that
 # connected for as long as the log's rules say.
 # deputy: also whoever was convened to preside.
 # leader: anybody on the roster, for the cell's roles are not in the log; the rest as above.
+# leader after it: the same, on the roster that the entry itself holds.
 AUTHORS: Mapping[str, tuple[str, ...]] = {
     "convened": ("leader",),
     "document-added": ("leader",),
     "document-withdrawn": ("leader",),
     "rescheduled": ("leader",),
+    "summons-amended": ("leader after it",),
     "waiting-opened": (SYSTEM, "chair"),
     "opened": ("chair",),
     "secretary-named": ("chair",),

@@ -28,6 +28,7 @@ _STAGES: Mapping[str, tuple[str, ...]] = {
     "document-added": BEFORE_OPENING,
     "document-withdrawn": BEFORE_OPENING,
     "rescheduled": ("convened",),
+    "summons-amended": BEFORE_OPENING,
     "resumed": ("recess",),
     "item-started": ("items",),
     "item-finished": ("items",),
@@ -38,6 +39,8 @@ _STAGES: Mapping[str, tuple[str, ...]] = {
     "transcript-made": ("ended",),
     "documents-numbered": ("ended",),
 }
+_STRANGER = "nêu người không có trong danh sách"
+_INELIGIBLE = "ghi rằng chi bộ không đủ điều kiện họp trực tuyến"
 _PLACES = {"device": "remote", "vouch": "remote", "code": "in_room", "secretary": "in_room"}
 _VOTE = {
     "vote-opened": "open",
@@ -51,7 +54,7 @@ _FOLLOWED = frozenset(
     """document-added document-withdrawn secretary-named chair-taken chair-handed item-started
     item-finished item-postponed floor-given floor-ended chat-allowed note-added vote-opened
     vote-closed vote-announced vote-voided left removed check-in-struck
-    count-announced standing-noted""".split()  # noqa: SIM905
+    count-announced standing-noted summons-amended""".split()  # noqa: SIM905
 )
 
 
@@ -69,7 +72,8 @@ class ProcedureChecker:
         self.vacancy = ChairVacancyChecker(first, roll)
         self.work = tasks.WorkChecker(first, roll, self.vacancy)
         self.one_room = first["mode"] == ONE_ROOM
-        self.leaders = {*roll.people, *([CONVENER] if first.get("kind") == "group" else [])}
+        self.conveners = {CONVENER} if first.get("kind") == "group" else set()
+        self.leaders = {*roll.people, *self.conveners}
         self.breaking_off = False  # somebody without the chair has begun to end the session
         self.secretary: str | None = None
         self.stage, self.resume_to = "convened", "items"
@@ -109,6 +113,10 @@ class ProcedureChecker:
         self._follow(line, data)
         self.work.follow(line, data)
         self.vacancy.read(line, data)
+        if line.type == "summons-amended":
+            self.chair, self.deputy = self.vacancy.chair, self.vacancy.deputy
+            self.convened_chair = self.vacancy.convened
+            self.leaders = {*(row["id"] for row in data["roster"]), *self.conveners}
 
     def _fault(self, line: VerifiedEntry, why: str) -> None:
         self.faults.append(f"Dòng {line.seq} ({line.type}) {why}.")
@@ -127,6 +135,11 @@ class ProcedureChecker:
                     allowed = own and line.actor == person
                 case "leader":
                     allowed = line.actor in self.leaders
+                case "leader after it":
+                    allowed = line.actor in {
+                        *(one["id"] for one in data["roster"]),
+                        *self.conveners,
+                    }
                 case "leader before the opening":
                     early = self.stage in BEFORE_OPENING
                     allowed = early and line.actor in self.leaders
@@ -150,16 +163,22 @@ class ProcedureChecker:
         room = line.type == "muted" and person == "room"  # the meeting room's own device
         named = data.get("person") is not None  # a note may be of nobody
         if named and person not in self.roll.people and not room:
-            return "nêu người không có trong danh sách"
+            return _STRANGER
         if line.type in tasks.WORK_ENTRY_TYPES:
             return self.work.contradiction(line, data, self.current)
         match line.type:
             case "convened" | "rescheduled" if data.get("eligibility") and not self.one_room:
-                reckoned = data["eligibility"]
-                unfit = (
-                    reckoned["eligible"] is not True or reckoned["cannot_meet"] < reckoned["needed"]
-                )
-                checks = [(unfit, "ghi rằng chi bộ không đủ điều kiện họp trực tuyến")]
+                checks = [(_ineligible(data["eligibility"]), _INELIGIBLE)]
+            case "summons-amended":
+                rows, reckoned = data["roster"], data["eligibility"]
+                presiding = {data["chair"], data["deputy"] or data["chair"]}
+                hindered = sum(row["circumstance"] != "none" for row in rows)
+                checks = [
+                    (not data["reason"].strip(), "không ghi lý do"),
+                    (not presiding <= {row["id"] for row in rows}, _STRANGER),
+                    (not self.one_room and _ineligible(reckoned), _INELIGIBLE),
+                    (reckoned["cannot_meet"] > hindered, "tính điều kiện họp khác với danh sách"),
+                ]
             case "checked-in":
                 place = _PLACES.get(data["how"])
                 offices = {self.chair, self.secretary}
@@ -303,3 +322,7 @@ class ProcedureChecker:
             if line.type == "recess-begun":
                 self.resume_to = self.stage
             self.stage = _MOVES[line.type][1]
+
+
+def _ineligible(reckoned: Mapping[str, Any]) -> bool:
+    return reckoned["eligible"] is not True or reckoned["cannot_meet"] < reckoned["needed"]

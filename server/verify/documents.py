@@ -11,6 +11,7 @@ from collections.abc import Iterator, Sequence
 from html import unescape
 from typing import Any
 
+from server.verify.amendments import last_summons
 from server.verify.chain import VerifiedEntry
 from server.verify.source import Source
 
@@ -79,8 +80,9 @@ def quoted(words: str) -> str:
 def _data(log: Sequence[VerifiedEntry]) -> Iterator[tuple[int, str, str]]:
     """What stands in the documents' data as a value of its own."""
     yield from logged_remarks(log)
+    summons = last_summons(log)
     for entry in log:
-        if entry.data and entry.type == "convened":
+        if entry.data and entry is summons:
             for row in entry.data["roster"]:
                 yield entry.seq, "đồng chí", row["name"]
         elif entry.data and entry.type in ("vote-announced", "count-announced"):

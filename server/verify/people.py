@@ -40,6 +40,8 @@ class AttendanceChecker:
         self.installation = str(first["installation"])
         self.people = {row["id"]: _person(row) for row in first["roster"]}
         self.convened = {name: person.standing for name, person in self.people.items()}
+        self.member_ids = {row["id"]: row["member_id"] for row in first["roster"]}
+        self.former: dict[str, Person] = {}  # whom an amendment took off the roster
         self.faults: list[str] = []
         self.certificates = 0
         self.revocations = 0
@@ -65,6 +67,8 @@ class AttendanceChecker:
         match line.type:
             case "roll-call-started":
                 self.roll_seq = line.seq
+            case "summons-amended":
+                self._amended(line, data)
             case "device-certified" if person:
                 self._certified(line, person, data)
             case "device-key-revoked" if person:
@@ -91,6 +95,25 @@ class AttendanceChecker:
                 person.removed = line.type == "removed"
             case _:
                 pass
+
+    def _amended(self, line: VerifiedEntry, data: Mapping[str, Any]) -> None:
+        rows = data["roster"]
+        named = {row["id"]: row["member_id"] for row in rows}
+        ids = named | self.member_ids
+        once = len(named) == len(rows) and len(set(ids.values())) == len(ids)
+        if not once or not named.items() <= ids.items():
+            self.faults.append(f"Danh sách ở dòng {line.seq} ghi trùng hoặc tráo đổi người.")
+        self.member_ids, known, self.people = ids, self.former | self.people, {}
+        for row in rows:
+            fresh = _person(row)
+            person = self.people[row["id"]] = known.pop(row["id"], fresh)
+            noted, self.convened[row["id"]] = person.standing, fresh.standing
+            person.name, person.standing = fresh.name, fresh.standing
+            if person.barred:
+                person.standing = replace(
+                    fresh.standing, suspended=noted.suspended, prosecuted=noted.prosecuted
+                )
+        self.former = {name: replace(one, connected=False) for name, one in known.items()}
 
     def _noted(self, person: Person, data: Mapping[str, Any]) -> None:
         person.standing = self.convened[data["person"]]

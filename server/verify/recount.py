@@ -13,6 +13,7 @@ from pathlib import Path
 from typing import Any
 
 from server.verify import independent_count
+from server.verify.amendments import AMENDED, names_of
 from server.verify.chain import VerifiedEntry, read_log
 from server.verify.findings import Findings
 from server.verify.source import LOG, Unreadable, open_source, read_lines
@@ -39,6 +40,7 @@ _MOTION_ENTRY_TYPES = ("motion-proposed", "vote-opened", "count-entered", "sheet
 _NEEDED = (
     "convened",
     "rescheduled",
+    AMENDED,
     "ballot-cast",
     "hand-entered",
     *_MOTION_ENTRY_TYPES,
@@ -67,7 +69,7 @@ class RecountResult:
 
 def recount(log: Sequence[VerifiedEntry]) -> Iterator[RecountResult]:
     piles: defaultdict[str, MotionEntries] = defaultdict(MotionEntries)
-    names = {row["id"]: row["name"] for row in (log[0].data or {})["roster"]}
+    names = names_of(log)
     rules: dict[str, Any] = {}
     for entry in log:
         data = entry.data or {}

@@ -7,6 +7,7 @@ from datetime import date
 from typing import Any
 
 from server.verify import tasks
+from server.verify.amendments import AMENDED, amendment_note
 from server.verify.chain import VerifiedEntry
 from server.verify.course import ProcedureChecker
 from server.verify.findings import Finding, Findings, Level, fingerprint
@@ -96,7 +97,8 @@ class SessionChecker:
         self.end: VerifiedEntry | None = None
         self.faults: list[str] = []
         self.gaps = 0
-        self.noted: list[str] = []  # of standings, since the convening
+        self.noted: list[str] = []  # of standings and amendments, since the convening
+        self.summons: Mapping[str, Any] = first  # or its last amendment
         self.sealed: list[str] = []  # SHA-256 of each report, as the log states them
         self.returned = ""  # of the report that was returned last, if nothing came after
         self.corrections = 0
@@ -109,8 +111,12 @@ class SessionChecker:
         if self.end is not None and line.type not in AFTER_END:
             self.faults.append(f"Dòng {line.seq} ghi thêm sau khi buổi họp đã kết thúc.")
         try:
+            # An amendment's chair is looked up on its own roster.
+            if line.type == AMENDED:
+                self.roll.read(line, self.heads)
             self.course.read(line)
-            self.roll.read(line, self.heads)
+            if line.type != AMENDED:
+                self.roll.read(line, self.heads)
             self.count.read(line)
             self._read(line, data)
         except (KeyError, TypeError, ValueError, VotingError):
@@ -141,6 +147,9 @@ class SessionChecker:
         match line.type:
             case "rescheduled" if data.get("rules") is not None:
                 self._ruled(line, data)
+            case "summons-amended":
+                self.noted.append(amendment_note(line, self.summons, self.course.vacancy.starts_at))
+                self.summons = data
             case "roll-call-finished":
                 self._roll_finished(line, data)
             case "minutes-read":

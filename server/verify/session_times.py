@@ -9,6 +9,7 @@ from dataclasses import dataclass, field
 from datetime import datetime
 from typing import Any
 
+from server.verify.amendments import names_of
 from server.verify.chain import VerifiedEntry
 from server.verify.session import ENDS, VIETNAM
 
@@ -57,12 +58,11 @@ def session_timeline(log: Sequence[VerifiedEntry]) -> SessionTimeline | None:
     if opening is None or end is None:
         return None
     gathering = next((entry for entry in log if entry.type == "waiting-opened"), opening)
-    roster = (log[0].data or {}).get("roster", ())
     found = SessionTimeline(
         gathering.time.timestamp(),
         opening.time.timestamp(),
         end.time.timestamp(),
-        {str(row["id"]): str(row["name"]) for row in roster},
+        names_of(log),
     )
     found.closed = end.type == "closed"
     _record(found, log)

@@ -10,6 +10,7 @@ from typing import Any
 from server.verify.authors import SYSTEM
 from server.verify.chain import VerifiedEntry
 from server.verify.people import AttendanceChecker
+from voting.electorate import barred_from_attending
 from voting.errors import RuleMissing
 from voting.rules import rules_of_log
 
@@ -35,6 +36,8 @@ class ChairVacancyChecker:
                 self.waiting_at = line.time
             case "rescheduled":
                 self.starts_at = parse_log_time(data["starts_at"])
+            case "summons-amended":
+                self._amended(data)
             case "chair-taken" | "chair-handed":
                 self.chair, self.passed_at = data["person"], line.time
                 self.asked_at = None
@@ -45,6 +48,14 @@ class ChairVacancyChecker:
         self.heard.add(line.actor)
         if line.actor == self.chair:
             self.asked_at = None
+
+    def _amended(self, data: Mapping[str, Any]) -> None:
+        """Whoever took the chair keeps it, unless they cannot or another chair is named."""
+        presiding = self.roll.people.get(self.chair)
+        barred = presiding is None or barred_from_attending(presiding.standing, self.rules)
+        if (barred or data["chair"] != self.convened) and data["chair"] != self.chair:
+            self.chair, self.passed_at, self.asked_at = data["chair"], None, None
+        self.convened, self.deputy = data["chair"], data["deputy"]
 
     def _unanswered(self, stage: str) -> datetime | None:
         """From when on a chair who was asked and does nothing counts as gone."""

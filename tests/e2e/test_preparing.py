@@ -415,7 +415,7 @@ async def a_member_replies_and_reads(stack: Stack, browser: Browser, chung: Scre
 
 async def put_off_and_called_off(chung: Screen, thinh: Screen) -> None:
     """Summoned members learn of the new hour and answer again; then it is not held at all."""
-    await chung.press("Dời giờ họp")
+    await chung.press("Đổi giờ, địa điểm")
     dialog = chung.page.get_by_role("dialog")
     later = datetime.now() + timedelta(days=9)
     await dialog.get_by_label("Bắt đầu lúc").fill(f"{later:%Y-%m-%dT%H:%M}")

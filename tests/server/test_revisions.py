@@ -23,6 +23,7 @@ NOT_EDITS = """
     AdviceBody AskBody AuthorisationBody CopyBody CsvBody DecisionBody DeviceKeyBody
     DispatchAnswerBody DisposalBody EnrolBody FilingBody KeepingBody NewKeyBody PurposeBody ReadBody
     ReasonBody RemarkBody ReminderBody RemovalBody ReplyBody ResendBody ResetBody ReviewBody
+    MemberChange
     PassBody RulingBody SeenKeyBody SendBody SignBody SpeechSearch VisitBody WithdrawalBody
 
     Adjourn AddNote AgreeMinutes AgreeScore AllowChat AnswerGuest BeginStep CastBallot CheckIn

@@ -126,6 +126,7 @@ export function detail(stage: SessionDetail['stage'] = 'draft'): SessionDetail {
     rescheduled: [],
     withdrawn: [],
     roster_changed: [],
+    amend_obstacle: '',
     not_summoned: [],
     revision: '1',
     i_lead: true,

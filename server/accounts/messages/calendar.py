@@ -23,6 +23,7 @@ class Appointment:
     guest: str
     changed_at: datetime  # the newer one counts, in whatever order they arrive
     cancelled: bool
+    relocated: bool = False  # the place itself is only on the page
 
 
 def calendar(about: Appointment) -> Calendar:
@@ -34,7 +35,7 @@ def calendar(about: Appointment) -> Calendar:
     event.add("dtstamp", about.changed_at.astimezone(UTC))
     event.add("dtstart", about.starts_at.astimezone(UTC))
     event.add("dtend", (about.starts_at + about.lasts).astimezone(UTC))
-    event.add("summary", say("outgoing.appointment"))
+    event.add("summary", say(f"outgoing.appointment{'_relocated' if about.relocated else ''}"))
     event.add("location", about.link)
     event.add("url", about.link)
     event.add("status", "CANCELLED" if about.cancelled else "CONFIRMED")

@@ -1,5 +1,6 @@
 """Adds notifications to the outbox, in the same transaction as the change they report."""
 
+from collections.abc import Iterable
 from datetime import datetime
 from typing import Literal
 
@@ -9,6 +10,7 @@ from server.store.caller import Actor
 from server.store.database import Connection
 
 CHANNELS = ("email", "sms")
+News = Literal["summons", "moved", "relocated", "moved_both", "cancelled"]
 
 
 def enqueue_notifications(
@@ -16,7 +18,7 @@ def enqueue_notifications(
     actor: Actor,
     session_id: str,
     starts_at: datetime,
-    news: Literal["summons", "moved", "cancelled"],
+    news: News,
 ) -> None:
     """Queues a message for everybody summoned, on every channel.
 
@@ -24,6 +26,35 @@ def enqueue_notifications(
     session are obsolete and are dropped, including reminders of the old time.
     """
     store.drop_unsent(conn, session_id)
+    _enqueue(conn, actor, session_id, starts_at, news, store.summoned_member_ids(conn, session_id))
+
+
+def enqueue_summons(
+    conn: Connection, actor: Actor, session_id: str, starts_at: datetime, member_ids: Iterable[str]
+) -> None:
+    """Queues the summons and its reminders for members who are summoned later than the others."""
+    _enqueue(conn, actor, session_id, starts_at, "summons", member_ids)
+
+
+def resend_to_new_address(conn: Connection, actor: Actor, member_id: str, way: str) -> None:
+    """Queues the summons to each coming session anew: what went to the old address is void.
+
+    The new message has its own id, so a delivery that is under way cannot mark it as sent.
+    """
+    for row in store.coming_sessions_of(conn, member_id, actor.now):
+        store.drop_for_members(conn, row.id, [member_id], [way])
+        _enqueue(conn, actor, row.id, row.starts_at, "summons", [member_id], [way])
+
+
+def _enqueue(
+    conn: Connection,
+    actor: Actor,
+    session_id: str,
+    starts_at: datetime,
+    news: News,
+    member_ids: Iterable[str],
+    ways: Iterable[str] = CHANNELS,
+) -> None:
     due: dict[str, datetime] = {news: actor.now}
     if news != "cancelled":
         due |= reminders(starts_at, actor.now)
@@ -39,8 +70,8 @@ def enqueue_notifications(
             "due_at": time,
             "next_try_at": time,
         }
-        for member_id in store.summoned_member_ids(conn, session_id)
-        for way in CHANNELS
+        for member_id in member_ids
+        for way in ways
         for kind, time in due.items()
     ]
     store.put(conn, rows)

@@ -76,6 +76,7 @@ async def _deliver(config: Config, line: SmtpConnection | None, message: Address
         guest=to,
         changed_at=message.due_at,
         cancelled=kind == "cancelled",
+        relocated=kind in ("relocated", "moved_both"),
     )
     mail = Mail(
         to=to,

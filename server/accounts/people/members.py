@@ -8,6 +8,7 @@ from typing import Any, get_args
 
 from server.accounts.identity import access_grants
 from server.accounts.identity.models import Role
+from server.accounts.messages.queue import resend_to_new_address
 from server.accounts.people.models import MemberBody
 from server.base.errors import BadInput, Conflict, NotFound
 from server.base.names import is_generated_number, normalise_name, normalise_phone, same_name
@@ -16,7 +17,7 @@ from server.base.settings.messages import mail_address
 from server.base.shortening import shorten
 from server.base.texts import say
 from server.base.user_text import one_line
-from server.store.accounts import accounts, messages, permissions
+from server.store.accounts import accounts, permissions
 from server.store.accounts import people as store
 from server.store.accounts.rows import CountedCell, MemberRow, RoleRow
 from server.store.caller import Actor
@@ -106,8 +107,9 @@ def change_member(conn: Connection, actor: Actor, member_id: str, body: MemberBo
             _end(conn, actor, held, before.name, cell.name)
     # Who returns comes last: a cell that took them in meanwhile manages their account.
     store.change_member(conn, member_id, changed | ({"created_at": actor.now} if returns else {}))
-    if "phone" in changed or "email" in changed:
-        messages.requeue_failed(conn, member_id, actor.now)
+    for field, way in (("email", "email"), ("phone", "sms")):
+        if field in changed:
+            resend_to_new_address(conn, actor, member_id, way)
     subject = f"{values['name']} ({cell.name}): {_differences(before, changed)}"
     actor.audit(conn, "member.change", subject)
     return True

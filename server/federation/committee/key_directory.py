@@ -14,6 +14,7 @@ from typing import Any
 
 from server.base.texts import say
 from server.federation.protocol.models import FINISHED, KEY_EVENTS, KeyPayload, RunningBody
+from server.verify.amendments import names_of
 from server.verify.chain import VerifiedEntry
 from server.verify.findings import Finding
 
@@ -121,7 +122,7 @@ def check_device_keys(
         for entry in log
         if entry.type in KEY_EVENTS and entry.data is not None
     ]
-    names = {row["id"]: str(row["name"]) for row in (log[0].data or {}).get("roster", ())}
+    names = names_of(log)
     found = [*_differences(held, told), *_shared_key_findings(held, names, elsewhere)]
     if not found and held and not told:
         return [Finding("note", _finding_text("untold", count=len(held)))]

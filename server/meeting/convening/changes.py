@@ -1,17 +1,17 @@
-"""HTTP handlers for a convened session: reschedule, cancel, withdraw an attachment."""
+"""HTTP handlers for a convened session: reschedule, amend, cancel, withdraw an attachment."""
 
 from collections.abc import Callable
 from dataclasses import replace
 from datetime import datetime
 
-from server.accounts.messages.queue import enqueue_notifications
+from server.accounts.messages.queue import News, enqueue_notifications
 from server.base.errors import BadInput, Conflict, NotFound
 from server.base.revisions import require_revision
 from server.base.texts import say
 from server.base.times import clock_vi, date_vi, to_text
 from server.base.user_text import one_line
 from server.http.call import Call
-from server.meeting.convening import attachments
+from server.meeting.convening import amendments, attachments
 from server.meeting.convening.agenda import YEARS
 from server.meeting.convening.models import ReasonBody, RescheduleBody, SessionDetail
 from server.meeting.convening.notifications import (
@@ -37,15 +37,15 @@ from server.session.law import convened as law
 from server.session.law.case import Events
 from server.session.log import events as e
 from server.session.log.stages import Stage
-from server.session.log.state import State
+from server.session.log.state import ScheduleChange, State
 from server.store.database import Connection
 from server.store.meeting import convening as store
-from server.store.meeting import sessions
+from server.store.meeting import sessions, summonses
 from voting.electorate import barred_from_attending
 
 
 async def reschedule(call: Call[RescheduleBody]) -> SessionDetail:
-    """Another time or place, with a reason: everybody is summoned anew and notified."""
+    """Another time or place, with a reason. Everybody answers anew only if the time changes."""
     body, place, reason = call.body, one_line(call.body.place), validate_reason(call.body.reason)
     if not 2 <= len(place) <= 200:
         raise BadInput("bad_place")
@@ -78,8 +78,10 @@ async def reschedule(call: Call[RescheduleBody]) -> SessionDetail:
         )
 
     def told(state: State) -> SessionNotice:
+        move = state.moves[-1]
+        code = "session_moved" if move.time_changed else "session_relocated"
         return SessionNotice(
-            "session_moved_rules" if state.moves[-1].rule_version else "session_moved",
+            f"{code}_rules" if move.rule_version else code,
             {
                 "version": state.rules.version,
                 "title": state.convened.title,
@@ -87,6 +89,7 @@ async def reschedule(call: Call[RescheduleBody]) -> SessionDetail:
                 "from_day": date_vi(before.starts_at),
                 "time": clock_vi(state.starts_at),
                 "day": date_vi(state.starts_at),
+                "from_place": move.place,
                 "place": state.place,
                 "reason": reason,
             },
@@ -94,19 +97,27 @@ async def reschedule(call: Call[RescheduleBody]) -> SessionDetail:
 
     def beside(conn: Connection, state: State) -> None:
         reserve_capacity(conn, prepared, call.now, at_once, "cannot_reschedule")
-        store.renew_summonses(conn, session_id, call.now)
+        move = state.moves[-1]
+        summonses.renew(conn, session_id, call.now, keep_answers=not move.time_changed)
         notify_summoned(conn, call.actor, session_id, told(state))
-        enqueue_notifications(conn, call.actor, session_id, state.starts_at, "moved")
+        enqueue_notifications(conn, call.actor, session_id, state.starts_at, _news(move))
         notify_committees(conn, call.actor, state)
-        call.actor.audit(conn, "session.reschedule", state.convened.title)
+        action = "session.reschedule" if move.time_changed else "session.relocate"
+        call.actor.audit(conn, action, state.convened.title)
 
     return await _change(
         call, lambda state, actor: law.reschedule(state, actor, to(state), call.now), beside
     )
 
 
+def _news(move: ScheduleChange) -> News:
+    if not move.place_changed:
+        return "moved"
+    return "moved_both" if move.time_changed else "relocated"
+
+
 def reschedule_obstacles(prepared: Preparation, state: State) -> list[str]:
-    """What on the new day, or in the cell since the convening, asks for a new convening.
+    """What on the new day, or in the cell since the convening, forbids the move.
 
     Other rules do not by themselves: the session is measured by those of the new day.
     """
@@ -130,6 +141,16 @@ def _called_otherwise(prepared: Preparation, state: State) -> list[str]:
         if (barred_from_attending(member.standing, state.rules) is not None)
         != now.get(member.line.member_id)
     ]
+
+
+async def amend(call: Call[ReasonBody]) -> SessionDetail:
+    """Brings the summons in line with the cell's roster. Those who stay keep their answers."""
+    reason, services = validate_reason(call.body.reason), call.services
+    session_id, by = (await _state(call)).session, call.principal.member_id or ""
+    state = await amendments.amend(
+        services.session, services.database, call.actor, session_id, by, reason
+    )
+    return await session_detail(call, session_id, state)
 
 
 async def cancel(call: Call[ReasonBody]) -> SessionDetail:

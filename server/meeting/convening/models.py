@@ -85,7 +85,7 @@ class CopyBody(Model):
 
 
 class ReasonBody(Model):
-    """Why a convened session is cancelled, or one of its attachments withdrawn."""
+    """Why a convened session is cancelled or amended, or one of its attachments withdrawn."""
 
     reason: str
 
@@ -99,6 +99,8 @@ class Rescheduling(Model):
     reason: str
     at: datetime
     rule_version: str  # of the rules that came with the new day; empty when they stayed
+    time_changed: bool = True
+    place_changed: bool = False
 
 
 class WithdrawnDocument(Model):
@@ -164,3 +166,6 @@ class SessionDetail(Model):
     rescheduled: list[Rescheduling]
     withdrawn: list[WithdrawnDocument]
     roster_changed: list[str]  # leaders: names that stand otherwise than when convened
+    to_amend: list[str] = Field(default_factory=list)  # leaders: what an amendment would change
+    amend_obstacle: str = ""  # why it cannot be made
+    amended: list[str] = Field(default_factory=list)  # leaders: each amendment, as a sentence

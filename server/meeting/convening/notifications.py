@@ -26,6 +26,8 @@ SCHEDULE_NOTICE_CODES = (
     "session_adjourned",
     "session_leaderless",
 )
+# These leave an unread notice about the time, which still asks for an answer.
+PLACE_NOTICE_CODES = ("session_relocated", "session_relocated_rules")
 
 
 @dataclass(frozen=True, slots=True)
@@ -39,10 +41,12 @@ class SessionNotice:
 def notify_summoned(conn: Connection, actor: Actor, session_id: str, told: SessionNotice) -> None:
     """Notifies everybody summoned, except the person who made the change.
 
-    A notice about the session's time replaces earlier unread ones about it.
+    A notice about the session's time or place replaces earlier unread ones about it.
     """
     if told.code in SCHEDULE_NOTICE_CODES:
         accounts.drop_unseen_notices(conn, session_id, SCHEDULE_NOTICE_CODES)
+    if told.code in (*SCHEDULE_NOTICE_CODES, *PLACE_NOTICE_CODES):
+        accounts.drop_unseen_notices(conn, session_id, PLACE_NOTICE_CODES)
     accounts.notify(
         conn,
         [

@@ -37,7 +37,7 @@ from server.session.log import events as e
 from server.session.log.rosters import COUNTED_FIELDS, compare_rosters
 from server.session.log.state import State
 from server.store.accounts import people
-from server.store.accounts.rows import AuthorisationRow, MemberRow, RoleRow
+from server.store.accounts.rows import AuthorisationRow, MemberRow, MemberWithFactor, RoleRow
 from server.store.accounts.rulings import rules_on
 from server.store.database import Connection
 from server.store.meeting import convening as store
@@ -140,8 +140,11 @@ def vietnamese_day(time: datetime) -> date:
     return time.astimezone(VIETNAM).date()
 
 
-def load_preparation(conn: Connection, session: CellSession) -> Preparation:
-    members = people.current_members(conn, session.cell_id)
+def load_preparation(
+    conn: Connection, session: CellSession, members: Sequence[MemberWithFactor] | None = None
+) -> Preparation:
+    """With `members` in place of the cell's current ones, for a preview."""
+    members = people.current_members(conn, session.cell_id) if members is None else members
     roles = people.roles_of(conn, {row.account_id for row in members if row.account_id})
     day = vietnamese_day(session.starts_at)
     return Preparation(
@@ -313,6 +316,15 @@ def members_changed_since(
     now = [roster_line(prepared, row, "") for row in with_noted_standings(prepared, state).members]
     changes = compare_rosters(then, now, fields)
     return sorted((*changes.gone, *changes.new, *changes.other))
+
+
+def changes_blocking_opening(prepared: Preparation, state: State) -> list[str]:
+    """Names of members whose change needs an amended summons, with a leader's reason."""
+    if not state.convened.under_law(2):
+        return members_changed_since(prepared, state, COUNTED_FIELDS)
+    eligible = with_noted_standings(prepared, state).eligible
+    fields = _STANDING if eligible else (*_STANDING, "circumstance")
+    return members_changed_since(prepared, state, fields)
 
 
 def roster_line(prepared: Preparation, row: MemberRow, person: str) -> e.RosterLine:

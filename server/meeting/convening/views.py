@@ -9,6 +9,7 @@ from server.base.texts import say
 from server.http.authorise import leads
 from server.http.call import Call
 from server.meeting.convening import models as m
+from server.meeting.convening.amendments import PendingAmendment, pending_amendment, preparation_of
 from server.meeting.convening.preparation import (
     Preparation,
     convening_obstacles,
@@ -19,6 +20,7 @@ from server.meeting.convening.preparation import (
 from server.meeting.convening.revision import session_revision
 from server.session.log.stages import GATHERING, Stage
 from server.session.log.state import AttachmentWithdrawal, ScheduleChange, State
+from server.session.minutes.amendments import amendment_sentence
 from server.session.view.agenda_models import AgendaItem, Document
 from server.store.accounts import messages
 from server.store.accounts.rows import MessageRow
@@ -74,7 +76,7 @@ def _detail(
             "documents": attachment_views(store.documents(conn, session_id, viewer.member_id)),
             "summons": [_summons(row, news) for row in summonses],
             **_readiness(conn, prepared, now, at_once),
-            **_since_convening(conn, session, state, i_lead),
+            **_since_convening(conn, state, i_lead),
             "not_summoned": _not_summoned(prepared, state) if i_lead else [],
             "tasks": list(work.tasks) if work else [],
             "answers": list(work.answers) if work else [],
@@ -84,19 +86,20 @@ def _detail(
     )
 
 
-def _since_convening(
-    conn: Connection, session: CellSession, state: State | None, i_lead: bool
-) -> dict[str, object]:
+def _since_convening(conn: Connection, state: State | None, i_lead: bool) -> dict[str, object]:
     if state is None:
         return {"end_reason": "", "rescheduled": [], "withdrawn": [], "roster_changed": []}
     ahead = i_lead and state.stage in GATHERING
+    prepared = preparation_of(conn, state) if ahead else None
+    pending = pending_amendment(prepared, state) if prepared else PendingAmendment([])
     return {
         "end_reason": state.end_reason,
         "rescheduled": [_move(state, move) for move in state.moves],
         "withdrawn": [_withdrawal(state, gone) for gone in state.withdrawn],
-        "roster_changed": members_changed_since(load_preparation(conn, session), state)
-        if ahead
-        else [],
+        "roster_changed": members_changed_since(prepared, state) if prepared else [],
+        "amended": [amendment_sentence(one) for one in state.amendments] if i_lead else [],
+        "to_amend": pending.changes,
+        "amend_obstacle": pending.obstacle,
     }
 
 
@@ -118,6 +121,8 @@ def _move(state: State, move: ScheduleChange) -> m.Rescheduling:
         reason=move.reason,
         at=move.at,
         rule_version=move.rule_version,
+        time_changed=move.time_changed,
+        place_changed=move.place_changed,
     )
 
 

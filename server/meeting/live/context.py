@@ -8,9 +8,9 @@ from collections.abc import Iterable
 from datetime import datetime, timedelta
 
 from server.base.keys import Keyring
-from server.meeting.convening.preparation import load_preparation, members_changed_since
+from server.meeting.convening.amendments import preparation_of
+from server.meeting.convening.preparation import changes_blocking_opening
 from server.session.law.case import RecorderFacts, TrackFact
-from server.session.log.rosters import COUNTED_FIELDS
 from server.session.log.state import State
 from server.session.view.context import (
     ConnectionQuality,
@@ -20,7 +20,7 @@ from server.session.view.context import (
     ViewContext,
 )
 from server.store.database import Connection
-from server.store.meeting import convening, presence
+from server.store.meeting import presence
 from server.store.meeting import sessions as store
 
 ROOM_CODE_STEP = 30  # seconds that one code of the meeting room holds
@@ -44,10 +44,8 @@ def load_view_context(conn: Connection, session_id: str, ended: bool) -> ViewCon
 
 
 def roster_changes_since_convening(conn: Connection, state: State) -> tuple[str, ...]:
-    """Names of members whom the roster now counts differently than at convening."""
-    session = convening.session_by_id(conn, state.session)
-    assert session is not None
-    return tuple(members_changed_since(load_preparation(conn, session), state, COUNTED_FIELDS))
+    """Names of members whom the roster now counts differently than the summons."""
+    return tuple(changes_blocking_opening(preparation_of(conn, state), state))
 
 
 def last_recorder_facts(conn: Connection, session_id: str) -> RecorderFacts | None:

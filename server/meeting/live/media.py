@@ -147,6 +147,7 @@ _FOR_THE_ENGINE = (
     e.Removed,
     e.GuestAnswered,
     e.StandingNoted,
+    e.SummonsAmended,
     e.Closed,
     e.Adjourned,
     e.Abandoned,

@@ -15,6 +15,7 @@ from server.base.keys import Keyring
 from server.base.times import to_text
 from server.config import Config
 from server.http.services import Services
+from server.meeting.convening.amendments import carry_over_corrections
 from server.meeting.convening.notifications import notify_session_ending
 from server.meeting.live.context import (
     is_room_code_valid,
@@ -38,7 +39,7 @@ from server.session.law.opening import require_factor
 from server.session.law.recording import checkpoint_events, statement_events
 from server.session.law.refusal import Unlawful
 from server.session.log import events as e
-from server.session.log.stages import ENDED
+from server.session.log.stages import ENDED, GATHERING
 from server.session.log.state import State
 from server.session.view import models as m
 from server.session.view.context import ViewContext, Viewer
@@ -162,6 +163,10 @@ class SessionService:
         key = (actor, body.command_id)
         if (seq := known.commands.get(key)) is not None:
             return self._ack(session_id, seq, body)
+        if command == "open" and actor == known.chair and known.stage in GATHERING:
+            author = Actor(caller.account_id, now, self._new_id)
+            await carry_over_corrections(self, self._database, author, known)
+            known = await self.log.state(session_id)
         facts = await self._facts(command, body, caller, known, now)
 
         def decided(fresh: State, time: datetime) -> Events:
@@ -327,14 +332,16 @@ class SessionService:
         now: datetime,
         decided: Callable[[State, str], Events],
         beside: Callable[[Connection, State], None],
+        joins_as: str | None = None,
     ) -> State:
         """A leader's act before the opening, in one transaction with what `beside` writes.
 
+        `joins_as` is the pseudonym of a leader whom this act itself puts on the roster.
         Raises NotFound for who is not on the roster, Unlawful when the law forbids it.
         """
         before = await self.log.state(session_id)
         outside = e.CONVENER if before.convened.kind == "group" else None
-        actor = before.person_of(member_id or "") or outside
+        actor = before.person_of(member_id or "") or joins_as or outside
         if actor is None:
             raise NotFound
         done = await self.log.append(

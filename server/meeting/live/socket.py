@@ -161,7 +161,7 @@ class LiveConnection:
 
     def _removed(self, state: State) -> bool:
         member = state.member(self.viewer.person or "")
-        return member is not None and member.is_excluded
+        return self.viewer.person in state.former or (member is not None and member.is_excluded)
 
     async def _show(self, edition: ViewVersion) -> None:
         with edition.measure_cost():

@@ -9,6 +9,7 @@ from dataclasses import dataclass, field
 
 from server.base.shortening import shorten
 from server.base.texts import say
+from server.verify.amendments import roster_of
 from server.verify.chain import VerifiedEntry
 from server.verify.findings import Finding
 from server.verify.session_times import session_timeline
@@ -71,7 +72,7 @@ def _tasks(logs: Sequence[Log]) -> tuple[dict[str, Task], set[str]]:
     settled: set[str] = set()
     for log in logs:
         first, of_committee = log[0].data or {}, session_kind(log) == "committee"
-        members = {row["id"]: row["member_id"] for row in first["roster"]}
+        members = {row["id"]: row["member_id"] for row in roster_of(log)}
         rows, reviews = list(first.get("tasks", ())), {}
         for entry in log:
             data = entry.data

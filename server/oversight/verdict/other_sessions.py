@@ -15,6 +15,7 @@ from server.base.times import stamp_vi
 from server.oversight.verdict.carried_tasks import session_kind
 from server.session.log import events as e
 from server.session.log.rosters import RosterChanges, compare_rosters
+from server.verify.amendments import last_summons
 from server.verify.chain import VerifiedEntry
 from server.verify.findings import Finding, Level
 from voting.kinds import PARTIAL
@@ -58,7 +59,7 @@ def _people(log: Sequence[VerifiedEntry], whole: Sequence[VerifiedEntry]) -> Ite
     """Against the last session of the whole cell, whatever parts of it have met since."""
     before, now = _roster(whole), _roster(log)
     if session_kind(log) in PARTIAL:
-        claimed_size = (log[0].data or {}).get("cell_members", 0)
+        claimed_size = (last_summons(log).data or {}).get("cell_members", 0)
         had = sum(one.temporary != "here" for one in before)
         if claimed_size != had:
             yield Finding(
@@ -76,8 +77,9 @@ def _start_time_params(log: Sequence[VerifiedEntry]) -> dict[str, str]:
 
 
 def _roster(log: Sequence[VerifiedEntry]) -> Sequence[e.RosterLine]:
-    first = e.from_data("convened", log[0].data or {})
-    return first.roster if isinstance(first, e.Convened) else ()
+    entry = last_summons(log)
+    summons = e.from_data(entry.type, entry.data or {})
+    return summons.roster if isinstance(summons, e.Convened | e.SummonsAmended) else ()
 
 
 def _describe_changes(changes: RosterChanges) -> Iterator[str]:

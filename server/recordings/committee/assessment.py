@@ -13,6 +13,7 @@ from typing import Any, Literal
 from server.base.texts import say
 from server.base.times import VIETNAM, stamp_vi
 from server.verify import coverage
+from server.verify.amendments import names_of
 from server.verify.chain import VerifiedEntry
 from server.verify.contradictions import find_contradictions
 from server.verify.destruction import Certificate, check_certificate
@@ -314,11 +315,10 @@ def _files(
 
 
 class TrackNames:
-    """Whose each track is, by the names in the log's first entry."""
+    """Whose each track is, by the names in the log."""
 
     def __init__(self, log: Sequence[VerifiedEntry]) -> None:
-        roster = (log[0].data or {}).get("roster", ())
-        self.by_id = {str(row["id"]): str(row["name"]) for row in roster}
+        self.by_id = names_of(log)
 
     def of(self, record: Record) -> str:
         name = self.by_id.get(person_of(record))

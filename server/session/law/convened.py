@@ -54,7 +54,7 @@ def reschedule(state: State, actor: str, to: e.Rescheduled, now: datetime) -> Ev
     """
     _leader(state, actor)
     if state.stage is not Stage.CONVENED:
-        _before_opening(state)
+        require_before_opening(state)
         raise Unlawful("gathered_already")
     if from_text(to.starts_at) <= now:
         raise Unlawful("rescheduled_to_the_past")
@@ -65,7 +65,7 @@ def reschedule(state: State, actor: str, to: e.Rescheduled, now: datetime) -> Ev
 def cancel(state: State, actor: str, reason: str) -> Events:
     """Nothing is held: the session ends without a resolution before it was opened."""
     _leader(state, actor)
-    _before_opening(state)
+    require_before_opening(state)
     return [e.Abandoned(reason)]
 
 
@@ -74,7 +74,7 @@ def add_document(
 ) -> Events:
     """A further attachment, or one that replaces another."""
     _leader(state, actor)
-    _before_opening(state)
+    require_before_opening(state)
     if any(known.id == document.id for known in state.documents):
         return []
     added: Events = [e.DocumentAdded(document, actor)]
@@ -85,7 +85,7 @@ def add_document(
 
 def withdraw_document(state: State, actor: str, document_id: str, reason: str) -> Events:
     _leader(state, actor)
-    _before_opening(state)
+    require_before_opening(state)
     if any(one.document.id == document_id for one in state.withdrawn):
         return []
     return [e.DocumentWithdrawn(_standing(state, document_id), reason, None)]
@@ -103,7 +103,7 @@ def _leader(state: State, actor: str) -> None:
         raise Unlawful("not_participant")
 
 
-def _before_opening(state: State) -> None:
+def require_before_opening(state: State) -> None:
     stage = say(f"session.stage.{state.stage}")
     if state.stage in ENDED:
         raise Unlawful("ended", stage=stage)

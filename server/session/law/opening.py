@@ -52,7 +52,7 @@ def may_open_at(state: State) -> datetime:
 
 
 def ready_to_open(case: CommandContext) -> None:
-    # First what only a new convening fixes: nobody should gather for nothing.
+    # First what needs an amended summons: nobody should gather for nothing.
     if names := case.facts.changed:
         raise Unlawful("roster_changed", count=len(names), names=abbreviate_names(list(names)))
     require_fit_cell(case.state)

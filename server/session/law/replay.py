@@ -18,6 +18,7 @@ from pydantic import ValidationError
 
 from server.base.texts import in_wording, say
 from server.base.times import VIETNAM, from_text
+from server.session.law.amendments import amend_summons
 from server.session.law.case import CommandContext, ExternalFacts, RecorderFacts
 from server.session.law.commands import LAWS, decide
 from server.session.law.convened import require_convenable
@@ -50,6 +51,7 @@ _ROOM_FOR_ANYTHING = 1 << 50  # bytes
 _NO_COMMAND = (
     e.DeviceCertified,
     e.Rescheduled,
+    e.SummonsAmended,
     e.DocumentAdded,
     e.DocumentWithdrawn,
     e.Abandoned,
@@ -106,6 +108,10 @@ def find_breaches(session: str, log: Sequence[LoggedEvent]) -> Iterator[Breach]:
         if why := _breach(state, together):
             yield Breach(together[-1].seq, together[-1].event.TYPE, why)
         for line in together:
+            if isinstance(line.event, e.SummonsAmended) and (
+                why := _unlawful_amendment(state, line.actor, line.event)
+            ):
+                yield Breach(line.seq, line.event.TYPE, why)
             state = apply(state, line)
             if isinstance(line.event, e.Rescheduled) and (why := _miscounted(state)):
                 yield Breach(line.seq, line.event.TYPE, why)
@@ -115,6 +121,14 @@ def _unlawful(convened: e.Convened, now: datetime) -> str:
     """What the law has against such a convening."""
     try:
         require_convenable(convened, now)
+    except Unlawful as refused:
+        return refused.reason
+    return ""
+
+
+def _unlawful_amendment(state: State, actor: str, event: e.SummonsAmended) -> str:
+    try:
+        amend_summons(state, actor, event)
     except Unlawful as refused:
         return refused.reason
     return ""

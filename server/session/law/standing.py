@@ -11,7 +11,7 @@ from server.session.law.refusal import Unlawful
 from server.session.log import events as e
 from server.session.log.state import State
 from voting.electorate import can_decide, official_members
-from voting.eligibility import Circumstance, MemberCircumstance, eligibility
+from voting.eligibility import Circumstance, Eligibility, MemberCircumstance, eligibility
 
 
 def ready_to_note_standing(case: CommandContext) -> None:
@@ -43,13 +43,17 @@ def require_fit_cell(state: State) -> None:
     require_enough_members(state)
     if state.convened.one_room:
         return
+    found = current_eligibility(state)
+    if not found.eligible:
+        raise Unlawful("not_eligible", sentence=found.sentence_vi)
+
+
+def current_eligibility(state: State) -> Eligibility:
     people = [
         MemberCircumstance(member.standing, Circumstance(member.line.circumstance))
         for member in state.members.values()
     ]
-    found = eligibility(people, state.rules, state.starts_at.astimezone(VIETNAM).date())
-    if not found.eligible:
-        raise Unlawful("not_eligible", sentence=found.sentence_vi)
+    return eligibility(people, state.rules, state.starts_at.astimezone(VIETNAM).date())
 
 
 def require_enough_members(state: State) -> None:

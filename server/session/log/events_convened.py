@@ -161,7 +161,7 @@ class DocumentWithdrawn:
 
 @dataclass(frozen=True, slots=True)
 class Rescheduled:
-    """Another time or place before anybody gathered; everybody is summoned anew.
+    """Another time, another place or both, before anybody gathered.
 
     Eligibility as it is reckoned for the new day. `rules` (`RuleSet.to_data()`) and their version
     only when others are in force on that day than the log had: from here on they are its rules.
@@ -177,4 +177,21 @@ class Rescheduled:
     rules: dict[str, Any] | None = None
 
 
-ConvenedEvent = Convened | DocumentAdded | DocumentWithdrawn | Rescheduled
+@dataclass(frozen=True, slots=True, kw_only=True)
+class SummonsAmended:
+    """Before the opening: the whole roster anew, in place of that of the convening.
+
+    Members keep their pseudonyms. Standings that `StandingNoted` gave are not in `roster`, and
+    stay in force; `eligibility` is calculated with them.
+    """
+
+    TYPE: ClassVar[str] = "summons-amended"
+    reason: str
+    roster: tuple[RosterLine, ...]
+    chair: str
+    deputy: str | None
+    eligibility: EligibilitySum
+    cell_members: int
+
+
+ConvenedEvent = Convened | DocumentAdded | DocumentWithdrawn | Rescheduled | SummonsAmended

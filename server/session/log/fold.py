@@ -13,6 +13,7 @@ from server.session.log import events as e
 from server.session.log import fold_guests, fold_items, fold_people, fold_votes, fold_work
 from server.session.log.ballot_ledger import LogLedger
 from server.session.log.events import LoggedEvent
+from server.session.log.fold_amendments import amended
 from server.session.log.stages import Stage, checked_transition
 from server.session.log.state import (
     AttachmentWithdrawal,
@@ -226,6 +227,8 @@ def _record(state: State, logged: LoggedEvent) -> State | None:
             return replace(state, withdrawn=(*state.withdrawn, gone))
         case e.Rescheduled() as to:
             return _moved(state, to, logged)
+        case e.SummonsAmended() as amendment:
+            return amended(state, amendment, logged.actor, logged.time)
         case e.NoteAdded(note_id, item, person, text, kind):
             own = kind == "reserved" and person == logged.actor
             note = Note(note_id, item, person, text, logged.time, kind, own)
@@ -280,7 +283,14 @@ def _record(state: State, logged: LoggedEvent) -> State | None:
 def _moved(state: State, to: e.Rescheduled, logged: LoggedEvent) -> State:
     version = to.rule_version
     moved = ScheduleChange(
-        state.starts_at, state.place, logged.actor, to.reason, logged.time, version
+        state.starts_at,
+        state.place,
+        logged.actor,
+        to.reason,
+        logged.time,
+        version,
+        time_changed=from_text(to.starts_at) != state.starts_at,
+        place_changed=to.place != state.place,
     )
     return replace(
         state,

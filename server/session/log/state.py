@@ -23,6 +23,7 @@ from server.session.log.events import (
     ReportReviewed,
     RosterLine,
     StandingNoted,
+    SummonsAmended,
 )
 from server.session.log.stages import Stage
 from server.session.log.work import Work
@@ -310,7 +311,7 @@ class Recorder:
 
 @dataclass(frozen=True, slots=True)
 class ScheduleChange:
-    """The session was put off: from when and where, by whom and why."""
+    """The session was moved: from when and where, by whom and why."""
 
     starts_at: datetime
     place: str
@@ -318,6 +319,19 @@ class ScheduleChange:
     reason: str
     at: datetime
     rule_version: str  # of the rules that came with the new day; empty when they stayed
+    time_changed: bool
+    place_changed: bool
+
+
+@dataclass(frozen=True, slots=True)
+class Amendment:
+    """The summons was amended: from which roster and chair, by whom and when."""
+
+    event: SummonsAmended
+    roster_before: tuple[RosterLine, ...]
+    chair_before: str
+    by: str
+    at: datetime
 
 
 @dataclass(frozen=True, slots=True)
@@ -341,7 +355,10 @@ class ChairQuestion:
 
 @dataclass(frozen=True, slots=True)
 class State:
-    """The fold. `convened` never changes; `heads` of the ledger are the hashes of all events."""
+    """The fold. `heads` of the ledger are the hashes of all events.
+
+    `convened` is the first event, with the people of the last amendment of the summons.
+    """
 
     session: str
     convened: Convened
@@ -362,6 +379,8 @@ class State:
     added: tuple[DocumentLine, ...] = ()  # documents that came after the convening
     withdrawn: tuple[AttachmentWithdrawal, ...] = ()
     moves: tuple[ScheduleChange, ...] = ()
+    amendments: tuple[Amendment, ...] = ()
+    former: Mapping[str, Member] = field(default_factory=dict)  # whom an amendment took off
     secretary: str | None = None
     chairs: tuple[str, ...] = ()  # who presided before, in order
     secretaries: tuple[str, ...] = ()  # who wrote the minutes before
@@ -440,7 +459,7 @@ class State:
         return next((p for p, m in self.members.items() if m.line.member_id == member_id), None)
 
     def name(self, person: str | None) -> str:
-        member = self.members.get(person or "")
+        member = self.members.get(person or "") or self.former.get(person or "")
         return member.line.name if member else ""
 
     @property

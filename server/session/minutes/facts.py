@@ -17,7 +17,15 @@ from server.session.log.events import LoggedEvent
 from server.session.log.fold import apply, initial_state
 from server.session.log.outage_reasons import reason_text
 from server.session.log.stages import ENDED, Stage
-from server.session.log.state import Attendance, Item, ItemStage, Member, MotionStage, State
+from server.session.log.state import (
+    Amendment,
+    Attendance,
+    Item,
+    ItemStage,
+    Member,
+    MotionStage,
+    State,
+)
 from server.session.minutes.course_facts import CourseFacts, course_facts
 from server.session.minutes.vote_facts import VoteFacts as VoteFacts
 from server.session.minutes.vote_facts import in_order_held, vote_facts
@@ -166,6 +174,7 @@ class SessionFacts:
     head_seq: int
     head: str
     numbers: tuple[tuple[str, int], ...] = ()  # of the documents, by kind
+    amendments: tuple[Amendment, ...] = ()  # of the summons
 
     @property
     def running(self) -> bool:
@@ -313,6 +322,7 @@ def session_facts(
         web_bundle=convened.web_bundle,
         head_seq=state.seq,
         head=state.head,
+        amendments=state.amendments,
     )
 
 

@@ -14,6 +14,7 @@ from server.base.times import from_text
 from server.session.log.attendance import AttendanceFigures
 from server.session.log.state import State
 from server.session.minutes import course
+from server.session.minutes.amendments import amendment_sentence
 from server.session.minutes.document import (
     Document,
     Paragraph,
@@ -270,7 +271,8 @@ def _attendance(facts: SessionFacts) -> Iterable[Paragraph]:
 
 
 def standing_sentences(facts: SessionFacts) -> Iterable[str]:
-    """Who counts otherwise than when convened, since when and by which document."""
+    """Who counts otherwise than when convened, since when and why."""
+    yield from map(amendment_sentence, facts.amendments)
     for one in facts.standings:
         since = f"{date.fromisoformat(one.since):%d/%m/%Y}" if one.since else ""
         params = {"time": time_vi(one.at), "name": one.name, "document": quoted(one.document)}

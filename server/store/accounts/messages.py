@@ -4,7 +4,7 @@ from collections.abc import Collection, Mapping, Sequence
 from datetime import datetime
 from typing import Any
 
-from sqlalchemy import Connection, delete, func, insert, select, update
+from sqlalchemy import Connection, Row, delete, func, insert, select, update
 
 from server.session.log.stages import GATHERING
 from server.store.accounts.rows import AddressedMessage, MessageRow
@@ -12,7 +12,7 @@ from server.store.rows import fetch_all, fetch_first
 from server.store.tables.main import agenda_item, member, message, session, summons
 
 AHEAD = tuple(map(str, GATHERING))  # stages in which somebody can still be called
-NEWS = ("summons", "moved", "cancelled")  # the others are reminders
+NEWS = ("summons", "moved", "relocated", "moved_both", "cancelled")  # the others are reminders
 _MAY_HAVE_ARRIVED = message.c.state.in_(("sent", "unknown"))
 
 
@@ -125,18 +125,24 @@ def last_notified_start(conn: Connection, like: MessageRow) -> datetime | None:
     return conn.execute(query.order_by(message.c.due_at.desc()).limit(1)).scalar()
 
 
-def requeue_failed(conn: Connection, member_id: str, now: datetime) -> None:
-    """News of sessions still ahead that did not reach this person, who can be reached now."""
-    ahead = select(session.c.id).where(session.c.stage.in_(AHEAD), session.c.starts_at > now)
-    conn.execute(
-        update(message)
-        .where(
-            message.c.member_id == member_id,
-            message.c.session_id.in_(ahead),
-            message.c.state == "failed",
-        )
-        .values(state="waiting", next_try_at=now, error="")
+def coming_sessions_of(conn: Connection, member_id: str, now: datetime) -> Sequence[Row[Any, Any]]:
+    """`id` and `starts_at` of the sessions still ahead to which this member is summoned."""
+    query = (
+        select(session.c.id, session.c.starts_at)
+        .join(summons, summons.c.session_id == session.c.id)
+        .where(summons.c.member_id == member_id)
+        .where(session.c.stage.in_(AHEAD), session.c.starts_at > now)
     )
+    return conn.execute(query).all()
+
+
+def drop_for_members(
+    conn: Connection, session_id: str, member_ids: Collection[str], ways: Collection[str] = ()
+) -> None:
+    """Sent and unsent news and reminders of these members, on these channels or else on all."""
+    theirs = [message.c.session_id == session_id, message.c.member_id.in_(member_ids)]
+    theirs += [message.c.way.in_(ways)] if ways else []
+    conn.execute(delete(message).where(*theirs, message.c.kind != "sign"))
 
 
 def requeue_unknown(
@@ -154,8 +160,8 @@ def requeue_unknown(
 def latest_notifications(conn: Connection, session_id: str) -> Sequence[MessageRow]:
     """Each member's latest notification about the session, per channel."""
     news = message.c.session_id == session_id, message.c.kind.in_(NEWS)
-    newest = select(func.max(message.c.due_at)).where(*news).scalar_subquery()
-    return fetch_all(conn, MessageRow, select(message).where(*news, message.c.due_at == newest))
+    rows = fetch_all(conn, MessageRow, select(message).where(*news).order_by(message.c.due_at))
+    return list({(row.member_id, row.way): row for row in rows}.values())
 
 
 def sent_lately(conn: Connection, phone: str) -> Sequence[MessageRow]:

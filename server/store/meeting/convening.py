@@ -265,15 +265,6 @@ def delete_summonses(conn: Connection, session_id: str) -> None:
         conn.execute(delete(summons).where(summons.c.session_id == session_id))
 
 
-def renew_summonses(conn: Connection, session_id: str, now: datetime) -> None:
-    """Sends them once more: what was seen and answered was about another hour."""
-    conn.execute(
-        update(summons)
-        .where(summons.c.session_id == session_id)
-        .values(sent_at=now, seen_at=None, reply="none", reason="")
-    )
-
-
 def summoned_accounts(conn: Connection, session_id: str) -> Sequence[str]:
     """Accounts of those summoned who have not left the cell."""
     query = (

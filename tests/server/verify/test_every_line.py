@@ -13,6 +13,7 @@ from server.session.log import events as e
 from server.session.log.chain import Entry
 from server.verify.authors import AUTHORS
 from server.verify.session import UNCOUNTED
+from tests.server.session.amending import amendment
 from tests.server.session.hall import classified
 from tests.server.session.meeting import START, Meeting, at_vote, convened
 from tests.server.session.working import worked
@@ -31,6 +32,7 @@ def begun() -> Meeting:
     moved = e.Rescheduled(to_text(m.state.starts_at), "Nhà văn hóa", "Mưa", first.authorisation)
     papers = [e.DocumentAdded(PAPER, "p02"), e.DocumentWithdrawn(PAPER, "Nhầm", None)]
     m.append([*papers, moved], "p02")
+    m.append([amendment(m.state, {"p04": {"name": "Đảng viên Bốn"}})], "p02")
     m.gather("p01", "p02", "p03", "p04", "p05", "p07").open().give("p01", "start-roll-call")
     for person in ("p01", "p02", "p03", "p04", "p07"):
         m.check_in(person)
@@ -224,6 +226,10 @@ def test_a_line_of_any_kind_by_somebody_else_is_named(kind: str) -> None:
 UNTRUE: list[tuple[str, dict[str, Any]]] = [
     ("document-withdrawn", {"document": {"id": "d9"}}),
     ("rescheduled", {"starts_at": "2026-01-01T00:00:00.000Z"}),
+    ("summons-amended", {"reason": " "}),
+    ("summons-amended", {"deputy": "p09"}),
+    ("summons-amended", {"eligibility": {"eligible": False}}),
+    ("summons-amended", {"eligibility": {"cannot_meet": 9}}),
     ("adjourned", {"until": "2026-01-01T00:00:00.000Z"}),
     ("secretary-named", {"person": "p09"}),
     ("muted", {"person": "p09"}),

@@ -178,7 +178,9 @@ async def test_papers_that_would_become_late_hold_the_hour(
     assert "Dự thảo nghị quyết" in refusal.value.message
 
 
-async def test_a_roster_that_changed_asks_for_a_new_convening(cell: Cell, held: str) -> None:
+async def test_a_roster_that_changed_holds_the_hour_until_the_summons_is_amended(
+    cell: Cell, held: str
+) -> None:
     await cell.change(4, suspended=True)
     name = cell.members[4].name
     shown = await cell.desk("GET", SESSION, session_id=held)

@@ -74,7 +74,7 @@ def enter(
     first: int = 1,
     probationary: int = 1,
 ) -> None:
-    """A cell with these people signed in, the first its secretary, the last ones probationary, and
+    """A cell with these people signed in, as `convened` lists them, the last ones probationary, and
     a draft of its session. Its people are numbered from `first` on."""
     conn.execute(
         cell.insert().values(id=f"cell{number}", name="Chi bộ", committee="Đảng ủy", created_at=now)
@@ -101,7 +101,8 @@ def enter(
                 cell_id=f"cell{number}",
                 account_id=f"account{n}",
                 kind="official" if n < first + officials else "probationary",
-                **same,
+                circumstance="work_far_from_home",
+                **same | {"name": f"Đảng viên {person[1:]}"},
             )
         )
         conn.execute(
@@ -121,15 +122,16 @@ def enter(
                 session_id=f"session{number}", member_id=f"member{n}", person=person, sent_at=now
             )
         )
-    conn.execute(
-        role.insert().values(
-            id=f"role{number}",
-            account_id=f"account{first}",
-            role="secretary",
-            cell_id=f"cell{number}",
-            granted_at=now,
+    for n, name in enumerate(("secretary", "deputy")[: len(tokens)], first):
+        conn.execute(
+            role.insert().values(
+                id=f"{name}{number}",
+                account_id=f"account{n}",
+                role=name,
+                cell_id=f"cell{number}",
+                granted_at=now,
+            )
         )
-    )
 
 
 @contextlib.asynccontextmanager

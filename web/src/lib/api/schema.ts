@@ -518,6 +518,23 @@ export interface paths {
         patch?: never;
         trace?: never;
     };
+    "/api/cells/{cell_id}/members/effects": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        get?: never;
+        put?: never;
+        /** preview effects */
+        post: operations["post_cells_cell_id_members_effects"];
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
     "/api/members/{member_id}": {
         parameters: {
             query?: never;
@@ -907,6 +924,23 @@ export interface paths {
         put?: never;
         /** reschedule */
         post: operations["post_sessions_session_id_reschedule"];
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/api/sessions/{session_id}/amend": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        get?: never;
+        put?: never;
+        /** amend */
+        post: operations["post_sessions_session_id_amend"];
         delete?: never;
         options?: never;
         head?: never;
@@ -4982,6 +5016,25 @@ export interface components {
             /** Item */
             item?: string | null;
         };
+        /**
+         * AffectedSession
+         * @description A convened session whose summons would no longer match the cell's roster.
+         */
+        AffectedSession: {
+            /** Id */
+            id: string;
+            /** Title */
+            title: string;
+            /**
+             * Starts At
+             * Format: date-time
+             */
+            starts_at: string;
+            /** Changes */
+            changes: string[];
+            /** Obstacle */
+            obstacle: string;
+        };
         /** AgendaItem */
         AgendaItem: {
             /** Id */
@@ -7454,6 +7507,17 @@ export interface components {
             /** Left Reason */
             left_reason?: ("transferred" | "died" | "expelled" | "unknown") | null;
         };
+        /** MemberChange */
+        MemberChange: {
+            /** Member Id */
+            member_id?: string | null;
+            member: components["schemas"]["MemberBody"];
+        };
+        /** MemberEffects */
+        MemberEffects: {
+            /** Sessions */
+            sessions: components["schemas"]["AffectedSession"][];
+        };
         /** Members */
         Members: {
             /** Members */
@@ -8257,7 +8321,7 @@ export interface components {
         };
         /**
          * ReasonBody
-         * @description Why a convened session is cancelled, or one of its attachments withdrawn.
+         * @description Why a convened session is cancelled or amended, or one of its attachments withdrawn.
          */
         ReasonBody: {
             /** Reason */
@@ -8623,6 +8687,16 @@ export interface components {
             at: string;
             /** Rule Version */
             rule_version: string;
+            /**
+             * Time Changed
+             * @default true
+             */
+            time_changed: boolean;
+            /**
+             * Place Changed
+             * @default false
+             */
+            place_changed: boolean;
         };
         /** ResendBody */
         ResendBody: {
@@ -9292,6 +9366,15 @@ export interface components {
             withdrawn: components["schemas"]["WithdrawnDocument"][];
             /** Roster Changed */
             roster_changed: string[];
+            /** To Amend */
+            to_amend?: string[];
+            /**
+             * Amend Obstacle
+             * @default
+             */
+            amend_obstacle: string;
+            /** Amended */
+            amended?: string[];
         };
         /**
          * SessionFigures
@@ -11339,6 +11422,41 @@ export interface operations {
             };
         };
     };
+    post_cells_cell_id_members_effects: {
+        parameters: {
+            query?: never;
+            header?: never;
+            path: {
+                cell_id: string;
+            };
+            cookie?: never;
+        };
+        requestBody: {
+            content: {
+                "application/json": components["schemas"]["MemberChange"];
+            };
+        };
+        responses: {
+            /** @description OK */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["MemberEffects"];
+                };
+            };
+            /** @description Refused */
+            default: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["Problem"];
+                };
+            };
+        };
+    };
     put_members_member_id: {
         parameters: {
             query?: never;
@@ -12192,6 +12310,41 @@ export interface operations {
         requestBody: {
             content: {
                 "application/json": components["schemas"]["RescheduleBody"];
+            };
+        };
+        responses: {
+            /** @description OK */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["SessionDetail"];
+                };
+            };
+            /** @description Refused */
+            default: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["Problem"];
+                };
+            };
+        };
+    };
+    post_sessions_session_id_amend: {
+        parameters: {
+            query?: never;
+            header?: never;
+            path: {
+                session_id: string;
+            };
+            cookie?: never;
+        };
+        requestBody: {
+            content: {
+                "application/json": components["schemas"]["ReasonBody"];
             };
         };
         responses: {

@@ -43,6 +43,7 @@ export type RolesBody = S['RolesBody'];
 export type Member = S['Member'];
 export type Members = S['Members'];
 export type MemberBody = S['MemberBody'];
+export type MemberEffects = S['MemberEffects'];
 export type CsvLine = S['CsvLine'];
 export type CsvPreview = S['CsvPreview'];
 export type Authorisation = S['Authorisation'];

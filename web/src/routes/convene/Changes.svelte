@@ -1,4 +1,4 @@
-<!-- Rescheduling and cancelling of a convened session, with the changes made so far. -->
+<!-- Rescheduling, amending and cancelling of a convened session, with the changes made so far. -->
 <script lang="ts">
   import CalendarClock from '@lucide/svelte/icons/calendar-clock';
   import CalendarX from '@lucide/svelte/icons/calendar-x';
@@ -24,14 +24,27 @@
   }
   let { session, onchange }: Props = $props();
   const t = texts(convene);
-  let asking = $state<'move' | 'cancel' | 'copy' | null>(null);
+  let asking = $state<'move' | 'amend' | 'cancel' | 'copy' | null>(null);
   let starts = $state(untrack(() => localTime(new Date(session.starts_at))));
   let place = $state(untrack(() => session.place));
 
   const ahead = $derived(session.stage === 'convened' || session.stage === 'waiting');
+  const keepsTime = $derived(starts === localTime(new Date(session.starts_at)));
+  const amended = $derived(session.amended ?? []);
+  const toAmend = $derived((session.to_amend ?? []).join('; '));
+
+  async function amend(reason: string) {
+    onchange(await post(`/api/sessions/${session.id}/amend`, { reason }));
+    asking = null;
+  }
 
   async function reschedule(reason: string) {
-    const body = { starts_at: toIso(starts), place: place.trim(), reason };
+    // The field has no seconds, so an untouched one must not count as another time.
+    const body = {
+      starts_at: keepsTime ? session.starts_at : toIso(starts),
+      place: place.trim(),
+      reason,
+    };
     onchange(await post(`/api/sessions/${session.id}/reschedule`, body));
     asking = null;
   }
@@ -51,12 +64,12 @@
     </Button>
   </div>
 {/if}
-{#if session.rescheduled.length || session.roster_changed.length || ahead}
+{#if session.rescheduled.length || amended.length || ahead}
   <section aria-labelledby="changes-title">
     <h2 id="changes-title">{t('change.title')}</h2>
     {#each session.rescheduled as moved (moved.at)}
       <p class="meta">
-        {t('change.moved', {
+        {t(moved.time_changed ? 'change.moved' : 'change.relocated', {
           time: clock(moved.starts_at),
           day: day(moved.starts_at),
           place: moved.place,
@@ -66,14 +79,18 @@
         {#if moved.rule_version}{t('change.moved.rules', { version: moved.rule_version })}{/if}
       </p>
     {/each}
-    {#if session.roster_changed.length}
+    {#each amended as sentence, n (n)}<p class="meta">{sentence}</p>{/each}
+    {#if toAmend}
       <p class="warn">
         <TriangleAlert size={20} />
-        <span>{t('change.roster', { names: session.roster_changed.join(', ') })}</span>
+        <span>{t('change.roster', { changes: toAmend })} {session.amend_obstacle}</span>
       </p>
     {/if}
     {#if ahead}
       <div class="acts">
+        {#if toAmend && !session.amend_obstacle}
+          <Button small kind="primary" onclick={() => (asking = 'amend')}>{t('amend.act')}</Button>
+        {/if}
         {#if session.stage === 'convened'}
           <Button small onclick={() => (asking = 'move')}>
             {#snippet icon()}<CalendarClock size={20} />{/snippet}
@@ -91,14 +108,22 @@
 {#if asking === 'move'}
   <ReasonDialog
     title={t('change.move.title')}
-    line={t('change.move.line')}
-    act={t('change.move')}
+    line={t(keepsTime ? 'change.place.line' : 'change.move.line')}
+    act={t(keepsTime ? 'change.place.act' : 'change.move.act')}
     onact={reschedule}
     onclose={() => (asking = null)}
   >
     <DateField label={t('draft.starts')} hint={inWords(starts)} hour bind:value={starts} required />
     <Field label={t('draft.place')} bind:value={place} maxlength={200} required />
   </ReasonDialog>
+{:else if asking === 'amend'}
+  <ReasonDialog
+    title={t('amend.act')}
+    line="{t('amend.changes', { changes: toAmend })} {t('amend.line')}"
+    act={t('amend.act')}
+    onact={amend}
+    onclose={() => (asking = null)}
+  />
 {:else if asking === 'copy'}
   <CopyDialog {session} onclose={() => (asking = null)} />
 {:else if asking === 'cancel'}

@@ -28,6 +28,7 @@
   import { dayInWords } from './agenda';
   import CardDialog from './CardDialog.svelte';
   import InvitationLink from './InvitationLink.svelte';
+  import MemberEffects from './MemberEffects.svelte';
   import { CHOICES, describeChange, memberBody, memberForm } from './member-form';
   import { permissionsOver } from './permissions';
 
@@ -60,6 +61,7 @@
   let number = $state(first?.phone ?? '');
   const dirty = $derived(edit.dirty);
   let unsaved = $state<Unsaved>();
+  let effects = $state<MemberEffects>();
   let deleting = $state(false);
 
   const keep = () =>
@@ -72,7 +74,9 @@
     });
   const save = () =>
     action.run(async () => {
+      if (!(await effects?.accepted())) return;
       await keep();
+      await effects?.amend();
       onsaved();
     });
 
@@ -226,6 +230,12 @@
     {/if}
     {#if announcement}<p role="status"><b>{announcement}</b></p>{/if}
     <OthersChanges {edit} />
+    <MemberEffects
+      bind:this={effects}
+      {cell}
+      memberId={member?.id ?? null}
+      body={memberBody(form)}
+    />
     <ErrorText text={action.error} />
     {#snippet foot()}
       <Button onclick={onclose}>{t('cancel')}</Button>

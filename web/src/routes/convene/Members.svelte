@@ -23,7 +23,7 @@
   const t = texts(convene);
   const roster = resource(() => get(`/api/cells/${cell}/members`));
   const members = $derived(roster.value?.members);
-  /** Summoned sessions that can no longer be opened, because the roster is another. */
+  /** Summoned sessions that cannot be opened until their summons is amended. */
   const touched = $derived(roster.value?.sessions_touched ?? []);
   let wanted = $state('');
   let withLeft = $state(false);

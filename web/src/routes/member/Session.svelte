@@ -149,7 +149,19 @@
       <li><CircleCheck size={22} />{say(session.cancelled ? 'cancelled' : session.stage)}</li>
     </ul>
 
-    {#each isOver(session) ? [] : session.rescheduled.slice(-1) as moved (moved.at)}
+    {#each (isOver(session) ? [] : session.rescheduled)
+      .filter((one) => one.place_changed)
+      .slice(-1) as moved (moved.at)}
+      <Banner title={t('relocated')}>
+        {t('relocatedWhy', { place: moved.place, reason: moved.reason })}
+        {#if moved.rule_version && !moved.time_changed}
+          {t('movedRules', { version: moved.rule_version })}
+        {/if}
+      </Banner>
+    {/each}
+    {#each (isOver(session) ? [] : session.rescheduled)
+      .filter((one) => one.time_changed)
+      .slice(-1) as moved (moved.at)}
       <Banner title={t('moved')}>
         {t('movedWhy', {
           time: clock(moved.starts_at),

@@ -181,6 +181,8 @@ export const admin = {
   'audit.do.cell.delete': 'Xóa chi bộ tạo nhầm',
   'audit.do.session.convene': 'Triệu tập buổi họp',
   'audit.do.session.reschedule': 'Dời giờ họp',
+  'audit.do.session.relocate': 'Đổi địa điểm họp',
+  'audit.do.session.amend': 'Sửa danh sách triệu tập',
   'audit.do.session.cancel': 'Hủy buổi họp',
   'audit.do.member.create': 'Thêm đảng viên',
   'audit.do.member.change': 'Sửa đảng viên',

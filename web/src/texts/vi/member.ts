@@ -61,6 +61,8 @@ export const member = {
   documentWithdrawn: 'Đã thu hồi “{name}” {time}, {day} ({by}). Lý do: {reason}.',
   documentReplaced: 'Đã thay “{name}” {time}, {day} ({by}). Lý do: {reason}.',
   moved: 'Giờ họp đã dời.',
+  relocated: 'Địa điểm họp đã đổi.',
+  relocatedWhy: 'Địa điểm cũ: {place}. Lý do: {reason}.',
   why: 'Lý do: {reason}',
   movedRules: 'Buổi họp này áp dụng bộ quy định mới, bản {version}.',
   movedWhy: 'Giờ cũ: {time}, {day}. Lý do: {reason}. Mời đồng chí trả lời lại là có dự hay không.',

@@ -1,0 +1,147 @@
+"""Amends the summons of a convened session so that it matches the cell's roster again."""
+
+from collections.abc import Sequence
+from dataclasses import dataclass, replace
+from itertools import count
+
+from server.accounts.messages.queue import enqueue_summons
+from server.base.errors import Conflict, NotFound
+from server.base.texts import say
+from server.http.services import Sessions
+from server.meeting.convening.preparation import (
+    Preparation,
+    eligibility_sum,
+    load_preparation,
+    roster_line,
+    with_noted_standings,
+)
+from server.session.law.amendments import amend_summons
+from server.session.law.case import Events
+from server.session.law.refusal import Unlawful
+from server.session.log import events as e
+from server.session.log.state import State, standing
+from server.session.minutes.amendments import amendment_changes
+from server.store.accounts import messages
+from server.store.accounts.rows import MemberWithFactor
+from server.store.caller import Actor
+from server.store.database import Connection, Database
+from server.store.meeting import convening as store
+from server.store.meeting import summonses
+from voting.electorate import barred_from_attending
+
+
+@dataclass(frozen=True, slots=True)
+class PendingAmendment:
+    """How the cell's roster differs from the summons, and what forbids amending it."""
+
+    changes: list[str]
+    obstacle: str = ""
+
+
+def preparation_of(
+    conn: Connection, state: State, members: Sequence[MemberWithFactor] | None = None
+) -> Preparation:
+    """The cell as it stands now, or with those members, under the session's own rules."""
+    session = store.session_by_id(conn, state.session)
+    if session is None:
+        raise NotFound()
+    return replace(load_preparation(conn, session, members), rules=state.rules)
+
+
+def pending_amendment(prepared: Preparation, state: State) -> PendingAmendment:
+    event, convened = _amendment(prepared, state, "?"), state.convened
+    changes = amendment_changes(convened.roster, convened.chair, event)
+    if not changes:
+        return PendingAmendment([])
+    try:
+        _decide(prepared, state, event.chair, "?")
+    except Unlawful as refused:
+        return PendingAmendment(changes, refused.message)
+    return PendingAmendment(changes)
+
+
+async def amend(
+    sessions: Sessions, database: Database, actor: Actor, session_id: str, by: str, reason: str
+) -> State:
+    """Logs the amendment as made by member `by`, and summons whom it adds. Idempotent."""
+    before = await sessions.state(session_id)
+    prepared = await database.read(preparation_of, before)
+    author = _pseudonyms(prepared, before).get(by, e.CONVENER)
+
+    def decided(state: State, _person: str) -> Events:
+        if state.amendments != before.amendments:  # `prepared` may be older than that one
+            raise Conflict("amended_meanwhile")
+        return _decide(prepared, state, author, reason)
+
+    def beside(conn: Connection, state: State) -> None:
+        _update_summonses(conn, actor, state)
+        actor.audit(conn, "session.amend", state.convened.title)
+
+    return await sessions.change_convened(session_id, by, actor.now, decided, beside, author)
+
+
+async def carry_over_corrections(
+    sessions: Sessions, database: Database, actor: Actor, state: State
+) -> None:
+    """Amends in the chair's name what changes no count, such as a name's spelling.
+
+    For the opening. Other changes block it until a leader has given a reason.
+    """
+    if not state.convened.under_law(2) or await sessions.roster_changes(state.session):
+        return
+    pending = pending_amendment(await database.read(preparation_of, state), state)
+    if pending.changes and not pending.obstacle:
+        chair = state.members[state.chair].line.member_id
+        await amend(sessions, database, actor, state.session, chair, say("convening.carried_over"))
+
+
+def _decide(prepared: Preparation, state: State, author: str, reason: str) -> Events:
+    event = _amendment(prepared, state, reason)
+    if not event.chair:
+        raise Unlawful("nobody_presides")
+    return amend_summons(state, author, event)
+
+
+def _amendment(prepared: Preparation, state: State, reason: str) -> e.SummonsAmended:
+    """Its `chair` is empty if nobody can preside."""
+    people, noted = _pseudonyms(prepared, state), with_noted_standings(prepared, state)
+    summoned = {line.id: line for line in state.convened.roster}
+    lines = []
+    for row in prepared.members:
+        line = roster_line(prepared, row, people[row.id])
+        if line.id in summoned and state.members[line.id].noted:  # the log has it already
+            was = summoned[line.id]
+            line = replace(line, suspended=was.suspended, prosecuted=was.prosecuted)
+        lines.append(line)
+    chair, *others = [people[row.id] for row in noted.presiding] or [""]
+    return e.SummonsAmended(
+        reason=reason,
+        roster=tuple(lines),
+        chair=chair,
+        deputy=others[0] if others else None,
+        eligibility=eligibility_sum(noted),
+        cell_members=prepared.cell_members,
+    )
+
+
+def _pseudonyms(prepared: Preparation, state: State) -> dict[str, str]:
+    """By member id. Everybody keeps theirs, and a new member gets the next unused one."""
+    known = {one.line.member_id: p for p, one in {**state.former, **state.members}.items()}
+    width = len(state.convened.chair) - 1
+    unused = (p for n in count(len(known) + 1) if (p := f"p{n:0{width}d}") not in known.values())
+    return {row.id: known.get(row.id) or next(unused) for row in prepared.members}
+
+
+def _update_summonses(conn: Connection, actor: Actor, state: State) -> None:
+    """Those who stay keep their summons and their answer."""
+    wanted = {
+        line.member_id: line.id
+        for line in state.convened.roster
+        if barred_from_attending(standing(line), state.rules) is None
+    }
+    had = {row.member_id for row in store.summonses(conn, state.session)}
+    added = {member_id: person for member_id, person in wanted.items() if member_id not in had}
+    messages.drop_for_members(conn, state.session, had - wanted.keys())
+    summonses.remove(conn, state.session, had - wanted.keys())
+    summonses.add(conn, state.session, added, actor.now)
+    enqueue_summons(conn, actor, state.session, state.starts_at, list(added))

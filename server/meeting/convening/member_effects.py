@@ -1,0 +1,87 @@
+"""What a change of a member would affect, for a warning before it is saved."""
+
+from collections.abc import Sequence
+from dataclasses import replace
+from datetime import datetime
+
+from server.accounts.people.models import MemberBody
+from server.base.errors import NotFound
+from server.base.model import Model
+from server.base.names import normalise_name
+from server.base.user_text import one_line
+from server.http.call import Call
+from server.meeting.convening.amendments import pending_amendment, preparation_of
+from server.session.log.state import State
+from server.store.accounts import people
+from server.store.accounts.rows import MemberWithFactor
+from server.store.database import Connection
+from server.store.meeting import convening as store
+
+_COPIED = ("kind", "exempt", "suspended", "detained", "temporary")
+
+
+class MemberChange(Model):
+    member_id: str | None = None  # null: a new member
+    member: MemberBody
+
+
+class AffectedSession(Model):
+    """A convened session whose summons would no longer match the cell's roster."""
+
+    id: str
+    title: str
+    starts_at: datetime
+    changes: list[str]  # all that an amendment would hold, earlier unamended changes too
+    obstacle: str  # why the summons could not be amended so; empty if it can
+
+
+class MemberEffects(Model):
+    sessions: list[AffectedSession]
+
+
+async def preview_effects(call: Call[MemberChange]) -> MemberEffects:
+    """Writes nothing."""
+    services, cell_id = call.services, call.path["cell_id"]
+    upcoming = await services.database.read(store.upcoming_sessions, cell_id)
+    states = [await services.session.state(row.id) for row in upcoming]
+    return await services.database.read(effects_of, cell_id, call.body, states)
+
+
+def effects_of(
+    conn: Connection, cell_id: str, change: MemberChange, states: Sequence[State]
+) -> MemberEffects:
+    """`states` are those of the cell's sessions that are convened and not yet opened."""
+    member = people.member_by_id(conn, change.member_id) if change.member_id else None
+    if change.member_id and (member is None or member.cell_id != cell_id):
+        raise NotFound()
+    members = _members_after(people.current_members(conn, cell_id), member, change.member)
+    sessions = []
+    for state in states:
+        pending = pending_amendment(preparation_of(conn, state, members), state)
+        if pending.changes and pending != pending_amendment(preparation_of(conn, state), state):
+            sessions.append(
+                AffectedSession(
+                    id=state.session,
+                    title=state.convened.title,
+                    starts_at=state.starts_at,
+                    changes=pending.changes,
+                    obstacle=pending.obstacle,
+                )
+            )
+    return MemberEffects(sessions=sessions)
+
+
+def _members_after(
+    members: Sequence[MemberWithFactor], member: MemberWithFactor | None, body: MemberBody
+) -> list[MemberWithFactor]:
+    others = [row for row in members if member is None or row.id != member.id]
+    if body.left_at is not None or not members:
+        return others
+    changed = replace(
+        member or replace(members[0], id="new", account_id=None),
+        name=normalise_name(body.name) or one_line(body.name)[:80],
+        honour=one_line(body.honour),
+        circumstance=body.circumstance.value,
+        **{field: getattr(body, field) for field in _COPIED},
+    )
+    return [*others, changed]

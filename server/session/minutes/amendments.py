@@ -1,0 +1,50 @@
+"""What an amendment of the summons changes, in the words of minutes and screens."""
+
+from collections.abc import Iterator, Sequence
+
+from server.base.texts import say
+from server.base.times import date_vi
+from server.session.log.events import RosterLine, SummonsAmended
+from server.session.log.state import Amendment
+from server.session.minutes.document import time_vi
+
+_FLAGS = ("official", "exempt", "suspended", "prosecuted")
+
+
+def amendment_changes(
+    before: Sequence[RosterLine], chair_before: str, event: SummonsAmended
+) -> list[str]:
+    """One clause for each member whose line differs, and one for another chair."""
+    then, now = ({line.id: line for line in lines} for lines in (before, event.roster))
+    found = [_text("removed", name=line.name) for line in before if line.id not in now]
+    for line in event.roster:
+        if line.id not in then:
+            found.append(_text("added", name=line.name))
+        elif differences := ", ".join(_differences(then[line.id], line)):
+            found.append(_text("member", name=line.name, differences=differences))
+    if event.chair != chair_before and event.chair in now:
+        found.append(_text("chair", name=now[event.chair].name))
+    return found
+
+
+def amendment_sentence(one: Amendment) -> str:
+    changes = "; ".join(amendment_changes(one.roster_before, one.chair_before, one.event))
+    when = {"time": time_vi(one.at), "date": date_vi(one.at)}
+    return _text("sentence", **when, changes=changes, reason=one.event.reason)
+
+
+def _differences(old: RosterLine, new: RosterLine) -> Iterator[str]:
+    for field in ("name", "honour", "circumstance"):
+        if getattr(old, field) != getattr(new, field):
+            yield _text(field)
+    for flag in _FLAGS:
+        if getattr(old, flag) != getattr(new, flag):
+            yield _text(flag if getattr(new, flag) else f"not_{flag}")
+    if old.temporary != new.temporary:
+        yield _text(f"temporary_{new.temporary}")
+    if old.title != new.title:
+        yield _text("title", title=new.title) if new.title else _text("no_title", title=old.title)
+
+
+def _text(key: str, /, **params: object) -> str:
+    return say(f"reports.amended.{key}", **params)

@@ -1,0 +1,30 @@
+"""Queries that change the summonses of a session after its convening."""
+
+from collections.abc import Collection, Mapping
+from datetime import datetime
+
+from sqlalchemy import Connection, delete, insert, update
+
+from server.store.tables.main import summons
+
+
+def add(conn: Connection, session_id: str, people: Mapping[str, str], now: datetime) -> None:
+    """`people` has the pseudonym of each member id."""
+    rows = [
+        {"session_id": session_id, "member_id": member_id, "person": person, "sent_at": now}
+        for member_id, person in people.items()
+    ]
+    if rows:
+        conn.execute(insert(summons), rows)
+
+
+def remove(conn: Connection, session_id: str, member_ids: Collection[str]) -> None:
+    theirs = summons.c.session_id == session_id, summons.c.member_id.in_(member_ids)
+    conn.execute(delete(summons).where(*theirs))
+
+
+def renew(conn: Connection, session_id: str, now: datetime, *, keep_answers: bool) -> None:
+    """Nobody has seen the changed summons yet. An answer holds only for the hour it was about."""
+    answers = {} if keep_answers else {"reply": "none", "reason": ""}
+    renewed = update(summons).where(summons.c.session_id == session_id)
+    conn.execute(renewed.values(sent_at=now, seen_at=None, **answers))

@@ -1,0 +1,68 @@
+"""The verifier's independent reading of a roster and of its amendments."""
+
+from collections.abc import Mapping, Sequence
+from datetime import datetime
+from typing import Any
+
+from server.verify.chain import VerifiedEntry
+
+AMENDED = "summons-amended"
+Row = Mapping[str, Any]
+_STANDING = ("official", "exempt", "suspended", "prosecuted", "temporary")
+
+
+def last_summons(log: Sequence[VerifiedEntry]) -> VerifiedEntry:
+    """The entry with the roster that the session was held with: entry 1 or its last amendment."""
+    found = log[0]
+    for entry in log:
+        if entry.type == "opened":
+            break
+        if entry.type == AMENDED and entry.data is not None:
+            found = entry
+    return found
+
+
+def roster_of(log: Sequence[VerifiedEntry]) -> Sequence[Row]:
+    """Empty if its content was destroyed."""
+    rows: Sequence[Row] = (last_summons(log).data or {}).get("roster", ())
+    return rows
+
+
+def names_of(log: Sequence[VerifiedEntry]) -> dict[str, str]:
+    """The last name that the log gives each pseudonym, also of those taken off the roster."""
+    summonses = (one for one in log[: last_summons(log).seq] if one.type in ("convened", AMENDED))
+    rows = (row for one in summonses for row in (one.data or {}).get("roster", ()))
+    return {str(row["id"]): str(row["name"]) for row in rows}
+
+
+def amendment_note(line: VerifiedEntry, before: Row, starts_at: datetime) -> str:
+    """What changed since `before`, the previous summons. People must judge the reason."""
+    data = line.data or {}
+    then, now = ({row["id"]: row for row in one["roster"]} for one in (before, data))
+    both = [(then[person], row) for person, row in now.items() if person in then]
+
+    def differing(*fields: str) -> list[str]:
+        return [new["name"] for old, new in both if any(old[f] != new[f] for f in fields)]
+
+    hours = int((starts_at - line.time).total_seconds() // 3600)
+    notice = f"{hours} giờ trước giờ họp" if hours > 0 else "khi đã sát hoặc quá giờ họp"
+    renamed = [f"{a['name']} thành {b['name']}" for a, b in both if a["name"] != b["name"]]
+    parts = {
+        "bỏ khỏi danh sách": [row["name"] for person, row in then.items() if person not in now],
+        f"thêm vào danh sách {notice}": [r["name"] for p, r in now.items() if p not in then],
+        "sửa họ tên": renamed,
+        "đổi diện được tính khi biểu quyết": differing(*_STANDING),
+        "đổi hoàn cảnh": differing("circumstance"),
+        "đổi chức vụ hoặc danh hiệu": differing("title", "honour"),
+        "chủ trì mới": [now[data["chair"]]["name"]] if data["chair"] != before["chair"] else [],
+    }
+    changes = "; ".join(f"{what}: {', '.join(names)}" for what, names in parts.items() if names)
+    old, new = (_share(one["eligibility"]) for one in (before, data))
+    shares = f" Số không họp tập trung được: trước {old}; nay {new}." if old != new else ""
+    return (
+        f"Dòng {line.seq} sửa danh sách triệu tập ({changes}). Lý do: “{data['reason']}”.{shares}"
+    )
+
+
+def _share(eligibility: Row) -> str:
+    return "{cannot_meet}/{denominator}, cần {needed}".format(**eligibility)

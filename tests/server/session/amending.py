@@ -1,0 +1,37 @@
+"""Builds honest amendments of a test session's summons."""
+
+from collections.abc import Mapping
+from dataclasses import replace
+from typing import Any
+
+from server.session.law.standing import current_eligibility
+from server.session.log import events as e
+from server.session.log.fold_amendments import amended
+from server.session.log.state import State
+
+
+def amendment(
+    state: State, changes: Mapping[str, Mapping[str, Any] | None], **more: Any
+) -> e.SummonsAmended:
+    """`changes` by pseudonym: the new values of a line, a new member's too, or None to remove."""
+    convened = state.convened
+    lines = {line.id: line for line in convened.roster}
+    for person, values in changes.items():
+        new = replace(convened.roster[2], id=person, member_id=f"member-{person}")
+        line = lines.pop(person) if values is None else lines.get(person, new)
+        if values is not None:
+            lines[person] = replace(line, **values)
+    event = e.SummonsAmended(
+        reason="Theo quyết định của Đảng ủy",
+        roster=tuple(lines.values()),
+        chair=more.get("chair", convened.chair),
+        deputy=more.get("deputy", convened.deputy),
+        eligibility=state.eligibility,
+        cell_members=len(lines),
+    )
+    found = current_eligibility(amended(state, event, "", state.time))
+    sums = (found.total, found.denominator, found.cannot_meet, found.arithmetic.needed)
+    names = ("members", "denominator", "cannot_meet", "needed")
+    counted = dict(zip(names, sums, strict=True))
+    reckoned = e.EligibilitySum(**counted, eligible=found.eligible, sentence=found.sentence_vi)
+    return replace(event, eligibility=reckoned)

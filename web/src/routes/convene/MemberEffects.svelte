@@ -1,0 +1,96 @@
+<!-- Warns what a change of a member affects before it is saved, and amends the summonses after. -->
+<script lang="ts">
+  import { untrack } from 'svelte';
+  import { post } from '$lib/api/client';
+  import type { MemberBody, MemberEffects as Effects } from '$lib/api/types';
+  import { texts } from '$lib/i18n';
+  import { clock, day } from '$lib/i18n/format';
+  import { self } from '$lib/me.svelte';
+  import Banner from '$lib/ui/Banner.svelte';
+  import Field from '$lib/ui/Field.svelte';
+  import { convene } from '$texts/vi/convene';
+
+  interface Props {
+    cell: string;
+    /** Null for a new member. */
+    memberId: string | null;
+    body: MemberBody;
+  }
+  let { cell, memberId, body }: Props = $props();
+  const t = texts(convene);
+  const TYPING_PAUSE_MS = 500;
+  const unchanged = untrack(() => JSON.stringify(body));
+
+  let effects = $state.raw<Effects | null>(null);
+  let reason = $state('');
+  let missing = $state('');
+  let box = $state<HTMLElement>();
+  let requests = 0;
+
+  const leads = $derived(self.has('secretary', cell) || self.has('deputy', cell));
+  const sessions = $derived(effects?.sessions ?? []);
+  const amendable = $derived(leads ? sessions.filter((one) => !one.obstacle) : []);
+  const warns = $derived(Object.values(effects ?? {}).some((list) => list.length));
+
+  async function preview() {
+    const request = ++requests;
+    const change = { member_id: memberId, member: body };
+    const differs = body.name && JSON.stringify(body) !== unchanged;
+    const found = differs ? await post(`/api/cells/${cell}/members/effects`, change) : null;
+    if (request === requests) effects = found;
+  }
+
+  $effect(() => {
+    void body;
+    // A failure shows when saving, which asks again.
+    const timer = setTimeout(() => void preview().catch(() => {}), TYPING_PAUSE_MS);
+    return () => clearTimeout(timer);
+  });
+
+  /** Whether to save now: the warning was on the screen already, and has its reason. */
+  export async function accepted(): Promise<boolean> {
+    const shown = JSON.stringify(effects);
+    await preview();
+    if (!warns) return true;
+    const seen = shown === JSON.stringify(effects);
+    missing =
+      seen && amendable.length && reason.trim().length < 3 ? t('change.reason.missing') : '';
+    if (seen && !missing) return true;
+    box?.scrollIntoView({ block: 'center' });
+    return false;
+  }
+
+  /** After saving. A summons that could not be amended is named above the list of members. */
+  export async function amend() {
+    const why = { reason: reason.trim() };
+    await Promise.allSettled(amendable.map((one) => post(`/api/sessions/${one.id}/amend`, why)));
+  }
+</script>
+
+<div class="effects" hidden={!warns} bind:this={box}>
+  {#each sessions as one (one.id)}
+    {@const when = { title: one.title, time: clock(one.starts_at), day: day(one.starts_at) }}
+    <Banner urgent={!!one.obstacle} title={t('effects.session', when)}>
+      {t('amend.changes', { changes: one.changes.join('; ') })}
+      {#if one.obstacle}{t('effects.obstacle', { why: one.obstacle })}
+      {:else if !leads}{t('effects.leaders')}{/if}
+    </Banner>
+  {/each}
+  {#if amendable.length}
+    <Field
+      label={t('amend.reason')}
+      hint={t('amend.line')}
+      bind:value={reason}
+      maxlength={500}
+      error={missing}
+    />
+  {/if}
+</div>
+
+<style>
+  .effects:not([hidden]) {
+    display: flex;
+    flex-direction: column;
+    gap: 12px;
+  }
+</style>
