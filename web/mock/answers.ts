@@ -177,6 +177,7 @@ const bySession: Record<string, (id: string) => unknown> = {
 };
 const byCell: Record<string, () => unknown> = {
   members: () => ({ members: members() }),
+  'members/effects': () => ({ sessions: [] }),
   eligibility,
   dispatches: desk.threads,
   calendar,
