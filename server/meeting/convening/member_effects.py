@@ -4,13 +4,20 @@ from collections.abc import Sequence
 from dataclasses import replace
 from datetime import datetime
 
+from pydantic import Field
+
 from server.accounts.people.models import MemberBody
 from server.base.errors import NotFound
 from server.base.model import Model
 from server.base.names import normalise_name
 from server.base.user_text import one_line
+from server.documents.issuing.models import OpenSignatures
+from server.documents.issuing.open_signatures import open_signatures
+from server.http.authorise import leads
 from server.http.call import Call
 from server.meeting.convening.amendments import pending_amendment, preparation_of
+from server.meeting.followup.open_tasks import open_tasks
+from server.session.log.events import TaskLine
 from server.session.log.state import State
 from server.store.accounts import people
 from server.store.accounts.rows import MemberWithFactor
@@ -37,6 +44,8 @@ class AffectedSession(Model):
 
 class MemberEffects(Model):
     sessions: list[AffectedSession]
+    signatures: list[OpenSignatures] = Field(default_factory=list)  # of a member who leaves
+    tasks: list[TaskLine] = Field(default_factory=list)  # likewise
 
 
 async def preview_effects(call: Call[MemberChange]) -> MemberEffects:
@@ -44,7 +53,17 @@ async def preview_effects(call: Call[MemberChange]) -> MemberEffects:
     services, cell_id = call.services, call.path["cell_id"]
     upcoming = await services.database.read(store.upcoming_sessions, cell_id)
     states = [await services.session.state(row.id) for row in upcoming]
-    return await services.database.read(effects_of, cell_id, call.body, states)
+    effects = await services.database.read(effects_of, cell_id, call.body, states)
+    member_id = call.body.member_id
+    # An administrator may edit members, but reads nothing of the cell's work.
+    if member_id is None or call.body.member.left_at is None or not leads(call.principal, cell_id):
+        return effects
+    tasks = await services.database.read(open_tasks, cell_id)
+    return MemberEffects(
+        sessions=effects.sessions,
+        signatures=await open_signatures(services, member_id),
+        tasks=[task.line for task in tasks if task.line.member_id == member_id],
+    )
 
 
 def effects_of(

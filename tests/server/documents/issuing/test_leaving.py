@@ -60,6 +60,10 @@ class Names(dict[str, str]):
 async def test_who_transfers_signs_what_waits_for_them_and_sees_nothing_else(pair):
     chair, deputy, scribe, member = await reported(pair[0])
     ok(await scribe.issue("resolution"))
+    form = {"name": "Lò Thị Mai", "phone": "", "kind": "official", "left_at": "2020-01-01"}
+    change = {"member_id": "member3", "member": form}
+    warned = ok(await deputy("POST", "/api/cells/cell1/members/effects", json=change))
+    assert [one["documents"] for one in warned["signatures"]] == [["Biên bản"]]
     await leaves(scribe)
     await leaves(member)
     assert (await to_sign(scribe), await to_sign(member)) == ([["Biên bản"]], [])

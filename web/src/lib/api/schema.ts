@@ -7517,6 +7517,10 @@ export interface components {
         MemberEffects: {
             /** Sessions */
             sessions: components["schemas"]["AffectedSession"][];
+            /** Signatures */
+            signatures?: components["schemas"]["OpenSignatures"][];
+            /** Tasks */
+            tasks?: components["schemas"]["TaskLine"][];
         };
         /** Members */
         Members: {

@@ -30,6 +30,7 @@
   const leads = $derived(self.has('secretary', cell) || self.has('deputy', cell));
   const sessions = $derived(effects?.sessions ?? []);
   const amendable = $derived(leads ? sessions.filter((one) => !one.obstacle) : []);
+  const maySign = $derived(body.left_reason === 'transferred' && !body.suspended && !body.detained);
   const warns = $derived(Object.values(effects ?? {}).some((list) => list.length));
 
   async function preview() {
@@ -76,6 +77,19 @@
       {:else if !leads}{t('effects.leaders')}{/if}
     </Banner>
   {/each}
+  {#if effects?.signatures?.length}
+    <Banner title={t('effects.signatures')}>
+      {#each effects.signatures as { session_id, title, documents } (session_id)}
+        <p>{title}: {documents.join(', ').toLowerCase()}.</p>
+      {/each}
+      <p>{t(maySign ? 'effects.may_sign' : 'effects.may_not_sign')}</p>
+    </Banner>
+  {/if}
+  {#if effects?.tasks?.length}
+    <Banner title={t('effects.tasks')}>
+      {#each effects.tasks as { id, text } (id)}<p>{text}</p>{/each}
+    </Banner>
+  {/if}
   {#if amendable.length}
     <Field
       label={t('amend.reason')}

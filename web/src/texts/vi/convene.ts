@@ -74,6 +74,11 @@ export const convene = {
   'member.left.died': 'Từ trần',
   'member.left.expelled': 'Khai trừ, xóa tên, xin ra khỏi Đảng',
   'member.left.unknown': 'Chưa rõ',
+  'effects.signatures': 'Còn văn bản chờ đồng chí này ký',
+  'effects.may_sign': 'Đồng chí ấy vẫn đăng nhập để ký được, trừ văn bản ký thay mặt chi bộ.',
+  'effects.may_not_sign':
+    'Đồng chí ấy không ký được nữa. Sau khi lưu, mời mở từng văn bản và bấm “Không chờ chữ ký này nữa”.',
+  'effects.tasks': 'Còn việc chưa xong, cần giao lại ở buổi họp tới',
   'member.left_at': 'Ngày thôi sinh hoạt tại chi bộ',
   'member.left_at.hint': 'Để trống nếu vẫn sinh hoạt tại chi bộ.',
   'member.delete': 'Xóa vì nhập nhầm',
