@@ -12,7 +12,7 @@ _OPENINGS = """
     công tác, cuộc, đại hội, đảng phí, đánh giá, đề nghị, đề xuất, điều chỉnh, đóng góp, giám sát,
     giao nhiệm vụ, giao việc, giới thiệu, góp ý, học tập, họp, hỗ trợ, hội nghị, hội ý, kế hoạch,
     kết nạp, khen thưởng, kiểm điểm, kiểm tra, kỳ họp, kỷ luật, kỷ niệm, làm, lấy, lễ, miễn, mua,
-    nâng cao, nâng cấp, nghị quyết, nhiệm vụ, phát động, phát triển, phân công, phiên họp,
+    nâng cao, nâng cấp, nghị quyết, nhiệm vụ, phát động, phát triển, phân công,
     phương án, phương hướng, quán triệt, quyên góp, quyết định, sinh hoạt, sơ kết, sửa, tăng cường,
     thành lập, thảo luận, thi hành, thông báo, thông qua, thu chi, thực hiện, tổ chức, tổng kết,
     triển khai, trồng, tu sửa, tuyên truyền, ủng hộ, vận động, về, việc, xây, xem xét, xếp loại,
