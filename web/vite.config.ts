@@ -26,7 +26,7 @@ const firstNeeded = [
     'node_modules/(clsx|esm-env)/',
     'src/(App|main|routes)\\.',
     'src/routes/pages\\.ts',
-    'src/lib/(api|i18n)/(?!files|health|routes|written)',
+    'src/lib/(api|i18n)/(?!characters|files|health|routes|search|written)',
     'src/lib/(action|me|router)\\.svelte\\.ts',
     'src/lib/lazy-load\\.ts',
     'src/lib/clock',
@@ -41,7 +41,7 @@ const firstNeeded = [
     'src/routes/member/room/(Foot|RoomHead|moment)',
     'src/routes/member/vote/',
     // What checks signatures may come while the first picture of the room is drawn.
-    'src/lib/session/(?!chain|fault|key-|log-verifier|NewKey|pins|verifier)',
+    'src/lib/session/(?!chain|fault|key-|log-verifier|NewKey|persistence|pins|verifier)',
     'src/lib/wake-lock',
     'src/lib/media/join-options',
     'src/lib/ui/(Chip|Digits|RecordingChip|Sheet|digits)',
