@@ -11,7 +11,8 @@ const at = (path: string) => fileURLToPath(new URL(path, import.meta.url));
 const proxy = { '/api': { target: server, ws: true, changeOrigin: false } };
 
 // Parts of Svelte that only a few pages use.
-const SELDOM = 'bindings/(select|size)|svelte-head|blocks/html';
+const SELDOM =
+  'bindings/(select|size)|svelte-head|blocks/html|elements/style|media-query|reactive-value';
 // What a first visit needs, in few files: many small ones compress badly and wait in line.
 const icons = (names: string) => `@lucide/svelte/dist/icons/(${names})\\.svelte`;
 const group = (name: string, ...parts: string[]) => ({
