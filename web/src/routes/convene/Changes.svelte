@@ -5,15 +5,19 @@
   import Copy from '@lucide/svelte/icons/copy';
   import TriangleAlert from '@lucide/svelte/icons/triangle-alert';
   import { untrack } from 'svelte';
-  import { post } from '$lib/api/client';
+  import { get, post } from '$lib/api/client';
   import type { SessionDetail } from '$lib/api/types';
+  import { Edit } from '$lib/edit.svelte';
   import { texts } from '$lib/i18n';
   import { clock, day } from '$lib/i18n/format';
   import Banner from '$lib/ui/Banner.svelte';
   import Button from '$lib/ui/Button.svelte';
+  import CharacterNotice from '$lib/ui/CharacterNotice.svelte';
   import Field from '$lib/ui/Field.svelte';
   import DateField from '$lib/ui/DateField.svelte';
+  import OthersChanges from '$lib/ui/OthersChanges.svelte';
   import { convene } from '$texts/vi/convene';
+  import { fieldValue } from '$texts/vi/edit';
   import { inWords, localTime, toIso } from './agenda';
   import CopyDialog from './CopyDialog.svelte';
   import ReasonDialog from './ReasonDialog.svelte';
@@ -25,11 +29,25 @@
   let { session, onchange }: Props = $props();
   const t = texts(convene);
   let asking = $state<'move' | 'amend' | 'cancel' | 'copy' | null>(null);
-  let starts = $state(untrack(() => localTime(new Date(session.starts_at))));
-  let place = $state(untrack(() => session.place));
+  const startOf = (one: SessionDetail) => localTime(new Date(one.starts_at));
+  const edit = new Edit(
+    untrack(() => session),
+    {
+      formOf: (stored) => ({ starts: startOf(stored), place: stored.place }),
+      async reload() {
+        const newer = await get(`/api/sessions/${session.id}`);
+        onchange(newer);
+        return newer;
+      },
+      describe: ({ path: [field] }, theirs) =>
+        field === 'starts'
+          ? fieldValue(t('draft.starts'), inWords(theirs.starts))
+          : fieldValue(t('draft.place'), theirs.place),
+    },
+  );
 
   const ahead = $derived(session.stage === 'convened' || session.stage === 'waiting');
-  const keepsTime = $derived(starts === localTime(new Date(session.starts_at)));
+  const keepsTime = $derived(edit.form.starts === startOf(session));
   const amended = $derived(session.amended ?? []);
   const toAmend = $derived((session.to_amend ?? []).join('; '));
 
@@ -38,14 +56,23 @@
     asking = null;
   }
 
+  function askMove() {
+    edit.follow(session);
+    asking = 'move';
+  }
+
   async function reschedule(reason: string) {
-    // The field has no seconds, so an untouched one must not count as another time.
-    const body = {
-      starts_at: keepsTime ? session.starts_at : toIso(starts),
-      place: place.trim(),
-      reason,
-    };
-    onchange(await post(`/api/sessions/${session.id}/reschedule`, body));
+    await edit.save(async ({ starts, place }, read) => {
+      const moved = await post(`/api/sessions/${read.id}/reschedule`, {
+        // The field has no seconds, so an untouched one must not count as another time.
+        starts_at: starts === startOf(read) ? read.starts_at : toIso(starts),
+        place: place.trim(),
+        reason,
+        revision: read.revision,
+      });
+      onchange(moved);
+      return moved;
+    });
     asking = null;
   }
 
@@ -92,7 +119,7 @@
           <Button small kind="primary" onclick={() => (asking = 'amend')}>{t('amend.act')}</Button>
         {/if}
         {#if session.stage === 'convened'}
-          <Button small onclick={() => (asking = 'move')}>
+          <Button small onclick={askMove}>
             {#snippet icon()}<CalendarClock size={20} />{/snippet}
             {t('change.move')}
           </Button>
@@ -113,8 +140,16 @@
     onact={reschedule}
     onclose={() => (asking = null)}
   >
-    <DateField label={t('draft.starts')} hint={inWords(starts)} hour bind:value={starts} required />
-    <Field label={t('draft.place')} bind:value={place} maxlength={200} required />
+    <DateField
+      label={t('draft.starts')}
+      hint={inWords(edit.form.starts)}
+      hour
+      bind:value={edit.form.starts}
+      required
+    />
+    <Field label={t('draft.place')} bind:value={edit.form.place} maxlength={200} required />
+    <CharacterNotice text={edit.form.place} />
+    <OthersChanges {edit} />
   </ReasonDialog>
 {:else if asking === 'amend'}
   <ReasonDialog
