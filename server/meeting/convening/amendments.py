@@ -1,6 +1,5 @@
 """Amends the summons of a convened session so that it matches the cell's roster again."""
 
-from collections.abc import Sequence
 from dataclasses import dataclass, replace
 from itertools import count
 
@@ -10,6 +9,7 @@ from server.base.texts import say
 from server.http.services import Sessions
 from server.meeting.convening.preparation import (
     Preparation,
+    Roster,
     eligibility_sum,
     load_preparation,
     roster_line,
@@ -22,7 +22,6 @@ from server.session.log import events as e
 from server.session.log.state import State, standing
 from server.session.minutes.amendments import amendment_changes
 from server.store.accounts import messages
-from server.store.accounts.rows import MemberWithFactor
 from server.store.caller import Actor
 from server.store.database import Connection, Database
 from server.store.meeting import convening as store
@@ -38,14 +37,12 @@ class PendingAmendment:
     obstacle: str = ""
 
 
-def preparation_of(
-    conn: Connection, state: State, members: Sequence[MemberWithFactor] | None = None
-) -> Preparation:
-    """The cell as it stands now, or with those members, under the session's own rules."""
+def preparation_of(conn: Connection, state: State, roster: Roster | None = None) -> Preparation:
+    """The cell as it stands now, or with that roster, under the session's own rules."""
     session = store.session_by_id(conn, state.session)
     if session is None:
         raise NotFound()
-    return replace(load_preparation(conn, session, members), rules=state.rules)
+    return replace(load_preparation(conn, session, roster), rules=state.rules)
 
 
 def pending_amendment(prepared: Preparation, state: State) -> PendingAmendment:

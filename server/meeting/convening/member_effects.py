@@ -6,6 +6,8 @@ from datetime import datetime
 
 from pydantic import Field
 
+from server.accounts.identity.models import Role
+from server.accounts.people.members import LEADERS
 from server.accounts.people.models import MemberBody
 from server.base.errors import NotFound
 from server.base.model import Model
@@ -16,11 +18,12 @@ from server.documents.issuing.open_signatures import open_signatures
 from server.http.authorise import leads
 from server.http.call import Call
 from server.meeting.convening.amendments import pending_amendment, preparation_of
+from server.meeting.convening.preparation import Roster, current_roster
 from server.meeting.followup.open_tasks import open_tasks
 from server.session.log.events import TaskLine
 from server.session.log.state import State
 from server.store.accounts import people
-from server.store.accounts.rows import MemberWithFactor
+from server.store.accounts.rows import MemberWithFactor, RoleRow
 from server.store.database import Connection
 from server.store.meeting import convening as store
 
@@ -29,7 +32,8 @@ _COPIED = ("kind", "exempt", "suspended", "detained", "temporary")
 
 class MemberChange(Model):
     member_id: str | None = None  # null: a new member
-    member: MemberBody
+    member: MemberBody | None = None  # null: the fields stay as they are
+    roles: list[Role] | None = None  # likewise
 
 
 class AffectedSession(Model):
@@ -53,10 +57,10 @@ async def preview_effects(call: Call[MemberChange]) -> MemberEffects:
     services, cell_id = call.services, call.path["cell_id"]
     upcoming = await services.database.read(store.upcoming_sessions, cell_id)
     states = [await services.session.state(row.id) for row in upcoming]
-    effects = await services.database.read(effects_of, cell_id, call.body, states)
-    member_id = call.body.member_id
+    effects = await services.database.read(effects_of, cell_id, call.body, states, call.now)
+    member_id, leaves = call.body.member_id, call.body.member and call.body.member.left_at
     # An administrator may edit members, but reads nothing of the cell's work.
-    if member_id is None or call.body.member.left_at is None or not leads(call.principal, cell_id):
+    if member_id is None or not leaves or not leads(call.principal, cell_id):
         return effects
     tasks = await services.database.read(open_tasks, cell_id)
     return MemberEffects(
@@ -67,16 +71,20 @@ async def preview_effects(call: Call[MemberChange]) -> MemberEffects:
 
 
 def effects_of(
-    conn: Connection, cell_id: str, change: MemberChange, states: Sequence[State]
+    conn: Connection, cell_id: str, change: MemberChange, states: Sequence[State], now: datetime
 ) -> MemberEffects:
     """`states` are those of the cell's sessions that are convened and not yet opened."""
     member = people.member_by_id(conn, change.member_id) if change.member_id else None
     if change.member_id and (member is None or member.cell_id != cell_id):
         raise NotFound()
-    members = _members_after(people.current_members(conn, cell_id), member, change.member)
+    members, roles = current_roster(conn, cell_id)
+    if change.member is not None:
+        members = _members_after(members, member, change.member)
+    if change.roles is not None and member is not None:
+        roles = _roles_after(roles, member, change.roles, now)
     sessions = []
     for state in states:
-        pending = pending_amendment(preparation_of(conn, state, members), state)
+        pending = pending_amendment(preparation_of(conn, state, Roster(members, roles)), state)
         if pending.changes and pending != pending_amendment(preparation_of(conn, state), state):
             sessions.append(
                 AffectedSession(
@@ -104,3 +112,14 @@ def _members_after(
         **{field: getattr(body, field) for field in _COPIED},
     )
     return [*others, changed]
+
+
+def _roles_after(
+    roles: Sequence[RoleRow], member: MemberWithFactor, wanted: Sequence[Role], now: datetime
+) -> Sequence[RoleRow]:
+    """Only the cell's leading roles bear on a summons."""
+    account, cell = member.account_id, member.cell_id
+    if account is None:
+        return roles
+    others = [held for held in roles if (held.account_id, held.cell_id) != (account, cell)]
+    return others + [RoleRow("new", account, r, cell, now, None) for r in wanted if r in LEADERS]

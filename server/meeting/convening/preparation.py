@@ -7,6 +7,7 @@ still prevents it.
 from collections.abc import Sequence
 from dataclasses import dataclass, replace
 from datetime import date, datetime
+from typing import NamedTuple
 
 from server.accounts.people.roster import (
     cell_eligibility,
@@ -136,16 +137,25 @@ class Preparation:
         return {row.id: f"p{n:0{width}d}" for n, row in enumerate(self.members, 1)}
 
 
+class Roster(NamedTuple):
+    members: Sequence[MemberWithFactor]
+    roles: Sequence[RoleRow]
+
+
+def current_roster(conn: Connection, cell_id: str) -> Roster:
+    members = people.current_members(conn, cell_id)
+    return Roster(members, people.roles_of(conn, {m.account_id for m in members if m.account_id}))
+
+
 def vietnamese_day(time: datetime) -> date:
     return time.astimezone(VIETNAM).date()
 
 
 def load_preparation(
-    conn: Connection, session: CellSession, members: Sequence[MemberWithFactor] | None = None
+    conn: Connection, session: CellSession, roster: Roster | None = None
 ) -> Preparation:
-    """With `members` in place of the cell's current ones, for a preview."""
-    members = people.current_members(conn, session.cell_id) if members is None else members
-    roles = people.roles_of(conn, {row.account_id for row in members if row.account_id})
+    """With `roster` in place of the cell's current one, for a preview."""
+    members, roles = roster or current_roster(conn, session.cell_id)
     day = vietnamese_day(session.starts_at)
     return Preparation(
         session=session,

@@ -1,6 +1,7 @@
 """People, addresses and the room change after the convening, and the session carries on."""
 
 from collections.abc import Callable
+from dataclasses import replace
 from datetime import timedelta
 from typing import Any
 
@@ -138,3 +139,20 @@ async def test_a_corrected_address_gets_the_summons(
     await all_sent(cell)
     await cell.change(5, **change)
     assert await waiting(cell, held) == {(cell.members[5].id, "summons", way)}
+
+
+async def test_a_change_of_roles_is_previewed_as_it_turns_out(cell: Cell, held: str) -> None:
+    async def previewed(n: int, *roles: str) -> list[Any]:
+        change = {"member_id": cell.members[n].id, "roles": roles}
+        return list(
+            (await cell.desk("POST", MEMBERS + "/effects", change, cell_id=cell.id)).sessions
+        )
+
+    cell.desk.principal = replace(cell.become(0), stepped_up_at=cell.desk.now)
+    assert await previewed(1, "deputy", "officer") == []
+    for n, roles in ((2, ["deputy"]), (0, [])):
+        [affected] = await previewed(n, *roles)
+        assert cell.members[n].name in " ".join(affected.changes)
+        path, member_id = "/api/members/{member_id}/roles", cell.members[n].id
+        await cell.desk("PUT", path, {"roles": roles}, member_id=member_id)
+        assert (await cell.desk("GET", SESSION, session_id=held)).to_amend == affected.changes

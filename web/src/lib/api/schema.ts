@@ -7511,7 +7511,9 @@ export interface components {
         MemberChange: {
             /** Member Id */
             member_id?: string | null;
-            member: components["schemas"]["MemberBody"];
+            member?: components["schemas"]["MemberBody"] | null;
+            /** Roles */
+            roles?: ("secretary" | "deputy" | "officer" | "administrator")[] | null;
         };
         /** MemberEffects */
         MemberEffects: {

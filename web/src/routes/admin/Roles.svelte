@@ -13,6 +13,7 @@
   import Checkboxes from '$lib/ui/Checkboxes.svelte';
   import { admin } from '$texts/vi/admin';
   import { fieldValue } from '$texts/vi/edit';
+  import MemberEffects from '../convene/MemberEffects.svelte';
   import StepUp from '../member/StepUp.svelte';
   import Loaded from '$lib/ui/Loaded.svelte';
 
@@ -22,6 +23,7 @@
   const ROLES = ['secretary', 'deputy', 'officer', 'administrator'] as const;
   const action = new Action({ stepUp: true });
   let changing = $state.raw<Member | null>(null);
+  let effects = $state<MemberEffects>();
   const options = ROLES.map((value) => ({ value, label: t(`role.${value}`) }));
   const edit = $derived(
     changing &&
@@ -38,9 +40,11 @@
   );
 
   async function save() {
+    if (!(await effects?.accepted())) return;
     await edit?.save((form, { id, revision }) =>
       put(`/api/members/${id}/roles`, { ...form, revision }),
     );
+    await effects?.amend();
     changing = null;
     void members.reload();
   }
@@ -50,9 +54,7 @@
       : t('roles.none');
 </script>
 
-{#if action.awaitingStepUp}
-  <StepUp {action} />
-{:else if changing && edit}
+{#if changing && edit}
   <FormDialog
     wide
     title={t('roles.of', { name: changing.name })}
@@ -65,6 +67,7 @@
     <p class="second">{t('roles.help')}</p>
     <Checkboxes label={t('cells.roles')} {options} bind:chosen={edit.form.roles} />
     <OthersChanges {edit} />
+    <MemberEffects bind:this={effects} cell={cell.id} memberId={changing.id} change={edit.form} />
   </FormDialog>
 {:else}
   <Dialog wide title={t('roles.title', { cell: cell.name })} {onclose}>
@@ -95,6 +98,8 @@
     {#snippet foot()}<Button onclick={onclose}>{t('close')}</Button>{/snippet}
   </Dialog>
 {/if}
+<!-- Above the form, which keeps the warning that was read and the reason that was typed. -->
+<StepUp {action} />
 
 <style>
   li {

@@ -234,7 +234,7 @@
       bind:this={effects}
       {cell}
       memberId={member?.id ?? null}
-      body={memberBody(form)}
+      change={{ member: memberBody(form) }}
     />
     <ErrorText text={action.error} />
     {#snippet foot()}

@@ -2,11 +2,12 @@
 <script lang="ts">
   import { untrack } from 'svelte';
   import { post } from '$lib/api/client';
-  import type { MemberBody, MemberEffects as Effects } from '$lib/api/types';
+  import type { Member, MemberBody, MemberEffects as Effects } from '$lib/api/types';
   import { texts } from '$lib/i18n';
   import { clock, day } from '$lib/i18n/format';
   import { self } from '$lib/me.svelte';
   import Banner from '$lib/ui/Banner.svelte';
+  import CharacterNotice from '$lib/ui/CharacterNotice.svelte';
   import Field from '$lib/ui/Field.svelte';
   import { convene } from '$texts/vi/convene';
 
@@ -14,12 +15,12 @@
     cell: string;
     /** Null for a new member. */
     memberId: string | null;
-    body: MemberBody;
+    change: { member?: MemberBody; roles?: Member['roles'] };
   }
-  let { cell, memberId, body }: Props = $props();
+  let { cell, memberId, change }: Props = $props();
   const t = texts(convene);
   const TYPING_PAUSE_MS = 500;
-  const unchanged = untrack(() => JSON.stringify(body));
+  const unchanged = untrack(() => JSON.stringify(change));
 
   let effects = $state.raw<Effects | null>(null);
   let reason = $state('');
@@ -30,19 +31,22 @@
   const leads = $derived(self.has('secretary', cell) || self.has('deputy', cell));
   const sessions = $derived(effects?.sessions ?? []);
   const amendable = $derived(leads ? sessions.filter((one) => !one.obstacle) : []);
-  const maySign = $derived(body.left_reason === 'transferred' && !body.suspended && !body.detained);
+  const body = $derived(change.member);
+  const maySign = $derived(
+    body?.left_reason === 'transferred' && !body.suspended && !body.detained,
+  );
   const warns = $derived(Object.values(effects ?? {}).some((list) => list.length));
 
   async function preview() {
     const request = ++requests;
-    const change = { member_id: memberId, member: body };
-    const differs = body.name && JSON.stringify(body) !== unchanged;
-    const found = differs ? await post(`/api/cells/${cell}/members/effects`, change) : null;
+    const asked = { member_id: memberId, ...change };
+    const differs = body?.name !== '' && JSON.stringify(change) !== unchanged;
+    const found = differs ? await post(`/api/cells/${cell}/members/effects`, asked) : null;
     if (request === requests) effects = found;
   }
 
   $effect(() => {
-    void body;
+    JSON.stringify(change); // read deeply, so that every edit asks again
     // A failure shows when saving, which asks again.
     const timer = setTimeout(() => void preview().catch(() => {}), TYPING_PAUSE_MS);
     return () => clearTimeout(timer);
@@ -98,6 +102,7 @@
       maxlength={500}
       error={missing}
     />
+    <CharacterNotice text={reason} />
   {/if}
 </div>
 
