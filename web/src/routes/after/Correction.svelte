@@ -49,6 +49,7 @@
           bind:value={() => answers[i] ?? '', (answer) => (answers[i] = answer)}
           rows={3}
         />
+        <CharacterNotice text={answers[i]} />
       {/each}
       <Field label={t('label')} bind:value={text} rows={5} error={action.error} />
       <CharacterNotice {text} />

@@ -215,6 +215,7 @@
       rows={2}
       maxlength={500}
     />
+    <CharacterNotice text={whyOrdinary} />
   {/if}
   {#if due.unheard}
     <Field
@@ -224,6 +225,7 @@
       rows={2}
       maxlength={500}
     />
+    <CharacterNotice text={whyUnheard} />
   {/if}
   {#if kind === 'seconds' && !motion?.paper}
     <Select label={t('ask.seconds')} bind:value={seconds} options={minutes} />

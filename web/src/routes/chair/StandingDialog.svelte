@@ -3,6 +3,7 @@
 <script lang="ts">
   import Button from '$lib/ui/Button.svelte';
   import Dialog from '$lib/ui/Dialog.svelte';
+  import CharacterNotice from '$lib/ui/CharacterNotice.svelte';
   import Field from '$lib/ui/Field.svelte';
   import Select from '$lib/ui/Select.svelte';
   import DateField from '$lib/ui/DateField.svelte';
@@ -68,6 +69,7 @@
     maxlength={300}
     error={tried && unwritten ? t(wrong ? 'ask.reason.missing' : 'standing.document.missing') : ''}
   />
+  <CharacterNotice text={document} />
   {#if controller.refused}<p class="warn" role="alert"><b>{controller.refused}</b></p>{/if}
   {#snippet foot()}
     <Button onclick={() => (controller.asking = null)}>{t('ask.cancel')}</Button>

@@ -8,11 +8,13 @@
   import { post } from '$lib/api/client';
   import type { CsvLine, CsvPreview } from '$lib/api/types';
   import { texts } from '$lib/i18n';
+  import { characterChanges } from '$lib/i18n/characters';
   import { bytes } from '$lib/i18n/written';
   import Banner from '$lib/ui/Banner.svelte';
   import Button from '$lib/ui/Button.svelte';
   import Card from '$lib/ui/Card.svelte';
   import WorkHeader from '$lib/ui/WorkHeader.svelte';
+  import CharacterNotice from '$lib/ui/CharacterNotice.svelte';
   import Field from '$lib/ui/Field.svelte';
   import NextStepBar from '$lib/ui/NextStepBar.svelte';
   import Unsaved from '$lib/ui/Unsaved.svelte';
@@ -84,7 +86,9 @@
   const asksCell = $derived(!!preview?.cells.length && !preview.cells.includes(only));
   const ready = $derived(!!preview && !preview.errors && right > 0 && !written);
   // What has to be mended or looked at comes first: a phone shows three lines.
-  const weight = (line: CsvLine) => (line.errors.length ? 0 : line.notes.length ? 1 : 2);
+  const noted = (line: CsvLine) =>
+    line.notes.length || characterChanges(line.name).unprintable.length;
+  const weight = (line: CsvLine) => (line.errors.length ? 0 : noted(line) ? 1 : 2);
   const lines = $derived([...(preview?.lines ?? [])].sort((a, b) => weight(a) - weight(b)));
   // What was judged is what is written: after a change it must be judged again.
   $effect(() => {
@@ -183,6 +187,7 @@
                   {:else}
                     <span class="ok"><Check size={18} />{t('csv.ok')}</span>
                   {/if}
+                  <CharacterNotice text={line.name} />
                 </td>
               </tr>
             {/each}

@@ -2,6 +2,7 @@
 <script lang="ts">
   import type { Snippet } from 'svelte';
   import { texts } from '$lib/i18n';
+  import CharacterNotice from '$lib/ui/CharacterNotice.svelte';
   import Field from '$lib/ui/Field.svelte';
   import FormDialog from '$lib/ui/FormDialog.svelte';
   import { convene } from '$texts/vi/convene';
@@ -30,4 +31,5 @@
   <p>{line}</p>
   {@render children?.()}
   <Field label={t('change.reason')} bind:value={reason} maxlength={500} required error={missing} />
+  <CharacterNotice text={reason} />
 </FormDialog>

@@ -10,6 +10,7 @@
   import Banner from '$lib/ui/Banner.svelte';
   import Button from '$lib/ui/Button.svelte';
   import Card from '$lib/ui/Card.svelte';
+  import CharacterNotice from '$lib/ui/CharacterNotice.svelte';
   import Field from '$lib/ui/Field.svelte';
   import Header from '$lib/ui/Header.svelte';
   import { get, post } from '$lib/api/client';
@@ -105,6 +106,7 @@
         {/if}
         {#if absent}
           <Field label={t('absentReason')} bind:value={reason} />
+          <CharacterNotice text={reason} />
           <Button
             wide
             busy={replying.busy}

@@ -6,6 +6,7 @@
   import X from '@lucide/svelte/icons/x';
   import { Action } from '$lib/action.svelte';
   import Button from '$lib/ui/Button.svelte';
+  import CharacterNotice from '$lib/ui/CharacterNotice.svelte';
   import Field from '$lib/ui/Field.svelte';
   import Lazy from '$lib/ui/Lazy.svelte';
   import PersonRow from '$lib/ui/PersonRow.svelte';
@@ -112,6 +113,7 @@
           bind:value={text}
           error={action.error}
         />
+        <CharacterNotice {text} />
       {/if}
       <Button type="submit" wide busy={action.busy}>
         {writing === 'object' ? s('objectSend') : s('reserveSend')}
