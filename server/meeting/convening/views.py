@@ -4,6 +4,7 @@ import json
 from collections.abc import Sequence
 from datetime import datetime
 
+from server.accounts.messages.timing import is_too_late
 from server.base.errors import NotFound
 from server.base.texts import say
 from server.http.authorise import leads
@@ -74,7 +75,7 @@ def _detail(
             "items": agenda_items(agenda),
             "revision": session_revision(session, agenda),
             "documents": attachment_views(store.documents(conn, session_id, viewer.member_id)),
-            "summons": [_summons(row, news) for row in summonses],
+            "summons": [_summons(row, news, now) for row in summonses],
             **_readiness(conn, prepared, now, at_once),
             **_since_convening(conn, state, i_lead),
             "not_summoned": _not_summoned(prepared, state) if i_lead else [],
@@ -176,11 +177,12 @@ def session_list_item(
     )
 
 
-def _summons(row: NamedSummons, news: Sequence[MessageRow]) -> m.Summons:
+def _summons(row: NamedSummons, news: Sequence[MessageRow], now: datetime) -> m.Summons:
     theirs = [one for one in news if one.member_id == row.member_id]
     sent = [one.sent_at for one in theirs if one.sent_at]
     why = dict.fromkeys(one.error for one in theirs if one.error)
-    unconfirmed = " ".join(one.error for one in theirs if one.state == "unknown")
+    timely = [one for one in theirs if not is_too_late(one.kind, one.starts_at, now)]
+    unconfirmed = " ".join(one.error for one in timely if one.state == "unknown")
     return m.Summons.from_row(
         row,
         unconfirmed=unconfirmed,

@@ -332,3 +332,19 @@ async def test_text_messages_go_by_the_gateway_and_its_refusal_is_told(
     said = capsys.readouterr()
     assert "sms_unclear" in said.out + said.err
     assert "bi-mat" not in said.out + said.err + json.dumps(refusal)
+
+
+async def test_an_unconfirmed_cancellation_can_be_resent_while_it_is_of_use(sent: Sent) -> None:
+    session_id, desk = await sent.convened(), sent.cell.desk
+    await sent.at(NOW)
+    sent.gateway.unanswered = {"84912000003"}
+    desk.now = NOW + timedelta(hours=1)
+    await desk("POST", SESSION + "/cancel", {"reason": "Bão số 12"}, session_id=session_id)
+    await sent.at(desk.now)
+    before = len(sent.gateway.taken)
+    await sent.resend(session_id)
+    await sent.at(desk.now)
+    assert [one["to"] for one in sent.gateway.taken[before:]] == ["84912000003"]
+    assert (await sent.summons(session_id))[3].unconfirmed
+    desk.now = STARTS + timedelta(hours=1)
+    assert not (await sent.summons(session_id))[3].unconfirmed

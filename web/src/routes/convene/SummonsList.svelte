@@ -35,7 +35,10 @@
   }
 
   const ahead = $derived(session.stage === 'convened' || session.stage === 'waiting');
-  const resendable = $derived(summons.filter((one) => ahead && unread(one) && one.unconfirmed));
+  // A new time or place counts as unseen again. Who has seen a cancellation is not recorded.
+  const resendable = $derived(
+    summons.filter((one) => one.unconfirmed && (session.cancelled || (ahead && !one.seen_at))),
+  );
   const resending = new Action();
   function resend(to: Summons[]) {
     void resending.run(async () => {
@@ -71,7 +74,7 @@
         <li>
           <div>
             <span>{one.name}</span>
-            {#if unread(one)}<p class="meta">{fate(one)}</p>{/if}
+            {#if unread(one) || resendable.includes(one)}<p class="meta">{fate(one)}</p>{/if}
             {#if resendable.includes(one)}
               <Button small onclick={() => resend([one])}>
                 {t('summons.resend')}
