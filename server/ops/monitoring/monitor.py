@@ -5,13 +5,16 @@ failure. A lease decides which of them sends alerts.
 """
 
 import asyncio
+from collections import Counter
 from collections.abc import Awaitable, Callable
 from dataclasses import asdict
 from datetime import datetime
 from typing import Any
 
+import httpx
 import structlog
 
+from server.accounts.messages.failures import Unconfirmed
 from server.base.errors import Unavailable
 from server.base.probe_state import ProbeState
 from server.ops.condition import Alarm, HealthStatus, evaluate_alarms
@@ -31,6 +34,7 @@ from server.store.ops import heartbeats
 
 EVERY = 10.0  # seconds
 LEASE = 30
+MAX_UNCONFIRMED = 3  # tries of one alert that may all have arrived
 log = structlog.get_logger()
 
 
@@ -59,6 +63,7 @@ class Monitor:
             None  # by receiver; None: not read yet
         )
         self._unsent: dict[str, datetime] = {}  # receivers that alerts did not reach, since when
+        self._unconfirmed: Counter[str] = Counter()  # such tries of the due alert, by receiver
         self._unkept = False
         self._task: asyncio.Task[None] | None = None
 
@@ -115,7 +120,10 @@ class Monitor:
         return leases.acquire(conn, "watchman", self._holder, LEASE, config.seat)
 
     async def send_alerts(self, alarms: list[Alarm], now: datetime) -> None:
-        """Sends the due alerts to each receiver. A failed one is retried in a later run."""
+        """Sends the due alerts to each receiver. A failed one is retried in a later run.
+
+        One that may have arrived is repeated only a few times, and then counts as sent.
+        """
         states = await self._known()
         for receiver in self.receivers:
             before = states.get(receiver.name, {})
@@ -123,9 +131,13 @@ class Monitor:
             missed = self._unsent.get(receiver.name)
             if found and await self._sent(receiver, found, alarms):
                 self._unsent.pop(receiver.name, None)
+                del self._unconfirmed[receiver.name]
             elif found:
                 self._unsent.setdefault(receiver.name, now)
-                after = state_after_failed_send(before, after)
+                if self._unconfirmed[receiver.name] < MAX_UNCONFIRMED:
+                    after = state_after_failed_send(before, after)
+                else:
+                    del self._unconfirmed[receiver.name]
             if after != before or self._unsent.get(receiver.name) != missed:
                 states[receiver.name], self._unkept = after, True
         if self._unkept:
@@ -148,6 +160,8 @@ class Monitor:
             await receiver.send(found, alarms)
         except Exception as error:
             log.warning("alarm_not_sent", receiver=receiver.kind, reason=str(error))
+            if isinstance(error, Unconfirmed | httpx.ReadTimeout):
+                self._unconfirmed[receiver.name] += 1
             return False
         log.info("alarm_sent", receiver=receiver.kind, alarms=[one.code for one in found])
         return True

@@ -424,6 +424,23 @@ async def test_by_mail_only_who_missed_it_is_told_again(tmp_path: Path) -> None:
     assert "Việc nền không chạy" in office.taken[1].get_content()
 
 
+async def test_an_alarm_mail_without_an_answer_is_not_repeated_forever(tmp_path: Path) -> None:
+    office = PostOffice()
+    office.unanswered = {"an@example.vn"}
+    env = {
+        "CHIBO_SMTP_URL": f"smtp://127.0.0.1:{office.port}",
+        "CHIBO_MAIL_FROM": "chibo@example.vn",
+        "CHIBO_ALARM_EMAIL": "an@example.vn",
+    }
+    with office.open():
+        async with installation(tmp_path, **env) as site:
+            monitor = Monitor(site.services, site.services.probes, speaks=True)
+            for minutes in range(8):
+                await monitor.send_alerts([Alarm("worker_away")], after(minutes=minutes))
+            assert "alarm_unsent" in (await readiness(site))[1]["warnings"]
+    assert len(office.taken) == 3
+
+
 async def test_a_clock_that_is_set_while_running_is_noticed(tmp_path: Path) -> None:
     async with installation(tmp_path) as site:
         await readiness(site)
