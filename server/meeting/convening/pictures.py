@@ -202,14 +202,14 @@ def _parts(image: Image.Image) -> Iterator[Image.Image]:
     if length >= max(image.size):
         yield image
     elif image.height > image.width:
-        yield from _cut(image, length)
+        yield from cut_into_pages(image, length)
     else:
         yield image
         flip = Image.Transpose.TRANSPOSE
-        yield from (part.transpose(flip) for part in _cut(image.transpose(flip), length))
+        yield from (part.transpose(flip) for part in cut_into_pages(image.transpose(flip), length))
 
 
-def _cut(image: Image.Image, length: int) -> Iterator[Image.Image]:
+def cut_into_pages(image: Image.Image, length: int) -> Iterator[Image.Image]:
     """Cuts in the last third of each page. A short remainder stays with the last page."""
     cuts = [0]
     while image.height - cuts[-1] > length * 1.1:

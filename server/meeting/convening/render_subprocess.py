@@ -13,17 +13,24 @@ import io
 import json
 import resource
 import sys
-from collections.abc import Iterable
+from collections.abc import Iterable, Iterator
 from functools import partial
 
 import pypdfium2
 import pypdfium2.raw
 from PIL import Image
 
-from server.meeting.convening.pictures import MAX_PAGES, RejectedFile, pictures_to_pdf
+from server.meeting.convening.pictures import (
+    MAX_PAGES,
+    RejectedFile,
+    cut_into_pages,
+    pictures_to_pdf,
+)
 
 WIDTH = 780  # pixels: a phone's width at twice its density
-TALLEST = 4  # times the width; a longer page is drawn smaller, not cut
+TALLEST = 4  # times the width; a longer page is cut, or else drawn smaller
+LONGEST_CUT = 40  # times the width; a longer page would take too much memory
+CUT_LENGTH = 1100  # pixels: about A4's shape
 MAX_BYTES = 60 * 1024  # of a page's picture
 COLOURS = (16, 8, 4)  # for pages of text: sharp letters in half the bytes of a lossy picture
 QUALITIES = (70, 45, 25)  # for scans and photographs
@@ -78,14 +85,31 @@ def photos_to_pdf(files: list[bytes]) -> bytes:
     return pictures_to_pdf(files)
 
 
-def render_page(pdf: pypdfium2.PdfDocument, number: int) -> Image.Image:
-    """One page, as wide as a phone's screen."""
+def render_pages(pdf: pypdfium2.PdfDocument, *, cut: bool) -> Iterator[Image.Image]:
+    """With `cut`, a very tall page becomes several, as long as there are at most MAX_PAGES."""
+    spare = MAX_PAGES - len(pdf) if cut else 0
+    for number in range(len(pdf)):
+        # Each part is at least two thirds of CUT_LENGTH.
+        room = min(LONGEST_CUT, (spare + 1) * (CUT_LENGTH * 2 // 3) / WIDTH)
+        image = render_page(pdf, number, room)
+        if image.height <= TALLEST * WIDTH:
+            yield image
+            continue
+        parts = list(cut_into_pages(image, CUT_LENGTH))
+        spare -= len(parts) - 1
+        yield from parts
+
+
+def render_page(pdf: pypdfium2.PdfDocument, number: int, room: float = TALLEST) -> Image.Image:
+    """One page as wide as a phone's screen, if it is at most `room` times as tall as wide."""
     try:
         page = pdf[number]
         width, height = page.get_size()
         if width <= 0 or height <= 0:
             raise RejectedFile("pdf_broken")
-        scale = min(WIDTH / width, TALLEST * WIDTH / height)
+        scale = WIDTH / width
+        if height / width > max(room, TALLEST):
+            scale = (TALLEST * WIDTH - 1) / height  # the renderer rounds up
         drawn = page.render(scale=scale, rev_byteorder=True).to_pil()
         image: Image.Image = drawn.convert("RGB")
         page.close()
@@ -163,7 +187,7 @@ def main() -> None:
         made = b"" if len(files) == 1 and is_pdf(files[0]) else photos_to_pdf(files)
         pdf = open_pdf(made or files[0])
         packer = PageCompressor()
-        pictures = [packer.compress(render_page(pdf, number)) for number in range(len(pdf))]
+        pictures = [packer.compress(page) for page in render_pages(pdf, cut=not made)]
     except RejectedFile as refusal:
         out.write(json.dumps({"error": str(refusal)}).encode() + b"\n")
         return

@@ -9,6 +9,7 @@ from PIL import Image
 
 from server.base.errors import BadInput, TooLarge, Unavailable
 from server.meeting.convening import page_images as module
+from server.meeting.convening import render_subprocess
 from server.meeting.convening.page_images import render_attachment
 from server.meeting.convening.render_subprocess import (
     MAX_BYTES,
@@ -129,6 +130,23 @@ async def test_a_page_of_absurd_size_is_drawn_small_and_not_cut() -> None:
     )
     assert Image.open(io.BytesIO(tall[0])).height <= TALLEST * WIDTH
     assert Image.open(io.BytesIO(wide[0])).width == WIDTH
+
+
+async def test_a_very_tall_page_is_shown_in_parts_at_full_width() -> None:
+    data = by_hand(1, box="0 0 390 3000")
+    stored, pictures = await render_attachment([data])
+    sizes = [Image.open(io.BytesIO(one)).size for one in pictures]
+    assert stored == data
+    assert {width for width, _ in sizes} == {WIDTH}
+    assert (len(sizes), sum(height for _, height in sizes)) == (6, 6000)
+
+
+def test_cutting_never_makes_more_pages_than_allowed(monkeypatch: pytest.MonkeyPatch) -> None:
+    monkeypatch.setattr(render_subprocess, "MAX_PAGES", 8)
+    pdf = render_subprocess.open_pdf(by_hand(2, box="0 0 390 2000"))
+    widths = [page.width for page in render_subprocess.render_pages(pdf, cut=True)]
+    assert widths[:-1] == [WIDTH] * 4
+    assert widths[-1] < WIDTH
 
 
 async def test_what_was_typed_into_a_form_is_on_the_page() -> None:
