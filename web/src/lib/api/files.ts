@@ -4,8 +4,10 @@ import type { IfRoute, ResponseOf } from './routes';
 
 /** Phones buffer much of an upload and report its progress in steps. */
 const STALLED_MS = 90_000;
-/** For the server to process a file, or for a long document on a slow connection. */
+/** For a long document on a slow connection. */
 const LONG_MS = 10 * 60_000;
+/** For the server to render a file and store it in a slow bucket; as long as nginx.conf waits. */
+const PROCESSING_MS = 30 * 60_000;
 
 /** Asks for the first byte of a file and rejects with the reason if it cannot be had. */
 export const checkFile = (url: string): Promise<void> =>
@@ -47,7 +49,7 @@ export function upload<Url extends string>(
       within(STALLED_MS, 'network');
       if (event.lengthComputable) onprogress?.(event.loaded / event.total);
     };
-    xhr.upload.onload = () => within(LONG_MS, 'slow');
+    xhr.upload.onload = () => within(PROCESSING_MS, 'slow');
     xhr.onloadend = () => clearTimeout(timer);
     xhr.onerror = () => fail('network');
     xhr.onload = () => {
