@@ -21,6 +21,7 @@ from tests.server.federation.installations import ok
 from tests.server.oversight.desk.conftest import DOSSIER, OPINION, Pair, of_cell
 from tests.server.oversight.portal.test_need_to_know import CASES, standing
 from tests.server.session.meeting import Meeting, at_vote
+from tests.server.session.working import concluded
 
 TEXTS = ("Đảng viên Hoà làm đường", "Đang dạng hóa cây trồng", "Đường làm xong, số 12-NQ/CB 1e5")
 FINDS = {
@@ -112,6 +113,14 @@ def test_a_long_passage_is_shown_where_the_words_stand() -> None:
 def test_a_note_that_was_never_read_out_is_not_for_members() -> None:
     m = at_vote().give("p03", "note", text=OPINION, person="p02", item="i2")
     assert [one.text for one in passages_of(m.state, []) if not one.told] == [OPINION]
+
+
+def test_a_task_is_found_by_its_deadline() -> None:
+    m = concluded()  # one task due 2026-12-25, and a withdrawn one
+    log = [line.logged() for line in m.entries]
+    tasks = [one.text for one in passages_of(m.state, log) if one.kind == "task"]
+    for typed, count in (("25/12/2026", 1), ("25 tháng 12 năm 2026", 1), ("26/12/2026", 0)):
+        assert sum(matches(text, parse_query(typed)) for text in tasks) == count, typed
 
 
 async def hits(who: httpx.AsyncClient, text: str = "duong ong", **more: Any) -> Any:
