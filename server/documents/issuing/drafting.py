@@ -4,8 +4,8 @@ What the session decided is fixed text. The secretary writes in the editable pla
 between those passages.
 """
 
-from collections.abc import Callable, Iterator, Mapping, Sequence
-from dataclasses import dataclass
+from collections.abc import Callable, Iterable, Iterator, Mapping, Sequence
+from dataclasses import dataclass, replace
 from datetime import datetime
 
 from server.base.texts import say
@@ -37,6 +37,7 @@ from server.session.minutes.document import (
     superior_of,
     time_vi,
 )
+from server.session.minutes.facts import SessionFacts
 from server.session.minutes.minutes import (
     group_hex_digits,
     manner_of,
@@ -197,12 +198,17 @@ def _filled(parts: Sequence[Part], texts: Mapping[str, str]) -> Iterator[Block]:
             yield from under
 
 
+def _introduction(facts: SessionFacts) -> Iterable[Block]:
+    """Without amendments of the summons: their reasons are personal, and the minutes have them."""
+    return session_blocks(replace(facts, amendments=()))
+
+
 # Each ends with a short paragraph of the log's, which stays on one page with the signatures.
 
 
 def _resolution(course: SessionHistory, _name: str) -> Iterator[Part]:
     facts = course.ended
-    yield from session_blocks(facts)
+    yield from _introduction(facts)
     yield EditableText("opening")
     yield Section("review", [EditableText("review"), *review_table(facts)])
     yield Section(
@@ -216,7 +222,7 @@ def _resolution(course: SessionHistory, _name: str) -> Iterator[Part]:
 
 def _conclusion(course: SessionHistory, _name: str) -> Iterator[Part]:
     facts = course.ended
-    yield from session_blocks(facts)
+    yield from _introduction(facts)
     yield Section("concluded", [*passages.conclusion_blocks(facts), EditableText("more")])
     yield Section("tasks", [*passages.task_blocks(facts), EditableText("carrying_out")])
     yield passages.according_to_minutes(facts, "conclusion.end")
@@ -243,7 +249,7 @@ def _decision(course: SessionHistory, name: str) -> Iterator[Part]:
 
 def _notice(course: SessionHistory, _name: str) -> Iterator[Part]:
     facts = course.ended
-    yield from session_blocks(facts)
+    yield from _introduction(facts)
     general = (DecisionKind.RESOLUTION, DecisionKind.ORDINARY)  # nothing that is about a person
     yield Section("passed", list(passages.passed_motion_blocks(facts, *general)))
     yield Section("tasks", list(passages.task_blocks(facts)))
