@@ -8,7 +8,20 @@ from server.verify.chain import VerifiedEntry
 
 AMENDED = "summons-amended"
 Row = Mapping[str, Any]
-_STANDING = ("official", "exempt", "suspended", "prosecuted", "temporary")
+# A field of a roster row with its new value, and what that change means.
+_STANDING = {
+    ("official", True): "thành đảng viên chính thức",
+    ("official", False): "thành đảng viên dự bị",
+    ("exempt", True): "được miễn sinh hoạt",
+    ("exempt", False): "thôi được miễn sinh hoạt",
+    ("suspended", True): "bị đình chỉ sinh hoạt",
+    ("suspended", False): "không còn bị đình chỉ sinh hoạt",
+    ("prosecuted", True): "bị khởi tố, truy tố hoặc tạm giam",
+    ("prosecuted", False): "không còn bị khởi tố, truy tố hoặc tạm giam",
+    ("temporary", "none"): "thôi sinh hoạt tạm thời",
+    ("temporary", "elsewhere"): "đi sinh hoạt tạm thời nơi khác",
+    ("temporary", "here"): "từ nơi khác đến sinh hoạt tạm thời",
+}
 
 
 def last_summons(log: Sequence[VerifiedEntry]) -> VerifiedEntry:
@@ -51,7 +64,10 @@ def amendment_note(line: VerifiedEntry, before: Row, starts_at: datetime) -> str
         "bỏ khỏi danh sách": [row["name"] for person, row in then.items() if person not in now],
         f"thêm vào danh sách {notice}": [r["name"] for p, r in now.items() if p not in then],
         "sửa họ tên": renamed,
-        "đổi diện được tính khi biểu quyết": differing(*_STANDING),
+        **{
+            what: [new["name"] for old, new in both if old[field] != new[field] == value]
+            for (field, value), what in _STANDING.items()
+        },
         "đổi hoàn cảnh": differing("circumstance"),
         "đổi chức vụ hoặc danh hiệu": differing("title", "honour"),
         "chủ trì mới": [now[data["chair"]]["name"]] if data["chair"] != before["chair"] else [],
@@ -59,9 +75,8 @@ def amendment_note(line: VerifiedEntry, before: Row, starts_at: datetime) -> str
     changes = "; ".join(f"{what}: {', '.join(names)}" for what, names in parts.items() if names)
     old, new = (_share(one["eligibility"]) for one in (before, data))
     shares = f" Số không họp tập trung được: trước {old}; nay {new}." if old != new else ""
-    return (
-        f"Dòng {line.seq} sửa danh sách triệu tập ({changes}). Lý do: “{data['reason']}”.{shares}"
-    )
+    reason = str(data["reason"]).rstrip(". ")
+    return f"Dòng {line.seq} sửa danh sách triệu tập ({changes}). Lý do: “{reason}”.{shares}"
 
 
 def _share(eligibility: Row) -> str:

@@ -34,7 +34,9 @@ def amendment_sentence(one: Amendment) -> str:
 
 
 def _differences(old: RosterLine, new: RosterLine) -> Iterator[str]:
-    for field in ("name", "honour", "circumstance"):
+    if old.name != new.name:
+        yield _text("name", before=old.name)
+    for field in ("honour", "circumstance"):
         if getattr(old, field) != getattr(new, field):
             yield _text(field)
     for flag in _FLAGS:

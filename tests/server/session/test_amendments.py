@@ -14,6 +14,7 @@ from server.verify.findings import Findings
 from server.verify.recount import recount
 from server.verify.session import read_session
 from server.verify.session_times import session_timeline
+from tests.server.documents.issuing.samples import documents
 from tests.server.session.amending import amendment
 from tests.server.session.meeting import Meeting, convened
 from tests.server.verify.evidence import faults, lines
@@ -63,9 +64,9 @@ def test_the_vote_is_counted_by_the_amended_roster(held: Meeting) -> None:
 
 def test_the_minutes_have_the_corrected_name_and_the_reason(held: Meeting) -> None:
     minutes = held.state.minutes_text
-    assert "Đảng viên 03" not in minutes
+    assert "đồng chí Đảng viên 03" not in minutes
     for words in (
-        "đồng chí Lò Thị Ngọc được sửa họ tên",
+        "đồng chí Lò Thị Ngọc được sửa họ tên (trước ghi là Đảng viên 03)",
         "đồng chí Đảng viên 04 không còn trong danh sách",
         "đồng chí Đảng viên 06 là đảng viên chính thức",
         "thêm đồng chí Vi Văn Mới",
@@ -74,12 +75,19 @@ def test_the_minutes_have_the_corrected_name_and_the_reason(held: Meeting) -> No
         assert words in minutes
 
 
+def test_the_reason_stands_in_the_records_and_not_in_what_the_cell_announces(held: Meeting) -> None:
+    told = {one.kind: "Theo quyết định của Đảng ủy" in repr(one) for one, _ in documents(held)}
+    assert [told[kind] for kind in ("minutes", "report", "attendance")] == [True] * 3
+    assert [told[kind] for kind in ("resolution", "conclusion", "notice")] == [False] * 3
+
+
 def test_the_verifier_tells_what_changed_why_and_how_late(held: Meeting) -> None:
     log, findings = verified(held)
     [note] = (one for one in findings.found if "sửa danh sách triệu tập" in one.sentence)
     assert note.level == "note"
     for words in ("Đảng viên 03 thành Lò Thị Ngọc", "giờ họp: Vi Văn Mới", "Đảng ủy", "trước 6/6"):
         assert words in note.sentence
+    assert "chính thức: Đảng viên 06; được miễn sinh hoạt: Đảng viên 05)" in note.sentence
     timeline = session_timeline(log)
     assert timeline is not None
     assert timeline.name("p07") == "đồng chí Vi Văn Mới"
