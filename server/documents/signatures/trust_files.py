@@ -12,6 +12,7 @@ from pathlib import Path
 from typing import TypeAlias
 
 from asn1crypto import cms, core, crl, x509
+from cryptography.exceptions import InvalidSignature, UnsupportedAlgorithm
 
 FILE_SUFFIXES = (".pem", ".crt", ".cer", ".der", ".p7b", ".p7c", ".crl")
 ALLOW_SHA1 = "allow-sha1-"  # begins the name of a file whose certificates may be signed with SHA-1
@@ -30,8 +31,12 @@ class TrustFolder:
 
 
 def read_trust_folder(folder: Path | None) -> TrustFolder:
-    """A file that cannot be read whole contributes nothing, and is named in `bad_files`."""
+    """A file that cannot be read whole contributes nothing, and is named in `bad_files`.
+
+    So is a file with a damaged copy of another certificate, but only that copy is left out.
+    """
     found = TrustFolder()
+    read: list[tuple[str, x509.Certificate]] = []
     for file in sorted(folder.glob("[!.]*")) if folder else ():
         if file.suffix.lower() not in FILE_SUFFIXES:
             continue
@@ -41,11 +46,46 @@ def read_trust_folder(folder: Path | None) -> TrustFolder:
             found.bad_files.append(file.name)
             continue
         certificates = [one for one in items if isinstance(one, x509.Certificate)]
-        found.certificates += certificates
+        read += [(file.name, one) for one in certificates]
         found.lists += [one for one in items if isinstance(one, crl.CertificateList)]
         if file.name.lower().startswith(ALLOW_SHA1):
             found.sha1_allowed |= {one.sha256 for one in certificates}
+    every = [one for _, one in read]
+    for name, one in read:
+        if not _is_damaged_copy(one, every):
+            found.certificates.append(one)
+        elif name not in found.bad_files:
+            found.bad_files.append(name)
     return found
+
+
+def _is_damaged_copy(one: x509.Certificate, every: list[x509.Certificate]) -> bool:
+    """Path building keeps only the first certificate of an issuer and serial number."""
+
+    def is_authentic(certificate: x509.Certificate) -> bool:
+        return any(is_signed_by(certificate, issuer) for issuer in every)
+
+    same = [each for each in every if each.issuer_serial == one.issuer_serial]
+    return any(each.sha256 != one.sha256 and is_authentic(each) for each in same) and (
+        not is_authentic(one)
+    )
+
+
+def is_signed_by(item: TrustItem, authority: x509.Certificate) -> bool:
+    """The name does not suffice: an authority keeps it when it changes its key."""
+    # Slow to import, and the health check reads the folder.
+    from pyhanko_certvalidator.sig_validate import DefaultSignatureValidator
+
+    if item.issuer != authority.subject:
+        return False
+    signed, how = item[0].dump(), item["signature_algorithm"]
+    try:
+        DefaultSignatureValidator().validate_signature(
+            item.signature, signed, authority.public_key, how
+        )
+    except (InvalidSignature, UnsupportedAlgorithm, NotImplementedError, *PARSE_ERRORS):
+        return False
+    return True
 
 
 def parse_lists(data: bytes) -> list[crl.CertificateList]:

@@ -5,15 +5,11 @@ from dataclasses import dataclass
 from datetime import datetime
 from pathlib import Path
 
-from asn1crypto import x509
-from cryptography.exceptions import InvalidSignature, UnsupportedAlgorithm
-from pyhanko_certvalidator.sig_validate import DefaultSignatureValidator
-
 from server.documents.signatures.messages import SignatureExpectations, SignatureFault
 from server.documents.signatures.revocation_fetch import NO_CACHE
 from server.documents.signatures.timestamps import TimestampClient, stamp_chain
 from server.documents.signatures.trust import TrustStore, is_sha1_authority, name_of
-from server.documents.signatures.trust_files import PARSE_ERRORS, TrustItem, read_trust_folder
+from server.documents.signatures.trust_files import is_signed_by, read_trust_folder
 
 TRIAL_STAMPS = 6  # to meet each of the servers behind one address
 
@@ -40,12 +36,12 @@ def inspect_trust_folder(path: Path, now: datetime) -> TrustReport:
     for one in {one.sha256: one for one in folder.certificates}.values():
         if not (one.ca or one.self_issued) or one.not_valid_after < now:
             continue
-        lists = [each for each in folder.lists if _is_signed_by(each, one)]
+        lists = [each for each in folder.lists if is_signed_by(each, one)]
         ends = (each["tbs_cert_list"]["next_update"].native for each in lists)
         authorities.append(
             AuthorityReport(
                 name=name_of(one.subject),
-                has_root=any(_is_signed_by(one, each) for each in folder.certificates),
+                has_root=any(is_signed_by(one, each) for each in folder.certificates),
                 has_list=bool(lists),
                 list_ends=max(filter(None, ends), default=None),
                 sha1=is_sha1_authority(one) and not one.self_issued,
@@ -72,17 +68,3 @@ async def try_timestamps(
             if fault.code == "stamp_away":
                 break
     return sorted(roots), sorted(faults)
-
-
-def _is_signed_by(item: TrustItem, authority: x509.Certificate) -> bool:
-    """The name does not suffice: an authority keeps it when it changes its key."""
-    if item.issuer != authority.subject:
-        return False
-    signed, how = item[0].dump(), item["signature_algorithm"]
-    try:
-        DefaultSignatureValidator().validate_signature(
-            item.signature, signed, authority.public_key, how
-        )
-    except (InvalidSignature, UnsupportedAlgorithm, NotImplementedError, *PARSE_ERRORS):
-        return False
-    return True

@@ -13,6 +13,7 @@ from server.documents.issuing.signing import as_http_refusal
 from server.documents.signatures.messages import INCONCLUSIVE_CODES
 from server.documents.signatures.signing import add_archive_timestamp, add_signature
 from server.documents.signatures.trust import TrustStore
+from server.documents.signatures.trust_files import read_trust_folder
 from server.documents.signatures.validation import validate_signatures
 from tests.server.documents.issuing.authorities import CHAIR, ISSUERS, NOW, SCRIBE, refusal
 from tests.server.documents.issuing.test_signatures import another_page
@@ -133,3 +134,14 @@ async def test_a_bad_file_stops_only_what_depends_on_it(desk, authorities, own, 
     assert fault.code == "no_list"
     assert "CA Thử" in fault.sentence
     assert "ca.crl, folder.cer" in fault.sentence
+
+
+async def test_a_damaged_copy_of_an_authority_does_not_hide_the_intact_one(
+    desk, authorities, tmp_path
+):
+    expected = replace(desk[1], trust_dir=authorities.trusted(tmp_path))
+    intact = (tmp_path / "ca.cer").read_bytes()
+    (tmp_path / "ca (1).cer").write_bytes(intact[:-1] + bytes([intact[-1] ^ 1]))
+    (tmp_path / "ca (2).cer").write_bytes(intact)
+    assert (await TrustStore(expected).chain(authorities.cert("scribe"), NOW)).independent
+    assert read_trust_folder(tmp_path).bad_files == ["ca (1).cer"]
