@@ -26,6 +26,7 @@ class ProbeState:
     clocks: tuple[datetime, float] | None = None  # wall and monotonic clock, read together
     jumped: tuple[datetime, float] | None = None
     certificates: tuple[datetime, list[int], list[Any]] | None = None  # at which file times
+    trust_files: tuple[dict[str, int], tuple[str, ...]] = ({}, ())  # change times; the bad ones
 
     def record_recorder_status(self, recorder: str, problem: str, now: datetime) -> None:
         """Records that a recorder is polling, and the disk status that it reports."""

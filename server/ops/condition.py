@@ -56,6 +56,7 @@ class HealthStatus:
     upload_waits: datetime | None = None  # since when the recording store refuses uploads
     certificate_ends: datetime | None = None  # of the first that ends
     certificate_faults: Mapping[str, str] = field(default_factory=dict)  # sentences by alarm
+    bad_trust_files: tuple[str, ...] = ()  # names in the trust folder
     backups: BackupStatus | None = None  # None: a trial installation has no backups
     damaged: int = 0  # sessions with stored data that was found damaged
     waiting_since: datetime | None = None  # the oldest undelivered message
@@ -136,6 +137,8 @@ def _non_urgent_alarms(seen: HealthStatus, now: datetime) -> list[Alarm]:
     ends = seen.certificate_ends
     if ends and now < ends <= now + CERTIFICATE_SOON:
         found.append(Alarm("certificate_soon", params={"ends": ends}))
+    if seen.bad_trust_files:
+        found.append(Alarm("trust_file_bad", params={"names": ", ".join(seen.bad_trust_files)}))
     if seen.waiting_since and now - seen.waiting_since > WAITS_LONG:
         found.append(Alarm("report_waiting", params={"since": seen.waiting_since}))
     if seen.unsendable:

@@ -53,11 +53,12 @@ async def check_health(services: CoreServices, probes: ProbeState, now: datetime
     probes.detect_clock_step(
         services.clock(), time.monotonic()
     )  # `now` may have waited on a busy machine
-    database, media, storage, certificates = await asyncio.gather(
+    database, media, storage, certificates, bad_trust_files = await asyncio.gather(
         _database(services),
         _media(config, probes, now),
         _storage(services, probes, now),
         _certificates(config, probes, now),
+        _bad_trust_files(config.signing.trust_dir, probes),
     )
     stored = _StoredHealth()
     if database != "away":
@@ -83,6 +84,7 @@ async def check_health(services: CoreServices, probes: ProbeState, now: datetime
             (one.expires_at for one in certificates if one.expires_at), default=None
         ),
         certificate_faults=dict(fault for one in certificates for fault in one.faults(now)),
+        bad_trust_files=bad_trust_files,
         backups=None if config.demo else stored.backups,
         damaged=stored.damaged,
         waiting_since=stored.waiting_since,
@@ -255,6 +257,26 @@ async def _certificates(
     found = await asyncio.to_thread(lambda: [inspect_certificate(one) for one in all_met])
     probes.certificates = now, times, found
     return found
+
+
+async def _bad_trust_files(folder: Path, probes: ProbeState) -> tuple[str, ...]:
+    """The folder is read again only when a file or its permissions have changed."""
+    times = await asyncio.to_thread(_change_times, folder)
+    if times != probes.trust_files[0]:
+        # Imported late: most installations have no trust folder.
+        from server.documents.signatures.trust_files import read_trust_folder
+
+        found = await asyncio.to_thread(read_trust_folder, folder)
+        probes.trust_files = times, tuple(found.bad_files)
+    return probes.trust_files[1]
+
+
+def _change_times(folder: Path) -> dict[str, int]:
+    times = dict.fromkeys((file.name for file in folder.glob("[!.]*")), 0)
+    for name in times:
+        with suppress(OSError):  # a broken link
+            times[name] = (folder / name).stat().st_ctime_ns
+    return times
 
 
 def _modified_ns(file: Path) -> int:

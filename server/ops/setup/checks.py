@@ -38,7 +38,7 @@ from signaling.config import SOCKET_BUFFER
 
 CAMERAS = 25  # of the session that the operating manual and DISK_LOW reckon with
 # Alarms of the running server about what `check_machine` has already checked.
-MACHINE_ALARMS = ("disk_full", "disk_low", "certificate_")
+MACHINE_ALARMS = ("disk_full", "disk_low", "certificate_", "trust_file_bad")
 
 
 def check_machine(config: Config) -> Iterator[CheckResult]:

@@ -39,6 +39,19 @@ async def test_alive_and_ready(site: Site) -> None:
     }
 
 
+async def test_a_bad_file_in_the_trust_folder_is_an_alarm_until_it_is_gone(site: Site) -> None:
+    async def is_raised() -> bool:
+        return "trust_file_bad" in (await site.browser().ok("GET", "/readyz"))["warnings"]
+
+    assert not await is_raised()
+    file = site.config.signing.trust_dir / "ca.crl"
+    file.parent.mkdir(exist_ok=True)
+    file.write_text("<html>404</html>")
+    assert await is_raised()
+    file.unlink()
+    assert not await is_raised()
+
+
 async def test_recorder_and_worker_are_seen_while_they_work(site: Site) -> None:
     browser, write = site.browser(), site.services.database.write
     await write(heartbeats.beat, "worker", "w1", site.clock())
