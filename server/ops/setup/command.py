@@ -180,7 +180,7 @@ def check(environ: Mapping[str, str], file: Path | None) -> int:
         well = print_findings(checks.check_settings_file(file, environ))
         print_findings(checks.check_overrides(file, environ))
     well = print_findings(run_offline_checks(config)) and well
-    well = print_findings(peers.check_peers(read_stored_status(config).peers)) and well
+    well = print_findings(peers.check_peers(config, read_stored_status(config))) and well
     readiness = fetch_readiness(config.app_url, ANSWERS)
     if readiness is None:
         print_findings(_explain_no_answer(config, environ, file))

@@ -1,36 +1,67 @@
-"""Checks that this machine reaches each paired installation and accepts its certificate."""
+"""Checks that this machine reaches each paired installation, and that it accepts our key."""
 
 import asyncio
 from collections.abc import Sequence
+from contextlib import AsyncExitStack, suppress
+from datetime import UTC, datetime
 
 import httpx
 
 from server.base.connection_failures import CERTIFICATE_FAILURES
+from server.base.keys import Keyring, KeysUnusable, new_id
+from server.base.texts import say
+from server.config import Config
 from server.federation.peers.enrolment import explain_unavailable
-from server.federation.protocol.client import PeerUnavailable, peer_http_client, probe
+from server.federation.protocol.client import (
+    PeerAddress,
+    PeerClient,
+    PeerRefused,
+    PeerUnavailable,
+    peer_http_client,
+    probe,
+)
 from server.ops.setup.finding import CheckResult, fault, good, note
+from server.ops.setup.stored_state import StoredStatus
 from server.ops.setup.timeouts import run_async_with_timeout
 from server.store.federation.rows import PeerRow
 
 AT_ONCE = 20
 ANSWERS = 15.0  # seconds for one peer
+EXPLAINED = ("peer_removed", "peer_receiver", "peer_signature", "peer_time")
 
 
-def check_peers(peers: Sequence[PeerRow]) -> list[CheckResult]:
-    paired = [peer for peer in peers if peer.removed_at is None]
-    return run_async_with_timeout(ANSWERS * (len(paired) + 1), _check_all(paired)) if paired else []
+def check_peers(config: Config, stored: StoredStatus) -> list[CheckResult]:
+    paired = [peer for peer in stored.peers if peer.removed_at is None]
+    if not paired:
+        return []
+    keys = None
+    # A restored copy must not speak as the original, and a check must create no keys.
+    with suppress(KeysUnusable, OSError):
+        if not stored.copy_of and (config.keys_dir / "installation.id").exists():
+            keys = Keyring.open(config.keys_dir)
+    return run_async_with_timeout(ANSWERS * (len(paired) + 1), _check_all(paired, keys))
 
 
-async def _check_all(peers: Sequence[PeerRow]) -> list[CheckResult]:
+async def _check_all(peers: Sequence[PeerRow], keys: Keyring | None) -> list[CheckResult]:
     turns = asyncio.Semaphore(AT_ONCE)
-    async with peer_http_client() as http:
-        return await asyncio.gather(*(_check(http, peer, turns) for peer in peers))
+    async with AsyncExitStack() as stack:
+        http = await stack.enter_async_context(peer_http_client())
+        signing = None
+        if keys:
+            signing = await stack.enter_async_context(PeerClient(keys, lambda: datetime.now(UTC)))
+        return await asyncio.gather(*(_check(http, signing, peer, turns) for peer in peers))
 
 
-async def _check(http: httpx.AsyncClient, peer: PeerRow, turns: asyncio.Semaphore) -> CheckResult:
+async def _check(
+    http: httpx.AsyncClient, signing: PeerClient | None, peer: PeerRow, turns: asyncio.Semaphore
+) -> CheckResult:
     try:
         async with turns, asyncio.timeout(ANSWERS):
             await probe(http, peer.url)
+            if peer.confirmed_at is None:
+                return note("peer_unconfirmed", name=peer.name)
+            if signing and (why := await _refusal(signing, peer)):
+                return fault("peer_away", name=peer.name, why=why)
     except TimeoutError:
         failure = PeerUnavailable("timeout", cause="silent")
     except PeerUnavailable as error:
@@ -41,3 +72,18 @@ async def _check(http: httpx.AsyncClient, peer: PeerRow, turns: asyncio.Semaphor
     urgent = peer.kind == "committee" or failure.cause in CERTIFICATE_FAILURES
     why = explain_unavailable(failure, peer.url).message
     return (fault if urgent else note)("peer_away", name=peer.name, why=why)
+
+
+async def _refusal(signing: PeerClient, peer: PeerRow) -> str:
+    """Why the peer refuses our signed requests, if it does. Raises PeerUnavailable.
+
+    It asks for a report that does not exist: every release has that route, and 404 means that
+    the signature was accepted.
+    """
+    try:
+        await signing.fetch(PeerAddress(peer.id, peer.url), f"/api/peer/reports/{new_id()}")
+    except PeerRefused as refusal:
+        if refusal.status == httpx.codes.UNAUTHORIZED:
+            known = refusal.code in EXPLAINED
+            return say(f"refused.{refusal.code}" if known else "check.peer_unknown")
+    return ""

@@ -106,6 +106,7 @@ def test_check_tries_each_peer(admin: Administrator, tmp_path: Path) -> None:
             ):
                 row = {"id": kind, "name": name, "kind": kind, "url": address, "spki": kind}
                 row |= {"key_id": kind, "enrolled_at": datetime.now(UTC)}
+                row["confirmed_at"] = row["enrolled_at"]
                 database.write_blocking(peers.put_peer, row)
         said = admin.types("check")[1]
         assert "✗ Xã: Máy này không nhận ra nơi cấp chứng thư" in said
