@@ -9,9 +9,10 @@ import html
 import json
 import re
 import ssl
-from collections.abc import Callable, Mapping
+from collections.abc import Callable, Iterable, Iterator, Mapping
 from typing import Any
-from urllib.parse import parse_qsl, quote, urlencode, urlsplit
+from urllib.parse import parse_qsl, quote, quote_plus, unquote, urlencode, urlsplit
+from xml.parsers import expat
 
 from server.accounts.messages.failures import NotSent, Unconfirmed
 from server.base.connection_failures import certificate_error
@@ -20,6 +21,7 @@ from server.base.settings.messages import PLACEHOLDER, Gateway, is_json, is_xml
 SECONDS = 30.0  # for one message
 CONNECT_SHARE = 0.3  # of that time, for TCP and again for TLS
 MAX_RESPONSE_BYTES = 64 * 1024  # of the gateway's answer
+MIN_SECRET = 6  # characters; hiding shorter values would hide the gateway's status codes
 SOAP_11 = "http://schemas.xmlsoap.org/soap/envelope/"
 SOAP_12 = "http://www.w3.org/2003/05/soap-envelope"
 _COMPUTED_HEADERS = ("content-length", "transfer-encoding")  # a manual shows its example's
@@ -92,8 +94,8 @@ def _fill_xml_template(template: str, values: Mapping[str, str]) -> str:
     )
 
 
-async def send(gateway: Gateway, number: str, text: str) -> None:
-    """Returns once the gateway has taken it. Raises NotSent, or its subclass Unconfirmed."""
+async def send(gateway: Gateway, number: str, text: str) -> str:
+    """The reply of a gateway that has taken it. Raises NotSent, or its subclass Unconfirmed."""
     import httpx  # slow to import, and most processes send nothing
 
     url, headers, body = request(gateway, number, text)
@@ -128,22 +130,77 @@ async def send(gateway: Gateway, number: str, text: str) -> None:
         raise NotSent("sms_away", at=at) from None
     except (TimeoutError, httpx.HTTPError):
         raise Unconfirmed("sms_slow", at=at) from None
-    check_reply(gateway.accepted, response.status_code, answer.decode("utf-8", "replace"))
+    reply = answer.decode("utf-8", "replace")
+    return check_reply(gateway.accepted, response.status_code, reply, _fixed_values(gateway))
 
 
-def check_reply(accepted: str, status: int, text: str) -> None:
-    """Raises NotSent for a refusal, and Unconfirmed for a reply that is not clearly either."""
-    said = " ".join([str(status), *_SOAP_WRAPPING.sub("", text).split()])[:200]
+def check_reply(accepted: str, status: int, text: str, secrets: Iterable[str] = ()) -> str:
+    """The reply as people may read it, without `secrets`.
+
+    Raises NotSent for a refusal, and Unconfirmed for a reply that is not clearly either.
+    """
+    said = " ".join([str(status), *_SOAP_WRAPPING.sub("", _hide(text, secrets)).split()])[:200]
     if _SOAP_FAULT.search(text):
         raise NotSent("sms_refused", personal=True, said=said)
     success = 200 <= status < 300
     if success and _success_pattern(accepted).search(text):
-        return
+        return said
     # A gateway, or the proxy before it, can fail after the message has gone out.
     if success or (status >= 500 and status not in (501, 503)):
         raise Unconfirmed("sms_unclear", said=said)
     personal = 400 <= status < 500 and status not in (401, 407, 408, 429)
     raise NotSent("sms_refused", personal=personal, said=said)
+
+
+def _fixed_values(gateway: Gateway) -> Iterator[str]:
+    """What every request contains. Any of it may be a password, and a reply may repeat it."""
+    url = urlsplit(gateway.url)
+    yield unquote(url.password or "")
+    yield from map(unquote, url.path.split("/"))
+    yield from (value for _, value in parse_qsl(url.query))
+    yield from (value.rpartition(" ")[2] for value in gateway.headers.values())
+    if is_json(gateway.body):
+        yield from _json_values(json.loads(gateway.body))
+    elif is_xml(gateway.body):
+        yield from _xml_values(gateway.body)
+    else:
+        yield from (value for _, value in parse_qsl(gateway.body))
+
+
+def _json_values(value: Any) -> Iterator[str]:
+    if isinstance(value, dict | list):
+        for one in value.values() if isinstance(value, dict) else value:
+            yield from _json_values(one)
+    else:
+        yield str(value)
+
+
+def _xml_values(body: str) -> list[str]:
+    found: list[str] = []
+    parser = expat.ParserCreate()  # like the settings, it does not insist on declared prefixes
+    parser.buffer_text = True
+    parser.CharacterDataHandler = lambda text: found.append(text.strip())
+    parser.StartElementHandler = lambda _, attributes: found.extend(
+        value for name, value in attributes.items() if not name.startswith("xmlns")
+    )
+    parser.Parse(body, True)
+    return found
+
+
+def _hide(text: str, secrets: Iterable[str]) -> str:
+    """Also where they are escaped for a URL, XML or JSON."""
+    spellings = {
+        spelling
+        for one in secrets
+        if len(one) >= MIN_SECRET
+        for spelling in (
+            *(one, quote(one, safe=""), quote_plus(one)),
+            *(html.escape(one), json.dumps(one)[1:-1]),
+        )
+    }
+    for spelling in sorted(spellings, key=len, reverse=True):
+        text = text.replace(spelling, "***")
+    return text
 
 
 def _success_pattern(accepted: str) -> re.Pattern[str]:

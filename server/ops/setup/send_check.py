@@ -21,7 +21,7 @@ from server.config import Config
 from server.ops.condition import Alarm
 from server.ops.monitoring.alert_receivers import AlertReceiver, WebhookRefused, receivers
 from server.ops.monitoring.alerting import AlertNotification
-from server.ops.setup.finding import FAULT, GOOD, CheckResult, fault
+from server.ops.setup.finding import FAULT, GOOD, NOTE, CheckResult, fault
 from server.ops.setup.messages import send_failure
 from server.ops.setup.timeouts import run_async_with_timeout, run_with_timeout
 
@@ -52,30 +52,33 @@ def _parse_destination(text: str) -> tuple[str, str]:
 
 def _message(config: Config, way: str, to: str) -> CheckResult:
     try:
-        (_letter if way == "email" else _short)(config, to)
+        return (_letter if way == "email" else _short)(config, to)
     except NotSent as error:
         return _failed(to, send_failure(error).text)
     except TimeoutError:
         return _failed(to, say("trial.slow", seconds=round(SENDS)))
-    return CheckResult(GOOD, say(f"trial.{way}_sent", to=to))
 
 
-def _letter(config: Config, to: str) -> None:
+def _letter(config: Config, to: str) -> CheckResult:
     if config.mail is None:
         raise NotSent("email_unset")
     params = {"name": config.name, "url": config.public_url}
     words = say("trial.subject", **params), say("trial.letter", **params)
     for error in run_with_timeout(SENDS, partial(mail.send, config.mail, [to], *words)).values():
         raise error
+    return CheckResult(GOOD, say("trial.email_sent", to=to))
 
 
-def _short(config: Config, to: str) -> None:
+def _short(config: Config, to: str) -> CheckResult:
     """With a link, as a summons has: some gateways refuse those."""
     if config.sms is None:
         raise NotSent("sms_unset")
-    run_async_with_timeout(
+    said = run_async_with_timeout(
         SENDS, sms.send(config.sms, to, say("trial.short", url=config.public_url))
     )
+    if not config.sms.accepted:
+        return CheckResult(NOTE, say("trial.sms_answered", to=to, said=said))
+    return CheckResult(GOOD, say("trial.sms_sent", to=to))
 
 
 def _alarms(config: Config) -> Iterator[CheckResult]:

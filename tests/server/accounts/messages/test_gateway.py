@@ -141,3 +141,22 @@ def test_a_reply_is_a_success_a_refusal_or_unclear(
     except NotSent as error:
         found = type(error)
     assert found is outcome
+
+
+@pytest.mark.parametrize(
+    "body",
+    [
+        "<a:send><key>bi&amp;mat-1</key><to>{number}</to><text>{text}</text></a:send>",
+        '<send key="bi&amp;mat-1" to="{number}">{text}</send>',
+        "key=bi%26mat-1&to={number}&text={text}",
+    ],
+)
+async def test_a_reply_that_repeats_the_request_does_not_reveal_its_password(
+    body: str, monkeypatch: pytest.MonkeyPatch
+) -> None:
+    async def echo(_transport: object, asked: httpx.Request) -> httpx.Response:
+        return httpx.Response(400, content=asked.content)
+
+    monkeypatch.setattr(httpx.AsyncHTTPTransport, "handle_async_request", echo)
+    with pytest.raises(NotSent, match=r"key\W+\*\*\*.*Cuoc.hop"):
+        await send(Gateway.parse("http://127.0.0.1", "", body, ""), "0912000001", "Cuoc hop")

@@ -109,6 +109,19 @@ def test_a_number_gets_one_message_by_the_settings_of_the_docs(
     assert (status, '{"code": 99}' in said, "CHIBO_SMS_ACCEPTED" in said) == (1, True, True)
 
 
+def test_a_gateways_reply_is_shown_without_its_passwords(
+    admin: Administrator, other: Other
+) -> None:
+    body = 'CHIBO_SMS_BODY={"auth": {"key": "mat&khau 1"}, "to": "{number}", "message": "{text}"}'
+    headers = 'CHIBO_SMS_HEADERS={"Authorization": "Bearer the-bai"}'
+    admin.sets_up(f"CHIBO_SMS_URL={other.url}?token=a%2Fbcdef", body, headers)
+    other.answer = b"101 wrong: mat&amp;khau 1, the-bai, ?token=a%2Fbcdef"
+    for other.status, mark in ((200, "!"), (401, "✗")):
+        said = admin.types("check", "--send", "0912345678")[1]
+        assert said.startswith(mark)
+        assert f"({other.status} 101 wrong: ***, ***, ?token=***)" in said
+
+
 def test_every_receiver_gets_an_alarm_that_says_it_is_a_test(
     admin: Administrator, office: PostOffice, other: Other
 ) -> None:
