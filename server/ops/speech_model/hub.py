@@ -15,6 +15,7 @@ from urllib.parse import quote
 import httpx
 from pydantic import BaseModel, Field, TypeAdapter, ValidationError
 
+from server.base.connection_failures import connection_failure
 from server.base.texts import say
 
 ENDPOINT = "https://huggingface.co"
@@ -114,6 +115,8 @@ class Hub:
                     raise FetchFailed(self._interrupted(f"HTTP {answer.status_code}"))
                 yield answer
         except (httpx.HTTPError, httpx.InvalidURL) as error:
+            if connection_failure(error) == "unknown_issuer":
+                raise FetchFailed(say("model.unknown_issuer", url=self._endpoint)) from None
             raise FetchFailed(self._interrupted(str(error) or type(error).__name__)) from None
 
     def _interrupted(self, reason: str) -> str:

@@ -21,3 +21,13 @@ async def test_a_store_is_copied_and_nothing_is_overwritten(tmp_path: Path) -> N
     with pytest.raises(CopyFailed, match="report/a"):
         await copy_blobs(config, url)
     assert [await new.get("report/a"), await new.get("report/b")] == [b"sealed", b"later"]
+
+
+async def test_a_store_that_fails_is_named(tmp_path: Path) -> None:
+    config = Config.load({"CHIBO_DATA": str(tmp_path)}, at_work=False)
+    url = (tmp_path / "old").as_uri()
+    await open_blobs(url).put("report/a", b"sealed")
+    (tmp_path / "blobs").mkdir()
+    (tmp_path / "blobs/report").write_text("a file where the folder belongs")
+    with pytest.raises(CopyFailed, match=f"Không dùng được kho {config.blob_url}"):
+        await copy_blobs(config, url)

@@ -23,6 +23,8 @@ from server.ops.setup import speech
 from server.ops.speech_model import fetch
 from server.ops.speech_model.hub import FetchFailed, Hub
 from server.recordings.recogniser.transducer import read_vocabulary, trial_error
+from tests.authority import Authority
+from tests.https_server import https_server
 
 ENCODER = "encoder-epoch-3.int8.onnx"
 FIRST, SECOND = "a" * 40, "b" * 40
@@ -162,6 +164,14 @@ def test_what_cannot_be_used_is_refused_with_its_cause(
         assert main(["model", "fetch", name]) == 1
         assert cause in capsys.readouterr().err
     assert not config().words.recognises
+
+
+def test_an_unknown_certificate_authority_is_named_as_the_cause(tmp_path: Path) -> None:
+    with (
+        https_server(*Authority(tmp_path).issue("localhost")) as url,
+        pytest.raises(FetchFailed, match="SSL_CERT_FILE"),
+    ):
+        Hub("a/b", {"HF_ENDPOINT": url}).describe()
 
 
 def test_the_vocabulary_for_names_is_read_from_bpe_model(tmp_path: Path) -> None:
