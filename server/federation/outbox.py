@@ -267,7 +267,7 @@ class Outbox:
                 log.error("delivery_crashed", **about, exc_info=error)
                 reason, fault = say("outbox.error.unexpected"), True
         retry_at = await write(self._record_failure, kind, entry, reason, again, fault)
-        log.warning("delivery_failed", **about, again_at=retry_at)
+        log.warning("delivery_failed", **about, again_at=retry_at.isoformat())
         return retry_at
 
     def _extend_backoff(self, conn: Connection, peer_id: str, restart: bool) -> datetime:
