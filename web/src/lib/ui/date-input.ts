@@ -1,13 +1,33 @@
 /** Parses and formats dates between Vietnamese notation and `2026-12-03T19:30`. */
 import { OFFSET } from '../i18n/format';
+import { foldText } from '../i18n/search';
 
 const KEPT = /^(\d{4})-(\d\d)-(\d\d)(?:T(\d\d):(\d\d))?$/;
 const DAY = /(\d{1,2})\s*[/.-]\s*(\d{1,2})\s*[/.-]\s*(\d{4})/;
-const HOUR = /^\D*?(\d{1,2})\s*(?:[:.]\s*(\d\d)|(?:h|g|giờ)\s*(\d\d)?)\D*$/i;
+const HOUR = /^\D*?(\d{1,2})\s*(?:[:.]\s*(\d\d)|(?:gio|h|g)\s*(\d\d)?)\D*$/;
+/** Each part of the day, with its first and last hour. SA and CH are Windows' AM and PM. */
+const DAY_PARTS: [RegExp, number, number][] = [
+  [/(\b|\d)(sang|sa|am)\b/, 0, 11],
+  [/(\b|\d)trua\b/, 10, 14],
+  [/(\b|\d)(chieu|ch|pm)\b/, 12, 23],
+  [/(\b|\d)(toi|dem)\b/, 17, 23],
+];
 /** What a numeric keyboard without signs can write: 03122026, and 1930 after it. */
 const DIGITS = /^(\d\d)(\d\d)(\d{4})\s*(?:(\d\d)(\d\d))?$/;
 
 const two = (n: number) => String(n).padStart(2, '0');
+
+/** `19:30` for "7 giờ rưỡi tối"; '' for no time, or one that contradicts its part of the day. */
+function parseTime(typed: string): string {
+  const text = foldText(typed);
+  const [, written, colon, word] = HOUR.exec(text) ?? [];
+  const minute = colon ?? word ?? (text.includes('ruoi') ? '30' : '00');
+  if (written === undefined || +written > 23 || +minute > 59 || text.includes('kem')) return '';
+  const part = DAY_PARTS.find(([name]) => name.test(text));
+  const meant = part && +written <= 12 ? [+written % 12, (+written % 12) + 12] : [+written];
+  const hour = meant.find((one) => !part || (part[1] <= one && one <= part[2]));
+  return hour === undefined ? '' : `${two(hour)}:${minute}`;
+}
 
 /** What was meant, or '' when it is no day (with `hour`: no day and hour) that there is. */
 export function parseDate(typed: string, hour: boolean): string {
@@ -29,9 +49,8 @@ export function parseDate(typed: string, hour: boolean): string {
       : ''
     : text.replace(found![0], ' ').trim();
   if (!hour) return rest ? '' : day;
-  const [, h, colon, word] = HOUR.exec(rest) ?? [];
-  if (h === undefined || +h > 23 || +(colon ?? word ?? 0) > 59) return '';
-  return `${day}T${two(+h)}:${colon ?? word ?? '00'}`;
+  const time = parseTime(rest);
+  return time && `${day}T${time}`;
 }
 
 export function formatDate(value: string): string {
