@@ -1,5 +1,6 @@
 """What people press by mistake, lose by going back, or cannot reach on the smallest phones."""
 
+import asyncio
 import json
 import re
 from collections.abc import AsyncIterator, Iterator
@@ -189,3 +190,54 @@ async def test_the_page_of_the_meeting_room_is_named_by_its_address(page: Page, 
     await page.goto("/phien/cho-khai-mac/chu-tri")
     address = page.get_by_role("link", name=f"{url.removeprefix('http://')}/phong-hop")
     await expect(address).to_have_attribute("href", "/phong-hop")
+
+
+@pytest.mark.parametrize("path", ["dang-vien-hop/phong", "thao-luan/chu-tri"])
+async def test_the_chat_shows_the_newest_message_and_keeps_what_is_typed(
+    page: Page, path: str
+) -> None:
+    sockets: list[Any] = []
+
+    def meet(socket: Any) -> None:
+        socket.connect_to_server()
+        sockets.append(socket)
+
+    def receive(count: int) -> None:
+        said = {"person": view["me"], "at": view["starts_at"]}
+        chat = [said | {"text": f"Tin số {n + 1}."} for n in range(count)]
+        shown = view | {"chat_allowed": True, "chat": chat, "may": [*view["may"], "say"]}
+        sockets[-1].send(json.dumps({"kind": "snapshot", "view": shown, "headers": []}))
+
+    sent: asyncio.Queue[Route] = asyncio.Queue()
+    await page.route_web_socket(re.compile("/live"), meet)
+    await page.route("**/commands/say", sent.put)
+    in_room = path.endswith("phong")
+    if not in_room:
+        await page.set_viewport_size({"width": 1280, "height": 800})
+    await page.goto(f"/phien/{path}")
+    await settled(page)
+    view = await (await page.request.get(f"/api/sessions/{path.split('/')[0]}/view")).json()
+    receive(25)
+    opener = page.get_by_role("button", name=re.compile("^Nhắn tin"))
+    field = page.get_by_label("Viết cho cả")
+    if in_room:
+        await opener.click()
+    await field.click()
+    await expect(page.get_by_text("Tin số 25.")).to_be_in_viewport()
+    receive(40)
+    await expect(page.get_by_text("Tin số 40.")).to_be_in_viewport()
+
+    await page.keyboard.insert_text("a" * 1003)
+    await expect(field).to_have_value("a" * 1003)
+    await expect(page.get_by_text("Dài quá 3 ký tự")).to_be_visible()
+
+    await field.fill("Tin đầu")
+    await field.press("Enter")
+    slow = await sent.get()
+    await page.keyboard.type("Tin sau")
+    await slow.fulfill(json={"seq": 1, "hash": "0" * 64})
+    await expect(page.get_by_text("Tin đầu")).to_have_count(0)
+    if in_room:
+        await page.keyboard.press("Escape")
+        await opener.click()
+    await expect(field).to_have_value("Tin sau")

@@ -13,6 +13,7 @@
     autocomplete?: FullAutoFill;
     autocapitalize?: HTMLInputAttributes['autocapitalize'];
     inputmode?: HTMLInputAttributes['inputmode'];
+    /** A longer text is kept and marked: the browser's own limit cuts a pasted text silently. */
     maxlength?: number;
     min?: string | number;
     max?: string | number;
@@ -30,13 +31,13 @@
     label,
     value = $bindable(''),
     hint = '',
-    error = '',
+    error: given = '',
     type = 'text',
     rows = 0,
     autocomplete,
     autocapitalize,
     inputmode,
-    maxlength,
+    maxlength = Infinity,
     min,
     max,
     placeholder,
@@ -47,6 +48,9 @@
   const t = texts(ui);
   const id = $props.id();
   let shown = $state(false);
+  const error = $derived(
+    value?.length > maxlength ? t('tooLong', { n: value.length - maxlength }) : given,
+  );
   const described = $derived(
     [hint && `${id}-hint`, error && `${id}-error`].filter(Boolean).join(' '),
   );
@@ -63,7 +67,6 @@
         bind:value
         aria-invalid={error ? 'true' : undefined}
         aria-describedby={described || undefined}
-        {maxlength}
         {required}
         {placeholder}></textarea>
     {:else}
@@ -76,7 +79,6 @@
         {autocomplete}
         {autocapitalize}
         {inputmode}
-        {maxlength}
         {min}
         {max}
         {placeholder}

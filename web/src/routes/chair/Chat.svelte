@@ -2,23 +2,20 @@
 <script lang="ts">
   import { clock } from '$lib/i18n/format';
   import Button from '$lib/ui/Button.svelte';
+  import { chatDraft } from '$lib/session/chat-draft.svelte';
+  import { followNewest } from '$lib/ui/follow-newest';
   import Field from '$lib/ui/Field.svelte';
   import { t } from '$texts/vi/chair';
   import type { ConsoleController } from './controller.svelte';
   import Panel from './panels/Panel.svelte';
 
   let { controller }: { controller: ConsoleController } = $props();
-  let text = $state('');
-
-  async function say() {
-    const words = text.trim();
-    if (words && (await controller.send('say', { text: words }))) text = '';
-  }
+  const draft = $derived(chatDraft(controller));
 </script>
 
 <Panel title={t('chat.title')}>
   {#if controller.view.chat.length}
-    <ul aria-live="polite">
+    <ul aria-live="polite" {@attach followNewest}>
       {#each controller.view.chat.slice(-30) as message, i (i)}
         <li>
           <b>{controller.name(message.person)}</b> <span class="meta">{clock(message.at)}</span><br
@@ -33,10 +30,10 @@
     <form
       onsubmit={(event) => {
         event.preventDefault();
-        void say();
+        void draft.send((text) => controller.send('say', { text }));
       }}
     >
-      <Field label={t('chat.write')} bind:value={text} maxlength={1000} />
+      <Field label={t('chat.write')} bind:value={draft.text} maxlength={1000} />
       <Button small type="submit">{t('chat.send')}</Button>
     </form>
   {/if}

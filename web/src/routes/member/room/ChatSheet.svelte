@@ -4,6 +4,8 @@
   import Clock from '@lucide/svelte/icons/clock';
   import { Action } from '$lib/action.svelte';
   import Button from '$lib/ui/Button.svelte';
+  import { chatDraft } from '$lib/session/chat-draft.svelte';
+  import { followNewest } from '$lib/ui/follow-newest';
   import Field from '$lib/ui/Field.svelte';
   import Sheet from '$lib/ui/Sheet.svelte';
   import type { SessionView } from '$lib/api/types';
@@ -22,23 +24,20 @@
   let { live, view, above, onclose }: Props = $props();
   const t = texts(roomStage);
   const s = texts(roomSheets);
-  let text = $state('');
+  const draft = $derived(chatDraft(live));
   const action = new Action({ concurrent: true });
   const waiting = $derived(live.outbox.pending.filter((item) => item.name === 'say'));
 
   async function send(event: SubmitEvent) {
     event.preventDefault();
-    const words = text.trim();
-    if (!words) return;
-    text = '';
-    if (!(await action.run(() => live.give('say', { text: words })))) text = words;
+    await draft.send((text) => action.run(() => live.give('say', { text })));
   }
 </script>
 
 <Sheet label={t('chat')} title {above} {onclose}>
   {#if !view.chat.length && !waiting.length}<p class="second">{s('chatEmpty')}</p>{/if}
   <div role="log" aria-label={t('chat')}>
-    <ol>
+    <ol {@attach followNewest}>
       {#each view.chat as message, at (at)}
         <li class={{ mine: message.person === view.me }}>
           <p class="meta"><b>{live.name(message.person)}</b> {clock(message.at)}</p>
@@ -55,7 +54,7 @@
   </div>
   {#snippet foot()}
     <form onsubmit={send}>
-      <Field label={s('chatWrite')} bind:value={text} maxlength={1000} error={action.error} />
+      <Field label={s('chatWrite')} bind:value={draft.text} maxlength={1000} error={action.error} />
       <Button type="submit" wide>{s('chatSend')}</Button>
     </form>
   {/snippet}
