@@ -18,6 +18,12 @@ _QUOTE = re.compile(rf"\s*[{_QUOTES}]\s*")
 _HIDDEN = re.compile(r"[\u00ad\u200b-\u200f\u202a-\u202e\u2060-\u2069\ufeff]")
 _VIETNAMESE_PHONE = re.compile(r"0[1-9]\d{8}|02\d{9}")  # eleven digits have only fixed lines
 _FOREIGN_PHONE = re.compile(r"\+[1-9]\d{7,14}")  # E.164
+# A country's calling code and the zero that is dialled only inside that country. In the countries
+# of the lookahead a leading zero belongs to the number.
+_CALLING_CODE = re.compile(
+    r"(\+(?!39|37[89]|22[59]|24[12])"
+    r"(?>[17]|2[07]|3[0-46]|4[013-9]|5[1-8]|6[0-6]|8[1246]|9[0-58]|\d{3}))0?(\d+)"
+)
 
 
 def normalized(form: Literal["NFC", "NFD", "NFKC"], text: str) -> str:
@@ -82,7 +88,22 @@ def normalise_phone(text: str) -> str | None:
     if _VIETNAMESE_PHONE.fullmatch(phone):
         return phone
     phone = re.sub(r"^00", "+", phone)
+    if parts := _CALLING_CODE.fullmatch(phone):
+        phone = parts[1] + parts[2]
     return phone if _FOREIGN_PHONE.fullmatch(phone) else None
+
+
+def stored_phone_forms(phone: str) -> list[str]:
+    """The number, and a foreign one also with the trunk zero that releases before 0.3.0 kept."""
+    parts = _CALLING_CODE.fullmatch(phone)
+    return [phone, f"{parts[1]}0{parts[2]}"] if parts else [phone]
+
+
+def pasted_mail_address(text: str) -> str:
+    """The address in `Name <address>` or `mailto:address`, without invisible characters."""
+    text = _HIDDEN.sub("", text).strip()
+    named = re.fullmatch(r"[^<>@]*<([^<>]*)>", text)
+    return (named[1] if named else text).removeprefix("mailto:")
 
 
 def is_generated_number(phone: str) -> bool:

@@ -52,6 +52,8 @@ test('times, sizes, names and numbers read as people write them', () => {
   expect(bytes(1_300_000)).toBe('1,2 MB');
   expect(initials('Lò Văn Chung')).toBe('LC');
   expect(givenName('Lường Thị Sen')).toBe('Sen');
+  expect(phone('+819012345678')).toBe('+819012345678');
+  expect(phone('+4915123456')).toBe('+4915123456');
   expect(phone('0900000172')).toBe('0900\u00a0000\u00a0172');
   expect(groups('5a7a78cca4a0f420')).toBe('5a7a 78cc a4a0 f420');
 });

@@ -36,7 +36,14 @@ _TONE_PLACES = {
 
 
 def normalise_password(password: str) -> str:
-    """The same for every keyboard on which this password can be typed."""
+    """The same for every keyboard on which this password can be typed.
+
+    Spaces around it do not count: a phone's keyboard adds one after a suggested word.
+    """
+    return _keyboard_neutral(password).strip()
+
+
+def _keyboard_neutral(password: str) -> str:
     typed = "".join(" " if unicodedata.category(c) == "Zs" else c for c in password)
     composed = normalized("NFC", typed)
     for old, new in _TONE_PLACES.items():
@@ -45,8 +52,9 @@ def normalise_password(password: str) -> str:
 
 
 def _forms(password: str) -> list[str]:
-    """As it is hashed, then as keyboards sent it to hashes that were made of what came: composed,
-    with the tones apart (Windows' own Vietnamese keyboard), and with every mark apart."""
+    """As it is hashed, then as keyboards sent it to hashes that were made of what came: with the
+    spaces around it, composed, with the tones apart (Windows' own Vietnamese keyboard), and with
+    every mark apart."""
     composed = normalized("NFC", password)
     toneless = [
         normalized("NFC", "".join(mark for mark in normalized("NFD", char) if mark not in _TONES))
@@ -55,6 +63,7 @@ def _forms(password: str) -> list[str]:
     ]
     forms = [
         normalise_password(password),
+        _keyboard_neutral(password),
         composed,
         "".join(toneless),
         normalized("NFD", password),

@@ -11,7 +11,13 @@ from server.accounts.identity.models import Role
 from server.accounts.messages.queue import resend_to_new_address
 from server.accounts.people.models import MemberBody
 from server.base.errors import BadInput, Conflict, NotFound
-from server.base.names import is_generated_number, normalise_name, normalise_phone, same_name
+from server.base.names import (
+    is_generated_number,
+    normalise_name,
+    normalise_phone,
+    pasted_mail_address,
+    same_name,
+)
 from server.base.revisions import require_revision, revision_of
 from server.base.settings.messages import mail_address
 from server.base.shortening import shorten
@@ -88,9 +94,10 @@ def change_member(conn: Connection, actor: Actor, member_id: str, body: MemberBo
         raise Conflict("leader_must_be_official", name=before.name)
     if "phone" in changed:
         other = store.member_by_phone(conn, before.cell_id, values["phone"])
-        if other is not None:
+        if other is not None and other.id != member_id:
             raise Conflict("phone_in_cell", name=other.name)
-        if store.account_by_phone(conn, values["phone"]) is not None:
+        owner = store.account_by_phone(conn, values["phone"])
+        if owner is not None and owner.id != before.account_id:
             raise Conflict("phone_of_another", phone=values["phone"])
     account_id, returns = before.account_id, before.left_at is not None and not leaves
     if account_id and ("phone" in changed or "name" in changed):
@@ -214,7 +221,7 @@ def _validated_values(actor: Actor, body: MemberBody, present: str) -> dict[str,
     if body.email is None:
         del values["email"]
     elif body.email.strip():
-        values["email"] = mail_address(body.email)
+        values["email"] = mail_address(pasted_mail_address(body.email))
         if values["email"] is None:
             raise BadInput("bad_email", email=shorten(body.email.strip(), 80))
     if body.left_at is None:

@@ -7,6 +7,7 @@ from typing import Any
 
 from sqlalchemy import Connection, case, delete, exists, func, insert, select, update
 
+from server.base.names import stored_phone_forms
 from server.store.accounts.rows import (
     AccountRow,
     AuthorisationRow,
@@ -103,7 +104,8 @@ def member_by_id(conn: Connection, member_id: str) -> MemberWithFactor | None:
 
 
 def member_by_phone(conn: Connection, cell_id: str, phone: str) -> MemberWithFactor | None:
-    query = _members().where(member.c.cell_id == cell_id, member.c.phone == phone)
+    same = member.c.phone.in_(stored_phone_forms(phone))
+    query = _members().where(member.c.cell_id == cell_id, same).order_by(member.c.phone != phone)
     return fetch_first(conn, MemberWithFactor, query)
 
 
@@ -159,7 +161,8 @@ def members_of_account(conn: Connection, account_id: str) -> Sequence[MemberRow]
 
 
 def account_by_phone(conn: Connection, phone: str) -> AccountRow | None:
-    return fetch_first(conn, AccountRow, select(account).where(account.c.phone == phone))
+    query = select(account).where(account.c.phone.in_(stored_phone_forms(phone)))
+    return fetch_first(conn, AccountRow, query.order_by(account.c.phone != phone))
 
 
 def create_account(conn: Connection, account_id: str, phone: str, name: str, now: datetime) -> None:

@@ -14,7 +14,13 @@ from server.accounts.people.lists.standing import MemberKindResolver
 from server.accounts.people.lists.table import MAX_COLUMNS, Row, Table, find_table
 from server.accounts.people.lists.titles import field_of
 from server.accounts.people.models import CsvLine, MemberBody, MemberKind
-from server.base.names import fold_for_matching, normalise_name, normalized, same_name
+from server.base.names import (
+    fold_for_matching,
+    normalise_name,
+    normalized,
+    pasted_mail_address,
+    same_name,
+)
 from server.base.settings.messages import mail_address
 from server.base.shortening import shorten
 from server.base.texts import say
@@ -251,7 +257,7 @@ class _Reader:
         values = {
             "name": name,
             "phone": phone,
-            "email": mail_address(cells.get("email", "")),
+            "email": mail_address(pasted_mail_address(cells.get("email", ""))),
             "kind": kind,
             "exempt": word("bad_flag", "exempt", c.FLAGS),
             "suspended": word("bad_flag", "suspended", c.FLAGS),
@@ -306,7 +312,7 @@ class _Reader:
         if table.passed:
             columns = ", ".join(f"“{shorten(title, 40)}”" for title in table.passed[:30])
             notes.append(say("csv.columns_passed", columns=columns))
-        emails = [row.cells.get("email", "") for row in table.rows]
+        emails = [pasted_mail_address(row.cells.get("email", "")) for row in table.rows]
         if wrong := [
             shorten(one, 40) for one in emails if "@" in one and mail_address(one) is None
         ]:

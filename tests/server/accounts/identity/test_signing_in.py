@@ -1,5 +1,6 @@
 import asyncio
 import unicodedata
+from collections.abc import Callable
 
 import pyotp
 import pytest
@@ -231,3 +232,25 @@ def everything(conn: object) -> str:
 
     tables = metadata.sorted_tables
     return "\n".join(repr(conn.execute(table.select()).all()) for table in tables)  # type: ignore[attr-defined]
+
+
+@pytest.mark.parametrize(
+    ("stored", "typed"),
+    [
+        (passwords.hash_blocking, (PASSWORD, f" {PASSWORD}", f"{PASSWORD}\u00a0")),
+        (passwords._hasher.hash, (f"{PASSWORD} ",)),  # as earlier releases stored it
+    ],
+)
+async def test_a_space_around_a_password_does_not_lock_its_owner_out(
+    stored: Callable[[str], str], typed: tuple[str, ...]
+) -> None:
+    hashed = stored(f"{PASSWORD} ")
+    for password in typed:
+        assert await passwords.verify_password(hashed, password)
+    assert not await passwords.verify_password(hashed, PASSWORD.replace(" ", ""))
+
+
+async def test_a_foreign_number_stored_with_its_trunk_zero_signs_in(village: Village) -> None:
+    await village.person("+8109012345678", "Lò Thị Đào")
+    for typed in ("+81 090 1234 5678", "+81 90 1234 5678"):
+        await password_given(village, typed)

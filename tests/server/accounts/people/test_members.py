@@ -5,7 +5,7 @@ from typing import Any
 import pytest
 
 from server.base.errors import BadInput, Conflict, NotFound
-from server.store.accounts import accounts
+from server.store.accounts import accounts, people
 from server.store.caller import Principal
 from tests.server.conftest import NOW, Desk
 
@@ -225,3 +225,29 @@ async def test_cells_have_names_of_their_own_and_members_see_only_theirs(
     assert [c.id for c in (await desk("GET", "/api/cells")).cells] == [other.id]
     desk.principal = Principal("account")
     assert (await desk("GET", "/api/cells")).cells == []
+
+
+async def test_a_foreign_number_stored_with_its_trunk_zero_is_the_same_number(
+    desk: Desk, cell_id: str, member: Body
+) -> None:
+    await desk.administer()
+    made = await add(desk, cell_id, member(1))
+    write, earlier = desk.services.database.write, "+8109012345678"
+    await write(people.change_member, made.id, {"phone": earlier})
+    await write(people.change_account, made.account_id, earlier, made.name)
+    with pytest.raises(Conflict):
+        await add(desk, cell_id, member(1, phone="+81 90 1234 5678"))
+    corrected = await change(desk, made.id, member(1, phone="+81 90 1234 5678"))
+    assert corrected.phone == "+819012345678"
+
+
+@pytest.mark.parametrize(
+    "pasted",
+    ["Lò Thị Ba <ba@example.org>", "\u202aba@example.org\u202c", "mailto:ba@example.org"],
+)
+async def test_an_address_is_taken_as_mail_programs_copy_it(
+    desk: Desk, cell_id: str, member: Body, pasted: str
+) -> None:
+    assert (await add(desk, cell_id, member(1, email=pasted))).email == "ba@example.org"
+    with pytest.raises(BadInput):
+        await add(desk, cell_id, member(2, email=f"{pasted}, Bé <be@example.org>"))

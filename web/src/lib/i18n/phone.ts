@@ -2,7 +2,8 @@
 
 /** `0900000172` → `0900 000 172`, never broken across lines */
 export const phone = (digits: string) =>
-  digits.replace(/\D/g, '').replace(/^(\d{4})(\d{3})(\d{3,4})$/, '$1\u00a0$2\u00a0$3') || digits;
+  digits.replace(/[^\d+]/g, '').replace(/^(\d{4})(\d{3})(\d{3,4})$/, '$1\u00a0$2\u00a0$3') ||
+  digits;
 
 /** Whether what was typed is part of that number: `+84 912…` is `0912…`. */
 export function matchesPhone(number: string, typed: string): boolean {
