@@ -75,7 +75,11 @@
         bind:value={again}
         error={wrong.again || action.error}
       />
-      <Button kind="primary" type="submit" wide busy={action.busy}>{e('linkSave')}</Button>
+      {#if action.code === 'link_unknown'}
+        <Button kind="primary" wide href="/dang-nhap">{t('enter')}</Button>
+      {:else}
+        <Button kind="primary" type="submit" wide busy={action.busy}>{e('linkSave')}</Button>
+      {/if}
     </form>
   {/if}
 </EntryPage>
