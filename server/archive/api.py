@@ -16,12 +16,14 @@ from server.archive.transfer_package import build_filing_package
 from server.archive.verifier_page import verifier_page
 from server.base.errors import BadInput, Conflict
 from server.base.model import Model
+from server.base.names import title_order
 from server.base.texts import say
 from server.base.threads import in_thread_pool
 from server.base.times import VIETNAM, date_vi
 from server.base.user_text import one_line
 from server.federation.committee.dossiers import access_dossier
 from server.http.call import Call
+from server.http.download_names import session_file_stem
 from server.http.files import ZipResponse
 from server.oversight.desk.sheets import SHEET_FORMATS, Value, as_xlsx
 from server.oversight.exports.downloads import record_download, wants_recording
@@ -91,14 +93,15 @@ async def download_dossier(call: Call) -> Response:
     row = await _received_dossier(call)
     with_recording = await record_download(call)
     held = await load_dossier_source(call.services, call.path["session_id"], row, call.now)
-    return ZipResponse(await write_dossier(held, with_recording), f"ho-so-{held.session}")
+    name = await session_file_stem(call, "dossier")
+    return ZipResponse(await write_dossier(held, with_recording), name)
 
 
 async def download_filing_package(call: Call) -> Response:
     session_id = call.path["session_id"]
     data = await build_filing_package(call.services, session_id, call.now)
     await audit_log.log_access(call, "exported")
-    return _download(data, f"van-ban-{session_id}.zip", "application/zip")
+    return _download(data, f"{await session_file_stem(call, 'documents')}.zip", "application/zip")
 
 
 async def show_archive_status(call: Call) -> Archived:
@@ -158,6 +161,7 @@ async def download_transfer_list(call: Call) -> Response:
                 conn, call.principal.account_id or "", today
             ).covers_session
             stored = [s for s in stored if s.peer_id and sees((s.peer_id, s.cell_id), s.session_id)]
+        stored = sorted(stored, key=lambda one: title_order(one.cell_name))
         rules, gone = _rules(conn, call.now), store.transferred(conn)
         return [
             [n, *_transfer_list_row(s, rules, gone.get(s.session_id))]

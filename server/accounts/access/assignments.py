@@ -21,6 +21,7 @@ from server.accounts.access.models import (
 from server.base.access_scope import Cell, state_of_grant
 from server.base.errors import BadInput, Conflict, NotFound
 from server.base.model import Done
+from server.base.names import name_order, title_order
 from server.base.revisions import require_revision, revision_of
 from server.http.authorise import is_administrator
 from server.http.call import Call
@@ -46,10 +47,12 @@ def _followers(conn: Connection) -> Followers:
             revision=_followers_revision(assigned.get(cell, {})),
             officers=[
                 OfficerListed(account_id=one, name=who, officer=one in now)
-                for one, who in sorted(assigned.get(cell, {}).items(), key=lambda pair: pair[1])
+                for one, who in sorted(
+                    assigned.get(cell, {}).items(), key=lambda pair: name_order(pair[1])
+                )
             ],
         )
-        for cell, name in sorted(store.cells(conn).items(), key=lambda pair: pair[1])
+        for cell, name in sorted(store.cells(conn).items(), key=lambda pair: title_order(pair[1]))
     ]
     return Followers(
         cells=cells, officers=[OfficerListed(account_id=one, name=who) for one, who in now.items()]

@@ -5,7 +5,6 @@ from contextlib import suppress
 from starlette.responses import Response
 
 from server.base.errors import Conflict, NotFound, Unavailable
-from server.base.names import fold_for_matching
 from server.base.texts import in_wording
 from server.base.threads import in_thread_pool
 from server.documents.issuing.kinds import SessionHistory
@@ -14,6 +13,7 @@ from server.documents.issuing.session_documents import DocumentVersion
 from server.documents.render.html import render_html
 from server.documents.reports.addendum import addendum_document, correction_facts
 from server.documents.reports.report import report_document
+from server.http.download_names import file_stem
 from server.session.minutes.minutes import minutes_document
 from server.store.blobs import BlobMissing
 from server.store.core import CoreServices
@@ -68,8 +68,7 @@ def _sealed_as_docx(course: SessionHistory, record: Record, page: bytes) -> byte
 
 def issued_file_response(title: str, form: str, data: bytes) -> Response:
     """Under a name that people find again in their downloads: bien-ban-05-ban-1.pdf."""
-    name = "-".join(fold_for_matching(title).encode("ascii", "ignore").decode().split())
-    shown = f'inline; filename="{name}.{form}"'
+    shown = f'inline; filename="{file_stem(title)}.{form}"'
     return Response(
         data, 200, {"Content-Disposition": shown, "Cache-Control": "no-store"}, TYPES[form]
     )

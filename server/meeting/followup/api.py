@@ -9,6 +9,7 @@ from datetime import datetime, timedelta
 
 from server.accounts.access import audit_log
 from server.base.access_scope import Cell
+from server.base.names import title_order
 from server.base.texts import say
 from server.documents.issuing.open_signatures import open_signatures
 from server.http.call import Call
@@ -74,7 +75,8 @@ async def list_calendars(call: Call) -> m.Calendars:
     await audit_log.log_cross_session_access(
         call, "tabled", say("course.calendar")
     )  # it names absentees
-    cells.sort(key=lambda one: (-sum(duty.urgency == "missed" for duty in one.duties), one.name))
+    cells.sort(key=lambda one: title_order(one.name))
+    cells.sort(key=lambda one: -sum(duty.urgency == "missed" for duty in one.duties))
     return m.Calendars(cells=cells)
 
 

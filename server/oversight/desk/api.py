@@ -18,6 +18,7 @@ from server.base.threads import in_thread_pool
 from server.base.times import VIETNAM
 from server.federation.committee import dossiers
 from server.http.call import Call
+from server.http.download_names import file_stem
 from server.oversight.desk import sheets
 from server.oversight.desk.anomalies import BASELINE_PERIOD, AnomalyThresholds, find_anomalies
 from server.oversight.desk.figures import Kept
@@ -56,7 +57,8 @@ async def show_session(call: Call) -> History:
 
 
 async def export_cell(call: Call) -> Response:
-    return await _sheet(call, await show_cell(call), "chi-bo")
+    history = await show_cell(call)
+    return await _sheet(call, history, file_stem(history.name))
 
 
 async def export_period(call: Call) -> Response:

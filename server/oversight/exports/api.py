@@ -6,6 +6,7 @@ from server.accounts.access import audit_log
 from server.base.errors import NotFound
 from server.documents.reports.bundle import FORMS, KINDS
 from server.http.call import Call
+from server.http.download_names import report_file_name, session_file_stem
 from server.http.files import ZipResponse, file_response
 from server.oversight.exports.cell import write_export
 from server.oversight.exports.downloads import record_download
@@ -27,7 +28,7 @@ async def read_report(call: Call) -> Response:
     except BlobMissing:
         raise NotFound("report_not_ready") from None
     await audit_log.log_access_once(call, "read", about=f"{kind}.{form}")
-    return file_response(f"{kind}.{form}", data)
+    return file_response(await report_file_name(call, f"{kind}.{form}"), data)
 
 
 async def export_session(call: Call) -> Response:
@@ -37,6 +38,7 @@ async def export_session(call: Call) -> Response:
     """
     session_id = call.path["session_id"]
     with_recording = await record_download(call)
+    name = await session_file_stem(call, "export")
     return ZipResponse(
-        await write_export(call.services, session_id, call.now, with_recording), session_id
+        await write_export(call.services, session_id, call.now, with_recording), name
     )

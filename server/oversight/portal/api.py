@@ -19,6 +19,7 @@ from server.federation.protocol.models import (
     WantedFiles,
 )
 from server.http.call import Call
+from server.http.download_names import report_file_name, session_file_stem
 from server.http.files import ZipResponse, file_response
 from server.oversight.exports.committee import export
 from server.oversight.exports.downloads import record_download
@@ -54,7 +55,7 @@ async def read_document(call: Call) -> Response:
     if data is None:
         raise NotFound
     await audit_log.log_access_once(call, "read", about=call.path["name"])
-    return file_response(call.path["name"], data)
+    return file_response(await report_file_name(call, call.path["name"]), data)
 
 
 async def read_version(call: Call) -> Response:
@@ -64,7 +65,7 @@ async def read_version(call: Call) -> Response:
     if data is None:
         raise NotFound
     await audit_log.log_access_once(call, "read", about=call.path["name"])
-    return file_response(call.path["name"], data)
+    return file_response(await report_file_name(call, call.path["name"]), data)
 
 
 async def review(call: Call[ReviewBody]) -> Dossier:
@@ -131,8 +132,8 @@ async def export_dossier(call: Call) -> Response:
     """
     row = await dossiers.access_dossier(call)
     with_recording = await record_download(call)
-    file = await export(call.services, row, with_recording)
-    return ZipResponse(file, row.session_id)
+    name = await session_file_stem(call, "export")
+    return ZipResponse(await export(call.services, row, with_recording), name)
 
 
 async def list_requested_recordings(call: Call) -> RecordingsWanted:

@@ -10,6 +10,7 @@ from dataclasses import dataclass
 from datetime import datetime, timedelta
 from typing import Any
 
+from server.base.names import title_order
 from server.base.times import VIETNAM
 from server.federation.protocol.models import CellBoard, CellTile, DossierListed
 from server.session.log.stages import ENDED, GATHERING, RUNNING, Stage
@@ -121,11 +122,11 @@ def month_start(now: datetime) -> datetime:
     return now.astimezone(VIETNAM).replace(day=1, hour=0, minute=0, second=0, microsecond=0)
 
 
-def _rank(tile: CellTile, now: datetime) -> tuple[int, float, str]:
+def _rank(tile: CellTile, now: datetime) -> tuple[int, float, tuple[object, ...]]:
     """By urgency; then the later it is, or the sooner it is due, or the newer it is."""
     starts = tile.starts_at.timestamp() if tile.starts_at else 0.0
     within = starts if tile.state in ("late", "due", "in_session") else -starts
-    return ORDER.index(tile.state), within, tile.name
+    return ORDER.index(tile.state), within, title_order(tile.name)
 
 
 def _review_order(tile: CellTile) -> tuple[int, float]:

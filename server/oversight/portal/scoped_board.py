@@ -3,6 +3,7 @@
 from collections.abc import Collection, Mapping
 
 from server.base.access_scope import AccessScope, Cell
+from server.base.names import name_order
 from server.federation.protocol.models import CellBoard, CellTile
 from server.oversight.portal.board import EMPTY_TILE
 
@@ -39,7 +40,7 @@ def _filter_tile(tile: CellTile, sight: AccessScope, hidden: Collection[str]) ->
     values = {
         "dossiers": dossiers,
         "followed": False,
-        "followers": tuple(sorted(sight.assigned[cell].values())),
+        "followers": tuple(sorted(sight.assigned[cell].values(), key=name_order)),
     }
     if tile.session_id is not None and tile.session_id not in hidden:
         return tile.model_copy(update=values)

@@ -13,6 +13,7 @@ from server.base.errors import NotFound
 from server.base.model import Model
 from server.federation.committee.dossiers import access_dossier
 from server.http.call import Call
+from server.http.download_names import session_file_stem
 from server.http.ranges import range_response
 from server.recordings.films.sources import film_file_name, load_footage
 from server.recordings.keys import session_keys
@@ -72,7 +73,7 @@ async def read_film(call: Call) -> Response:
     row = await _done(call)
     session_id, kind = row.session_id, row.kind
     await audit_log.log_access_once(call, "film", about=_film(row).sha256, **await _purpose(call))
-    named = {"Content-Disposition": f'inline; filename="{session_id}.{FILE_EXTENSIONS[kind]}"'}
+    named = {"Content-Disposition": f'inline; filename="{await _download_name(call, row)}"'}
     pieces = partial(derived.read, call.services, session_id, film_file_name(kind))
     try:
         return await range_response(call.request, pieces, f"{kind}/mp4", named)
@@ -85,9 +86,13 @@ async def read_film(call: Call) -> Response:
 
 async def read_provenance(call: Call) -> Response:
     row = await _done(call)
-    name = f"{row.session_id}.{FILE_EXTENSIONS[row.kind]}.json"
+    name = f"{await _download_name(call, row)}.json"
     named = {"Content-Disposition": f'attachment; filename="{name}"'}
     return Response(row.parentage, headers=named, media_type="application/json")
+
+
+async def _download_name(call: Call, row: FilmRow) -> str:
+    return f"{await session_file_stem(call, 'film')}.{FILE_EXTENSIONS[row.kind]}"
 
 
 async def _purpose(call: Call) -> dict[str, str]:

@@ -6,6 +6,7 @@ from datetime import date, datetime
 from sqlalchemy import ColumnElement, Connection, Table, and_, delete, func, insert, select, update
 
 from server.base.access_scope import AccessScope, Cell
+from server.base.names import name_order
 from server.store.accounts.rows import NamedGrant, ReadingGrantRow
 from server.store.rows import Values, fetch_all, fetch_first
 from server.store.tables.assignments import cell_officer, reading_grant, stated_purpose
@@ -21,7 +22,8 @@ def officers(conn: Connection) -> dict[str, str]:
         .join(role, role.c.account_id == account.c.id)
         .where(role.c.role == "officer", role.c.ended_at.is_(None), account.c.disabled.is_(False))
     )
-    return {row.id: row.name for row in conn.execute(query.order_by(account.c.name))}
+    rows = sorted(conn.execute(query), key=lambda row: name_order(row.name))
+    return {row.id: row.name for row in rows}
 
 
 def assigned(conn: Connection) -> dict[Cell, dict[str, str]]:
