@@ -51,6 +51,8 @@
   const amended = $derived(session.amended ?? []);
   const toAmend = $derived((session.to_amend ?? []).join('; '));
 
+  export const askToAmend = () => (asking = 'amend');
+
   async function amend(reason: string) {
     onchange(await post(`/api/sessions/${session.id}/amend`, { reason }));
     asking = null;
@@ -115,9 +117,6 @@
     {/if}
     {#if ahead}
       <div class="acts">
-        {#if toAmend && !session.amend_obstacle}
-          <Button small kind="primary" onclick={() => (asking = 'amend')}>{t('amend.act')}</Button>
-        {/if}
         {#if session.stage === 'convened'}
           <Button small onclick={askMove}>
             {#snippet icon()}<CalendarClock size={20} />{/snippet}

@@ -38,6 +38,7 @@
   let asking = $state(false);
   let deleting = $state(false);
   let dirty = $state(false);
+  let changes = $state<Changes>();
 
   // Messages go out and answers come in while the secretary looks at whom to phone.
   const summoned = $derived(session?.stage === 'convened' || session?.stage === 'waiting');
@@ -142,7 +143,7 @@
           </section>
         {/if}
         {#if session.stage !== 'draft'}
-          <Changes {session} onchange={(answer) => (detail.value = answer)} />
+          <Changes bind:this={changes} {session} onchange={(answer) => (detail.value = answer)} />
         {/if}
         <Earlier tasks={session.tasks} answers={session.answers} />
         <Documents {session} onchange={detail.reload} />
@@ -168,6 +169,22 @@
           {#snippet icon()}<Send size={22} />{/snippet}
           {t('draft.convene')}
         </Button>
+      {/snippet}
+    </NextStepBar>
+  {:else if session.to_amend?.length}
+    <NextStepBar
+      title={t('amend.pending')}
+      detail={session.amend_obstacle ||
+        t('amend.changes', { changes: session.to_amend.join('; ') })}
+      refused={!!session.amend_obstacle}
+    >
+      {#snippet step()}
+        <Button
+          kind="primary"
+          blocked={session?.amend_obstacle}
+          quietReason
+          onclick={() => changes?.askToAmend()}>{t('amend.act')}</Button
+        >
       {/snippet}
     </NextStepBar>
   {:else if !session.cancelled}

@@ -12,6 +12,7 @@
   import { texts } from '$lib/i18n';
   import { isGeneratedNumber } from '$lib/i18n/phone';
   import { self } from '$lib/me.svelte';
+  import { go } from '$lib/router.svelte';
   import Button from '$lib/ui/Button.svelte';
   import Dialog from '$lib/ui/Dialog.svelte';
   import CharacterNotice from '$lib/ui/CharacterNotice.svelte';
@@ -25,7 +26,7 @@
   import DateField from '$lib/ui/DateField.svelte';
   import { convene } from '$texts/vi/convene';
   import StepUp from '../member/StepUp.svelte';
-  import { dayInWords } from './agenda';
+  import { dayInWords, localTime } from './agenda';
   import CardDialog from './CardDialog.svelte';
   import InvitationLink from './InvitationLink.svelte';
   import MemberEffects from './MemberEffects.svelte';
@@ -64,32 +65,41 @@
   let effects = $state<MemberEffects>();
   let deleting = $state(false);
 
-  const keep = () =>
-    edit.save(async (sent, read) => {
+  const leavesLater = $derived(form.left_at > localTime(new Date()));
+
+  /** Saves and amends the summonses, unless a warning must be read first. */
+  async function saved(): Promise<boolean> {
+    if (!(await effects?.accepted())) return false;
+    await edit.save(async (sent, read) => {
       const body = memberBody(sent);
       if (!read) return void (await post(`/api/cells/${cell}/members`, body));
-      const saved = await put(`/api/members/${read.id}`, { ...body, revision: read.revision });
-      number = saved.phone;
-      return saved;
+      const stored = await put(`/api/members/${read.id}`, { ...body, revision: read.revision });
+      number = stored.phone;
+      return stored;
     });
+    await effects?.amend();
+    return true;
+  }
+
   const save = () =>
     action.run(async () => {
-      if (!(await effects?.accepted())) return;
-      await keep();
-      await effects?.amend();
-      onsaved();
+      if (!(await saved())) return;
+      if (!form.left_at || first?.id !== self.me?.member_id) return onsaved();
+      // The cell's pages are closed to somebody who has left it.
+      await self.load();
+      go('/', { replace: true });
     });
 
   /** Card, invitation and reset are for the member as written here. */
   const issue = () =>
     action.run(async () => {
-      if (dirty) await keep();
+      if (dirty && !(await saved())) return;
       card = await post(`/api/members/${member?.id}/card`);
     });
 
   const invite = () =>
     action.run(async () => {
-      if (dirty) await keep();
+      if (dirty && !(await saved())) return;
       invitation = await post(`/api/members/${member?.id}/invitation`);
     });
 
@@ -99,7 +109,7 @@
         action.error = t('member.reset.missing');
         return;
       }
-      if (dirty) await keep();
+      if (dirty && !(await saved())) return;
       await post(`/api/members/${member?.id}/reset`, { reason: reason.trim() });
       resetting = false;
       announcement = t('member.reset.sent');
@@ -173,6 +183,7 @@
         label={t('member.left_at')}
         hint={form.left_at ? dayInWords(form.left_at) : t('member.left_at.hint')}
         bind:value={form.left_at}
+        error={leavesLater ? t('member.left_at.later') : ''}
       />
       {#if form.left_at}
         <Select

@@ -29,8 +29,16 @@
   let requests = 0;
 
   const leads = $derived(self.has('secretary', cell) || self.has('deputy', cell));
+  /** A leader who records their own departure cannot amend afterwards. */
+  const stepsDown = $derived.by(() => {
+    if (memberId !== self.me?.member_id) return false;
+    const { member, roles } = change;
+    const keepsOffice = roles?.some((role) => role === 'secretary' || role === 'deputy') ?? true;
+    return !keepsOffice || !!(member?.left_at || member?.suspended || member?.detained);
+  });
+  const mayAmend = $derived(leads && !stepsDown);
   const sessions = $derived(effects?.sessions ?? []);
-  const amendable = $derived(leads ? sessions.filter((one) => !one.obstacle) : []);
+  const amendable = $derived(mayAmend ? sessions.filter((one) => !one.obstacle) : []);
   const body = $derived(change.member);
   const maySign = $derived(
     body?.left_reason === 'transferred' && !body.suspended && !body.detained,
@@ -69,6 +77,7 @@
   export async function amend() {
     const why = { reason: reason.trim() };
     await Promise.allSettled(amendable.map((one) => post(`/api/sessions/${one.id}/amend`, why)));
+    effects = null;
   }
 </script>
 
@@ -78,7 +87,7 @@
     <Banner urgent={!!one.obstacle} title={t('effects.session', when)}>
       {t('amend.changes', { changes: one.changes.join('; ') })}
       {#if one.obstacle}{t('effects.obstacle', { why: one.obstacle })}
-      {:else if !leads}{t('effects.leaders')}{/if}
+      {:else if !mayAmend}{t('effects.leaders')}{/if}
     </Banner>
   {/each}
   {#if effects?.signatures?.length}
