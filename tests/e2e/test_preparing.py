@@ -277,6 +277,7 @@ async def everything_an_administrator_sees(van: Screen) -> None:
     row = van.page.get_by_role("listitem").filter(has_text="Vi Thị Duyên")
     await row.get_by_role("button").click()
     await van.page.get_by_label("Phó bí thư").check()
+    await van.sees(re.compile("đồng chí Vi Thị Duyên là Phó Bí thư"))  # in the convened session
     await van.look("34-roles")
     await van.press("Lưu")
     await expect(row).to_contain_text("Phó bí thư")
