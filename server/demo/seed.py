@@ -98,6 +98,14 @@ async def seed_over_http(cell: Config, committee: Config) -> None:
             log.error("enrolment_failed", why=str(error))
     finally:
         await administrator.close()
+    try:
+        await _convene(cell, cell_id)
+    except ServerRefused as error:
+        # Whoever tries the demo may have changed its people so that this is not possible.
+        log.error("demo_session_not_convened", why=str(error))
+
+
+async def _convene(cell: Config, cell_id: str) -> None:
     secretary = await signed_in(cell, _person("chung"))
     try:
         await _authorise(secretary, cell_id)

@@ -5,6 +5,7 @@ import socket
 from collections.abc import AsyncIterator
 from datetime import date
 from pathlib import Path
+from unittest.mock import AsyncMock
 
 import httpx
 import pytest
@@ -12,7 +13,7 @@ import pytest
 from server.app import create_app
 from server.config import Config
 from server.demo import members, seed
-from server.demo.headless import Account
+from server.demo.headless import Account, ServerRefused
 from server.demo.lan import prepare_lan
 from server.demo.people import PEOPLE, other_installation_url
 from server.demo.run import check_settings, make_plans, wipe
@@ -172,6 +173,19 @@ async def test_the_demo_starts_while_somebody_signs_in_as_its_administrator(
     monkeypatch.setattr(seed, "next_code", overtaken)
     account = await seed.signed_in(visits.config, ADMINISTRATOR)
     assert account.me["name"] == faster.me["name"] == ADMINISTRATOR.name
+
+
+async def test_the_demo_starts_after_its_secretary_has_left(
+    tmp_path: Path, monkeypatch: pytest.MonkeyPatch
+) -> None:
+    config = make_plans(tmp_path, PORTS, None)[0].config
+    refused = AsyncMock(side_effect=ServerRefused(404, "not_found", ""))
+    for step in ("signed_in", "_cell_with_members", "_enrol"):
+        monkeypatch.setattr(seed, step, AsyncMock())
+    monkeypatch.setattr(seed, "_give_accounts", lambda *_: None)
+    monkeypatch.setattr(seed, "_authorise", refused)
+    await seed.seed_over_http(config, config)
+    refused.assert_awaited_once()
 
 
 async def test_synthetic_members_stay_signed_in_while_they_wait(
