@@ -241,3 +241,40 @@ async def test_the_chat_shows_the_newest_message_and_keeps_what_is_typed(
         await page.keyboard.press("Escape")
         await opener.click()
     await expect(field).to_have_value("Tin sau")
+
+
+async def test_a_members_change_is_never_saved_past_its_warning(page: Page) -> None:
+    sent: list[str] = []
+    member = (await (await page.request.get("/api/cells/c1/members")).json())["members"][0]
+    session = {"id": "s1", "title": "Họp tháng", "starts_at": "2026-12-03T12:30:00Z"}
+    effects = {"sessions": [session | {"changes": ["một thay đổi"], "obstacle": ""}]}
+
+    async def written(route: Route) -> None:
+        sent.append(route.request.url.rsplit("/", 1)[1])
+        await route.fulfill(json=member | (route.request.post_data_json or {}))
+
+    await page.route("**/members/effects", lambda route: route.fulfill(json=effects))
+    await page.route(re.compile("/api/(members/tv1|sessions/s1/amend)"), written)
+    reason = page.get_by_label("Lý do sửa danh sách triệu tập")
+    await page.goto("/chi-bo/c1?phan=members")
+    await button(page, f"Sửa {member['name']}").click()
+    await page.get_by_label("Họ và tên").fill("Lò Văn Trung")
+    await button(page, "Đề nghị cấp lại mật khẩu").click()
+    await page.get_by_label("Lý do", exact=True).fill("Quên mật khẩu")
+    await button(page, "Đề nghị cấp lại mật khẩu").last.click()
+    await reason.fill("Sửa theo căn cước")
+    assert sent == []
+    await button(page, "Đề nghị cấp lại mật khẩu").last.click()
+    await expect(page.get_by_text("Đã gửi đề nghị")).to_be_visible()
+    assert sent == ["tv1", "amend", "reset"]
+
+    # The secretary's own transfer: somebody else must amend, so no reason is asked for.
+    leaves = page.get_by_label("Ngày thôi sinh hoạt tại chi bộ")
+    await leaves.fill("01/01/2099")
+    await expect(page.get_by_text("Ngày này chưa đến.")).to_be_visible()
+    await leaves.fill("01/01/2020")
+    await expect(page.get_by_text("mời báo bí thư hoặc phó bí thư")).to_be_visible()
+    await expect(reason).to_have_count(0)
+    await button(page, "Lưu").click()
+    await expect(page.get_by_role("heading", name="Buổi họp của tôi")).to_be_visible()
+    assert sent[3:] == ["tv1"]

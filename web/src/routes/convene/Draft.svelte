@@ -174,8 +174,7 @@
   {:else if session.to_amend?.length}
     <NextStepBar
       title={t('amend.pending')}
-      detail={session.amend_obstacle ||
-        t('amend.changes', { changes: session.to_amend.join('; ') })}
+      detail={session.amend_obstacle || t('amend.line')}
       refused={!!session.amend_obstacle}
     >
       {#snippet step()}
