@@ -45,6 +45,9 @@ async def test_an_invited_member_sets_a_password_and_enrols_an_app(village: Vill
     assert invitation["member_name"] == "Quàng Văn Thịnh"
     assert await use(village, invitation["link"]) == 200
     assert await use(village, invitation["link"]) == 400
+    again = {"token": token_of(invitation["link"]), "new_password": NEW}
+    refusal = (await village.browser()("POST", "/api/one-time-link", again)).json()
+    assert "đăng nhập" in refusal["message"]
     browser, codes = await enrol_app(village, MEMBER)
     assert len(set(codes)) == 8
     assert (await browser.ok("GET", "/api/me"))["cell_id"] == village.cell_id
