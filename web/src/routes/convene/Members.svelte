@@ -18,6 +18,7 @@
   import { convene } from '$texts/vi/convene';
   import { matchesText } from '$lib/i18n/search';
   import MemberDialog from './MemberDialog.svelte';
+  import { sharedNames } from './namesakes';
 
   let { cell }: { cell: string } = $props();
   const t = texts(convene);
@@ -25,6 +26,7 @@
   const members = $derived(roster.value?.members);
   /** Summoned sessions that cannot be opened until their summons is amended. */
   const touched = $derived(roster.value?.sessions_touched ?? []);
+  const namesakes = $derived(sharedNames(members ?? []));
   let wanted = $state('');
   let withLeft = $state(false);
   let editing = $state.raw<Member | 'new' | null>(null);
@@ -91,6 +93,11 @@
     </Banner>
   </div>
 {/each}
+{#if namesakes.length}
+  <Banner title={t('members.namesakes', { names: namesakes.join(', ') })}>
+    {t('members.namesakes.why')}
+  </Banner>
+{/if}
 <Field label={t('members.search')} type="search" bind:value={wanted} />
 {#if gone}
   <label class="check">
