@@ -41,9 +41,9 @@ def resend_to_new_address(conn: Connection, actor: Actor, member_id: str, way: s
 
     The new message has its own id, so a delivery that is under way cannot mark it as sent.
     """
-    for row in store.coming_sessions_of(conn, member_id, actor.now):
-        store.drop_for_members(conn, row.id, [member_id], [way])
-        _enqueue(conn, actor, row.id, row.starts_at, "summons", [member_id], [way])
+    for session_id, starts_at in store.coming_sessions_of(conn, member_id, actor.now).items():
+        store.drop_for_members(conn, session_id, [member_id], [way])
+        _enqueue(conn, actor, session_id, starts_at, "summons", [member_id], [way])
 
 
 def _enqueue(

@@ -4,7 +4,7 @@ from collections.abc import Collection, Mapping, Sequence
 from datetime import datetime
 from typing import Any
 
-from sqlalchemy import Connection, Row, delete, func, insert, select, update
+from sqlalchemy import Connection, delete, func, insert, select, update
 
 from server.session.log.stages import GATHERING
 from server.store.accounts.rows import AddressedMessage, MessageRow
@@ -125,15 +125,15 @@ def last_notified_start(conn: Connection, like: MessageRow) -> datetime | None:
     return conn.execute(query.order_by(message.c.due_at.desc()).limit(1)).scalar()
 
 
-def coming_sessions_of(conn: Connection, member_id: str, now: datetime) -> Sequence[Row[Any, Any]]:
-    """`id` and `starts_at` of the sessions still ahead to which this member is summoned."""
+def coming_sessions_of(conn: Connection, member_id: str, now: datetime) -> dict[str, datetime]:
+    """By id, the start of each session still ahead to which this member is summoned."""
     query = (
         select(session.c.id, session.c.starts_at)
         .join(summons, summons.c.session_id == session.c.id)
         .where(summons.c.member_id == member_id)
         .where(session.c.stage.in_(AHEAD), session.c.starts_at > now)
     )
-    return conn.execute(query).all()
+    return {row.id: row.starts_at for row in conn.execute(query)}
 
 
 def drop_for_members(
