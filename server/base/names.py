@@ -13,6 +13,9 @@ _QUOTES = "'’‘ʼʻ`´′"  # H' Hen, H’Hen, H‘Hen: whichever the keyboar
 # Unicode has no single character for some letters, as the ô̆ of Ê Đê: marks follow them.
 _WORD = r"(?:[^\W\d_ʼʻ][\u0300-\u036f]*)+"
 _NAME = re.compile(rf"{_WORD}(?:[ .{_QUOTES}-]{{1,2}}{_WORD})*\.?")
+# A name and the letter that tells namesakes apart. A and E are also given names, so they count
+# only after three words. In `Lò Văn B` and `Lò Thị B`, the letter is the given name.
+_LETTERED = re.compile(r"(\S+ (?!(?:văn|thị) .$)\S+(?= [bcdđgh]$)|\S+(?: \S+){2,}) [a-eđgh]", re.I)
 _QUOTE = re.compile(rf"\s*[{_QUOTES}]\s*")
 # Copied from telephones, and Word's soft hyphen.
 _HIDDEN = re.compile(r"[\u00ad\u200b-\u200f\u202a-\u202e\u2060-\u2069\ufeff]")
@@ -60,10 +63,17 @@ def canonical_spelling(name: str) -> str:
     return " ".join(_tone_last(word) for word in words)
 
 
+def without_namesake_letter(name: str) -> str:
+    """`Lò Văn An B` without the B. `Vàng Thị A` and `Lò Thị Như Ý` stay whole."""
+    lettered = _LETTERED.fullmatch(name)
+    return lettered[1] if lettered else name
+
+
 def name_order(name: str) -> tuple[object, ...]:
     """Sorts by given name (the last word), then the whole name, in the Vietnamese alphabet."""
-    words = _folded(name).split() or [""]
-    return (*_word_order(words[-1]), tuple(_word_order(word) for word in words))
+    folded = _folded(name)
+    given = without_namesake_letter(folded).rpartition(" ")[2]
+    return (*_word_order(given), tuple(map(_word_order, folded.split())))
 
 
 def title_order(title: str) -> tuple[object, ...]:

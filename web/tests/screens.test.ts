@@ -52,6 +52,8 @@ test('times, sizes, names and numbers read as people write them', () => {
   expect(bytes(1_300_000)).toBe('1,2 MB');
   expect(initials('Lò Văn Chung')).toBe('LC');
   expect(givenName('Lường Thị Sen')).toBe('Sen');
+  const lettered = ['Lò Văn An A', 'Hà Sen B', 'Vàng Thị A', 'Lò Thị Như Ý'];
+  expect(lettered.map(givenName)).toEqual(['An A', 'Sen B', 'A', 'Ý']);
   expect(phone('+819012345678')).toBe('+819012345678');
   expect(phone('+4915123456')).toBe('+4915123456');
   expect(phone('0900000172')).toBe('0900\u00a0000\u00a0172');

@@ -13,7 +13,7 @@ from typing import Annotated, Any, Literal, Self
 from pydantic import AwareDatetime, Field
 
 from server.base.model import Model
-from server.base.names import fold_for_matching
+from server.base.names import fold_for_matching, without_namesake_letter
 from server.base.texts import say
 from server.base.times import stamp_vi
 from server.documents.signatures.messages import SignatureExpectations, Signer, ValidSignature
@@ -101,14 +101,24 @@ class Record(Model):
             for one in self.signers
         )
         return SignatureExpectations(
-            self.unsigned_size, signers, now, trust_dir, own, revocation_cache
+            self.unsigned_size,
+            signers,
+            now,
+            trust_dir,
+            own,
+            revocation_cache,
+            distinct_keys=bool(self.corrected_names),
         )
 
     def name_findings(self) -> list[Finding]:
         """Only the cell vouches for a correction. More than other diacritics needs a look."""
         found = []
         for one in self.signers:
-            if corrected := self.corrected_names.get(one.person):
+            corrected = self.corrected_names.get(one.person)
+            if corrected == without_namesake_letter(one.name):
+                words = say("issuing.found.namesake", logged=one.name, corrected=corrected)
+                found.append(Finding("note", words))
+            elif corrected:
                 slight = fold_for_matching(corrected) == fold_for_matching(one.name)
                 words = say("issuing.found.name_corrected", logged=one.name, corrected=corrected)
                 found.append(Finding("note" if slight else "unchecked", words))

@@ -6,6 +6,7 @@ from datetime import datetime, timedelta
 from typing import Any
 
 from server.base.errors import BadInput, Conflict, Forbidden, Refused, Unavailable
+from server.base.names import without_namesake_letter
 from server.base.texts import catalogue
 from server.documents.issuing.files import read_issued_blob, read_version_file
 from server.documents.issuing.kinds import SessionHistory
@@ -76,13 +77,8 @@ async def sign_version(
     if not record.matches_pdf(pdf):
         raise Unavailable("issued_missing")
     try:
-        try:
-            record, done = await _add_signature(services, record, pdf, by, actor.now)
-        except SignatureFault as fault:
-            corrected = await services.database.read(_with_corrected_name, folder, record)
-            if fault.code not in _OTHER_NAME or corrected is None:
-                raise
-            record, done = await _add_signature(services, corrected, pdf, by, actor.now)
+        others = await services.database.read(_with_other_names, folder, record)
+        record, done = await _sign_under_any_name(services, [record, *others], pdf, by, actor.now)
     except SignatureFault as fault:
         raise as_http_refusal(fault) from None
     if version.row is None:
@@ -108,6 +104,23 @@ async def store_sealed_forms(
             await services.blobs.put(version.record.blob_name(form), data)
 
 
+async def _sign_under_any_name(
+    services: CoreServices,
+    records: list[Record],
+    pdf: bytes,
+    by: SoftwareKey | Pkcs11Token | bytes,
+    now: datetime,
+) -> tuple[Record, ValidatedPdf]:
+    """Uses the first record whose signer the certificate names. Raises SignatureFault."""
+    for record in records[:-1]:
+        try:
+            return await _add_signature(services, record, pdf, by, now)
+        except SignatureFault as fault:
+            if fault.code not in _OTHER_NAME:
+                raise
+    return await _add_signature(services, records[-1], pdf, by, now)
+
+
 async def _add_signature(
     services: CoreServices,
     record: Record,
@@ -128,21 +141,23 @@ async def _add_signature(
     )
 
 
-def _with_corrected_name(
-    conn: Connection, folder: SessionDocuments, record: Record
-) -> Record | None:
-    """The record with its next signer's present name, if that is not the one in the document.
+def _with_other_names(conn: Connection, folder: SessionDocuments, record: Record) -> list[Record]:
+    """The record with each other name that its next signer's certificate may bear: the present
+    name on the roster, and either name without a namesake's letter.
 
-    None for a session before law 2, whose committee may not know of corrected names.
+    Empty for a session before law 2, whose committee may not know of corrected names.
     """
     state, signer = folder.course.state, record.next_signer
     if signer is None or signer.person not in state.members or not state.convened.under_law(2):
-        return None
+        return []
     member = member_by_id(conn, state.members[signer.person].line.member_id)
-    if member is None or member.name == signer.name:
-        return None
-    names = record.corrected_names | {signer.person: member.name}
-    return record.model_copy(update={"corrected_names": names})
+    names = [signer.name, member.name] if member else [signer.name]
+    corrected = record.corrected_names
+    return [
+        record.model_copy(update={"corrected_names": corrected | {signer.person: name}})
+        for name in dict.fromkeys([*names, *map(without_namesake_letter, names)])
+        if name != signer.name
+    ]
 
 
 async def renew_timestamp(services: CoreServices, row: IssuedDocumentRow) -> bool:

@@ -57,6 +57,7 @@ class SignatureExpectations:
     trust_dir: Path | None
     authorities: tuple[bytes, ...]  # the cell's own, which are not independent of its operator
     revocation_cache: Path | None = None  # None: revocation data is never fetched
+    distinct_keys: bool = False  # refuse one key for two people, whose names may not differ
 
 
 @dataclass(frozen=True, slots=True)

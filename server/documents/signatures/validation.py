@@ -111,6 +111,8 @@ async def check_integrity(
         trust.certificates += one.other_embedded_certs
     for turn, one in enumerate(signatures):
         _require_signer(one.signer_cert, turn, expected.signers)
+    if expected.distinct_keys:
+        _require_distinct_keys([one.signer_cert for one in signatures], expected.signers)
     if "/DSS" in reader.root:
         trust.certificates += DocumentSecurityStore.read_dss(reader).load_certs()
     trust.carried = embedded_revocation_data(reader)
@@ -139,6 +141,16 @@ def _require_signer(certificate: x509.Certificate, turn: int, signers: Sequence[
         raise SignatureFault("order" if later else "person", name=name, wanted=signers[turn].name)
     if not may_sign(certificate):
         raise SignatureFault("usage", name=name)
+
+
+def _require_distinct_keys(
+    certificates: Sequence[x509.Certificate], signers: Sequence[Signer]
+) -> None:
+    owners: dict[bytes, Signer] = {}
+    for certificate, signer in zip(certificates, signers, strict=False):
+        owner = owners.setdefault(certificate.public_key.sha256, signer)
+        if owner.person != signer.person:
+            raise SignatureFault("same_certificate")
 
 
 async def _stamps(

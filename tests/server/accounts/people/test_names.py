@@ -127,6 +127,22 @@ def test_members_are_listed_by_given_name_in_the_vietnamese_alphabet() -> None:
     ]
 
 
+def test_a_namesakes_letter_is_not_sorted_as_a_given_name() -> None:
+    names = [
+        "Vàng Thị A",
+        "Lò Văn An",
+        "Lò Văn An A",
+        "Lò Văn An B",
+        "Lò Văn An Đ",
+        "Vi Thị An",
+        "Lò Văn An Bình",
+        "Hà Sen B",
+        "Lò Thị Kim Y",
+        "Lò Thị Như Ý",
+    ]
+    assert sorted(names[::-1], key=name_order) == names
+
+
 def test_headers_are_recognised_without_marks() -> None:
     assert fold_for_matching("  Họ_và  TÊN: ") == "ho va ten"
     assert fold_for_matching("Đình chỉ") == "dinh chi"

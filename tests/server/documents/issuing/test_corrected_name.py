@@ -1,5 +1,6 @@
 """A signer whose name was corrected after the opening signs with her own certificate."""
 
+from dataclasses import replace
 from datetime import UTC, datetime
 
 from server.documents.issuing.offline_check import verify_signatures
@@ -8,6 +9,7 @@ from server.store.accounts import people
 from tests.server.documents.issuing.authorities import SCRIBE
 from tests.server.documents.issuing.office import ISSUED, by_name, reported
 from tests.server.federation.installations import SESSION
+from tests.server.session import meeting
 
 CORRECTED = "Đảng viên 05"  # the name in the certificate `other`
 
@@ -36,3 +38,29 @@ async def test_the_certificate_with_the_corrected_name_is_taken_and_the_result_s
     found = verify_signatures(record, signed, datetime.now(UTC), trust_dir)
     assert "broken" not in {one.level for one in found}
     assert [one.level for one in found if said in one.sentence] == ["unchecked"]
+
+
+async def test_a_namesake_signs_with_a_certificate_that_lacks_her_letter(
+    pair, authorities, monkeypatch
+):
+    names = {"p01": f"{SCRIBE} B", "p03": f"{SCRIBE} C"}
+    plain = meeting.Meeting.__init__
+
+    def with_namesakes(self, first):
+        roster = tuple(replace(one, name=names.get(one.id, one.name)) for one in first.roster)
+        plain(self, replace(first, roster=roster))
+
+    monkeypatch.setattr(meeting.Meeting, "__init__", with_namesakes)
+    cell, _ = pair
+    authorities.trusted(cell.config.signing.trust_dir)
+    chair, _, scribe, _ = await reported(cell)
+
+    async def upload(who, certificate):
+        pdf = (await who("GET", f"{ISSUED}/minutes/1.pdf")).content
+        files = {"file": await authorities.signs(pdf, certificate)}
+        return await who("POST", f"{ISSUED}/minutes/1/signed", files=files)
+
+    assert (await upload(scribe, "other")).json()["code"] == "sign_person"
+    [version] = by_name(await upload(scribe, "scribe"))["minutes"]["versions"]
+    assert any("không có chữ phân biệt" in one["sentence"] for one in version["findings"])
+    assert (await upload(chair, "scribe")).json()["code"] == "sign_same_certificate"

@@ -10,8 +10,16 @@ export function bytes(n: number): string {
   return `${number(n / 1024 ** 3, 1)} GB`;
 }
 
-/** Vietnamese call a person by the last word: `Lường Thị Sen` → `Sen` */
-export const givenName = (name: string) => name.trim().split(/\s+/).at(-1) ?? name;
+/** As `_LETTERED` in server/base/names.py. */
+const LETTERED = /^(\S+ (?!văn |thị )\S+ [bcdđgh]|(\S+ ){3,}[a-eđgh])$/i;
+
+/** Vietnamese call a person by the last word, with a namesake's letter: `Sen`, `An B` */
+export const givenName = (name: string) =>
+  name
+    .trim()
+    .split(/\s+/)
+    .slice(LETTERED.test(name) ? -2 : -1)
+    .join(' ');
 
 /** Family and given name: `Lò Văn Chung` → `LC` */
 export function initials(name: string): string {

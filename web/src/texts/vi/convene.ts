@@ -261,8 +261,7 @@ export const convene = {
     'Nội dung tài liệu bị xóa hẳn. Tên tài liệu và lý do thu hồi vẫn được lưu; mọi đồng chí được thông báo.',
   'members.not_found': 'Không tìm thấy đồng chí nào khớp “{text}”.',
   'members.namesakes': 'Có đồng chí trùng họ tên: {names}.',
-  'members.namesakes.why':
-    'Để biên bản không lẫn, mời đồng chí thêm chữ B, C sau tên. Ai ký bằng chứng thư số riêng thì giữ nguyên tên.',
+  'members.namesakes.why': 'Để biên bản không lẫn, mời đồng chí thêm chữ B, C sau tên.',
   'members.touched': 'Buổi họp “{title}” ({time}, {day}) chưa khai mạc được.',
   'members.touched.why':
     'Danh sách đã khác lúc triệu tập: {names}. Mời bí thư hoặc phó bí thư mở buổi họp ấy và sửa danh sách triệu tập.',
