@@ -22,7 +22,7 @@ from server.meeting.live.context import (
     roster_changes_since_convening,
 )
 from server.meeting.live.writer import SessionLog
-from server.session.law import recording, system
+from server.session.law import guests, recording, system
 from server.session.law.case import ExternalFacts
 from server.session.law.chair import question_allowed_at, takeover_allowed_at
 from server.session.law.leaderless import leaderless_deadlines, leaderless_timeout_events
@@ -33,7 +33,7 @@ from server.session.log.state import State
 from server.session.view.context import ConnectionQuality, ViewContext
 from server.store import notifications
 from server.store.database import Connection, Database
-from server.store.meeting import presence
+from server.store.meeting import presence, waiting_guests
 from server.store.meeting import sessions as store
 
 TICK_SECONDS = 0.5  # seconds
@@ -405,12 +405,14 @@ async def _no_op(_session_id: str) -> None:
 def _signs(conn: Connection, session_id: str) -> Callable[[State, datetime], list[system.Event]]:
     """A function that derives log events from the current leases and the last checkpoint."""
     alive = frozenset(device.person for device in presence.devices(conn, [session_id]))
+    polling = waiting_guests.polling(conn)
     last = store.last_checkpoint(conn, session_id)
     last_checkpoint_at = last.received_at if last else None
 
     def decide(state: State, now: datetime) -> list[system.Event]:
         return [
             *system.presence_events(state, alive, now),
+            *guests.timeout_events(state, polling, now),
             *system.silence(state, last_checkpoint_at, now),
         ]
 

@@ -27,6 +27,7 @@ from server.store.accounts.rulings import rules_on
 from server.store.database import Connection
 from server.store.federation import dispatch_envelopes, peers
 from server.store.federation import dispatches as store
+from server.store.meeting import waiting_guests
 
 
 class VisitBody(Model):
@@ -106,7 +107,10 @@ async def attend(call: Call[GuestBody]) -> GuestScreen:
         await session_service(services).log.append(
             visit.session_id, e.SYSTEM, None, call.now, decided
         )
-    return _screen(call, await services.session.state(visit.session_id), guest)
+    screen = _screen(call, await services.session.state(visit.session_id), guest)
+    if screen.stage == "asking":
+        await services.database.write(waiting_guests.renew, guest, guests.WAITING_TIMEOUT)
+    return screen
 
 
 def _screen(call: Call, state: State, guest: str) -> GuestScreen:

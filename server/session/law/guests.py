@@ -3,6 +3,9 @@
 Guests are officers of the upper committee and are not included in any count.
 """
 
+from collections.abc import Collection
+from datetime import datetime, timedelta
+
 from server.session.law.bodies import AnswerGuest
 from server.session.law.case import CommandContext, Events
 from server.session.law.refusal import Unlawful
@@ -12,6 +15,7 @@ from server.session.log.state import State
 
 GUEST = "guest"  # how their identities in the media room begin
 MAX_ADMISSION_REQUESTS = 20  # in one session: each one interrupts its chair
+WAITING_TIMEOUT = timedelta(minutes=2)  # a hidden browser tab may poll only once a minute
 
 
 def stage_of(state: State, guest: str) -> str:
@@ -31,6 +35,17 @@ def request_admission(state: State, asked: e.GuestAsked) -> Events:
 
 def leave(state: State, guest: str) -> Events:
     return [] if stage_of(state, guest) == "out" else [e.GuestLeft(guest)]
+
+
+def timeout_events(state: State, polling: Collection[str], now: datetime) -> Events:
+    """Ends the requests of waiting guests whose page is no longer open."""
+    return [
+        e.GuestLeft(guest)
+        for guest, one in state.guests.items()
+        if stage_of(state, guest) == "asking"
+        and guest not in polling
+        and now - (one.asked_at or now) >= WAITING_TIMEOUT
+    ]
 
 
 def any_guest_there(case: CommandContext) -> bool:

@@ -12,7 +12,7 @@ def apply_guest_event(state: State, logged: LoggedEvent) -> State | None:
     match logged.event:
         case e.GuestAsked(guest, name, committee):
             old = state.guests.get(guest, Guest(name, committee))
-            new = replace(old, stage="asking", asked=old.asked + 1)
+            new = replace(old, stage="asking", asked=old.asked + 1, asked_at=logged.time)
         case e.GuestAnswered(guest, True):
             old = state.guests[guest]
             new = replace(old, stage="in", came_at=old.came_at or logged.time)

@@ -280,6 +280,7 @@ class Guest:
     committee: str
     stage: str = "asking"  # in, out
     asked: int = 0  # times
+    asked_at: datetime | None = None  # the last time
     came_at: datetime | None = None  # when first let in
 
 

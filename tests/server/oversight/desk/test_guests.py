@@ -1,10 +1,16 @@
 """An officer sits in: only when the chair says so, seen by all, counted nowhere."""
 
+from datetime import timedelta
+
 import httpx
 import jwt
+import pytest
+from sqlalchemy import delete
 
 from server.meeting.live.media import AuthorisedDevices, may_join_media_room
+from server.meeting.live.service import session_service
 from server.session.log import events as e
+from server.store.tables.main import job_lease
 from tests.server.federation.installations import SESSION, meeting_of, ok
 from tests.server.federation.test_witness import say, told
 from tests.server.oversight.desk.conftest import Pair, exchange, of_cell
@@ -28,7 +34,9 @@ def test_a_guest_is_in_the_media_room_only_while_everybody_is_told() -> None:
     assert faults(m.entries) == []
 
 
-async def test_the_committee_vouches_and_the_chair_admits(pair: Pair) -> None:
+async def test_the_committee_vouches_and_the_chair_admits(
+    pair: Pair, monkeypatch: pytest.MonkeyPatch
+) -> None:
     m = meeting_of(pair[0]).gather().open()
     await pair[0].hold(m)
     ok(await say(*pair, told(m, 0)))
@@ -48,6 +56,17 @@ async def test_the_committee_vouches_and_the_chair_admits(pair: Pair) -> None:
         assert await screen() == ("unknown", None)
         await exchange(pair[0])
         assert await screen() == ("asking", None)
+        services = pair[0].services
+        hub, later = session_service(services).hub, services.clock() + timedelta(minutes=3)
+        with monkeypatch.context() as patch:
+            patch.setattr(hub, "_clock", lambda: later)
+            await hub.reconcile_presence(SESSION)
+            assert await screen() == ("asking", None)  # the page is still open
+            await services.database.write(lambda conn: conn.execute(delete(job_lease)))
+            await hub.reconcile_presence(SESSION)
+        assert ok(await chair.get("/api/sessions/s1/view"))["guests"] == []
+        assert await screen() == ("out", None)
+        assert await screen(wish="ask") == ("asking", None)
         (asking,) = ok(await chair.get("/api/sessions/s1/view"))["guests"]
         answer = {"command_id": "come-in-1", "guest": asking["id"], "admitted": True}
         ok(await chair.post("/api/sessions/s1/commands/answer-guest", json=answer))
