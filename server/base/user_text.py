@@ -40,6 +40,15 @@ _LIST_MARK = re.compile(
 _MARK_BEFORE_TAB = re.compile(
     rf"(?:{_ARABIC}[.)/]|\d\.\d|[IVX]+[.)/-]|[a-zđA-ZĐ][.)/]|\(\w{{1,2}}\)|[^\w\s]|.*:) *"
 )
+_JOINERS_AND_TAGS = r"\u200c\u200d\U000e0020-\U000e007f"
+_JOINING = re.compile(f"[{_JOINERS_AND_TAGS}]")
+# Group 1 is what stays: a region's flag, or one joiner after an emoji or a letter of a script
+# that needs it, such as Arabic or Khmer.
+_JOINED_OR_STRAY = re.compile(
+    r"(\U0001f3f4[\U000e0030-\U000e007a]{3,7}\U000e007f"
+    r"|[\u0600-\u1cff\u2190-\u2bff\ufe0f\U0001f000-\U0001faff][\u200c\u200d])"
+    f"|[{_JOINERS_AND_TAGS}]"
+)
 _BLANK_LINES = re.compile(r"\n{3,}")
 
 
@@ -54,7 +63,12 @@ def one_line(text: str) -> str:
 
 def paragraphs(text: str) -> str:
     """As `one_line`, but keeps the line breaks."""
-    return _BLANK_LINES.sub("\n\n", "\n".join(_with_cells(_lines(text)))).strip()
+    return _paragraphs(text, _plain)
+
+
+def screen_text(text: str) -> str:
+    """As `paragraphs`, but joined emoji and letters stay joined. Not for text that is printed."""
+    return _paragraphs(text, _plain_with_joiners)
 
 
 def without_number(title: str) -> str:
@@ -62,6 +76,10 @@ def without_number(title: str) -> str:
     if mark := _LIST_MARK.match(title):
         title = title[mark.end() :]
     return re.sub(r"(?<=[^\s;,]) ?[;,]$", "", title)
+
+
+def _paragraphs(text: str, plain: Callable[[str], str]) -> str:
+    return _BLANK_LINES.sub("\n\n", "\n".join(map(plain, _with_cells(_lines(text))))).strip()
 
 
 def _lines(text: str) -> list[str]:
@@ -74,7 +92,7 @@ def _with_cells(lines: list[str]) -> Iterator[str]:
     for _, group in groupby(lines, lambda line: line.count("\t")):
         rows = [line.split("\t") for line in group]
         separator = " | " if any(map(_is_row, rows)) else " "
-        yield from (_plain(separator.join(cells)) for cells in rows)
+        yield from (separator.join(cells) for cells in rows)
 
 
 def _is_row(cells: list[str]) -> bool:
@@ -85,6 +103,15 @@ def _is_row(cells: list[str]) -> bool:
 
 def _plain(text: str) -> str:
     return " ".join(normalized("NFC", "".join(map(_visible_char, text))).split())
+
+
+def _plain_with_joiners(text: str) -> str:
+    text = "".join(char if _JOINING.match(char) else _visible_char(char) for char in text)
+    while True:  # composing may put another character before a joiner
+        tidied = " ".join(normalized("NFC", _JOINED_OR_STRAY.sub(r"\1", text)).split())
+        if tidied == text:
+            return text
+        text = tidied
 
 
 def _visible_char(char: str) -> str:
@@ -108,3 +135,4 @@ def _validator(tidy: Callable[[str], str]) -> WrapValidator:
 
 OneLine = Annotated[str, _validator(one_line)]
 Paragraphs = Annotated[str, _validator(paragraphs)]
+ScreenText = Annotated[str, _validator(screen_text)]

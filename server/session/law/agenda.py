@@ -2,6 +2,7 @@
 
 import hashlib
 
+from server.base.user_text import paragraphs
 from server.session.law.bodies import (
     AddNote,
     AllowChat,
@@ -220,6 +221,7 @@ def say_message(case: CommandContext) -> Events:
     if not case.state.chat_allowed:
         raise Unlawful("chat_not_allowed")
     present_member(case.state, case.actor)
-    if not body.text.strip():
+    text = body.text if case.state.convened.under_law(2) else paragraphs(body.text)
+    if not text.strip():
         raise Unlawful("text_missing")
-    return [e.MessageSaid(case.actor, body.text.strip())]
+    return [e.MessageSaid(case.actor, text.strip())]

@@ -6,7 +6,7 @@ from typing import Literal
 from pydantic import Field
 
 from server.base.model import Model
-from server.base.user_text import OneLine, Paragraphs
+from server.base.user_text import OneLine, Paragraphs, ScreenText
 from server.session.log.events import Choice, NoteKind, Standing
 
 
@@ -169,10 +169,11 @@ class AllowChat(Command):
 
 
 class Say(Command):
+    text: ScreenText = Field(min_length=1, max_length=1000)
+
+
+class ReserveOpinion(Command):
     text: Paragraphs = Field(min_length=1, max_length=1000)
-
-
-class ReserveOpinion(Say):
     item: str | None = None  # one that was begun; else the one at hand
 
 

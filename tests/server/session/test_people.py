@@ -7,6 +7,8 @@ import pytest
 
 from server.meeting.live.media import AuthorisedDevices, may_join_media_room
 from server.session.law.refusal import Unlawful
+from server.session.law.replay import Breach, find_breaches
+from server.session.log import events as e
 from server.session.log.attendance import (
     base_now,
     count_attendance,
@@ -22,6 +24,10 @@ from tests.server.session.meeting import Meeting, at_vote, convened, meeting
 from tests.server.verify.evidence import faults
 
 VOUCHED = "Chủ trì và thư ký thấy mặt, nghe tiếng và xác nhận có mặt"
+
+
+def breaches(m: Meeting) -> list[Breach]:
+    return list(find_breaches("s1", [entry.logged() for entry in m.entries]))
 
 
 def test_a_person_on_two_devices_counts_once_and_joins_once():
@@ -522,6 +528,20 @@ def test_a_speaker_who_drops_is_shown_and_one_who_leaves_gives_the_floor_back():
     m = at_vote().give("p01", "give-floor", person="p04").give("p04", "leave")
     assert m.state.floor is None
     assert m.refused("p01", "give-floor", person="p04").code == "not_checked_in"
+
+
+@pytest.mark.parametrize("law", [1, 2])
+def test_chat_keeps_joined_emoji_from_law_2_on_and_the_minutes_never_do(law):
+    farmer, family = "👨🏽\u200d🌾", "👨\u200d👩\u200d👧"
+    flags = "🏳\ufe0f\u200d🌈 🏴\U000e0067\U000e0062\U000e0077\U000e006c\U000e0073\U000e007f"
+    typed = f"\u200dNhất t\u200drí\u202e\U000e0041 {farmer} {family} {flags}"
+    apart = "Nhất trí 👨🏽🌾 👨👩👧 🏳\ufe0f🌈 🏴"
+    m = Meeting(replace(convened(), law=law)).gather().open().roll_call().to_items().to_vote()
+    m.give("p01", "allow-chat", allowed=True).give("p04", "say", text=typed)
+    joined = f"Nhất trí {farmer} {family} {flags}"
+    assert m.state.chat[-1].text == (joined if law == 2 else apart)
+    assert m.give("p04", "reserve-opinion", text=typed).entries[-1].logged().event.text == apart
+    assert breaches(m) == []
 
 
 def test_chat_is_closed_until_the_chair_allows_it():
