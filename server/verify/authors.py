@@ -60,6 +60,7 @@ AUTHORS: Mapping[str, tuple[str, ...]] = {
     "item-postponed": ("chair",),
     "floor-asked": ("self",),
     "floor-withdrawn": ("self",),
+    "hand-lowered": ("chair",),
     "floor-given": ("chair",),
     "floor-ended": ("chair", "self", LEADERLESS),
     "muted": ("chair",),

@@ -131,6 +131,17 @@ def withdraw_floor(case: CommandContext) -> Events:
     return [e.FloorWithdrawn(case.actor)]
 
 
+def lower_hand(case: CommandContext) -> Events:
+    """Only of a disconnected member: the chair must not empty the queue before a vote."""
+    body: PersonCommand = case.body
+    member = member_of(case.state, body.person)
+    if body.person not in case.state.queue:
+        return []
+    if member.present:
+        raise Unlawful("hand_of_present_member", name=member.line.name)
+    return [e.HandLowered(body.person)]
+
+
 def ready_to_give_floor(case: CommandContext) -> None:
     motion = case.state.pending
     if motion is not None and motion.stage is MotionStage.OPEN:

@@ -54,6 +54,10 @@ def in_queue(case: CommandContext) -> bool:
     return case.actor in case.state.queue
 
 
+def dropped_in_queue(case: CommandContext) -> bool:
+    return any(not case.state.members[person].present for person in case.state.queue)
+
+
 def has_floor(case: CommandContext) -> bool:
     return case.state.floor is not None and case.state.floor.person == case.actor
 

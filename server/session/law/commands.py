@@ -147,6 +147,14 @@ LAWS: Laws = {
     "withdraw-floor": Law(
         _ANY, RUNNING, b.Command, agenda.withdraw_floor, useful=use.in_queue, makes=e.FloorWithdrawn
     ),
+    "lower-hand": Law(
+        _CHAIR,
+        RUNNING,
+        b.PersonCommand,
+        agenda.lower_hand,
+        useful=use.dropped_in_queue,
+        makes=e.HandLowered,
+    ),
     "give-floor": Law(
         _CHAIR,
         _SPEAKING,

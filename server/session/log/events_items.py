@@ -37,6 +37,14 @@ class FloorWithdrawn:
 
 
 @dataclass(frozen=True, slots=True)
+class HandLowered:
+    """The chair took a disconnected member out of the queue for the floor."""
+
+    TYPE: ClassVar[str] = "hand-lowered"
+    person: str
+
+
+@dataclass(frozen=True, slots=True)
 class FloorGiven:
     TYPE: ClassVar[str] = "floor-given"
     person: str
@@ -61,6 +69,7 @@ ItemEvent = (
     | ItemPostponed
     | FloorAsked
     | FloorWithdrawn
+    | HandLowered
     | FloorGiven
     | FloorEnded
     | Muted

@@ -34,7 +34,7 @@ def apply_item_event(state: State, logged: LoggedEvent) -> State | None:
             return _item(left, item, stage=ItemStage.POSTPONED, spans=spans, postponed_why=reason)
         case e.FloorAsked(person):
             return replace(_asked(state, person, now), queue=(*state.queue, person))
-        case e.FloorWithdrawn(person):
+        case e.FloorWithdrawn(person) | e.HandLowered(person):
             queue = tuple(p for p in state.queue if p != person)
             return replace(_asked(state, person, None), queue=queue)
         case e.FloorGiven(person):

@@ -283,8 +283,7 @@ def _vote_step(case: CommandContext, motion: Motion, others: list[Act]) -> NextS
 def _floor_acts(state: State) -> list[Act]:
     if state.floor is not None:
         return [make_act("end_floor", "end-floor")]
-    if state.queue:
-        first = state.queue[0]
+    if first := next((one for one in state.queue if state.members[one].present), None):
         return [make_act("give_floor", "give-floor", {"person": first}, name=state.name(first))]
     return []
 

@@ -69,6 +69,7 @@ BODIES: dict[str, tuple[str, ...]] = {
     "finish-item": ("item",),
     "postpone-item": ("item", "reason"),
     "give-floor": ("person",),
+    "lower-hand": ("person",),
     "mute": ("person", "source"),
     "remove": ("person", "reason"),
     "note-standing": ("person", "standing", "since", "document"),

@@ -508,6 +508,21 @@ def test_the_floor_is_asked_given_and_returned_in_order():
     assert m.refused("p01", "end-floor").code == "floor_free"
 
 
+def test_the_chair_lowers_only_the_hand_of_a_member_who_is_cut_off():
+    m = at_vote().give("p04", "ask-floor").give("p05", "ask-floor")
+    assert "lower-hand" not in m.view("p01").may
+    m.drop("p04")
+    assert "lower-hand" in m.view("p01").may
+    assert m.refused("p01", "lower-hand", person="p05").code == "hand_of_present_member"
+    m.refused("p05", "lower-hand", person="p04")
+    m.give("p01", "lower-hand", person="p04").give("p01", "lower-hand", person="p04")
+    assert m.view("p01").queue == ["p05"]
+    assert m.connect("p04").give("p04", "ask-floor").view("p01").queue == ["p05", "p04"]
+    assert faults(m.entries) == breaches(m) == []
+    m.append([e.HandLowered("p05")], "p01", "forged-command")
+    assert [one.type for one in breaches(m)] == ["hand-lowered"]
+
+
 def test_a_speakers_time_is_a_rule_of_the_session():
     m = meeting(rules={"floor.seconds": 600}).gather().open().roll_call().to_items()
     m.give("p02", "ask-floor").give("p01", "give-floor", person="p02")

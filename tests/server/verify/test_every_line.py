@@ -47,6 +47,7 @@ def spoken() -> Meeting:
     m.append([e.GuestAsked("g", "Hà Thị Mến", "Đảng ủy xã", "d")], e.SYSTEM)
     m.give("p01", "answer-guest", guest="g", admitted=True).append([e.GuestLeft("g")], e.SYSTEM)
     m.give("p01", "recess").give("p01", "resume").item("i1")
+    m.give("p04", "ask-floor").drop("p04").give("p01", "lower-hand", person="p04").connect("p04")
     m.give("p04", "ask-floor").give("p04", "withdraw-floor").give("p04", "ask-floor")
     m.give("p01", "give-floor", person="p04").give("p01", "mute", person="p04", source="camera")
     m.give("p01", "end-floor").give("p03", "note", text="Nhất trí", person="p04", item="i1")

@@ -18,6 +18,7 @@
   const left = $derived(floor ? floor.limit_seconds - spent : 0);
 
   function waited(person: Person): string {
+    if (person.attendance === 'dropped') return t('floor.dropped');
     const where = person.place === 'in_room' ? t('place.in_room') : t('place.remote');
     if (!person.asked_floor_at) return where;
     const seconds = secondsSince(person.asked_floor_at, controller.now);
@@ -75,7 +76,16 @@
                   >{/if}
               </span>
             </div>
-            {#if controller.may('give-floor')}
+            {#if person.attendance === 'dropped' && controller.may('lower-hand')}
+              <Button
+                small
+                kind="quiet"
+                aria-describedby="asks-{id}"
+                onclick={() => controller.do('lower-hand', { person: id })}
+              >
+                {t('floor.lower')}
+              </Button>
+            {:else if controller.may('give-floor')}
               <Button
                 small
                 kind="quiet"

@@ -91,6 +91,8 @@ export const chairConsole = {
   'floor.speaking': 'Đang nói',
   'floor.end': 'Kết thúc lượt',
   'floor.invite': 'Mời phát biểu',
+  'floor.lower': 'Hạ tay',
+  'floor.dropped': 'Mất kết nối',
   'floor.waited': '{where}, chờ {time}',
   'floor.of': '{spent} / {limit}',
   'floor.over': 'Quá {time}',
