@@ -140,7 +140,8 @@ def test_a_namesakes_letter_is_not_sorted_as_a_given_name() -> None:
         "Lò Thị Kim Y",
         "Lò Thị Như Ý",
     ]
-    assert sorted(names[::-1], key=name_order) == names
+    backwards = names[::-1]
+    assert sorted(backwards, key=name_order) == names
 
 
 def test_headers_are_recognised_without_marks() -> None:
