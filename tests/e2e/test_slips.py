@@ -229,7 +229,7 @@ async def test_the_chat_shows_the_newest_message_and_keeps_what_is_typed(
 
     await page.keyboard.insert_text("a" * 1003)
     await expect(field).to_have_value("a" * 1003)
-    await expect(page.get_by_text("Dài quá 3 ký tự")).to_be_visible()
+    await expect(page.get_by_text("Thừa 3 ký tự")).to_be_visible()
 
     await field.fill("Tin đầu")
     await field.press("Enter")

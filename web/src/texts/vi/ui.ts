@@ -5,7 +5,7 @@ export const ui = {
   close: 'Đóng',
   show: 'Hiện',
   hide: 'Ẩn',
-  tooLong: 'Dài quá {n} ký tự. Mời đồng chí rút ngắn.',
+  tooLong: 'Thừa {n} ký tự. Mời đồng chí rút ngắn.',
   recording: 'Đang ghi âm, ghi hình',
   recordingShort: 'Đang ghi',
   recordingSoon: 'Sắp ghi',
