@@ -15,10 +15,11 @@ from server.base.errors import Refused
 from server.base.keys import Keyring
 from server.http.authorise import worker_key
 from server.http.call import Call
+from server.http.dispatch import validate_body
 from server.http.peer_signatures import signed_headers
 from server.http.routing import Route, Who
 from server.routes import ROUTES
-from server.session.law.bodies import Command
+from server.session.law.bodies import Command, ProposeMotion
 from server.store.database import Connection
 from server.store.tables import main as t
 from server.store.tables.assignments import cell_officer, reading_grant
@@ -510,6 +511,12 @@ async def test_too_large_and_unreadable_bodies_are_refused_before_the_handler(wo
         assert (answer.status_code, answer.json()["code"]) == (status, code)
     missing = await member.http.post(path, content=b"{}", headers=headers)
     assert missing.json()["message"].startswith("Chưa có gì được ghi. Mời đồng chí xem lại: thiếu")
+
+
+async def test_a_motion_that_is_too_long_is_refused_in_vietnamese() -> None:
+    with pytest.raises(Refused) as refused:
+        validate_body(ProposeMotion, b'{"text": "%s"}' % (b"a" * 5000))
+    assert "nội dung quá dài" in refused.value.message
 
 
 def everything(conn: Connection) -> str:
