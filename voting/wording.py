@@ -27,7 +27,7 @@ _WORDS: tuple[tuple[DecisionKind, str], ...] = (
     (DecisionKind.RECOGNISE_OFFICIAL, "(?:công nhận|chuyển đảng) .{0,60}chính thức"),
     (DecisionKind.ADMIT_MEMBER, "(?:đề nghị|xét) kết nạp|kết nạp (?:quần chúng|anh|chị|đồng chí)"),
 )
-_ADDRESSED = re.compile(r"(?i:\b(?:đồng chí|dong chi|đ/c|quần chúng)) (\w+)")
+_ADDRESSED = re.compile(r"(?i:\b(?:đồng chí|dong chi|đ/c|quần chúng)) (\w+(?:['\u2019]\w+)?)")
 
 
 @dataclass(frozen=True, slots=True)

@@ -32,3 +32,8 @@ from voting.wording import read
 def test_words(text, kind, named):
     found = read(text, ["Lò Văn An"])
     assert (found.kind, bool(found.person)) == (kind, named)
+
+
+@pytest.mark.parametrize("name", ["H'Bia", "H\u2019Bia"])
+def test_a_name_is_quoted_with_its_apostrophe(name):
+    assert read(f"Giao đ/c {name} giữ quỹ").person == f"đ/c {name}"
