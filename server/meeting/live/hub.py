@@ -31,9 +31,9 @@ from server.session.log.events import SYSTEM
 from server.session.log.stages import ENDED, GATHERING
 from server.session.log.state import State
 from server.session.view.context import ConnectionQuality, ViewContext
-from server.store import notifications
+from server.store import notifications, waiting_guests
 from server.store.database import Connection, Database
-from server.store.meeting import presence, waiting_guests
+from server.store.meeting import presence
 from server.store.meeting import sessions as store
 
 TICK_SECONDS = 0.5  # seconds

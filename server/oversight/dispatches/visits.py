@@ -22,12 +22,12 @@ from server.session.log import events as e
 from server.session.log.stages import RUNNING
 from server.session.log.state import State
 from server.session.view.models import MediaToken
+from server.store import waiting_guests
 from server.store.accounts import assignments
 from server.store.accounts.rulings import rules_on
 from server.store.database import Connection
 from server.store.federation import dispatch_envelopes, peers
 from server.store.federation import dispatches as store
-from server.store.meeting import waiting_guests
 
 
 class VisitBody(Model):
