@@ -17,7 +17,7 @@ PYTHON ?= $(shell /usr/bin/python3 -c '$(FIT)' 2>/dev/null && echo /usr/bin/pyth
 MINUTES ?= 30
 BIN := .venv/bin
 PIP := $(BIN)/pip --disable-pip-version-check --quiet
-SOURCES := server signaling recording voting tests
+SOURCES := server signaling recording voting tests web/src/verifier
 WEB_SOURCES := $(shell find web/src web/public web/scripts web/index.html web/vite.config.ts \
 	-type f 2>/dev/null | tr ' ' '?')
 LIVEKIT_VERSION := v1.13.5

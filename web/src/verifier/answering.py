@@ -7,8 +7,8 @@ from functools import lru_cache, partial
 from pathlib import Path
 
 from server.documents.issuing.log_check import verify_dossier_document
-from server.session.law.replay import replay_findings
 from server.documents.signatures import isolation
+from server.session.law.replay import replay_findings
 from server.verify.command import verify_dossier
 from server.verify.dossier import Means, unknown_verdict
 from server.verify.findings import MARK
