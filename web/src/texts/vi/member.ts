@@ -67,7 +67,7 @@ export const member = {
   movedRules: 'Buổi họp này áp dụng bộ quy định mới, bản {version}.',
   movedWhy: 'Giờ cũ: {time}, {day}. Lý do: {reason}. Mời đồng chí trả lời lại là có dự hay không.',
   minutesRead: 'Biên bản',
-  download: 'Tải về tệp gốc',
+  download: 'Tải về',
 
   page: 'Trang {page}/{pages}',
   pagePicture: '{name}, trang {page} trên {pages}',
