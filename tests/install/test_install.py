@@ -52,7 +52,7 @@ def files(tmp_path_factory: pytest.TempPathFactory) -> Path:
     (wheel,) = BUILD.glob("chibo-*.whl")
     shutil.copy(wheel, folder / "build")
     with zipfile.ZipFile(shutil.copy(wheel, folder / "later"), "a") as later:
-        later.writestr("server/migrations/versions/v9999_later.py", LATER)
+        later.writestr("server/store/migrations/versions/v9999_later.py", LATER)
     certificate, key = Authority(folder).issue(NAME)
     certificate.rename(folder / "fullchain.pem")
     key.rename(folder / "privkey.pem")
