@@ -1,0 +1,1 @@
+"""Queries for what a cell does between two sessions."""
