@@ -1,0 +1,16 @@
+"""Every source of what a cell's leaders must notice."""
+
+from datetime import date
+
+from sqlalchemy import Connection
+
+from server.notebook.month.attention import Attention, Source
+
+SOURCES: list[Source] = [
+]
+
+
+def needs_attention(conn: Connection, cell_id: str, today: date) -> list[Attention]:
+    """The lines of all sources, the urgent ones first."""
+    found = [line for source in SOURCES for line in source(conn, cell_id, today)]
+    return sorted(found, key=lambda line: not line.urgent)

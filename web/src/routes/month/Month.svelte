@@ -1,0 +1,3 @@
+<main class="page wide">
+  <h1>Tháng này</h1>
+</main>
