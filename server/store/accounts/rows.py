@@ -71,6 +71,9 @@ class MemberRow:
     email: str
     left_at: dt.date | None
     left_reason: LeftReason  # means nothing without `left_at`
+    admitted_on: dt.date | None  # to the Party, as a probationary member
+    official_on: dt.date | None
+    transferred_to: str  # the Party organisation; empty unless they left by transfer
     created_at: dt.datetime
 
 

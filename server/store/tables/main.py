@@ -80,6 +80,9 @@ member = Table(
     Column("email", BoundedString(254), nullable=False, server_default=""),
     Column("left_at", Date),
     Column("left_reason", BoundedString(20), nullable=False, server_default="transferred"),
+    Column("admitted_on", Date),
+    Column("official_on", Date),
+    text("transferred_to"),
     at("created_at"),
     UniqueConstraint("cell_id", "phone"),
 )
