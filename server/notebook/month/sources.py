@@ -6,8 +6,7 @@ from sqlalchemy import Connection
 
 from server.notebook.month.attention import Attention, Source
 
-SOURCES: list[Source] = [
-]
+SOURCES: list[Source] = []
 
 
 def needs_attention(conn: Connection, cell_id: str, today: date) -> list[Attention]:

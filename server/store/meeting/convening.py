@@ -17,6 +17,7 @@ from server.store.meeting.rows import (
 )
 from server.store.meeting.sessions import NOT_ENDED
 from server.store.rows import Values, fetch_all, fetch_first
+from server.store.tables.dues import prepared_score
 from server.store.tables.federation import outbox
 from server.store.tables.main import (
     agenda_item,
@@ -95,7 +96,7 @@ def delete_draft(conn: Connection, session_id: str) -> None:
     """With all its rows, also summonses left by an interrupted convening."""
     attached = select(document.c.id).where(document.c.session_id == session_id)
     conn.execute(delete(read_mark).where(read_mark.c.document_id.in_(attached)))
-    for table in (document, draft_comment, resolution_draft, agenda_item, summons):
+    for table in (document, draft_comment, resolution_draft, prepared_score, agenda_item, summons):
         conn.execute(delete(table).where(table.c.session_id == session_id))
     conn.execute(delete(session).where(session.c.id == session_id))
 

@@ -24,6 +24,7 @@ from server.store.tables import archive as archive
 from server.store.tables import assignments
 from server.store.tables import confirmations as confirmations
 from server.store.tables import documents as documents
+from server.store.tables import dues as dues
 from server.store.tables import enrolment as enrolment
 from server.store.tables import films as films
 from server.store.tables import recordings as recordings

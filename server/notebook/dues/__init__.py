@@ -1,0 +1,1 @@
+"""The record of Party dues: who has paid for which month. No money moves."""

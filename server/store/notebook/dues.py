@@ -1,0 +1,48 @@
+"""Queries for the record of Party dues. A month is written `2026-12`."""
+
+import datetime as dt
+from collections.abc import Sequence
+from dataclasses import asdict, dataclass
+from typing import Literal
+
+from sqlalchemy import Connection, delete, insert, select
+
+from server.store.rows import fetch_all
+from server.store.tables.dues import dues_mark
+from server.store.tables.main import member
+
+Mark = Literal["paid", "exempt"]
+
+
+@dataclass(frozen=True, slots=True)
+class DuesMarkRow:
+    member_id: str
+    month: str
+    mark: Mark
+    recorded_by: str
+    recorded_at: dt.datetime
+
+
+def marks_of_cell(conn: Connection, cell_id: str, first: str, last: str) -> Sequence[DuesMarkRow]:
+    """From month `first` to `last`, both included, the oldest first."""
+    query = (
+        select(dues_mark)
+        .join(member, member.c.id == dues_mark.c.member_id)
+        .where(member.c.cell_id == cell_id, dues_mark.c.month.between(first, last))
+    )
+    return fetch_all(conn, DuesMarkRow, query.order_by(dues_mark.c.month))
+
+
+def paid_months(conn: Connection, member_id: str) -> dict[str, Mark]:
+    """Every month that is paid or exempt, the oldest first."""
+    query = select(dues_mark).filter_by(member_id=member_id).order_by(dues_mark.c.month)
+    return {row.month: row.mark for row in fetch_all(conn, DuesMarkRow, query)}
+
+
+def clear_mark(conn: Connection, member_id: str, month: str) -> None:
+    conn.execute(delete(dues_mark).filter_by(member_id=member_id, month=month))
+
+
+def put_mark(conn: Connection, row: DuesMarkRow) -> None:
+    clear_mark(conn, row.member_id, row.month)
+    conn.execute(insert(dues_mark).values(asdict(row)))
