@@ -10,7 +10,6 @@ from starlette.responses import Response
 from server.accounts.messages.queue import enqueue_notifications
 from server.base.errors import BadInput, Conflict, NotFound
 from server.base.model import Done
-from server.base.user_text import one_line
 from server.federation.protocol.models import ScheduleBody
 from server.http.authorise import leads
 from server.http.call import Call
@@ -29,12 +28,13 @@ from server.meeting.convening.preparation import (
     vietnamese_day,
     with_open_work,
 )
+from server.meeting.convening.replies import record_reply
 from server.meeting.convening.resolution.agenda_tie import follow_agenda
 from server.meeting.convening.resolution.circulation import drop_circulated_rows, first_versions
 from server.meeting.convening.revision import require_session_revision
 from server.meeting.convening.views import attachment_views, session_detail, session_list_item
 from server.session.log.events import CONVENER
-from server.session.log.stages import GATHERING, RUNNING, Stage
+from server.session.log.stages import RUNNING, Stage
 from server.session.log.state import State
 from server.session.view.agenda_models import Document
 from server.store.accounts import permissions
@@ -60,7 +60,10 @@ async def list_sessions(call: Call) -> m.Sessions:
     over = [s for s in shown if s.stage in ("closed", "adjourned", "abandoned")]
     coming = [s for s in reversed(shown) if s not in over]
     own = await database.read(store.summonses_of, viewer.account_id, [s.id for s in coming])
-    replies = {one.session_id: {"reply": one.reply, "reply_reason": one.reason} for one in own}
+    replies = {
+        one.session_id: {"reply": one.reply, "reply_reason": one.reason, "reply_answer": one.answer}
+        for one in own
+    }
     coming = [one.model_copy(update=replies.get(one.id)) for one in coming]
     latest = await database.read(latest_signed_resolution, over)
     return m.Sessions(sessions=[*coming, *over], latest_resolution=latest)
@@ -203,25 +206,10 @@ async def convene(call: Call) -> m.SessionDetail:
     return await _detail(call, session_id)
 
 
-_ANSWERED = (*GATHERING, Stage.OPEN, Stage.ROLL_CALL)  # whose end marks absence by the answers
-
-
 async def reply(call: Call[m.ReplyBody]) -> Done:
     """Whether the member comes; staying away takes a reason."""
-    reason = one_line(call.body.reason)
-    if len(reason) > 500 or (not call.body.coming and len(reason) < 3):
-        raise BadInput("absence_reason")
-    session_id, member_id = call.path["session_id"], call.principal.member_id
-    answer = "coming" if call.body.coming else "absent"
-
-    def answer_summons(conn: Connection) -> None:
-        if store.lock_session(conn, session_id) not in _ANSWERED:
-            raise Conflict("too_late_to_reply")
-        if not store.reply(conn, session_id, member_id or "", answer, reason):
-            raise NotFound()
-        store.mark_summons_seen(conn, session_id, member_id or "", call.now)
-
-    await call.services.database.write(answer_summons)
+    session_id, member_id = call.path["session_id"], call.principal.member_id or ""
+    await call.services.database.write(record_reply, session_id, member_id, call.body, call.now)
     return Done()
 
 

@@ -11,7 +11,7 @@ from server.session.log.events import AnswerLine, Declared, SessionMode, TaskLin
 from server.session.view.agenda_models import AgendaItem, Document, ItemKind, Stage
 from voting.kinds import SessionKind
 
-# Of a session that has a log, as lists and the upper committee see it.
+AbsenceAnswer = Literal["none", "accepted", "refused"]  # a leader's, to an absence request
 
 
 class AgendaItemBody(Model):
@@ -59,6 +59,8 @@ class Summons(Model):
     seen_at: datetime | None
     reply: Literal["none", "coming", "absent"]
     reason: str
+    answer: AbsenceAnswer = "none"
+    entered_by: str = ""  # the leader who entered the reply, if the member did not
     phone: str
     reached_at: datetime | None  # by e-mail or text message, with the newest about the hour
     not_reached: str  # why neither went out, as sentences; empty also while under way
@@ -136,6 +138,7 @@ class SessionListed(Model):
     # The viewer's answer to the summons, while the session is not over; None: not summoned.
     reply: Literal["none", "coming", "absent"] | None = None
     reply_reason: str = ""
+    reply_answer: AbsenceAnswer = "none"
 
 
 class Sessions(Model):

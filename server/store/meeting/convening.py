@@ -305,13 +305,3 @@ def mark_summons_seen(conn: Connection, session_id: str, member_id: str, now: da
         )
         .values(seen_at=now)
     )
-
-
-def reply(conn: Connection, session_id: str, member_id: str, answer: str, reason: str) -> bool:
-    """False when that member was not summoned."""
-    done = conn.execute(
-        update(summons)
-        .where(summons.c.session_id == session_id, summons.c.member_id == member_id)
-        .values(reply=answer, reason=reason)
-    )
-    return done.rowcount == 1

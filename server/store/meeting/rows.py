@@ -129,6 +129,9 @@ class SummonsRow:
     seen_at: datetime | None
     reply: str
     reason: str
+    answer: str
+    entered_by: str
+    reminded_at: datetime | None
 
 
 @dataclass(frozen=True, slots=True)

@@ -46,7 +46,9 @@ _CERTIFIED = select(device_key.c.sign_in_id, device_key.c.key_id).where(
     device_key.c.session_id == bindparam("session")
 )
 _EXCUSES = select(summons.c.person, summons.c.reason).where(
-    summons.c.session_id == bindparam("session"), summons.c.reply == "absent"
+    summons.c.session_id == bindparam("session"),
+    summons.c.reply == "absent",
+    summons.c.answer != "refused",
 )
 _READ_MARKS = (
     select(read_mark.c.document_id, read_mark.c.member_id, read_mark.c.last_page)
@@ -85,7 +87,7 @@ def due(conn: Connection, now: datetime) -> list[str]:
 
 
 def excuses(conn: Connection, session_id: str) -> dict[str, str]:
-    """By person: the reasons of those who answered the summons that they do not come."""
+    """By person: the reasons of those who asked to be absent and were not refused."""
     return {row.person: row.reason for row in conn.execute(_EXCUSES, {"session": session_id})}
 
 

@@ -3,7 +3,7 @@
 from collections.abc import Collection, Mapping
 from datetime import datetime
 
-from sqlalchemy import Connection, delete, insert, update
+from sqlalchemy import Connection, case, delete, insert, update
 
 from server.store.tables.main import summons
 
@@ -25,6 +25,30 @@ def remove(conn: Connection, session_id: str, member_ids: Collection[str]) -> No
 
 def renew(conn: Connection, session_id: str, now: datetime, *, keep_answers: bool) -> None:
     """Nobody has seen the changed summons yet. An answer holds only for the hour it was about."""
-    answers = {} if keep_answers else {"reply": "none", "reason": ""}
+    cleared = {"reply": "none", "reason": "", "answer": "none", "entered_by": ""}
+    answers = {} if keep_answers else cleared
     renewed = update(summons).where(summons.c.session_id == session_id)
-    conn.execute(renewed.values(sent_at=now, seen_at=None, **answers))
+    conn.execute(renewed.values(sent_at=now, seen_at=None, reminded_at=None, **answers))
+
+
+def reply(
+    conn: Connection, session_id: str, member_id: str, said: str, reason: str, entered_by: str = ""
+) -> bool:
+    """False when that member was not summoned. A changed reply needs a new answer."""
+    theirs = summons.c.session_id == session_id, summons.c.member_id == member_id
+    same = (summons.c.reply == said) & (summons.c.reason == reason)
+    answer = case((same, summons.c.answer), else_="none")
+    values = {"reply": said, "reason": reason, "answer": answer, "entered_by": entered_by}
+    return conn.execute(update(summons).where(*theirs).values(values)).rowcount == 1
+
+
+def answer(conn: Connection, session_id: str, member_ids: Collection[str], given: str) -> None:
+    theirs = summons.c.session_id == session_id, summons.c.member_id.in_(member_ids)
+    conn.execute(update(summons).where(*theirs).values(answer=given))
+
+
+def mark_reminded(
+    conn: Connection, session_id: str, member_ids: Collection[str], now: datetime
+) -> None:
+    theirs = summons.c.session_id == session_id, summons.c.member_id.in_(member_ids)
+    conn.execute(update(summons).where(*theirs).values(reminded_at=now))

@@ -333,6 +333,10 @@ summons = Table(
     at("seen_at", nullable=True),
     Column("reply", BoundedString(10), nullable=False, server_default="none"),
     text("reason"),
+    # A leader's, to an absence request: none, accepted, refused.
+    Column("answer", BoundedString(10), nullable=False, server_default="none"),
+    text("entered_by"),  # the name of the leader who entered the reply for the member
+    at("reminded_at", nullable=True),
 )
 
 message = Table(  # outbox to people, written with the change it announces, sent by the worker
