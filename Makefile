@@ -28,7 +28,7 @@ GO_FLAGS := -gcflags=all=-dwarf=false -ldflags='-s -w'
 PYTEST := $(BIN)/pytest -q
 
 help:
-	@echo 'make run       chạy thử trên máy này (chibo demo)'
+	@echo 'make run       chạy thử trên máy này (chibo demo --year)'
 	@echo 'make test      kiểm tra nhanh, chỉ cần những gì make run cần'
 	@echo 'make test-all  make test, rồi PostgreSQL, trình duyệt, LiveKit, proxy, S3, sự cố'
 	@echo 'make lint types web unit                   từng phần của make test'
@@ -43,7 +43,7 @@ help:
 
 run: .venv/installed web/dist/index.html native
 	echo 'Khởi động; các địa chỉ sẽ hiện ở dưới...'
-	exec $(BIN)/chibo demo $(ARGS)
+	exec $(BIN)/chibo demo --year $(ARGS)
 
 # Runs make once for each quoted list of targets. All of them run, so that one run reports every
 # failure; build/failed collects the failures, and is printed at the end.

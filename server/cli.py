@@ -90,6 +90,7 @@ def parser(argv: Sequence[str] = ()) -> argparse.ArgumentParser:
     demo_command.add_argument(
         "--history", action="store_true", help="thêm một chi bộ đã họp cả năm"
     )
+    demo_command.add_argument("--year", action="store_true", help="chi bộ đã có một năm sinh hoạt")
     demo_command.add_argument("--lan", action="store_true", help="cho điện thoại cùng mạng vào họp")
     setup_command = add("setup", setup, "chuẩn bị chạy thật: hỏi vài điều, ghi tệp thiết đặt")
     if "setup" in argv:  # its questions load what no other command needs
@@ -300,7 +301,11 @@ def demo(options: argparse.Namespace) -> int:
     from server.demo.run import run_demo
 
     return run_demo(
-        fresh=options.fresh, members=options.members, lan=options.lan, history=options.history
+        fresh=options.fresh,
+        members=options.members,
+        lan=options.lan,
+        history=options.history,
+        year=options.year,
     )
 
 

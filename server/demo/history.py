@@ -1,33 +1,22 @@
-"""A year of sessions of a fictional neighbouring cell, for `chibo demo --history`.
-
-They are simulated through the session law with the clock set back, in one room and so
-without a recording. The worker seals and reports them like any other, and the
-committee's verdict states truthfully that it did not witness them.
-"""
+"""A year of sessions of a fictional neighbouring cell, for `chibo demo --history`."""
 
 import asyncio
-import os
 import random
 from datetime import datetime, timedelta
-from typing import Any
 
 from server.base.keys import Keyring, new_id
 from server.base.times import VIETNAM, to_text
 from server.config import Config
 from server.demo.history_signatures import sign_documents
 from server.demo.seed import CELL
+from server.demo.simulation import CHAIR, SECRETARY, SimulatedSession
 from server.http.web_bundle import Bundle
-from server.session.law.case import CommandContext, ExternalFacts
-from server.session.law.commands import LAWS, decide
-from server.session.law.scoring import score_sheet
 from server.session.log import events as e
-from server.session.log.chain import GENESIS, make_entry
-from server.session.log.fold import apply, initial_state
 from server.store.accounts import people
 from server.store.composition import build_core
 from server.store.core import CoreServices
 from server.store.database import Connection
-from server.store.meeting import convening, events
+from server.store.meeting import convening
 from voting.rules import rules_at
 from voting.signing import to_base64url
 
@@ -51,35 +40,7 @@ OPINIONS = (
     "Kinh phí {} phải công khai với cả bản.",
     "Nên giao đoàn thanh niên cùng {}.",
 )
-CHAIR, SECRETARY = "p01", "p03"
 MONTHS = 12
-
-
-class SimulatedSession:
-    """One session's log, as the law lets it grow."""
-
-    def __init__(self, first: e.Convened, starts_at: datetime) -> None:
-        self.id, self.now = new_id(), starts_at
-        summoned = to_text(starts_at - timedelta(days=3))
-        self.entries = [
-            make_entry(self.id, 1, GENESIS, summoned, CHAIR, first, None, os.urandom(32))
-        ]
-        self.state = initial_state(self.id, self.entries[0].logged())
-
-    def run_command(self, actor: str, command: str, **said: Any) -> None:
-        self.now += timedelta(seconds=10)
-        name = new_id()
-        body = LAWS[command].carries.model_validate({"command_id": name, **said})
-        for event in decide(
-            command,
-            CommandContext(self.state, body, actor, self.now, ExternalFacts(self.now, True)),
-        ):
-            self.append(actor, event, name)
-
-    def append(self, actor: str, event: e.Event, command: str | None = None) -> None:
-        place = self.id, self.state.seq + 1, self.state.head, to_text(self.now)
-        self.entries.append(make_entry(*place, actor, event, command, os.urandom(32)))
-        self.state = apply(self.state, self.entries[-1].logged())
 
 
 async def seed_history(config: Config) -> None:
@@ -137,7 +98,7 @@ def store_sessions(conn: Connection, sessions: list[SimulatedSession]) -> None:
         row = {"id": one.id, "cell_id": cell_id, "title": state.convened.title, "mode": "in_room"}
         times = dict.fromkeys(("starts_at", "created_at"), state.starts_at)
         convening.create_session(conn, {**row, **times, "stage": "convened"})
-        events.append(conn, one.id, one.entries, state.stage.value, state.opened_at, state.ended_at)
+        one.store_log(conn)
 
 
 def _assigned_tasks(before: SimulatedSession) -> tuple[e.TaskLine, ...]:
@@ -219,7 +180,8 @@ def _convened(
 
 def _hold(one: SimulatedSession, matter: str, chance: random.Random) -> None:
     came = list(one.state.members)[: chance.choice((9, 11, 11, 12, 12, 12))]
-    _open(one, came)
+    one.open(came)
+    one.run_command(CHAIR, "start-item", item="i1")
     for task in one.state.convened.tasks:
         outcome, result = ("done", "") if chance.random() < 0.85 else ("dropped", "Thiếu kinh phí")
         one.run_command(SECRETARY, "review-task", task=task.id, outcome=outcome, result=result)
@@ -228,40 +190,11 @@ def _hold(one: SimulatedSession, matter: str, chance: random.Random) -> None:
         text = chance.choice(OPINIONS).format(matter)
         one.run_command(SECRETARY, "note", item="i1", person=person, text=text)
     one.run_command(CHAIR, "open-vote", motion="m1")
-    for person in came:
-        by = CHAIR if person == SECRETARY else SECRETARY
-        one.run_command(by, "enter-hand", motion="m1", person=person, choice="approve")
-    one.run_command(CHAIR, "close-vote", motion="m1", despite_disconnected=True)
-    one.run_command(CHAIR, "announce", motion="m1")
+    one.count_hands("m1", dict.fromkeys(came, "approve"))
     one.run_command(CHAIR, "finish-item", item="i1")
     due = f"{one.now + timedelta(days=20):%F}"
     for part in ("Lập kế hoạch", "Kiểm tra việc"):
         one.run_command(
             CHAIR, "give-task", person=chance.choice(came), text=f"{part} {matter}", due=due
         )
-    _close(one)
-
-
-def _open(one: SimulatedSession, came: list[str]) -> None:
-    one.append(e.SYSTEM, e.WaitingOpened())
-    for person in (CHAIR, SECRETARY):
-        one.append(e.SYSTEM, e.Connected(person))
-    one.run_command(CHAIR, "open")
-    one.run_command(CHAIR, "name-secretary", person=SECRETARY)
-    one.run_command(CHAIR, "start-roll-call")
-    for person in came:
-        one.run_command(CHAIR if person == SECRETARY else SECRETARY, "mark-in-room", person=person)
-    one.run_command(CHAIR, "finish-roll-call")
-    one.run_command(CHAIR, "approve-agenda")
-    one.run_command(CHAIR, "start-item", item="i1")
-
-
-def _close(one: SimulatedSession) -> None:
-    one.run_command(CHAIR, "conclude", text="Thực hiện như đã biểu quyết.")
-    judged = {line.key: line.most for line in score_sheet(one.state, one.now, {}) if not line.whole}
-    one.run_command(SECRETARY, "claim-score", points=judged)
-    assert one.state.work.score is not None
-    one.run_command(CHAIR, "agree-score", total=one.state.work.score.total)
-    one.run_command(CHAIR, "read-minutes")
-    one.run_command(CHAIR, "agree-minutes", minutes_hash=one.state.minutes_hash)
-    one.run_command(CHAIR, "close")
+    one.close()

@@ -1,7 +1,8 @@
-"""Signs the documents of the demo's past sessions, whose signers have no accounts."""
+"""Signs the documents of the demo's past sessions, in their signers' names."""
 
 import asyncio
 from dataclasses import replace
+from datetime import timedelta
 
 from server.documents.issuing.kinds import REQUIRED_DOCUMENTS
 from server.documents.issuing.models import IssueBody
@@ -21,8 +22,11 @@ async def sign_documents(services: CoreServices, session_id: str) -> None:
     while folder.awaits_sealed_report:
         await asyncio.sleep(POLL_SECONDS)
         folder = await load_session_documents(services, session_id)
+    ended_at = folder.course.state.ended_at
+    assert ended_at is not None
+    next_morning = replace(services, clock=lambda: ended_at + timedelta(hours=11))
     for name in REQUIRED_DOCUMENTS:
-        while name in folder.versions and await _next_step(services, session_id, name):
+        while name in folder.versions and await _next_step(next_morning, session_id, name):
             pass
 
 

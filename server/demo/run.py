@@ -16,6 +16,7 @@ from server.base.texts import say
 from server.demo import log_file, seed
 from server.demo.lan import LanAddress, prepare_lan
 from server.demo.people import PEOPLE, address
+from server.demo.year import sign_year
 from server.ops.launch import (
     CannotStart,
     Plan,
@@ -61,7 +62,9 @@ OF_EACH = ("CHIBO_DATABASE_URL", "CHIBO_BLOB_URL")
 REFUSED = (*OF_EACH, "CHIBO_DATABASE_URL_FILE", "CHIBO_KEYS", "CHIBO_RECORDING_DIR")
 
 
-def run_demo(*, fresh: bool, members: int, lan: bool, history: bool = False) -> int:
+def run_demo(
+    *, fresh: bool, members: int, lan: bool, history: bool = False, year: bool = False
+) -> int:
     """Runs until told to stop; the exit status."""
     root = Path(os.environ.get("CHIBO_DATA") or "data/demo").resolve()
     check_settings(os.environ, fresh)
@@ -74,13 +77,18 @@ def run_demo(*, fresh: bool, members: int, lan: bool, history: bool = False) -> 
         configure("supervisor", pipe)
         try:
             network = prepare_lan(root) if lan else None
-            return asyncio.run(_run(root, pipe.buffer, members, network, history))
+            return asyncio.run(_run(root, pipe.buffer, members, network, history, year))
         finally:
             configure("supervisor")
 
 
 async def _run(
-    root: Path, output: BinaryIO, members: int, network: LanAddress | None, history: bool
+    root: Path,
+    output: BinaryIO,
+    members: int,
+    network: LanAddress | None,
+    history: bool,
+    year: bool,
 ) -> int:
     plans = make_plans(root, os.environ, network)
     for plan in plans:
@@ -88,8 +96,10 @@ async def _run(
         seed.seed_accounts(plan.config)
 
     async def when_healthy() -> None:
-        await seed.seed_over_http(plans[0].config, plans[1].config)
+        await seed.seed_over_http(plans[0].config, plans[1].config, year=year)
         show_addresses(plans, network)
+        if year:
+            start(sign_year(plans[0].config))
         if history:
             from server.demo.history import seed_history
 

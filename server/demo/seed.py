@@ -20,6 +20,7 @@ from server.demo.headless import Account, ServerRefused
 from server.demo.people import PEOPLE, FictionalPerson
 from server.demo.permit import issue_permit
 from server.demo.resolution import COMMENTS, typed_resolution
+from server.demo.year import PLACE, seed_year
 from server.store.accounts import accounts, factors, people
 from server.store.database import Connection, Database
 
@@ -86,8 +87,11 @@ def seed_accounts(config: Config) -> None:
     _give_accounts(config, [person for person in own if person.kind == "outside"])
 
 
-async def seed_over_http(cell: Config, committee: Config) -> None:
-    """Cell, members, authorisation, enrolment and today's session; what is there stays."""
+async def seed_over_http(cell: Config, committee: Config, *, year: bool = False) -> None:
+    """Cell, members, authorisation, enrolment and today's session; what is there stays.
+
+    With `year`, a cell without sessions first gets its past twelve months.
+    """
     administrator = await signed_in(cell, _person("van"))
     try:
         cell_id = await _cell_with_members(cell, administrator)
@@ -100,6 +104,8 @@ async def seed_over_http(cell: Config, committee: Config) -> None:
     finally:
         await administrator.close()
     try:
+        if year:
+            await seed_year(cell, cell_id)
         await _convene(cell, cell_id)
     except ServerRefused as error:
         # Whoever tries the demo may have changed its people so that this is not possible.
@@ -199,7 +205,7 @@ async def session_of_today(secretary: Account, cell_id: str) -> str | None:
         f"/api/cells/{cell_id}/sessions",
         title=f"Sinh hoạt thường kỳ tháng {local.month}/{local.year}",
         starts_at=starts.isoformat(),
-        place="Nhà văn hóa bản Nà Lúa",
+        place=PLACE,
         mode="hybrid",
         items=items(local.date()),
     )

@@ -1,0 +1,100 @@
+"""The demo's past sessions, simulated through the session law with the clock set back.
+
+They are held in one room, and so have no recording. The worker seals and reports them like any
+other, and the committee's verdict states truthfully that it did not witness them.
+"""
+
+import os
+from collections.abc import Mapping, Sequence
+from datetime import datetime, timedelta
+from typing import Any
+
+from server.base.keys import new_id
+from server.base.times import to_text
+from server.session.law.case import CommandContext, ExternalFacts
+from server.session.law.commands import LAWS, decide
+from server.session.law.scoring import score_sheet
+from server.session.log import events as e
+from server.session.log.chain import GENESIS, make_entry
+from server.session.log.fold import apply, initial_state
+from server.store.database import Connection
+from server.store.meeting import events
+
+CHAIR, SECRETARY = "p01", "p03"
+NOTICE = timedelta(days=3)
+
+
+class SimulatedSession:
+    """One session's log. Each command goes through the law."""
+
+    def __init__(self, first: e.Convened, starts_at: datetime, session_id: str = "") -> None:
+        self.id, self.now = session_id or new_id(), starts_at - NOTICE
+        self.entries = [
+            make_entry(self.id, 1, GENESIS, to_text(self.now), CHAIR, first, None, os.urandom(32))
+        ]
+        self.state = initial_state(self.id, self.entries[0].logged())
+
+    def run_command(self, actor: str, command: str, **said: Any) -> None:
+        self.now += timedelta(seconds=10)
+        name = new_id()
+        body = LAWS[command].carries.model_validate({"command_id": name, **said})
+        for event in decide(
+            command,
+            CommandContext(self.state, body, actor, self.now, ExternalFacts(self.now, True)),
+        ):
+            self.append(actor, event, name)
+
+    def append(self, actor: str, event: e.Event, command: str | None = None) -> None:
+        place = self.id, self.state.seq + 1, self.state.head, to_text(self.now)
+        self.entries.append(make_entry(*place, actor, event, command, os.urandom(32)))
+        self.state = apply(self.state, self.entries[-1].logged())
+
+    def open(self, came: Sequence[str], excused: Sequence[str] = ()) -> None:
+        """From the summoned time until the agenda is approved."""
+        self.now = self.state.starts_at
+        self.append(e.SYSTEM, e.WaitingOpened())
+        for person in (CHAIR, SECRETARY):
+            self.append(e.SYSTEM, e.Connected(person))
+        self.run_command(CHAIR, "open")
+        self.run_command(CHAIR, "name-secretary", person=SECRETARY)
+        self.run_command(CHAIR, "start-roll-call")
+        for person in came:
+            self.run_command(_entered_by(person), "mark-in-room", person=person)
+        for person in excused:
+            self.run_command(
+                SECRETARY, "mark-absent", person=person, with_reason=True, reason="Bận công tác"
+            )
+        self.run_command(CHAIR, "finish-roll-call")
+        self.run_command(CHAIR, "approve-agenda")
+
+    def count_hands(self, motion: str, choices: Mapping[str, str]) -> None:
+        """From the open vote to its announced result."""
+        for person, choice in choices.items():
+            self.run_command(
+                _entered_by(person), "enter-hand", motion=motion, person=person, choice=choice
+            )
+        self.run_command(CHAIR, "close-vote", motion=motion, despite_disconnected=True)
+        self.run_command(CHAIR, "announce", motion=motion)
+
+    def close(self) -> None:
+        """From the conclusion to the close."""
+        self.run_command(CHAIR, "conclude", text="Thực hiện như đã biểu quyết.")
+        lines = score_sheet(self.state, self.now, {})
+        judged = {line.key: line.most for line in lines if not line.whole}
+        self.run_command(SECRETARY, "claim-score", points=judged)
+        assert self.state.work.score is not None
+        self.run_command(CHAIR, "agree-score", total=self.state.work.score.total)
+        self.run_command(CHAIR, "read-minutes")
+        self.run_command(CHAIR, "agree-minutes", minutes_hash=self.state.minutes_hash)
+        self.run_command(CHAIR, "close")
+
+    def store_log(self, conn: Connection) -> None:
+        state = self.state
+        events.append(
+            conn, self.id, self.entries, state.stage.value, state.opened_at, state.ended_at
+        )
+
+
+def _entered_by(person: str) -> str:
+    """Nobody enters their own attendance or hand."""
+    return CHAIR if person == SECRETARY else SECRETARY
