@@ -18,7 +18,7 @@ MINUTES ?= 30
 BIN := .venv/bin
 PIP := $(BIN)/pip --disable-pip-version-check --quiet
 SOURCES := server signaling recording voting tests web/src/verifier
-WEB_SOURCES := $(shell find web/src web/public web/scripts web/index.html web/vite.config.ts \
+WEB_SOURCES := $(shell find web/src web/public web/scripts web/index.html web/vite.config.ts docs/guide \
 	-type f 2>/dev/null | tr ' ' '?')
 LIVEKIT_VERSION := v1.13.5
 MINIO_RELEASE := 2025.01.20.14.49.07

@@ -1,6 +1,7 @@
 import { fileURLToPath } from 'node:url';
 import { svelte } from '@sveltejs/vite-plugin-svelte';
 import { defineConfig } from 'vitest/config';
+import { guidePages } from './scripts/guide.js';
 import { plainIcons } from './scripts/icons.js';
 import { neverHydrated } from './scripts/never-hydrated.js';
 import { themeScript } from './scripts/theme.js';
@@ -55,7 +56,7 @@ const firstNeeded = [
 ];
 
 export default defineConfig({
-  plugins: [plainIcons(), neverHydrated(), themeScript(), svelte()],
+  plugins: [plainIcons(), neverHydrated(), themeScript(), guidePages(), svelte()],
   resolve: {
     alias: { $lib: at('./src/lib'), $texts: at('./src/texts') },
     ...(process.env.VITEST ? { conditions: ['browser'] } : {}),
@@ -84,7 +85,7 @@ export default defineConfig({
     },
   },
   worker: { rolldownOptions: { checks: { pluginTimings: false } } },
-  server: { proxy },
+  server: { proxy, fs: { allow: [at('.'), at('../docs/guide')] } },
   preview: { proxy },
   test: { include: ['tests/**/*.test.ts'], environment: 'node', setupFiles: ['tests/setup.ts'] },
 });

@@ -1,0 +1,12 @@
+/** Around the pages of the guide, whose own text is in docs/guide. */
+export const guide = {
+  pages: 'Các trang hướng dẫn',
+  'dang-vien': 'Đảng viên',
+  'bi-thu': 'Bí thư',
+  'chu-tri': 'Chủ trì',
+  'thu-ky': 'Thư ký',
+  'can-bo': 'Cán bộ cấp trên',
+  'su-co': 'Khi gặp sự cố',
+  home: 'Về trang đầu',
+  print: 'In trang này',
+} as const;
