@@ -2,7 +2,6 @@
 
 import contextlib
 import re
-import warnings
 from collections.abc import AsyncIterator
 from contextlib import asynccontextmanager
 from pathlib import Path
@@ -72,6 +71,12 @@ VOTED = """() => {
   const sheet = document.querySelector('dialog[open]');
   return sheet ? sheet.innerText.includes('Đã ghi nhận') : location.pathname.endsWith('/chu-tri');
 }"""
+
+# The step can become blocked at any moment, and a press on it then only repeats the reason.
+NOTE_PRESS = """() => addEventListener('click', () => {
+  const step = document.querySelector('section[aria-label="Bước tiếp theo"] .step');
+  window.pressedWhileBlocked = step?.classList.contains('blocked');
+}, { capture: true, once: true })"""
 
 # What follows from a new size has been laid out and drawn.
 DRAWN = "() => new Promise(done => requestAnimationFrame(() => requestAnimationFrame(done)))"
@@ -213,7 +218,10 @@ class Screen:
             except AssertionError:
                 raise AssertionError(await self.step_bar().inner_text()) from None
             label = (await button.inner_text()).strip()
+            await self.page.evaluate(NOTE_PRESS)
             await button.click()
+            if await self.page.evaluate("pressedWhileBlocked"):
+                continue  # somebody's camera came on between the look and the press
             dialog = self.page.get_by_role("dialog")
             answered = await self._answered(label, "dialog[open]")
             if answered == "asked":
@@ -224,8 +232,6 @@ class Screen:
                 answered = await self._answered(label, "dialog[open] [role=alert]")
             if answered == "done":
                 return label
-            if answered == "missed":
-                warnings.warn(f"{label} had to be pressed again", stacklevel=2)
             if answered == "asked":  # and refused there
                 await self.page.keyboard.press("Escape")
             await self.page.wait_for_timeout(1000)  # reads the reason, then presses again
@@ -235,20 +241,16 @@ class Screen:
         return self.page.get_by_role("region", name="Bước tiếp theo")
 
     async def _answered(self, label: str, asks: str) -> str:
-        """Waits for another step, a refusal, or a question, which is where `asks` finds one.
-
-        A press is `missed` if the bar stays idle, as when its button changed under the pointer.
-        """
+        """Waits for another step, a refusal, or a question, which is where `asks` finds one."""
         found = await self.page.wait_for_function(
-            """([label, asks, missedAt]) => {
+            """([label, asks]) => {
               if (document.querySelector(asks)) return 'asked';
               if (document.querySelector('p.refused[role=alert]')) return 'refused';
               const bar = document.querySelector('section[aria-label="Bước tiếp theo"]');
               if (bar?.querySelector('.busy')) return '';
-              if (bar?.querySelector('.step')?.innerText.trim() !== label) return 'done';
-              return Date.now() > missedAt && !document.querySelector('dialog[open]') && 'missed';
+              return bar?.querySelector('.step')?.innerText.trim() !== label && 'done';
             }""",
-            arg=[label, asks, await self.page.evaluate("Date.now() + 20000")],
+            arg=[label, asks],
         )
         return str(await found.json_value())
 
