@@ -7,7 +7,7 @@
   import Button from '$lib/ui/Button.svelte';
   import { texts } from '$lib/i18n';
   import { self } from '$lib/me.svelte';
-  import { go, match, router } from '$lib/router.svelte';
+  import { go, match, router, type Page } from '$lib/router.svelte';
   import { ui } from '$texts/vi/ui';
   import { allPages, pages } from './routes';
 
@@ -21,6 +21,8 @@
     page: Component<any>;
     params: Record<string, string>;
     path: string;
+    row: Page;
+    frame?: Component<any>;
   }
   let shown = $state.raw<Shown | null>(null);
 
@@ -47,8 +49,10 @@
     }
     let current = true;
     const path = router.path;
-    void loadWithRetry(page.load).then((module) => {
-      if (current) shown = { page: module.default, params, path };
+    const frame = page.place && loadWithRetry(() => import('./routes/frame/Frame.svelte'));
+    void Promise.all([loadWithRetry(page.load), frame]).then(([module, around]) => {
+      if (current)
+        shown = { page: module.default, params, path, row: page, frame: around?.default };
     });
     return () => (current = false);
   });
@@ -64,15 +68,22 @@
     <Button kind="primary" href="/">{t('home')}</Button>
   </main>
 {:else if shown}
-  {#key shown.path}
-    <svelte:boundary onerror={(error) => console.error(error)}>
-      <shown.page {...shown.params} />
-      {#snippet failed(_error, reset)}
-        <Banner title={t('broken')} urgent>{t('brokenWhy')}</Banner>
-        <main class="page"><Button kind="primary" onclick={reset}>{t('retry')}</Button></main>
-      {/snippet}
-    </svelte:boundary>
-  {/key}
+  {#snippet content(shown: Shown)}
+    {#key shown.path}
+      <svelte:boundary onerror={(error) => console.error(error)}>
+        <shown.page {...shown.params} />
+        {#snippet failed(_error, reset)}
+          <Banner title={t('broken')} urgent>{t('brokenWhy')}</Banner>
+          <main class="page"><Button kind="primary" onclick={reset}>{t('retry')}</Button></main>
+        {/snippet}
+      </svelte:boundary>
+    {/key}
+  {/snippet}
+  {#if shown.frame}
+    <shown.frame page={shown.row}>{@render content(shown)}</shown.frame>
+  {:else}
+    {@render content(shown)}
+  {/if}
 {:else}
   <main class="page"><p class="second" role="status">{t('loading')}</p></main>
 {/if}

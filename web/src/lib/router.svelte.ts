@@ -3,12 +3,23 @@ import type { Component } from 'svelte';
 
 export type Params = Record<string, string>;
 
+/** A place of the navigation (routes/frame/roles.ts). `any`: framed, with no place marked. */
+export type Place =
+  | ('month' | 'sessions' | 'members' | 'documents' | 'tasks')
+  | ('cells' | 'calendar' | 'figures' | 'register' | 'opinions')
+  | ('server' | 'rules')
+  | 'any';
+
 export interface Page {
   /** `/phien/:id/phong`; a parameter takes one segment. */
   path: string;
   load: () => Promise<{ default: Component<any> }>;
   /** Shown without a complete sign-in. */
   open?: boolean;
+  /** With a place the page is shown inside the frame, and draws no header of its own. */
+  place?: Place;
+  /** Its part of the guide, such as `bi-thu#dang-phi`. Without it, the page of the reader's role. */
+  guide?: string;
 }
 
 export interface Match {
@@ -92,5 +103,5 @@ export function followLinks(event: MouseEvent) {
   }
   if (link.pathname.startsWith('/api/')) return;
   event.preventDefault();
-  go(link.pathname + link.search);
+  go(link.pathname + link.search + link.hash);
 }

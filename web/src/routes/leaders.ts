@@ -1,9 +1,15 @@
-/** The route table of chairs, secretaries, officers and administrators. */
+/** The route table of all pages that a first visit does not need. */
 import type { Page } from '$lib/router.svelte';
 
 const writeDraft = () => import('./resolution/before/WriteDraft.svelte');
 
 export const leaderPages: readonly Page[] = [
+  { path: '/mot-lan', load: () => import('./sign-in/OneTimeLink.svelte'), open: true },
+  { path: '/trinh-dien', load: () => import('./sign-in/Demo.svelte'), open: true },
+  { path: '/tai-khoan', load: () => import('./member/Account.svelte'), place: 'any' },
+  { path: '/phien/:id', load: () => import('./member/Session.svelte') },
+  { path: '/phien/:id/tai-lieu/:document', load: () => import('./member/DocumentPage.svelte') },
+  { path: '/phien/:id/du-thao/:item', load: () => import('./resolution/before/ReadDraft.svelte') },
   { path: '/phien/:id/chu-tri', load: () => import('./chair/Chair.svelte') },
   { path: '/phien/:id/thu-ky', load: () => import('./secretary/Secretary.svelte') },
   { path: '/phien/:id/may-chieu', load: () => import('./hall/Projector.svelte') },

@@ -38,7 +38,7 @@
 <style>
   .bar {
     position: sticky;
-    bottom: 0;
+    bottom: var(--tabs, 0);
     z-index: 5;
     display: flex;
     flex-wrap: wrap;

@@ -1,0 +1,70 @@
+/** The roles that a person can work in, and the places of each. */
+import type { Me } from '$lib/api/types';
+import { cellsOf } from '$lib/cell.svelte';
+import type { Place } from '$lib/router.svelte';
+
+export type Listed = Exclude<Place, 'any'>;
+
+export const ADDRESSES: Record<Listed, string> = {
+  month: '/',
+  sessions: '/buoi-hop',
+  members: '/dang-vien',
+  documents: '/van-ban',
+  tasks: '/cong-viec',
+  cells: '/cap-tren',
+  calendar: '/cap-tren/lich',
+  figures: '/cap-tren/so-lieu',
+  register: '/cap-tren/so-dang-ky',
+  opinions: '/cap-tren/y-kien',
+  server: '/quan-tri',
+  rules: '/quy-dinh',
+};
+
+interface Kind {
+  /** The first is where the role begins. */
+  places: readonly [Listed, ...Listed[]];
+  /** Its page of the guide. */
+  guide: string;
+}
+
+const LEADER: Kind = {
+  places: ['month', 'sessions', 'members', 'documents', 'tasks'],
+  guide: 'bi-thu',
+};
+const KINDS = {
+  member: { places: ['month', 'sessions', 'documents', 'tasks'], guide: 'dang-vien' },
+  secretary: LEADER,
+  deputy: LEADER,
+  officer: { places: ['cells', 'calendar', 'figures', 'register', 'opinions'], guide: 'can-bo' },
+  administrator: { places: ['server', 'rules'], guide: 'su-co' },
+} satisfies Record<string, Kind>;
+
+export interface Role extends Kind {
+  kind: keyof typeof KINDS;
+  /** The cell's id for a role in a cell, else the kind. */
+  key: string;
+  /** The name of the cell or of the installation. */
+  where: string;
+}
+
+export function rolesOf(me: Me | null): Role[] {
+  const role = (kind: Role['kind'], key: string, where: string): Role => ({
+    ...KINDS[kind],
+    kind,
+    key,
+    where,
+  });
+  return [
+    ...cellsOf(me).map((cell) => role(cell.role, cell.id, cell.name)),
+    ...(['officer', 'administrator'] as const)
+      .filter((kind) => me?.roles.some((held) => held.role === kind))
+      .map((kind) => role(kind, kind, me?.installation.name ?? '')),
+  ];
+}
+
+/** The role that a page is shown in: one that has its place, and of those the first preferred. */
+export function roleAt(roles: Role[], place: Place, preferred: string[]): Role | undefined {
+  const having = roles.filter((role) => role.places.some((one) => one === place));
+  const among = having.length ? having : roles;
+  return preferred.flatMap((key) => among.filter((role) => role.key === key))[0] ?? among[0];
+}
