@@ -68,9 +68,14 @@ from server.meeting.convening.resolution import api as drafts
 from server.meeting.convening.resolution import models as draft_models
 from server.meeting.convening.resolution import sources as draft_sources
 from server.meeting.followup import api as followup
-from server.meeting.followup.models import Calendars, CellCalendar, MyTasks
+from server.meeting.followup.models import Calendars, CellCalendar
 from server.meeting.live import api as session
 from server.meeting.live import ballots, projector
+from server.notebook import home
+from server.notebook.record import api as record
+from server.notebook.record import models as record_models
+from server.notebook.tasks import api as tasks
+from server.notebook.tasks import models as task_models
 from server.ops import api as ops
 from server.ops import models as o
 from server.oversight import access_alerts
@@ -192,7 +197,6 @@ ROUTES: list[Route] = [
     Route("GET", "/api/admin/audit", None, p.Audit, Who.ADMINISTRATOR, people.show_audit),
     # convening
     Route("GET", "/api/sessions", None, c.Sessions, Who.SIGNED_IN, convening.list_sessions),
-    Route("GET", "/api/me/tasks", None, MyTasks, Who.SIGNED_IN, followup.list_my_tasks),
     Route("GET", "/api/cells/{cell_id}/calendar", None, CellCalendar, Who.CELL_LEADER, followup.show_calendar),
     Route("POST", "/api/cells/{cell_id}/sessions", c.SessionBody, c.SessionDetail, Who.CELL_LEADER, convening.create_session),
     Route("GET", "/api/sessions/{session_id}", None, c.SessionDetail, Who.PARTICIPANT, convening.show_session),
@@ -456,6 +460,18 @@ ROUTES: list[Route] = [
     Route("GET", "/api/admin/followers", None, n.Followers, Who.ADMINISTRATOR, assignments.list_followers),
     Route("PUT", "/api/admin/followers", n.FollowersBody, n.Followers, Who.ADMINISTRATOR_STEPPED_UP, assignments.assign_followers),
     Route("GET", "/api/admin/readings", None, UnusualReadings, Who.ADMINISTRATOR, access_alerts.list_unusual_access, rate=HEAVY_RATE),
+    # a member's home, tasks and record
+    Route("GET", "/api/me/home", None, home.MemberHome, Who.SIGNED_IN, home.show_home),
+    Route("GET", "/api/me/tasks", None, task_models.MyTasks, Who.SIGNED_IN, tasks.list_my_tasks),
+    Route("POST", "/api/cells/{cell_id}/task-reports", task_models.TaskReportBody, Done, Who.CELL_MEMBER, tasks.report_progress),
+    Route("GET", "/api/cells/{cell_id}/tasks", None, task_models.CellTasks, Who.CELL_LEADER, tasks.list_cell_tasks),
+    Route("GET", "/api/sessions/{session_id}/task-reports", None, task_models.ReviewedTasks, Who.PARTICIPANT, tasks.list_reviewed_tasks),
+    Route("GET", "/api/me/record", None, record_models.OwnRecords, Who.SIGNED_IN, record.show_own_records),
+    Route("POST", "/api/me/record/requests", record_models.RecordRequestBody, Done, Who.SIGNED_IN, record.request_correction),
+    Route("GET", "/api/members/{member_id}/record", None, record_models.MemberRecord, Who.LEADER_OF_MEMBER, record.show_record),
+    Route("POST", "/api/members/{member_id}/record/entries", record_models.RecordEntryBody, Done, Who.LEADER_OF_MEMBER, record.add_entry),
+    Route("DELETE", "/api/members/{member_id}/record/entries/{entry_id}", None, Done, Who.LEADER_OF_MEMBER, record.withdraw_entry),
+    Route("POST", "/api/members/{member_id}/record/requests/{request_id}/answer", record_models.RecordAnswerBody, Done, Who.LEADER_OF_MEMBER, record.answer_request),
     # operations
     Route("GET", "/healthz", None, None, Who.ANYONE, ops.healthz),
     Route("GET", "/readyz", None, None, Who.ANYONE, ops.readyz),

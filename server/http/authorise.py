@@ -371,6 +371,7 @@ CHECKS: dict[Who, Check] = {
     Who.SESSION_LEADER: session_leader,
     Who.SESSION_LEADER_STEPPED_UP: _with_step_up(session_leader, step_up_lifetime),
     Who.SESSION_LEADER_WATCHING: _with_step_up(session_leader, playback_lifetime),
+    Who.LEADER_OF_MEMBER: leader_of_member,
     Who.SECRETARY_OF_MEMBER: secretary_of_member,
     Who.KEEPER_OF_MEMBER: keeper_of_member,
     Who.INVITER_OF_MEMBER: inviter_of_member,

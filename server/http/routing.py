@@ -28,6 +28,7 @@ class Who(Enum):
     SESSION_LEADER = "session_leader"  # secretary or deputy of the cell that holds {session_id}
     SESSION_LEADER_STEPPED_UP = "session_leader_stepped_up"  # and proved the second factor lately
     SESSION_LEADER_WATCHING = "session_leader_watching"  # or not long ago: what they opened goes on
+    LEADER_OF_MEMBER = "leader_of_member"  # secretary or deputy of {member_id}'s cell
     KEEPER_OF_MEMBER = "keeper_of_member"  # leader of {member_id}'s cell, or an administrator
     SECRETARY_OF_MEMBER = "secretary_of_member"  # that leader, if the cell manages the account
     INVITER_OF_MEMBER = "inviter_of_member"  # the same, or an administrator

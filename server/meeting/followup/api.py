@@ -1,8 +1,4 @@
-"""HTTP handlers for calendars and tasks.
-
-Leaders get their cell's calendar, an officer gets all calendars, and members get their
-own tasks.
-"""
+"""HTTP handlers for calendars: a cell's for its leaders, and all of them for an officer."""
 
 from collections import defaultdict
 from datetime import datetime, timedelta
@@ -11,7 +7,6 @@ from server.accounts.access import audit_log
 from server.base.access_scope import Cell
 from server.base.names import title_order
 from server.base.texts import say
-from server.documents.issuing.open_signatures import open_signatures
 from server.http.call import Call
 from server.meeting.followup import models as m
 from server.meeting.followup.calendar import (
@@ -22,8 +17,7 @@ from server.meeting.followup.calendar import (
 )
 from server.meeting.followup.open_tasks import list_petitions, open_tasks
 from server.meeting.followup.session_summary import Roll
-from server.session.log.events import TaskLine
-from server.store.accounts import assignments, people, permissions
+from server.store.accounts import assignments, people
 from server.store.accounts.rulings import rules_on
 from server.store.database import Connection
 from server.store.meeting import followup as store
@@ -78,22 +72,6 @@ async def list_calendars(call: Call) -> m.Calendars:
     cells.sort(key=lambda one: title_order(one.name))
     cells.sort(key=lambda one: -sum(duty.urgency == "missed" for duty in one.duties))
     return m.Calendars(cells=cells)
-
-
-async def list_my_tasks(call: Call) -> m.MyTasks:
-    account_id, database = call.principal.account_id or "", call.services.database
-
-    def read(conn: Connection) -> tuple[list[TaskLine], list[str]]:
-        mine = store.memberships(conn, account_id)
-        lines = (task.line for cell_id in mine.values() for task in open_tasks(conn, cell_id))
-        tasks = [line for line in lines if line.member_id in mine]
-        return tasks, permissions.former_signers(conn, account_id)
-
-    tasks, former = await database.read(read)
-    signatures = []
-    for member_id in former:
-        signatures += await open_signatures(call.services, member_id, signable=True)
-    return m.MyTasks(tasks=tasks, signatures=signatures)
 
 
 def _since(call: Call) -> datetime:

@@ -3,7 +3,6 @@
 from typing import Literal
 
 from server.base.model import Model
-from server.documents.issuing.models import OpenSignatures
 from server.session.log.events import TaskLine
 
 Topic = Literal["month", "theme", "congress", "absence", "report"]
@@ -41,8 +40,3 @@ class Calendars(Model):
     """The cell that has missed most stands first."""
 
     cells: list[CellDuties]
-
-
-class MyTasks(Model):
-    tasks: list[TaskLine]
-    signatures: list[OpenSignatures]  # in cells that the member has left

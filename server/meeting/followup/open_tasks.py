@@ -3,6 +3,7 @@
 import json
 from collections.abc import Collection
 from dataclasses import dataclass, replace
+from typing import Literal
 
 from server.base.times import VIETNAM
 from server.meeting.followup.models import PetitionListed
@@ -15,9 +16,11 @@ from voting.kinds import REGULAR
 
 
 @dataclass(frozen=True, slots=True)
-class OpenTask:
+class GivenTask:
     line: e.TaskLine
     kind: str  # of the session that gave it
+    voted: bool  # it follows from a passed motion
+    outcome: Literal["open", "done", "dropped"] = "open"
 
 
 def event_of(row: EndedSessionEntry) -> e.Event:
@@ -28,16 +31,21 @@ def _day(row: EndedSessionEntry) -> str:
     return f"{row.opened_at.astimezone(VIETNAM):%Y-%m-%d}"
 
 
-def open_tasks(conn: Connection, cell_id: str) -> list[OpenTask]:
+def open_tasks(conn: Connection, cell_id: str) -> list[GivenTask]:
     """The one due first stands first."""
+    return [task for task in given_tasks(conn, cell_id) if task.outcome == "open"]
+
+
+def given_tasks(conn: Connection, cell_id: str) -> list[GivenTask]:
+    """Also those that a session has settled. The one due first stands first."""
     rows = store.log_entries(conn, cell_id, ("task-given", "task-withdrawn", "task-reviewed"))
     people = store.summoned_members(conn, cell_id) if rows else {}
-    tasks: dict[str, OpenTask] = {}
+    tasks: dict[str, GivenTask] = {}
     reviews: dict[tuple[str, str], e.TaskReviewed] = {}  # each session's latest review of a task
     for row in rows:
         session = row.session_id
         match event_of(row):
-            case e.TaskGiven(name, person, text, due):
+            case e.TaskGiven(name, person, text, due, motion):
                 member_id, who = people[session, person]
                 line = e.TaskLine(
                     id=f"{session}:{name}",
@@ -47,7 +55,7 @@ def open_tasks(conn: Connection, cell_id: str) -> list[OpenTask]:
                     due=due,
                     given_on=_day(row),
                 )
-                tasks[line.id] = OpenTask(line, row.kind)
+                tasks[line.id] = GivenTask(line, row.kind, voted=motion is not None)
             case e.TaskWithdrawn(name):
                 tasks.pop(f"{session}:{name}", None)
             case e.TaskReviewed() as review:
@@ -55,9 +63,13 @@ def open_tasks(conn: Connection, cell_id: str) -> list[OpenTask]:
             case _:
                 pass
     for review in reviews.values():
+        task = tasks.get(review.task)
+        if task is None or task.outcome != "open":
+            continue
         if review.outcome != "ongoing":
-            tasks.pop(review.task, None)
-        elif review.due and (task := tasks.get(review.task)):
+            outcome: Literal["done", "dropped"] = "done" if review.outcome == "done" else "dropped"
+            tasks[review.task] = replace(task, outcome=outcome)
+        elif review.due:
             tasks[review.task] = replace(task, line=replace(task.line, due=review.due))
     return sorted(tasks.values(), key=lambda task: task.line.due)
 

@@ -5,8 +5,13 @@ from datetime import date
 from sqlalchemy import Connection
 
 from server.notebook.month.attention import Attention, Source
+from server.notebook.record.reading import waiting_requests
+from server.notebook.tasks.listing import tasks_in_trouble
 
-SOURCES: list[Source] = []
+SOURCES: list[Source] = [
+    waiting_requests,
+    tasks_in_trouble,
+]
 
 
 def needs_attention(conn: Connection, cell_id: str, today: date) -> list[Attention]:

@@ -1,0 +1,70 @@
+"""What a member's home page needs besides the list of sessions."""
+
+from datetime import datetime
+
+from server.accounts.messages.timing import LINK_LIFETIME
+from server.base.model import Model
+from server.documents.issuing.models import OpenSignatures
+from server.documents.issuing.open_signatures import open_signatures
+from server.http.call import Call
+from server.meeting.convening.latest_resolution import SESSIONS_BACK, latest_signed_resolution
+from server.meeting.convening.views import session_list_item
+from server.notebook.tasks.listing import own_open_tasks
+from server.notebook.tasks.models import TaskShown
+from server.store.accounts import permissions
+from server.store.database import Connection
+from server.store.federation import peers
+from server.store.meeting import convening
+
+RESOLUTIONS_SHOWN = 3
+
+
+class HeldSession(Model):
+    id: str
+    title: str
+    starts_at: datetime
+
+
+class ToConfirm(HeldSession):
+    """The committee has its report. Whether the member has answered, the cell never learns."""
+
+    url: str  # the committee's own page
+
+
+class MemberHome(Model):
+    tasks: list[TaskShown]  # open ones
+    signatures: list[OpenSignatures]
+    confirmations: list[ToConfirm]  # the newest first
+    resolutions: list[HeldSession]  # signed ones, the newest first
+
+
+async def show_home(call: Call) -> MemberHome:
+    account_id, database = call.principal.account_id or "", call.services.database
+    signers = [member for member, _ in await database.read(permissions.memberships, account_id)]
+    signers += await database.read(permissions.former_signers, account_id)
+    signatures = []
+    for member_id in signers:
+        signatures += await open_signatures(call.services, member_id, signable=True)
+
+    def read(conn: Connection) -> MemberHome:
+        summoned = convening.sessions_for(conn, account_id, ())
+        rows = [row for row in summoned if row.closed_at][:SESSIONS_BACK]
+        receipts = convening.receipts(conn, [row.id for row in rows])
+        held = [
+            session_list_item(row, receipts.get(row.id, ("", None)), call.principal) for row in rows
+        ]
+        resolved = [one for one in held if latest_signed_resolution(conn, [one])]
+        committee = peers.committee(conn)
+        return MemberHome(
+            tasks=own_open_tasks(conn, account_id, call.actor.today),
+            signatures=signatures,
+            confirmations=[
+                ToConfirm.from_row(one, url=f"{committee.url.rstrip('/')}/xac-nhan")
+                for one in held
+                if committee and committee.url and one.report_received_at
+                if call.now - one.report_received_at < LINK_LIFETIME
+            ],
+            resolutions=[HeldSession.from_row(one) for one in resolved[:RESOLUTIONS_SHOWN]],
+        )
+
+    return await database.read(read)

@@ -1,0 +1,1 @@
+"""A member's record: what it shows, who read it, and requests to correct it."""

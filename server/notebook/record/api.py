@@ -1,0 +1,126 @@
+"""HTTP handlers for a member's record.
+
+Nothing here goes into the audit log, which administrators read.
+"""
+
+from collections.abc import Sequence
+
+from server.accounts.identity.access_grants import notify_accounts
+from server.accounts.people.cited_documents import validate_document
+from server.base.errors import BadInput, Conflict, Forbidden, NotFound
+from server.base.model import Done
+from server.http.call import Call
+from server.notebook.record import models as m
+from server.notebook.record.reading import may_change, read_record, require_member
+from server.store.accounts import people
+from server.store.accounts.rows import MemberRow
+from server.store.database import Connection
+from server.store.notebook import member_records as store
+
+MAX_WAITING = 3  # unanswered requests of one member
+OWN_PAGE = "/ho-so-cua-toi"
+
+
+async def show_own_records(call: Call) -> m.OwnRecords:
+    mine = await call.services.database.read(store.memberships, call.principal.account_id or "")
+    return m.OwnRecords(records=await _logged_and_read(call, mine))
+
+
+async def show_record(call: Call) -> m.MemberRecord:
+    (record,) = await _logged_and_read(call, [call.path["member_id"]])
+    return record
+
+
+async def _logged_and_read(call: Call, member_ids: Sequence[str]) -> list[m.MemberRecord]:
+    """The reading is committed first: one that cannot be logged does not happen."""
+    database = call.services.database
+    for member_id in member_ids:
+        await database.write(
+            store.log_reading, member_id, call.principal.account_id or "", call.now
+        )
+    return [await database.read(read_record, member_id, call.actor) for member_id in member_ids]
+
+
+async def request_correction(call: Call[m.RecordRequestBody]) -> Done:
+    member_id, text = call.body.member_id, _required(call.body.text)
+
+    def write(conn: Connection) -> None:
+        if member_id not in store.memberships(conn, call.principal.account_id or ""):
+            raise NotFound
+        people.lock_cell(conn, require_member(conn, member_id).cell_id)
+        waiting = [row.text for row in store.requests(conn, member_id) if not row.answered_at]
+        if text in waiting:  # sent again after a lost response
+            return
+        if len(waiting) >= MAX_WAITING:
+            raise Conflict("record_requests_many", most=MAX_WAITING)
+        values = {"id": call.services.new_id(), "member_id": member_id, "text": text}
+        store.add_request(conn, {**values, "asked_at": call.now})
+
+    await call.services.database.write(write)
+    return Done()
+
+
+async def answer_request(call: Call[m.RecordAnswerBody]) -> Done:
+    by = {"answered_by": call.principal.account_id, "answered_at": call.now}
+    values = {"answer": _required(call.body.text), **by}
+
+    def write(conn: Connection) -> None:
+        member = _changeable(conn, call)
+        if not store.answer_request(conn, member.id, call.path["request_id"], values):
+            raise Conflict("record_request_answered")
+        _notify(conn, call, member, "record_answered")
+
+    await call.services.database.write(write)
+    return Done()
+
+
+async def add_entry(call: Call[m.RecordEntryBody]) -> Done:
+    body = call.body
+    values = {"kind": body.kind, "title": _required(body.title)}
+    values |= validate_document(body, call.actor.today)
+
+    def write(conn: Connection) -> None:
+        member = _changeable(conn, call)
+        for row in store.entries(conn, member.id):
+            if all(getattr(row, name) == value for name, value in values.items()):
+                return  # sent again after a lost response
+        by = {"entered_by": call.principal.account_id, "entered_at": call.now}
+        store.add_entry(
+            conn, {"id": call.services.new_id(), "member_id": member.id, **values, **by}
+        )
+        _notify(conn, call, member, "record_changed")
+
+    await call.services.database.write(write)
+    return Done()
+
+
+async def withdraw_entry(call: Call) -> Done:
+    by = {"withdrawn_by": call.principal.account_id, "withdrawn_at": call.now}
+
+    def write(conn: Connection) -> None:
+        member = _changeable(conn, call)
+        if not store.withdraw_entry(conn, member.id, call.path["entry_id"], by):
+            raise NotFound
+        _notify(conn, call, member, "record_changed")
+
+    await call.services.database.write(write)
+    return Done()
+
+
+def _required(text: str) -> str:
+    if not text:
+        raise BadInput("record_text_empty")
+    return text
+
+
+def _changeable(conn: Connection, call: Call) -> MemberRow:
+    member = require_member(conn, call.path["member_id"])
+    people.lock_cell(conn, member.cell_id)
+    if not may_change(conn, member, call.principal.account_id):
+        raise Forbidden("record_own")
+    return member
+
+
+def _notify(conn: Connection, call: Call, member: MemberRow, code: str) -> None:
+    if member.account_id and member.account_id != call.principal.account_id:
+        notify_accounts(conn, code, [member.account_id], {"link": OWN_PAGE}, call.now)

@@ -1,0 +1,103 @@
+"""Request and response models for a member's record."""
+
+import datetime as dt
+from typing import Literal
+
+from pydantic import Field
+
+from server.base.model import Model
+from server.base.user_text import OneLine, Paragraphs
+from server.notebook.tasks.models import TaskShown
+from server.store.accounts.rows import LeftReason, Temporary
+from server.store.notebook.member_records import EntryKind
+
+
+class RecordEntryBody(Model):
+    kind: EntryKind
+    title: OneLine = Field(max_length=300)
+    issuer: str = Field(max_length=200)
+    number: str = Field(max_length=200)
+    date: dt.date
+
+
+class RecordRequestBody(Model):
+    member_id: str = Field(max_length=40)  # one of the caller's own
+    text: Paragraphs = Field(max_length=1000)
+
+
+class RecordAnswerBody(Model):
+    text: Paragraphs = Field(max_length=1000)
+
+
+class RecordStanding(Model):
+    id: str
+    name: str
+    cell_name: str
+    phone: str
+    email: str
+    kind: Literal["official", "probationary"]
+    offices: list[Literal["secretary", "deputy"]]
+    exempt: bool
+    suspended: bool
+    detained: bool
+    temporary: Temporary
+    admitted_on: dt.date | None
+    official_on: dt.date | None
+    probation_ends: dt.date | None
+    left_at: dt.date | None
+    left_reason: LeftReason
+    transferred_to: str
+
+
+class RecordAttendance(Model):
+    title: str  # empty for a former member
+    starts_at: dt.datetime
+    mark: Literal["present", "excused", "absent"]
+
+
+class RecordDues(Model):
+    month: str  # 2026-12
+    mark: str  # paid, exempt
+
+
+class RecordDecision(Model):
+    """A commendation, a sanction or a yearly class."""
+
+    kind: Literal["commendation", "discipline", "classification"]
+    title: str
+    date: dt.date
+    source: str  # the session or the document, as a sentence
+    entry_id: str | None = None  # None: a session decided it, and its log is not changed
+
+
+class RecordRequest(Model):
+    id: str
+    text: str
+    asked_at: dt.datetime
+    answer: str
+    answered_by: str | None
+    answered_at: dt.datetime | None
+
+
+class RecordReader(Model):
+    name: str
+    own: bool
+    times: int
+    last_at: dt.datetime
+
+
+class MemberRecord(Model):
+    """Every list has the newest first."""
+
+    standing: RecordStanding
+    attendance: list[RecordAttendance]
+    dues: list[RecordDues]
+    tasks: list[TaskShown]  # none for a former member
+    decisions: list[RecordDecision]
+    requests: list[RecordRequest]
+    readers: list[RecordReader]  # only for the member
+    may_change: bool  # the viewer may enter decisions and answer requests
+
+
+class OwnRecords(Model):
+    records: list[MemberRecord]  # one for each cell, the present ones first

@@ -1,0 +1,70 @@
+"""HTTP handlers for tasks: a member's own, a cell's, and those that a session reviews."""
+
+from server.base.errors import BadInput, NotFound
+from server.base.model import Done
+from server.documents.issuing.open_signatures import open_signatures
+from server.http.call import Call
+from server.meeting.followup.open_tasks import list_petitions, open_tasks, tasks_for
+from server.notebook.tasks import models as m
+from server.notebook.tasks.listing import cell_tasks, own_open_tasks
+from server.store.accounts import people, permissions
+from server.store.database import Connection
+from server.store.meeting import convening
+from server.store.notebook import task_reports
+
+
+async def list_my_tasks(call: Call) -> m.MyTasks:
+    account_id, database = call.principal.account_id or "", call.services.database
+    tasks = await database.read(own_open_tasks, account_id, call.actor.today)
+    signatures = []
+    for member_id in await database.read(permissions.former_signers, account_id):
+        signatures += await open_signatures(call.services, member_id, signable=True)
+    return m.MyTasks(tasks=tasks, signatures=signatures)
+
+
+async def report_progress(call: Call[m.TaskReportBody]) -> Done:
+    body, member_id = call.body, call.principal.member_id or ""
+    if not body.text and body.state != "done":
+        raise BadInput("task_report_empty")
+
+    def write(conn: Connection) -> None:
+        lines = (task.line for task in open_tasks(conn, call.path["cell_id"]))
+        if not any((line.id, line.member_id) == (body.task, member_id) for line in lines):
+            raise NotFound("task_not_yours")
+        report = task_reports.StoredReport(member_id, body.task, body.state, body.text, call.now)
+        task_reports.add(conn, report)
+
+    await call.services.database.write(write)
+    return Done()
+
+
+async def list_cell_tasks(call: Call) -> m.CellTasks:
+    cell_id = call.path["cell_id"]
+
+    def read(conn: Connection) -> m.CellTasks:
+        tasks = [
+            one for one in cell_tasks(conn, cell_id, call.actor.today) if one.outcome == "open"
+        ]
+        current = {one.id for one in people.current_members(conn, cell_id)}
+        return m.CellTasks(
+            tasks=tasks,
+            orphaned=[task.id for task in tasks if task.member_id not in current],
+            petitions=[one for _, one in reversed(list_petitions(conn, cell_id))],
+        )
+
+    return await call.services.database.read(read)
+
+
+async def list_reviewed_tasks(call: Call) -> m.ReviewedTasks:
+    """Only the tasks that this session takes up, with the reports made before it ended."""
+    session_id, database = call.path["session_id"], call.services.database
+    session = await database.read(convening.session_by_id, session_id)
+    if session is None:
+        raise NotFound
+    if session.stage == "draft":
+        lines = await database.read(tasks_for, session, session.participants)
+    else:
+        lines = (await call.services.session.state(session_id)).convened.tasks
+    ids = {line.id for line in lines}
+    tasks = await database.read(cell_tasks, session.cell_id, call.actor.today, session.closed_at)
+    return m.ReviewedTasks(tasks=[task for task in tasks if task.id in ids])

@@ -1,0 +1,60 @@
+"""A cell's tasks, each with its member's latest report."""
+
+from datetime import date, datetime
+
+from server.base.texts import say
+from server.meeting.followup.open_tasks import given_tasks
+from server.notebook.month.attention import Attention
+from server.notebook.tasks.models import TaskReport, TaskShown
+from server.store.database import Connection
+from server.store.meeting import followup
+from server.store.notebook import task_reports
+
+
+def cell_tasks(
+    conn: Connection, cell_id: str, today: date, until: datetime | None = None
+) -> list[TaskShown]:
+    """Open and settled ones, by their day. Reports made after `until` are left out."""
+    reports, shown = task_reports.latest(conn, cell_id, until), []
+    for task in given_tasks(conn, cell_id):
+        report = reports.get(task.line.id)
+        unfinished = task.outcome == "open" and not (report and report.state == "done")
+        shown.append(
+            TaskShown.from_row(
+                task.line,
+                cell_id=cell_id,
+                voted=task.voted,
+                outcome=task.outcome,
+                overdue=unfinished and task.line.due < today.isoformat(),
+                report=report and TaskReport.from_row(report),
+            )
+        )
+    return shown
+
+
+def own_open_tasks(conn: Connection, account_id: str, today: date) -> list[TaskShown]:
+    """In every cell of which the account is a member now."""
+    return [
+        task
+        for member_id, cell_id in followup.memberships(conn, account_id).items()
+        for task in cell_tasks(conn, cell_id, today)
+        if task.member_id == member_id and task.outcome == "open"
+    ]
+
+
+def tasks_in_trouble(conn: Connection, cell_id: str, today: date) -> list[Attention]:
+    """One line for the overdue tasks, and one for those whose member asks for help."""
+    tasks = [task for task in cell_tasks(conn, cell_id, today) if task.outcome == "open"]
+    groups = {
+        "blocked": [task for task in tasks if task.report and task.report.state == "blocked"],
+        "overdue": [task for task in tasks if task.overdue],
+    }
+    return [
+        Attention(
+            say(f"tasks.{why}", n=len(found)),
+            say("tasks.first", name=found[0].name, text=found[0].text),
+            "/cong-viec",
+        )
+        for why, found in groups.items()
+        if found
+    ]
