@@ -74,6 +74,8 @@ from server.meeting.live import ballots, projector
 from server.notebook import home
 from server.notebook.record import api as record
 from server.notebook.record import models as record_models
+from server.notebook.rehearsal import api as rehearsal
+from server.notebook.rehearsal.models import LatestRehearsal
 from server.notebook.tasks import api as tasks
 from server.notebook.tasks import models as task_models
 from server.ops import api as ops
@@ -124,9 +126,8 @@ def command_route(name: str, law: Law) -> Route:
     """The route of a session command. The law checks the role against current state."""
     path, give = f"/api/sessions/{{session_id}}/commands/{name}", session.command_handler(name)
     rate, role = BALLOT_RATE if law.vital else COMMAND_RATE, law.role.value
-    return Route(
-        "POST", path, law.carries, s.Ack, Who.PARTICIPANT, give, role, law.most_bytes, rate
-    )
+    who, most = Who.PARTICIPANT, law.most_bytes
+    return Route("POST", path, law.carries, s.Ack, who, give, role, most, rate, rehearsed=True)
 
 
 async def openapi(_call: Call) -> Response:
@@ -232,17 +233,17 @@ ROUTES: list[Route] = [
     Route("POST", "/api/sessions/{session_id}/draft-import/text", draft_models.PastedDraftBody, draft_models.ImportedDraft, Who.SESSION_LEADER, draft_sources.import_text, max_body=draft_models.MAX_BODY, rate=HEAVY_RATE),
     Route("POST", "/api/sessions/{session_id}/draft-import/file", None, draft_models.ImportedDraft, Who.SESSION_LEADER, draft_sources.import_file, max_body=draft_models.MAX_FILE, rate=HEAVY_RATE),
     # session
-    Route("GET", "/api/sessions/{session_id}/view", None, s.SessionView, Who.PARTICIPANT, session.show_view),
-    Route("WS", "/api/sessions/{session_id}/live", None, None, Who.PARTICIPANT, session.live),
-    Route("GET", "/api/sessions/{session_id}/chain", None, s.ChainView, Who.PARTICIPANT, session.show_chain, rate=HEAVY_RATE),
-    Route("GET", "/api/sessions/{session_id}/resolutions/{item_id}/versions/{version}", None, DraftTextShown, Who.PARTICIPANT, session.show_draft_version),
-    Route("POST", "/api/sessions/{session_id}/device-keys", s.DeviceKeyBody, s.DeviceCertificate, Who.PARTICIPANT, session.certify_device, rate=COMMAND_RATE),
-    Route("POST", "/api/sessions/{session_id}/media-token", None, s.MediaToken, Who.PARTICIPANT, session.media_token),
+    Route("GET", "/api/sessions/{session_id}/view", None, s.SessionView, Who.PARTICIPANT, session.show_view, rehearsed=True),
+    Route("WS", "/api/sessions/{session_id}/live", None, None, Who.PARTICIPANT, session.live, rehearsed=True),
+    Route("GET", "/api/sessions/{session_id}/chain", None, s.ChainView, Who.PARTICIPANT, session.show_chain, rate=HEAVY_RATE, rehearsed=True),
+    Route("GET", "/api/sessions/{session_id}/resolutions/{item_id}/versions/{version}", None, DraftTextShown, Who.PARTICIPANT, session.show_draft_version, rehearsed=True),
+    Route("POST", "/api/sessions/{session_id}/device-keys", s.DeviceKeyBody, s.DeviceCertificate, Who.PARTICIPANT, session.certify_device, rate=COMMAND_RATE, rehearsed=True),
+    Route("POST", "/api/sessions/{session_id}/media-token", None, s.MediaToken, Who.PARTICIPANT, session.media_token, rehearsed=True),
     Route("POST", "/api/sessions/{session_id}/room-pairing", None, s.RoomPairing, Who.PARTICIPANT, session.pair_room),
     Route("GET", "/api/sessions/{session_id}/room-devices", None, s.PairedRooms, Who.PARTICIPANT, session.list_rooms),
     Route("DELETE", "/api/sessions/{session_id}/room-devices/{device_id}", None, Done, Who.PARTICIPANT, session.end_room),
-    Route("POST", "/api/sessions/{session_id}/reminders", s.ReminderBody, Done, Who.PARTICIPANT, session.remind, rate=COMMAND_RATE),
-    Route("GET", "/api/sessions/{session_id}/matters", None, paper_models.MatterOffers, Who.PARTICIPANT, ballots.list_matters),
+    Route("POST", "/api/sessions/{session_id}/reminders", s.ReminderBody, Done, Who.PARTICIPANT, session.remind, rate=COMMAND_RATE, rehearsed=True),
+    Route("GET", "/api/sessions/{session_id}/matters", None, paper_models.MatterOffers, Who.PARTICIPANT, ballots.list_matters, rehearsed=True),
     Route("GET", "/api/sessions/{session_id}/tally-sheets/{file}", None, None, Who.PARTICIPANT, ballots.show_sheet),
     Route("POST", "/api/decision-kind", paper_models.MotionWords, paper_models.KindProposed, Who.SIGNED_IN, ballots.propose_kind),
     Route("POST", "/api/room-device", s.PairBody, s.RoomDevice, Who.ANYONE, session.join_as_room),
@@ -250,7 +251,7 @@ ROUTES: list[Route] = [
     Route("POST", "/api/room-device/projection", projector.HallProjectionBody, Projection, Who.ANYONE, projector.show_hall_projection),
     Route("POST", "/api/room-device/paper/text", projector.HallPaperBody, PaperText, Who.ANYONE, projector.show_hall_paper_text),
     Route("POST", "/api/room-device/paper/page", projector.HallPaperBody, projector.HallPicture, Who.ANYONE, projector.show_hall_paper_page),
-    Route("GET", "/api/sessions/{session_id}/projection", None, Projection, Who.PARTICIPANT, projector.show_projection),
+    Route("GET", "/api/sessions/{session_id}/projection", None, Projection, Who.PARTICIPANT, projector.show_projection, rehearsed=True),
     *starmap(command_route, LAWS.items()),
     # transcription
     Route("POST", "/api/scribe/jobs", transcription_protocol.ScribeTroubles, transcription_protocol.ScribeJobs, Who.WORKER, recogniser.list_jobs),
@@ -258,7 +259,7 @@ ROUTES: list[Route] = [
     Route("POST", "/api/scribe/{session_id}/text", transcription_protocol.TrackText, Done, Who.WORKER, recogniser.receive_track_text, max_body=1024 * 1024),
     Route("POST", "/api/scribe/{session_id}/captions", transcription_protocol.HeardLines, Done, Who.WORKER, captions.receive_captions),
     Route("POST", "/api/scribe/{session_id}/finished", None, Done, Who.WORKER, recogniser.finish_transcription),
-    Route("GET", "/api/sessions/{session_id}/recognition", None, w.WordsOffered, Who.PARTICIPANT, transcription.show_transcription_status),
+    Route("GET", "/api/sessions/{session_id}/recognition", None, w.WordsOffered, Who.PARTICIPANT, transcription.show_transcription_status, rehearsed=True),
     Route("WS", "/api/sessions/{session_id}/captions", None, None, Who.PARTICIPANT, captions.live_captions),
     Route("GET", "/api/sessions/{session_id}/missed", None, w.MissedWords, Who.PARTICIPANT, captions.show_missed_speech, rate=HEAVY_RATE),
     Route("GET", "/api/sessions/{session_id}/heard", None, w.SessionWords, Who.PARTICIPANT, transcription.for_chair_or_secretary(transcription.show_transcript), rate=HEAVY_RATE),
@@ -472,6 +473,10 @@ ROUTES: list[Route] = [
     Route("POST", "/api/members/{member_id}/record/entries", record_models.RecordEntryBody, Done, Who.LEADER_OF_MEMBER, record.add_entry),
     Route("DELETE", "/api/members/{member_id}/record/entries/{entry_id}", None, Done, Who.LEADER_OF_MEMBER, record.withdraw_entry),
     Route("POST", "/api/members/{member_id}/record/requests/{request_id}/answer", record_models.RecordAnswerBody, Done, Who.LEADER_OF_MEMBER, record.answer_request),
+    # the rehearsal
+    Route("GET", "/api/cells/{cell_id}/rehearsal", None, LatestRehearsal, Who.CELL_MEMBER, rehearsal.show_rehearsal),
+    Route("POST", "/api/cells/{cell_id}/rehearsal", None, LatestRehearsal, Who.CELL_LEADER, rehearsal.start_rehearsal, rate=HEAVY_RATE),
+    Route("POST", "/api/cells/{cell_id}/rehearsal/end", None, LatestRehearsal, Who.CELL_LEADER, rehearsal.end_rehearsal),
     # operations
     Route("GET", "/healthz", None, None, Who.ANYONE, ops.healthz),
     Route("GET", "/readyz", None, None, Who.ANYONE, ops.readyz),

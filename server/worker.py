@@ -30,6 +30,7 @@ from server.federation.protocol.client import PeerClient
 from server.jobs.leadership import Leadership
 from server.jobs.scheduler import Job, Scheduler
 from server.meeting.convening.previews import drop_stale_previews
+from server.notebook.rehearsal.lifetime import end_and_remove_rehearsals
 from server.ops.backup.restored_copy import require_original
 from server.ops.backup.schedule import back_up_when_due
 from server.ops.condition import HealthStatus
@@ -117,6 +118,7 @@ class Worker:
             Job("fixity_checks", partial(run_due_fixity_checks, services), [CHECK_REQUESTED_KEY]),
             Job("disposals", partial(dispose_due, services, client), ["disposal"]),
             Job("backup", partial(back_up_when_due, services), [], 60),
+            Job("rehearsals", partial(end_and_remove_rehearsals, services), ["session"], 300, 5),
             Job("stale_chunks", partial(drop_stale_chunks, services), [], 3600),
             Job("stale_previews", partial(drop_stale_previews, services), [], 600),
             Job("outbox_reports", self.outbox["reports"], PEERS, 300, 0.1),

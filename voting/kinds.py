@@ -1,7 +1,7 @@
 """Kinds of session, and how each modifies the rules of a monthly session."""
 
 from dataclasses import replace
-from typing import Literal
+from typing import Final, Literal
 
 from voting.ruleset import RuleSet, RuleValue
 
@@ -13,7 +13,11 @@ SessionKind = Literal[
     "congress",  # đại hội đảng viên
     "committee",  # chi ủy; secretary and deputy where there is none
     "group",  # tổ đảng
+    "review",  # the yearly review: kiểm điểm, đánh giá, xếp loại
 ]
+# No draft can have this kind, so a session never becomes a rehearsal.
+LoggedKind = Literal[SessionKind, "rehearsal"]
+REHEARSAL: Final = "rehearsal"
 ONE_ROOM = "in_room"  # the mode of a session in which nobody takes part over a line
 
 REGULAR = frozenset({"monthly", "monthly_thematic"})
@@ -21,11 +25,21 @@ THEMATIC = frozenset({"thematic", "monthly_thematic"})
 PARTIAL = frozenset({"committee", "group"})  # only some of the cell are summoned
 MONTHLY = REGULAR | {"group"}  # the month's session, which has a least length and a score
 
+_REHEARSED: dict[str, RuleValue] = {
+    "recording.required": False,
+    "words.recognised": False,
+    "online.authorisation_required": False,
+    "cell.min_official_members": 1,
+    "quorum.roll_call_half": False,
+    "quorum.attendance_floor": None,
+    "decision.ordinary.base": "present",
+}
+
 
 def held_under(rules: RuleSet, kind: str, mode: str) -> RuleSet:
     """The rules for such a session, under the same version. Code that counts a base or a quorum
     uses these and need not know the kind."""
-    values: dict[str, RuleValue] = {}
+    values = dict(_REHEARSED) if kind == REHEARSAL else {}
     if mode == ONE_ROOM:
         values |= {"recording.required": False, "online.authorisation_required": False}
     if kind == "congress":

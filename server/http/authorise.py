@@ -21,6 +21,7 @@ from server.store.accounts import assignments, permissions, sign_ins
 from server.store.caller import Principal
 from server.store.core import CoreServices
 from server.store.database import Connection
+from server.store.meeting.rehearsals import is_rehearsal
 
 SEEN_EVERY = timedelta(minutes=5)  # how often "last seen" is written
 ANONYMOUS = Principal("anonymous")
@@ -92,7 +93,10 @@ async def authorise(
     services: CoreServices, route: Route, path: Path, principal: Principal, now: datetime
 ) -> Principal:
     """The principal as the handler gets it. Raises NotSignedIn, Forbidden or NotFound."""
-    return await CHECKS[route.who](services, path, principal, now)
+    principal = await CHECKS[route.who](services, path, principal, now)
+    if is_rehearsal(path.get("session_id", "")) and not route.rehearsed:
+        raise Forbidden("only_a_rehearsal")
+    return principal
 
 
 async def anyone(_s: CoreServices, _path: Path, principal: Principal, _now: datetime) -> Principal:

@@ -64,3 +64,4 @@ class Route:
     max_body: int = 64 * 1024  # bytes
     rate: RateLimit = DEFAULT_RATE  # of one sign-in, or of one other installation
     summary: str = ""
+    rehearsed: bool = False  # whether {session_id} may be a rehearsal

@@ -65,6 +65,8 @@ def notify_summoned(conn: Connection, actor: Actor, session_id: str, told: Sessi
 
 def notify_session_ending(conn: Connection, actor: Actor, state: State) -> None:
     """Notifies that the session was cancelled, adjourned or ended as leaderless."""
+    if state.convened.rehearsal:
+        return
     words = {"title": state.convened.title, "reason": state.end_reason}
     if state.stage is Stage.ADJOURNED:
         until = from_text(state.adjourned_until)

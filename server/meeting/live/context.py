@@ -47,6 +47,8 @@ def load_view_context(conn: Connection, session_id: str, ended: bool) -> ViewCon
 def changes_since_convening(conn: Connection, state: State) -> tuple[tuple[str, ...], bool]:
     """Names of members whom the roster now counts differently than the summons, and whether the
     permit that it cites has been revoked."""
+    if state.convened.rehearsal:
+        return (), False
     revocation = permits.revocation_of(conn, state.convened.cell_id, state.authorisation.number)
     return tuple(changes_blocking_opening(preparation_of(conn, state), state)), bool(revocation)
 

@@ -118,7 +118,7 @@ def may_join_media_room(state: State, identity: str, known: AuthorisedDevices) -
     if state.convened.one_room:
         return False
     if identity == RECORDER:
-        return True
+        return not state.convened.rehearsal
     if state.stage in ENDED:
         return False
     person, _, device = identity.partition(".")

@@ -22,6 +22,7 @@ from server.session.log.fold import apply, initial_state
 from server.session.log.state import State
 from server.store.database import Connection, Database
 from server.store.meeting import events as store
+from voting.kinds import REHEARSAL
 
 MAX_BATCH = 64  # commands in one transaction: deciding them holds up everything else meanwhile
 MAX_APPEND_ATTEMPTS = 20  # lost races against other instances before a command is given up
@@ -257,8 +258,10 @@ def _append(
         "place": state.place,
         "corrections": len(state.corrections),
     }
-    opened, ended = state.opened_at, state.ended_at
-    store.append(conn, state.session, lines, state.stage.value, opened, ended, appointed)
+    stage, opened, ended = state.stage.value, state.opened_at, state.ended_at
+    if state.convened.rehearsal:  # lists and jobs find sessions by these three
+        stage, opened, ended = REHEARSAL, None, None
+    store.append(conn, state.session, lines, stage, opened, ended, appointed)
     if beside is not None:
         beside(conn, state)
 

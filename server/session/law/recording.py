@@ -129,7 +129,7 @@ def statement_events(
 
 def recorder_timeout_events(state: State, heard: datetime | None, now: datetime) -> Events:
     """The event, logged once, that the recorder has timed out since `heard`."""
-    if state.convened.one_room:
+    if state.convened.one_room or state.convened.rehearsal:
         return []
     if state.stage not in RUNNING or state.recorder.stage is RecorderStage.STOPPED:
         return []

@@ -4,7 +4,7 @@ from dataclasses import dataclass
 from typing import Any, ClassVar, Literal
 
 from server.session.log.events_work import AnswerLine, TaskLine
-from voting.kinds import ONE_ROOM, SessionKind
+from voting.kinds import ONE_ROOM, REHEARSAL, LoggedKind
 
 # A session is held, written up and judged by the versions that were current at its convening.
 LAW = 2  # raised when the law refuses what it took before: see `Convened.under_law`
@@ -110,7 +110,7 @@ class Convened:
     web_bundle: str  # SHA-256 of the web bundle that members load
     law: int = 0  # by which the session is held: `LAW`; release 0.1.0 named none
     wording: int = IMPLIED_WORDING  # in which its log and documents are written: `WORDING`
-    kind: SessionKind = "monthly"
+    kind: LoggedKind = "monthly"
     cell_members: int = 0  # of the whole cell, where the roster is a part of it
     tasks: tuple[TaskLine, ...] = ()
     answers: tuple[AnswerLine, ...] = ()
@@ -131,6 +131,11 @@ class Convened:
     def one_room(self) -> bool:
         """Nobody takes part remotely, and nothing is recorded."""
         return self.mode == ONE_ROOM
+
+    @property
+    def rehearsal(self) -> bool:
+        """It counts for nothing, is not recorded, and is deleted after its end."""
+        return self.kind == REHEARSAL
 
     @property
     def has_room(self) -> bool:

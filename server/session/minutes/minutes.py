@@ -155,6 +155,8 @@ def permit_sentence(facts: SessionFacts) -> str:
     if facts.mode == ONE_ROOM:
         return course.text("unrecorded")
     permit = facts.authorisation
+    if not permit.date:  # the session's rules asked for none
+        return course.text("no_permit")
     year, month, day = permit.date.split("-")
     return text(
         "authorised",

@@ -12,7 +12,7 @@ from server.session.view.draft_models import DraftShown
 from server.session.view.evidence_models import CorrectionShown, DeviceKeyShown, Review, Witnessed
 from server.session.view.paper_models import PaperVote
 from server.session.view.tasks import WorkShown
-from voting.kinds import SessionKind
+from voting.kinds import LoggedKind
 
 Attendance = Literal["expected", "present", "dropped", "left", "absent_reason", "absent", "removed"]
 Place = Literal["remote", "in_room"]
@@ -257,7 +257,7 @@ class SessionView(Model):
     committee: str
     title: str
     mode: SessionMode
-    kind: SessionKind = "monthly"
+    kind: LoggedKind = "monthly"
     stage: Stage
     starts_at: datetime
     opened_at: datetime | None

@@ -11,6 +11,7 @@ from server.store.rows import fetch_all
 from server.store.tables.approvals import approval
 from server.store.tables.federation import inbox
 from server.store.tables.main import account, member, one_time_link, role, session, summons
+from voting.kinds import REHEARSAL
 
 ApprovalKind = Literal["role", "invitation", "assignment"]
 ApprovalState = Literal["waiting", "approved", "refused", "replaced"]
@@ -77,7 +78,7 @@ def link_issuers(conn: Connection, account_ids: Collection[str]) -> set[str]:
 
 def count_sessions(conn: Connection, cell_id: str) -> int:
     """The cell's convened sessions."""
-    convened = session.c.cell_id == cell_id, session.c.stage != "draft"
+    convened = session.c.cell_id == cell_id, session.c.stage.not_in(("draft", REHEARSAL))
     return conn.execute(select(func.count()).where(*convened)).scalar_one()
 
 

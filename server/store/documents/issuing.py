@@ -26,6 +26,7 @@ from server.store.tables.documents import (
     signing_reminder,
 )
 from server.store.tables.main import event, event_payload, member, message, notice, session, summons
+from voting.kinds import REHEARSAL
 
 OURS = ""  # in the place of a sender's id
 OUTBOX_KIND = "document"
@@ -157,6 +158,7 @@ def sessions_of(conn: Connection, member_id: str) -> list[tuple[str, str, int]]:
         select(session.c.id, summons.c.person, session.c.corrections)
         .join(summons, summons.c.session_id == session.c.id)
         .where(summons.c.member_id == member_id, session.c.head_seq > 0)
+        .where(session.c.stage != REHEARSAL)
         .order_by(session.c.starts_at.desc())
     )
     return [(row.id, row.person, row.corrections) for row in conn.execute(query)]

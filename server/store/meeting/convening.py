@@ -30,7 +30,7 @@ from server.store.tables.main import (
     session,
     summons,
 )
-from voting.kinds import ONE_ROOM
+from voting.kinds import ONE_ROOM, REHEARSAL
 
 
 def create_session(conn: Connection, values: Values) -> None:
@@ -153,7 +153,8 @@ def sessions_for(
             or_(
                 and_(session.c.id.in_(mine), session.c.stage != "draft"),
                 session.c.cell_id.in_(list(led_cells)),
-            )
+            ),
+            session.c.stage != REHEARSAL,
         )
         .order_by(session.c.starts_at.desc(), session.c.id)
     )

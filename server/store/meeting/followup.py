@@ -15,6 +15,7 @@ from server.store.rows import fetch_all
 from server.store.tables.federation import followed, inbox
 from server.store.tables.main import event, event_payload, member, session, summons
 from server.store.tables.oversight import summary
+from voting.kinds import REHEARSAL
 
 
 def log_entries(
@@ -65,7 +66,7 @@ def own_sessions(conn: Connection, cell_id: str, since: datetime) -> Sequence[Ca
         .outerjoin(summary, summary.c.session_id == session.c.id)
         .where(
             session.c.cell_id == cell_id,
-            session.c.stage != "draft",
+            session.c.stage.not_in(("draft", REHEARSAL)),
             (session.c.starts_at >= since) | (session.c.kind == "congress"),
         )
     )

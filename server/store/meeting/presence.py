@@ -12,6 +12,7 @@ from typing import NamedTuple
 from sqlalchemy import Connection, bindparam, delete, select, text
 from sqlalchemy.dialects import postgresql, sqlite
 
+from server.store.meeting import rehearsals
 from server.store.tables.main import presence, reminder
 
 LEASE = timedelta(seconds=15)
@@ -84,10 +85,26 @@ def renew(conn: Connection, instance: str, leases: Iterable[Lease]) -> None:
             "camera": lease.camera,
             "expires_at": now - lease.age + LEASE,
         }
-        for lease in leases
+        for lease in _note_rehearsals(conn, list(leases))
     ]
     if rows:  # in a fixed order, so that concurrent writers cannot deadlock
         conn.execute(_UPSERT[conn.dialect.name], sorted(rows, key=itemgetter(*_KEY)))
+
+
+def _note_rehearsals(conn: Connection, leases: list[Lease]) -> list[Lease]:
+    """Notes what devices send in rehearsals, and returns the leases without those of removed ones,
+    which would fail the renewal of all."""
+    named = {lease.session for lease in leases if rehearsals.is_rehearsal(lease.session)}
+    existing = rehearsals.existing(conn, named) if named else set()
+    sending = {
+        (lease.session, lease.person, source)
+        for lease in leases
+        if lease.session in existing
+        for source in ("connection", "camera", "microphone")
+        if source == "connection" or getattr(lease, source)
+    }
+    rehearsals.note_sending(conn, sending)
+    return [lease for lease in leases if lease.session not in named - existing]
 
 
 def drop_person(conn: Connection, session_id: str, person: str) -> None:

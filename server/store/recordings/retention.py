@@ -43,6 +43,7 @@ from server.store.tables.main import (
     session,
 )
 from server.store.tables.recordings import kept_recording as kept
+from voting.kinds import REHEARSAL
 
 
 def get_row(conn: Connection, session_id: str) -> KeptRecordingRow | None:
@@ -130,6 +131,7 @@ def _subjects() -> Subquery:
         )
         .join_from(session, cell, cell.c.id == session.c.cell_id)
         .outerjoin(recording, recording.c.session_id == session.c.id)
+        .where(session.c.stage != REHEARSAL)
     )
     same = and_(followed.c.peer_id == inbox.c.peer_id, followed.c.session_id == inbox.c.session_id)
     named = (func.coalesce(followed.c[name], "") for name in ("title", "cell_id", "cell_name"))

@@ -31,6 +31,8 @@ from server.store.tables import member_records as member_records
 from server.store.tables import recordings as recordings
 from server.store.tables import recovery as recovery
 from server.store.tables import register as register
+from server.store.tables import rehearsal as rehearsal
+from server.store.tables import review as review
 from server.store.tables import transcripts as transcripts
 from server.store.tables.columns import BoundedString, Id, at, ref, text
 

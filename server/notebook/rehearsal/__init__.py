@@ -1,0 +1,1 @@
+"""The rehearsal: a session on the real screens that counts for nothing and is removed."""

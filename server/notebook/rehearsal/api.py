@@ -1,0 +1,134 @@
+"""HTTP handlers that start, show and end a cell's rehearsal."""
+
+from dataclasses import replace
+
+from server.base.errors import Conflict
+from server.base.texts import say
+from server.http.authorise import leads
+from server.http.call import Call
+from server.meeting.convening.preparation import Preparation, convened_event, load_preparation
+from server.meeting.live.service import session_service
+from server.notebook.rehearsal import lifetime
+from server.notebook.rehearsal.models import LatestRehearsal, Rehearsal, Tried
+from server.session.log.state import Member, State
+from server.store.database import Connection
+from server.store.meeting import convening
+from server.store.meeting import rehearsals as store
+from voting.electorate import may_vote
+from voting.kinds import REHEARSAL
+from voting.signing import to_base64url
+
+
+async def start_rehearsal(call: Call) -> LatestRehearsal:
+    """The caller chairs it. While one runs, asking again changes nothing."""
+    services = call.services
+    if prepared := await services.database.write(_prepare, call):
+        first = convened_event(
+            prepared,
+            installation=services.keys.installation_id,
+            seal_key=services.keys.seal.key_id,
+            seal_spki=to_base64url(services.keys.seal.public.spki),
+            web_bundle=services.web_bundle,
+        )
+        me = prepared.pseudonyms[call.principal.member_id or ""]
+        if me != first.chair:
+            first = replace(first, chair=me, deputy=first.chair)
+        try:
+            await session_service(services).log.begin(prepared.session.id, first, me, call.now)
+        except Conflict as refusal:
+            if refusal.code != "already_convened":
+                raise
+    return await show_rehearsal(call)
+
+
+def _prepare(conn: Connection, call: Call) -> Preparation | None:
+    """Writes the rows of a new rehearsal. None if the cell's rehearsal has begun already."""
+    cell_id, at_once = call.path["cell_id"], call.services.config.sessions_at_once
+    convening.lock_schedule(conn)
+    running = lifetime.running(store.listed(conn))
+    own = next((one for one in running if one.cell_id == cell_id), None)
+    if own and own.head_seq:
+        return None
+    if not own and (code := lifetime.obstacle(conn, cell_id, len(running), call.now, at_once)):
+        raise Conflict(code)
+    session = convening.session_by_id(conn, own.id if own else _create(conn, call))
+    assert session is not None
+    prepared = replace(load_preparation(conn, session), authorisation=None)
+    if all(row.id != call.principal.member_id for row in prepared.presiding):
+        raise Conflict("rehearsal_no_chair")
+    names = prepared.pseudonyms
+    summoned = [
+        {"member_id": row.id, "person": names[row.id], "sent_at": call.now}
+        for row in prepared.summoned
+    ]
+    convening.put_summonses(conn, session.id, summoned)
+    return prepared
+
+
+def _create(conn: Connection, call: Call) -> str:
+    new_id = call.services.new_id
+    session_id = store.ID_PREFIX + new_id()
+    words = {"title": say("rehearsal.title"), "place": say("rehearsal.place")}
+    values = {"id": session_id, "cell_id": call.path["cell_id"], "mode": "online", **words}
+    times = {"starts_at": call.now, "created_at": call.now}
+    convening.create_session(conn, {**values, **times, "kind": REHEARSAL, "stage": REHEARSAL})
+    agenda = [
+        {"kind": "discussion", "title": say("rehearsal.speaking"), "motion": None},
+        {"kind": "vote", "title": say("rehearsal.voting"), "motion": say("rehearsal.motion")},
+    ]
+    items = [{**one, "id": new_id(), "number": n, "minutes": 10} for n, one in enumerate(agenda, 1)]
+    convening.put_agenda(conn, session_id, items)
+    return session_id
+
+
+async def end_rehearsal(call: Call) -> LatestRehearsal:
+    if session_id := await _latest(call):
+        session = session_service(call.services)
+        events = await lifetime.end(session.log, session_id, "leader", call.now)
+        session.media.apply_events(session_id, events)
+    return await show_rehearsal(call)
+
+
+async def show_rehearsal(call: Call) -> LatestRehearsal:
+    """The cell's newest, until it is removed; none for whoever takes no part in it."""
+    session_id = await _latest(call)
+    if session_id is None:
+        return LatestRehearsal(rehearsal=None)
+    state = await call.services.session.state(session_id)
+    me = state.person_of(call.principal.member_id or "")
+    everybody = leads(call.principal, call.path["cell_id"])
+    shown = [
+        member
+        for person, member in state.members.items()
+        if not member.is_excluded and (everybody or person == me)
+    ]
+    if not shown:
+        return LatestRehearsal(rehearsal=None)
+    sent = await call.services.database.read(store.sources_sent, session_id)
+    rehearsal = Rehearsal(
+        id=session_id,
+        ends_at=state.ended_at or state.starts_at + lifetime.LONGEST,
+        over=state.ended_at is not None,
+        end_reason=state.end_reason,
+        i_chair=me == state.chair,
+        people=[_tried(state, member, sent) for member in shown],
+    )
+    return LatestRehearsal(rehearsal=rehearsal)
+
+
+async def _latest(call: Call) -> str | None:
+    found = await call.services.database.read(store.listed)
+    own = [one for one in found if one.cell_id == call.path["cell_id"] and one.head_seq]
+    return (lifetime.running(own) or own)[-1].id if own else None
+
+
+def _tried(state: State, member: Member, sent: set[tuple[str, str]]) -> Tried:
+    person = member.line.id
+    return Tried(
+        name=member.line.name,
+        joined=(person, "connection") in sent,
+        camera=(person, "camera") in sent,
+        microphone=(person, "microphone") in sent,
+        may_vote=may_vote(member.standing, state.rules),
+        voted=any(person in motion.ballots for motion in state.motions.values()),
+    )

@@ -1,0 +1,72 @@
+"""When a rehearsal may run, and the job that ends and removes rehearsals."""
+
+from collections.abc import Sequence
+from datetime import datetime, timedelta
+
+from server.base.texts import say
+from server.base.times import from_text
+from server.meeting.live.writer import SessionLog
+from server.session.law.agenda import end_turn
+from server.session.law.case import Events
+from server.session.law.closing import void_pending_vote
+from server.session.log import events as e
+from server.session.log.stages import ENDED
+from server.session.log.state import State
+from server.store.core import CoreServices
+from server.store.database import Connection
+from server.store.meeting import rehearsals as store
+from voting.kinds import ONE_ROOM
+
+LONGEST = timedelta(hours=2)
+KEPT = timedelta(hours=1)  # after the end, for the leaders to see what worked
+MARGIN = timedelta(minutes=30)  # before the hour of a real session
+LATE_START = timedelta(hours=2)  # so long after its hour a summoned session may still begin
+CHECK_EVERY = timedelta(seconds=30)
+
+
+def obstacle(conn: Connection, cell_id: str, earlier: int, now: datetime, at_once: int) -> str:
+    """The code of why this cell may not rehearse now; empty if it may.
+
+    `earlier` rehearsals of other cells run, and the server carries `at_once` sessions (0: any).
+    """
+    real = store.real_sessions(conn, now - LATE_START, now + MARGIN)
+    if any(one.cell_id == cell_id for one in real):
+        return "rehearsal_real_session"
+    carried = earlier + sum(one.mode != ONE_ROOM for one in real)
+    return "rehearsal_server_full" if at_once and carried >= at_once else ""
+
+
+def running(rehearsals: Sequence[store.ListedRehearsal]) -> list[store.ListedRehearsal]:
+    return [one for one in rehearsals if one.ended is None]
+
+
+async def end(log: SessionLog, session_id: str, why: str, now: datetime) -> Events:
+    """Ends it at any stage, unless it has ended, and returns the events."""
+    reason = say(f"rehearsal.ended.{why}")
+
+    def decided(state: State, _now: datetime) -> Events:
+        if state.stage in ENDED:
+            return []
+        return [*void_pending_vote(state, reason), *end_turn(state), e.Abandoned(reason)]
+
+    done = await log.append(session_id, e.SYSTEM, None, now, decided)
+    return [entry.logged().event for entry in done.lines]
+
+
+async def end_and_remove_rehearsals(services: CoreServices) -> datetime | None:
+    """Ends those that are too long or in a real session's way, and removes the ended ones."""
+    database, now = services.database, services.clock()
+    found = await database.read(store.listed)
+    log, continuing = SessionLog(database, lambda _session_id: None), 0
+    for one in found:
+        if one.ended or not one.head_seq:  # without a log its start was interrupted
+            if now >= (from_text(one.ended) if one.ended else one.starts_at) + KEPT:
+                await database.write(store.remove, one.id)
+            continue
+        asked = one.cell_id, continuing, now, services.config.sessions_at_once
+        why = "time" if now >= one.starts_at + LONGEST else await database.read(obstacle, *asked)
+        if why:
+            await end(log, one.id, why, now)
+        else:
+            continuing += 1
+    return now + CHECK_EVERY if found else None

@@ -1,0 +1,1 @@
+"""The yearly review: self-assessments and the summary of the year."""

@@ -1,0 +1,196 @@
+"""A rehearsal runs like a session, touches nothing else, and leaves nothing."""
+
+import secrets
+from collections.abc import AsyncIterator
+from dataclasses import dataclass
+from datetime import timedelta
+from pathlib import Path
+from typing import Any
+
+import pytest
+from sqlalchemy import select
+
+from server.http.origin import csrf_token
+from server.notebook.rehearsal.lifetime import KEPT, LONGEST, end_and_remove_rehearsals
+from server.routes import ROUTES
+from server.store.database import Connection
+from server.store.documents import issuing, reports
+from server.store.meeting import presence, sessions
+from server.store.recordings import retention
+from server.store.tables import main as t
+from tests.server.meeting.live.town import Device, enter
+from tests.server.site import Browser, Site
+from voting.signing import to_base64url
+
+URL = "/api/cells/cell1/rehearsal"
+
+
+@dataclass
+class Cell:
+    """Seven members without an authorisation: secretary, deputy, and last a probationary one."""
+
+    site: Site
+    browsers: list[Browser]
+    id: str = ""
+
+    async def start(self, by: int = 0) -> dict[str, Any]:
+        started: dict[str, Any] = (await self.browsers[by].ok("POST", URL))["rehearsal"]
+        self.id = started["id"]
+        return started
+
+    async def shown(self, to: int = 0) -> Any:
+        return (await self.browsers[to].ok("GET", URL))["rehearsal"]
+
+    async def view(self, n: int = 0) -> Any:
+        return await self.browsers[n].ok("GET", f"/api/sessions/{self.id}/view")
+
+    async def give(self, n: int, command: str, **body: Any) -> None:
+        body["command_id"] = secrets.token_hex(8)
+        await self.browsers[n].ok("POST", f"/api/sessions/{self.id}/commands/{command}", body)
+
+    async def connect(self, person: str, camera: bool = False, microphone: bool = False) -> None:
+        lease = presence.Lease(self.id, person, "d", "good", microphone, camera, timedelta())
+        await self.site.services.database.write(presence.renew, "here", [lease])
+        await self.site.services.session.hub.reconcile_presence(self.id)  # type: ignore[attr-defined]
+
+    async def attend(self, n: int) -> Device:
+        view, installation = await self.view(n), self.site.services.keys.installation_id
+        device = Device(
+            id=view["me"], token="", address="", csrf="", installation=installation, session=self.id
+        )
+        key = {"spki": to_base64url(device.key.public.spki), "label": "máy thử"}
+        await self.browsers[n].ok("POST", f"/api/sessions/{self.id}/device-keys", key)
+        device.seen = (view["head"]["seq"], view["head"]["hash"])
+        await self.give(n, "check-in", **device.check_in())
+        return device
+
+    async def follow_steps(self, until: str | None) -> None:
+        """Presses the chair's main button."""
+        while (act := (await self.view())["next"]["act"]) and act["code"] != until:
+            typed = {"text": "Đã thử xong."} if act["code"] == "conclude" else {}
+            await self.give(0, act["command"], **act["body"], **typed)
+
+    async def later(self, time: timedelta) -> None:
+        self.site.clock.now += time
+        await end_and_remove_rehearsals(self.site.services)
+
+    async def everything(self) -> Any:
+        files = sorted(path for path in self.site.config.data_dir.rglob("*") if path.is_file())
+        return files, await self.site.services.database.read(_rows)
+
+    async def summon(self, **values: Any) -> None:
+        change = t.session.update().filter_by(id="session1").values(**values)
+        await self.site.services.database.write(lambda conn: conn.execute(change))
+
+
+def _rows(conn: Connection) -> dict[str, Any]:
+    upkeep = ("sign_in", "upkeep")  # time of last use; the application's own heartbeat
+    tables = (table for table in t.metadata.sorted_tables if table.name not in upkeep)
+    return {table.name: conn.execute(select(table)).all() for table in tables}
+
+
+@pytest.fixture
+async def cell(tmp_path: Path, database_url: str) -> AsyncIterator[Cell]:
+    site = Site(tmp_path, database_url, CHIBO_SESSIONS_AT_ONCE="1")
+    tokens = {f"p{n:02}": secrets.token_urlsafe(32) for n in range(1, 8)}
+    async with site.running():
+        site.services.rate_limiter.enforced = False
+        await site.services.database.write(enter, tokens, site.clock())
+        browsers = [site.browser() for _ in tokens]
+        for n, (browser, token) in enumerate(zip(browsers, tokens.values(), strict=True), 1):
+            browser.http.cookies.set("chibo", token)
+            browser.csrf = csrf_token(site.services.keys, f"signin{n}")
+        yield Cell(site, browsers)
+
+
+async def test_two_of_seven_rehearse_to_the_close_and_nothing_is_left(cell: Cell) -> None:
+    leader, read = cell.browsers[0], cell.site.services.database.read
+    lists = ("/api/sessions", "/api/cells/cell1/calendar")
+    listed, before = [await leader.ok("GET", one) for one in lists], await cell.everything()
+
+    async def require_unseen() -> None:
+        assert [await leader.ok("GET", one) for one in lists] == listed
+        assert await read(sessions.to_record) == await read(reports.running) == []
+        assert await read(issuing.sessions_of, "member1") == []
+        assert cell.id not in await read(retention.all_sessions)
+        row = await read(lambda conn: conn.execute(select(t.session).filter_by(id=cell.id)).one())
+        assert (row.stage, row.opened_at, row.closed_at) == ("rehearsal", None, None)
+
+    assert (await cell.start())["id"] == (await cell.start(by=1))["id"]
+    await cell.connect("p01", camera=True, microphone=True)
+    await cell.connect("p03", microphone=True)
+    await cell.connect("p01")  # switching off takes nothing back
+    await cell.give(0, "open")
+    await cell.give(0, "name-secretary", person="p03")
+    await cell.give(0, "start-roll-call")
+    await cell.attend(0)
+    device = await cell.attend(2)
+    await cell.follow_steps(until="close_vote")
+    view = await cell.view(2)
+    device.seen = (view["head"]["seq"], view["head"]["hash"])
+    await cell.give(2, "cast-ballot", **device.ballot(view["motion"], "approve"))
+    await require_unseen()
+    await cell.follow_steps(until="close")
+    assert "HỌP THỬ" in (await cell.view(2))["minutes_draft"]
+    await cell.follow_steps(until=None)
+    await require_unseen()
+
+    shown = await cell.shown()
+    tried = [
+        [one[k] for k in ("joined", "camera", "microphone", "voted")] for one in shown["people"]
+    ]
+    assert shown["over"]
+    assert tried[:3] == [[True, True, True, False], [False] * 4, [True, False, True, True]]
+    assert [one["name"] for one in (await cell.shown(to=2))["people"]] == ["Đảng viên 03"]
+
+    await cell.later(KEPT + timedelta(minutes=1))
+    await cell.connect("p03")  # a phone that still shows the last screen
+    assert await cell.shown() is None
+    assert await cell.everything() == before
+
+
+async def test_only_the_routes_of_the_room_know_it_and_no_draft_becomes_one(cell: Cell) -> None:
+    leader = cell.browsers[1]
+    assert (await cell.start(by=1))["i_chair"]
+    closed = [r for r in ROUTES if r.path.startswith("/api/sessions/{") and not r.rehearsed]
+    assert {"convene", "copy", "export", "issued", "dossier"} <= {
+        route.path.rpartition("/")[2] for route in closed
+    }
+    for route in (one for one in closed if one.method != "WS"):
+        answer = await leader(route.method, route.path.replace("{session_id}", cell.id))
+        assert "họp thử" in answer.text, route.path
+    starts_at = cell.site.clock().isoformat()
+    draft = {"title": "Họp", "starts_at": starts_at, "place": "Bản", "mode": "online", "items": []}
+    await leader.ok("PUT", "/api/sessions/session1", draft)
+    refused = await leader("PUT", "/api/sessions/session1", draft | {"kind": "rehearsal"})
+    assert refused.status_code == 400
+
+
+async def test_it_ends_by_itself_or_by_a_leader_and_tells_nobody(cell: Cell) -> None:
+    before = await cell.everything()
+    await cell.start()
+    await cell.give(0, "abandon", reason="Thử hủy")
+    await cell.start()
+    assert (await cell.browsers[1].ok("POST", f"{URL}/end"))["rehearsal"]["over"]
+    await cell.start()
+    await cell.later(LONGEST - timedelta(minutes=1))
+    assert not (await cell.shown())["over"]
+    await cell.later(timedelta(minutes=1))
+    assert "hết giờ" in (await cell.shown())["end_reason"]
+    await cell.later(KEPT)
+    assert await cell.everything() == before
+
+
+async def test_it_gives_way_to_real_sessions(cell: Cell) -> None:
+    await cell.summon(stage="convened", starts_at=cell.site.clock() + timedelta(hours=1))
+    await cell.start()
+    await cell.later(timedelta(minutes=45))
+    assert "họp thật của chi bộ" in (await cell.shown())["end_reason"]
+    assert "sắp đến giờ họp" in (await cell.browsers[0]("POST", URL)).text
+
+    other = t.cell.insert().values(id="other", created_at=cell.site.clock())
+    await cell.site.services.database.write(lambda conn: conn.execute(other))
+    await cell.summon(cell_id="other")
+    assert "Máy chủ đang bận" in (await cell.browsers[0]("POST", URL)).text
+    await cell.summon(mode="in_room")
+    assert not (await cell.start())["over"]
