@@ -72,6 +72,9 @@ from server.meeting.followup.models import Calendars, CellCalendar
 from server.meeting.live import api as session
 from server.meeting.live import ballots, projector
 from server.notebook import home
+from server.notebook.month import absences, preparing
+from server.notebook.month import api as month
+from server.notebook.month import models as month_models
 from server.notebook.record import api as record
 from server.notebook.record import models as record_models
 from server.notebook.rehearsal import api as rehearsal
@@ -223,6 +226,13 @@ ROUTES: list[Route] = [
     Route("POST", "/api/sessions/{session_id}/copy", c.CopyBody, c.SessionDetail, Who.SESSION_LEADER, copying.copy_session, rate=HEAVY_RATE),
     Route("POST", "/api/sessions/{session_id}/documents/{document_id}/withdraw", c.ReasonBody, c.SessionDetail, Who.SESSION_LEADER, changes.withdraw_document),
     Route("POST", "/api/sessions/{session_id}/reply", c.ReplyBody, Done, Who.PARTICIPANT, convening.reply),
+    # the secretary's month
+    Route("GET", "/api/cells/{cell_id}/month", None, month_models.MonthView, Who.CELL_LEADER, month.show_month),
+    Route("POST", "/api/cells/{cell_id}/month/prepare", month_models.PrepareMonthBody, c.SessionDetail, Who.CELL_LEADER, preparing.prepare_month),
+    Route("GET", "/api/sessions/{session_id}/absences", None, month_models.Absences, Who.SESSION_LEADER, absences.show_absences),
+    Route("POST", "/api/sessions/{session_id}/absences/answer", month_models.AbsenceAnswerBody, month_models.Absences, Who.SESSION_LEADER, absences.answer_absences),
+    Route("POST", "/api/sessions/{session_id}/absences/enter", month_models.PhonedReplyBody, month_models.Absences, Who.SESSION_LEADER, absences.enter_reply),
+    Route("POST", "/api/sessions/{session_id}/remind", None, Done, Who.SESSION_LEADER, absences.remind),
     # draft resolutions before the opening
     Route("GET", "/api/sessions/{session_id}/drafts", None, draft_models.PreparedDrafts, Who.PARTICIPANT, drafts.list_drafts),
     Route("PUT", "/api/sessions/{session_id}/drafts", draft_models.SaveDraftBody, draft_models.PreparedDrafts, Who.SESSION_LEADER, drafts.save_draft, max_body=draft_models.MAX_BODY),

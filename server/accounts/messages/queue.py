@@ -36,6 +36,13 @@ def enqueue_summons(
     _enqueue(conn, actor, session_id, starts_at, "summons", member_ids)
 
 
+def enqueue_reminder(
+    conn: Connection, actor: Actor, session_id: str, starts_at: datetime, member_ids: Iterable[str]
+) -> None:
+    """Queues a leader's request to read the summons and reply."""
+    _enqueue(conn, actor, session_id, starts_at, "remind", member_ids)
+
+
 def resend_to_new_address(conn: Connection, actor: Actor, member_id: str, way: str) -> None:
     """Queues the summons to each coming session anew: what went to the old address is void.
 
@@ -51,12 +58,12 @@ def _enqueue(
     actor: Actor,
     session_id: str,
     starts_at: datetime,
-    news: News,
+    news: News | Literal["remind"],
     member_ids: Iterable[str],
     ways: Iterable[str] = CHANNELS,
 ) -> None:
     due: dict[str, datetime] = {news: actor.now}
-    if news != "cancelled":
+    if news not in ("cancelled", "remind"):
         due |= reminders(starts_at, actor.now)
     rows = [
         {

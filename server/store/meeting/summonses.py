@@ -5,7 +5,9 @@ from datetime import datetime
 
 from sqlalchemy import Connection, case, delete, insert, update
 
-from server.store.tables.main import summons
+from server.store.tables.main import notice, summons
+
+_REPLY_NOTICES = ("absence_accepted", "absence_refused", "entered_absent", "entered_coming")
 
 
 def add(conn: Connection, session_id: str, people: Mapping[str, str], now: datetime) -> None:
@@ -45,6 +47,13 @@ def reply(
 def answer(conn: Connection, session_id: str, member_ids: Collection[str], given: str) -> None:
     theirs = summons.c.session_id == session_id, summons.c.member_id.in_(member_ids)
     conn.execute(update(summons).where(*theirs).values(answer=given))
+
+
+def drop_reply_notices(conn: Connection, session_id: str, account_ids: Collection[str]) -> None:
+    """These accounts' unread notices about their reply, which a newer one replaces."""
+    theirs = notice.c.account_id.in_(account_ids), notice.c.seen_at.is_(None)
+    about = notice.c.code.in_(_REPLY_NOTICES), notice.c.params["session"].as_string() == session_id
+    conn.execute(delete(notice).where(*theirs, *about))
 
 
 def mark_reminded(

@@ -96,7 +96,7 @@ async def list_sources(call: Call) -> m.DraftSources:
     for row in earlier:
         if row.kind != session.kind and (row.kind in PARTIAL or session.kind in PARTIAL):
             continue  # another body's
-        sources += _left_by(row, await call.services.session.state(row.id), roster)
+        sources += left_by(row, await call.services.session.state(row.id), roster)
         if any(one.kind == "adopted" for one in sources):
             break
     day = vietnamese_day(session.starts_at)
@@ -108,7 +108,7 @@ async def list_sources(call: Call) -> m.DraftSources:
     return m.DraftSources(sources=sources)
 
 
-def _left_by(row: SessionRow, state: State, roster: dict[str, str]) -> Iterator[m.DraftSource]:
+def left_by(row: SessionRow, state: State, roster: dict[str, str]) -> Iterator[m.DraftSource]:
     """Its adopted texts, and its other drafts if it ended early."""
     ids = member_ids(state)
     adopted = {one.item: with_persons(one.text, ids) for one in adopted_texts(state)}

@@ -1,0 +1,128 @@
+"""HTTP handlers for the replies to a summons: absence requests and reminders."""
+
+from server.accounts.messages.queue import enqueue_reminder
+from server.base.errors import Conflict, NotFound
+from server.base.model import Done
+from server.base.times import hour_vi
+from server.http.call import Call
+from server.meeting.convening.replies import BEFORE_ROLL, record_reply
+from server.notebook.month import models as m
+from server.notebook.month import replies
+from server.session.log.stages import GATHERING
+from server.session.log.state import State
+from server.store.accounts import accounts, audit_log, people
+from server.store.database import Connection
+from server.store.meeting import convening as store
+from server.store.meeting import sessions, summonses
+from server.store.meeting.rows import CellSession
+from voting.electorate import may_vote
+
+
+async def show_absences(call: Call) -> m.Absences:
+    state = await _convened(call)
+    rows = await call.services.database.read(store.summonses, state.session)
+    found = replies.forecast(state, rows)
+    voters = {p for p, one in state.members.items() if may_vote(one.standing, state.rules)}
+    return m.Absences(
+        title=state.convened.title,
+        starts_at=state.starts_at,
+        open=state.stage in BEFORE_ROLL,
+        requests=[
+            m.AbsenceRequest.from_row(row, counts=row.person in voters)
+            for row in rows
+            if row.reply == "absent"
+        ],
+        others=[m.Summoned.from_row(row) for row in rows if row.reply != "absent"],
+        forecast=found,
+        effect=replies.effect_sentence(found, sum(map(replies.is_waiting, rows))),
+    )
+
+
+async def answer_absences(call: Call[m.AbsenceAnswerBody]) -> m.Absences:
+    """Answers all the requests, or none if one of them has changed since it was read."""
+    given = "accepted" if call.body.accepted else "refused"
+
+    def answer(conn: Connection) -> None:
+        session = _locked(conn, call)
+        if session.stage not in BEFORE_ROLL:
+            raise Conflict("absence_too_late")
+        asked = {r.member_id: r for r in store.summonses(conn, session.id) if r.reply == "absent"}
+        for seen in call.body.requests:
+            if seen.member_id not in asked or asked[seen.member_id].reason != seen.reason:
+                raise Conflict("absence_changed")
+        named = {seen.member_id for seen in call.body.requests}
+        if changed := sorted(one for one in named if asked[one].answer != given):
+            summonses.answer(conn, session.id, changed, given)
+            _notify(conn, call, session, changed, f"absence_{given}")
+            call.actor.audit(conn, "session.absences", session.title)
+
+    await call.services.database.write(answer)
+    return await show_absences(call)
+
+
+async def enter_reply(call: Call[m.PhonedReplyBody]) -> m.Absences:
+    """A reply received by telephone. The member is told, and can change it."""
+    body = call.body
+
+    def enter(conn: Connection) -> None:
+        session = _locked(conn, call)
+        leader = audit_log.name_of(conn, call.principal.account_id or "")
+        record_reply(conn, session.id, body.member_id, body, call.now, leader)
+        code = "entered_coming" if body.coming else "entered_absent"
+        _notify(conn, call, session, [body.member_id], code)
+        call.actor.audit(conn, "session.reply", session.title)
+
+    await _convened(call)
+    await call.services.database.write(enter)
+    return await show_absences(call)
+
+
+async def remind(call: Call) -> Done:
+    """Skips whoever was reminded lately, so a second press sends nothing."""
+
+    def send(conn: Connection) -> None:
+        session = _locked(conn, call)
+        if session.stage not in GATHERING or session.starts_at <= call.now:
+            raise Conflict("reminder_not_ahead")
+        rows = store.summonses(conn, session.id)
+        if due := replies.to_remind(rows, call.principal.member_id, call.now):
+            summonses.mark_reminded(conn, session.id, due, call.now)
+            enqueue_reminder(conn, call.actor, session.id, session.starts_at, due)
+            call.actor.audit(conn, "session.remind", session.title)
+
+    await call.services.database.write(send)
+    return Done()
+
+
+async def _convened(call: Call) -> State:
+    session_id = call.path["session_id"]
+    if await call.services.database.read(sessions.stage, session_id) == "draft":
+        raise Conflict("not_convened")
+    return await call.services.session.state(session_id)
+
+
+def _locked(conn: Connection, call: Call) -> CellSession:
+    store.lock_session(conn, call.path["session_id"])
+    if (session := store.session_by_id(conn, call.path["session_id"])) is None:
+        raise NotFound()
+    return session
+
+
+def _notify(
+    conn: Connection, call: Call, session: CellSession, member_ids: list[str], code: str
+) -> None:
+    """Replaces these members' unread notices about their reply."""
+    theirs = [
+        one.account_id
+        for one in people.current_members(conn, session.cell_id)
+        if one.id in member_ids and one.account_id and one.account_id != call.principal.account_id
+    ]
+    summonses.drop_reply_notices(conn, session.id, theirs)
+    params = {
+        "session": session.id,
+        "when": hour_vi(session.starts_at),
+        "by": audit_log.name_of(conn, call.principal.account_id or ""),
+        "link": f"/phien/{session.id}",
+    }
+    notice = {"code": code, "params": params, "created_at": call.now}
+    accounts.notify(conn, [notice | {"id": call.actor.new_id(), "account_id": a} for a in theirs])

@@ -1,0 +1,76 @@
+"""What needs attention about sessions other than the one at hand, and from the committee."""
+
+from collections.abc import Iterator, Mapping, Sequence
+from datetime import date, datetime, timedelta
+
+from server.base.shortening import shorten
+from server.base.texts import say
+from server.base.times import VIETNAM, hour_vi
+from server.notebook.month import schedule
+from server.notebook.month.attention import Attention
+from server.notebook.month.tasks import Progress, Signatures
+from server.store.database import Connection
+from server.store.federation import dispatches
+from server.store.federation.dispatch_envelopes import build_threads
+from server.store.meeting.rows import SessionRow
+
+NEWS_LASTS = timedelta(days=31)  # until the next session has heard it
+MAX_DETAIL = 90  # characters
+
+
+def _note(code: str, link: str, *, urgent: bool = False, **words: object) -> Attention:
+    title, detail = (say(f"month.note.{code}.{part}", **words) for part in ("title", "detail"))
+    return Attention(title, shorten(detail, MAX_DETAIL), link, urgent)
+
+
+def other_session(progress: Progress, now: datetime) -> Attention:
+    """One that is still to be opened."""
+    session = progress.session
+    page, words = (
+        f"/phien/{session.id}",
+        {"session": session.title, "when": hour_vi(session.starts_at)},
+    )
+    if progress.to_amend:
+        return _note("amend", page, urgent=True, **words)
+    if session.stage != "draft" and session.starts_at < now:
+        return _note("missed", page, urgent=True, **words)
+    if progress.waiting:
+        return _note("absences", f"{page}/xin-vang", urgent=True, n=len(progress.waiting), **words)
+    return _note("draft" if session.stage == "draft" else "convened", page, **words)
+
+
+def held_sessions(
+    held: Sequence[SessionRow], owed: Mapping[str, Signatures], returned: Mapping[str, str]
+) -> Iterator[Attention]:
+    for session in held:
+        page, day = f"/phien/{session.id}", f"{session.starts_at.astimezone(VIETNAM):%d/%m}"
+        if session.id in returned:
+            yield _note("returned", page, urgent=True, day=day, note=returned[session.id])
+        if (found := owed.get(session.id)) and found.impeded:
+            yield _note("impeded", f"{page}/van-ban", urgent=True, day=day, name=found.impeded)
+        elif found and found.titles:
+            titles = ", ".join(found.titles).capitalize()
+            yield _note("unsigned", f"{page}/ky", urgent=True, day=day, titles=titles)
+
+
+def skipped_month(sessions: Sequence[SessionRow], shown: int, now: datetime) -> list[Attention]:
+    """The page has moved on to next month, and a cell that meets here has not met in this one."""
+    this = schedule.month_number(now)
+    met_here = any(one.stage == "closed" for one in sessions)
+    if not met_here or shown <= this or schedule.monthly_session(sessions, this):
+        return []
+    return [_note("skipped", "/buoi-hop/moi", urgent=True, month=f"{schedule.day_of(this):%m/%Y}")]
+
+
+def from_committee(conn: Connection, cell_id: str, today: date) -> list[Attention]:
+    """Findings until they are answered or concluded; conclusions and answers for a month."""
+    found: list[Attention] = []
+    link = "/thong-bao"
+    for thread in build_threads(dispatches.find(conn, cell_id=cell_id)):
+        one = thread.dispatch
+        is_recent = today - one.at.astimezone(VIETNAM).date() <= NEWS_LASTS
+        if one.kind == "finding" and not (thread.answers or thread.concluded):
+            found.append(_note("finding", link, urgent=True, about=one.text or one.title))
+        elif one.kind in ("conclusion", "petition_answer") and is_recent:
+            found.append(_note(one.kind, link, about=one.title))
+    return found

@@ -1,0 +1,108 @@
+"""HTTP handler that makes a month's draft from the last session, in one step."""
+
+from collections.abc import Sequence
+from dataclasses import replace
+
+from server.base.errors import BadInput, Conflict
+from server.base.texts import say
+from server.base.times import VIETNAM
+from server.http.call import Call
+from server.meeting.convening.agenda import YEARS, item_bars, validate_items, validate_session
+from server.meeting.convening.models import AgendaItemBody, SessionBody, SessionDetail
+from server.meeting.convening.preparation import vietnamese_day
+from server.meeting.convening.resolution.agenda_tie import resolution_items
+from server.meeting.convening.resolution.sources import left_by
+from server.meeting.convening.views import session_detail
+from server.notebook.month import schedule
+from server.notebook.month.models import PrepareMonthBody
+from server.session.log.resolution import ResolutionText
+from server.store.accounts import people
+from server.store.accounts.rulings import rules_on
+from server.store.archive import disposals
+from server.store.database import Connection
+from server.store.meeting import convening as store
+from server.store.meeting import drafts
+from server.store.meeting.rows import AgendaItemRow, SessionRow
+from server.store.notebook.month import cell_sessions, lock_cell
+
+
+async def prepare_month(call: Call[PrepareMonthBody]) -> SessionDetail:
+    """Answers with the month's draft if it has one, so a second press makes no second draft."""
+    services, cell_id, starts_at = call.services, call.path["cell_id"], call.body.starts_at
+    if starts_at <= call.now or starts_at.year not in YEARS:
+        raise BadInput("bad_start")
+    month = schedule.month_number(starts_at)
+    sessions = await services.database.read(cell_sessions, cell_id)
+    unfinished = schedule.broken_off(sessions, month)
+    model = unfinished or schedule.last_regular(sessions)
+    if model is None:
+        raise Conflict("month_no_model")
+    texts = await last_texts(call, model)
+    months = month - schedule.month_number(model.starts_at)
+
+    def create(conn: Connection) -> str:
+        lock_cell(conn, cell_id)
+        if existing := schedule.monthly_session(cell_sessions(conn, cell_id), month):
+            if existing.stage != "draft":
+                raise Conflict("month_convened", month=f"{schedule.day_of(month):%m/%Y}")
+            return existing.id
+        rules, local = rules_on(conn, vietnamese_day(starts_at)), starts_at.astimezone(VIETNAM)
+        agenda = store.agenda(conn, model.id)
+        kept = [
+            item
+            for item in (agenda if unfinished else recurring_items(agenda, model.kind))
+            if not item_bars(item.decision, item.contents, model.mode, rules)
+        ]
+        body = SessionBody(
+            title=model.title
+            if unfinished
+            else say("month.title", month=local.month, year=local.year),
+            starts_at=starts_at,
+            place=model.place,
+            mode=model.mode,
+            kind=model.kind if unfinished else "monthly",
+            items=[_next_item(item, months) for item in kept],
+        )
+        session_id, items = services.new_id(), validate_items(body, (), rules, services.new_id)
+        values = validate_session(body) | {"id": session_id, "cell_id": cell_id, "stage": "draft"}
+        store.create_session(conn, values | {"participants": [], "created_at": call.now})
+        store.put_agenda(conn, session_id, items)
+        new_ids = {old.id: new["id"] for old, new in zip(kept, items, strict=True)}
+        carried = {
+            new_ids[item]: replace(text, title=schedule.shift_months(text.title, months))
+            for item, text in texts.items()
+            if item in resolution_items(kept)
+        }
+        drafts.put_texts(conn, session_id, carried)
+        call.actor.audit(conn, "session.create", values["title"])
+        return session_id
+
+    return await session_detail(call, await services.database.write(create), None)
+
+
+async def last_texts(call: Call, model: SessionRow) -> dict[str, ResolutionText]:
+    """By agenda item: what that session adopted, or left undecided. None after a disposal."""
+    read = call.services.database.read
+    if await read(disposals.destroyed, model.id, "record"):
+        return {}
+    roster = {one.id: one.name for one in await read(people.current_members, model.cell_id)}
+    sources = left_by(model, await call.services.session.state(model.id), roster)
+    return {one.id.partition(":")[2]: one.text for one in sources}
+
+
+def recurring_items(agenda: Sequence[AgendaItemRow], kind: str) -> list[AgendaItemRow]:
+    """Without what belonged to that month: single motions, people, secrets and the theme."""
+    theme = say("month.theme") if kind == "monthly_thematic" else None
+    return [
+        item
+        for item in agenda
+        if not item.contents
+        and (item.kind != "vote" or item.decision == "resolution")
+        and not (theme and theme in item.title.lower())
+    ]
+
+
+def _next_item(item: AgendaItemRow, months: int) -> AgendaItemBody:
+    motion = item.motion and schedule.shift_months(item.motion, months)
+    title = schedule.shift_months(item.title, months)
+    return AgendaItemBody.from_row(item, id=None, title=title, motion=motion)

@@ -1,0 +1,118 @@
+"""Reads how far a session has come, for the month's tasks."""
+
+import json
+from dataclasses import replace
+from typing import Literal
+
+from server.documents.issuing.kinds import REQUIRED_DOCUMENTS, title_of
+from server.documents.issuing.record import Record
+from server.documents.issuing.reminders import pending_titles
+from server.documents.issuing.session_documents import due_at, load_session_documents
+from server.http.call import Call
+from server.meeting.convening.amendments import preparation_of
+from server.meeting.convening.preparation import (
+    changes_blocking_opening,
+    convening_obstacles,
+    load_preparation,
+    with_open_work,
+)
+from server.meeting.convening.resolution.circulation import logged_texts
+from server.notebook.month import replies
+from server.notebook.month.preparing import last_texts
+from server.notebook.month.schedule import was_held
+from server.notebook.month.tasks import Progress, Signatures
+from server.session.log.resolution import ResolutionText
+from server.session.log.stages import GATHERING
+from server.session.log.state import State
+from server.store.database import Connection
+from server.store.documents import issuing, reports
+from server.store.meeting import convening as store
+from server.store.meeting import drafts
+from server.store.meeting.rows import SessionRow
+from server.store.notebook.scores import score_prepared
+
+
+async def load_progress(call: Call, session: SessionRow, previous: SessionRow | None) -> Progress:
+    """Without its signatures. `previous` is the last regular session that was closed."""
+    read = call.services.database.read
+    if session.stage == "draft":
+        progress, texts = await read(_of_draft, call, session), await read(drafts.texts, session.id)
+    else:
+        state = await call.services.session.state(session.id)
+        progress, texts = await read(_of_convened, session, state), logged_texts(state)
+    resolution: Literal["none", "carried", "written"] = "written" if texts else "none"
+    if texts and previous and not was_held(session):
+        earlier = [_words(text) for text in (await last_texts(call, previous)).values()]
+        resolution = "carried" if any(_words(t) in earlier for t in texts.values()) else "written"
+    return replace(
+        progress,
+        resolution=resolution,
+        papers=[row.name for row in await read(store.documents, session.id, None)],
+        score_prepared=await read(score_prepared, session.id),
+    )
+
+
+def _words(text: ResolutionText) -> list[str]:
+    return [part.text for part in text.parts]
+
+
+def _of_draft(conn: Connection, call: Call, session: SessionRow) -> Progress:
+    if (draft := store.session_by_id(conn, session.id)) is None:  # deleted meanwhile
+        return Progress(session)
+    prepared = with_open_work(conn, load_preparation(conn, draft))
+    obstacles = convening_obstacles(conn, prepared, call.now, call.services.config.sessions_at_once)
+    return Progress(session, len(prepared.items), len(prepared.tasks), obstacles=obstacles)
+
+
+def _of_convened(conn: Connection, session: SessionRow, state: State) -> Progress:
+    rows = store.summonses(conn, session.id)
+    waiting = [row.name for row in rows if replies.is_waiting(row)]
+    is_ahead = state.stage in GATHERING
+    return Progress(
+        session,
+        items=len(state.convened.items),
+        carried_tasks=len(state.convened.tasks),
+        to_amend=changes_blocking_opening(preparation_of(conn, state), state) if is_ahead else (),
+        summoned=len(rows),
+        absent=sum(row.reply == "absent" for row in rows),
+        waiting=waiting,
+        effect=replies.effect_sentence(replies.forecast(state, rows), len(waiting)),
+    )
+
+
+def returned_reports(conn: Connection, session_ids: list[str]) -> dict[str, str]:
+    """The committee's note, by session, until a correction is made."""
+    answers = ((one, answer) for one, (_, answer) in store.receipts(conn, session_ids).items())
+    reviews = {one: json.loads(answer) for one, answer in answers if answer}
+    corrected = set(reports.unreported(conn)) if reviews else set()
+    return {
+        one: review["note"]
+        for one, review in reviews.items()
+        if review["state"] == "returned" and one not in corrected
+    }
+
+
+def is_fully_signed(conn: Connection, session: SessionRow) -> bool:
+    """Without folding the log. False also where only the log can tell."""
+    rows = issuing.versions(conn, issuing.OURS, session.id)
+    newest = {row.name: Record.from_signed_json(row.sealed) for row in rows}
+    complete = newest.keys() >= set(REQUIRED_DOCUMENTS) - {"addendum"} and not session.corrections
+    return complete and all(record.next_signer is None for record in newest.values())
+
+
+async def load_signatures(call: Call, session_id: str) -> Signatures:
+    folder = await load_session_documents(call.services, session_id)
+    pending, state = pending_titles(folder), folder.course.state
+    newest = {name: versions[-1].record for name, versions in folder.versions.items() if versions}
+    unwritten = [n for n in folder.versions if n in REQUIRED_DOCUMENTS and n not in newest]
+    unsigned = [name for name, record in newest.items() if record.next_signer]
+    impeded = (folder.impeded_signer(record) for record in newest.values())
+    reader = folder.person(call.principal.account_id)
+    return Signatures(
+        titles=list(dict.fromkeys(map(title_of, [*unsigned, *unwritten]))),
+        mine=reader in pending or any(map(folder.may_be_written, unwritten)),
+        waits_for=[state.name(person) for person in pending],
+        impeded=next((found[0].name for found in impeded if found), ""),
+        sealing=folder.awaits_sealed_report,
+        due_at=due_at(folder.course),
+    )

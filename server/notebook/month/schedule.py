@@ -1,0 +1,112 @@
+"""Chooses the session that the month's page is about, and the date of the next one. Pure."""
+
+import re
+from collections.abc import Sequence
+from datetime import date, datetime, time, timedelta
+
+from server.base.times import VIETNAM
+from server.session.log.stages import BROKEN_OFF, ENDED, GATHERING, RUNNING
+from server.store.meeting.rows import SessionRow
+from voting.kinds import MONTHLY, REGULAR
+from voting.ruleset import RuleSet
+
+USUAL_HOUR = time(19, 30)  # until the cell has met once
+IMMINENT = timedelta(days=1)
+_NAMED_MONTH = re.compile(r"(?i)(ngày \d+ )?(tháng )(1[0-2]|0?[1-9])\b(?:( năm |/)(\d{4}))?")
+
+
+def month_number(when: date) -> int:
+    """Counted from the year 0. A time counts by its day in Vietnam."""
+    day = when.astimezone(VIETNAM) if isinstance(when, datetime) else when
+    return day.year * 12 + day.month - 1
+
+
+def day_of(month: int, day: int = 1) -> date:
+    return date(month // 12, month % 12 + 1, day)
+
+
+def was_held(session: SessionRow) -> bool:
+    """It was opened and has ended, so it has minutes."""
+    return session.stage in ENDED and session.opened_at is not None
+
+
+def ahead(sessions: Sequence[SessionRow], now: datetime) -> list[SessionRow]:
+    """Those still to be opened, the next first. A draft of a past month is not one of them."""
+    this = month_number(now)
+    drafts = [s for s in sessions if s.stage == "draft" and month_number(s.starts_at) >= this]
+    convened = [s for s in sessions if s.stage in GATHERING]
+    return sorted([*convened, *drafts], key=lambda s: s.starts_at)
+
+
+def monthly_session(sessions: Sequence[SessionRow], month: int) -> SessionRow | None:
+    """That month's own session, unless it was broken off. A draft comes last."""
+    own = (s for s in sessions if s.kind in MONTHLY and month_number(s.starts_at) == month)
+    standing = (s for s in own if s.stage not in BROKEN_OFF)
+    return min(standing, key=lambda s: (s.stage == "draft", s.starts_at), default=None)
+
+
+def session_at_hand(
+    sessions: Sequence[SessionRow], being_signed: str | None, now: datetime
+) -> SessionRow | None:
+    """`being_signed` is the id of a session whose documents are unsigned and not yet overdue."""
+    if running := [s for s in sessions if s.stage in RUNNING]:
+        return running[-1]
+    this, coming = month_number(now), ahead(sessions, now)
+    for session in coming:
+        if session.stage != "draft" and abs(session.starts_at - now) <= IMMINENT:
+            return session
+    if signing := next((s for s in sessions if s.id == being_signed), None):
+        return signing
+    own, following = monthly_session(sessions, this), monthly_session(sessions, this + 1)
+    last_month = this + 1 if following else this
+    for session in coming:
+        month = month_number(session.starts_at)
+        spare = session.stage == "draft" and session.kind in REGULAR
+        if month <= last_month and not (spare and monthly_session(sessions, month) is not session):
+            return session
+    return own
+
+
+def broken_off(sessions: Sequence[SessionRow], month: int) -> SessionRow | None:
+    """The month's last regular session, if it was cancelled, adjourned or abandoned."""
+    own = [s for s in sessions if s.kind in REGULAR and month_number(s.starts_at) == month]
+    return own[-1] if own and not monthly_session(sessions, month) else None
+
+
+def last_regular(sessions: Sequence[SessionRow]) -> SessionRow | None:
+    """The last one that was convened and not broken off: the model for the next."""
+    models = (s for s in sessions if s.kind in REGULAR and s.stage not in (*BROKEN_OFF, "draft"))
+    return max(models, key=lambda s: s.starts_at, default=None)
+
+
+def next_start(sessions: Sequence[SessionRow], rules: RuleSet, now: datetime) -> datetime:
+    """When to hold the first monthly session that does not exist yet.
+
+    On the usual day, or else as soon as papers can still be sent in time. A cell that has
+    never convened here has met elsewhere, so it begins with the next usual day.
+    """
+    model, usual = last_regular(sessions), rules.number("session.regular_day")
+    today = now.astimezone(VIETNAM).date()
+    earliest = today + timedelta(days=rules.number("materials.lead_days") + 1)
+    month = month_number(earliest)
+    is_new = all(s.stage == "draft" for s in sessions)
+    if is_new and day_of(month, usual) < today:
+        month += 1
+    while monthly_session(sessions, month):
+        month += 1
+    model = broken_off(sessions, month) or model
+    hour = model.starts_at.astimezone(VIETNAM).time() if model else USUAL_HOUR
+    return datetime.combine(max(day_of(month, usual), earliest), hour, VIETNAM)
+
+
+def shift_months(title: str, months: int) -> str:
+    """“Báo cáo tháng 11” becomes “Báo cáo tháng 12”. A full date stays as it is."""
+
+    def shifted(found: re.Match[str]) -> str:
+        day, word, month, joint, year = found.groups()
+        if day:
+            return found[0]
+        years, new = divmod(int(month) - 1 + months, 12)
+        return f"{word}{new + 1}" + (f"{joint}{int(year) + years}" if year else "")
+
+    return _NAMED_MONTH.sub(shifted, title) if months else title

@@ -1,0 +1,23 @@
+"""Queries for the secretary's month."""
+
+from collections.abc import Sequence
+
+from sqlalchemy import Connection, select
+
+from server.session.log.stages import Stage
+from server.store.meeting.rows import SessionRow
+from server.store.rows import fetch_all
+from server.store.tables.main import cell, session
+
+_STAGES = ("draft", *map(str, Stage))
+
+
+def cell_sessions(conn: Connection, cell_id: str) -> Sequence[SessionRow]:
+    """With drafts and without rehearsals, in the order of their hours."""
+    query = select(session).where(session.c.cell_id == cell_id, session.c.stage.in_(_STAGES))
+    return fetch_all(conn, SessionRow, query.order_by(session.c.starts_at, session.c.created_at))
+
+
+def lock_cell(conn: Connection, cell_id: str) -> None:
+    """Until this transaction ends."""
+    conn.execute(select(cell.c.id).where(cell.c.id == cell_id).with_for_update(key_share=True))
