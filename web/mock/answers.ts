@@ -1,5 +1,5 @@
 /** What the fictional server answers to each question of the pages. */
-import type { SessionView } from '../src/lib/api/types.ts';
+import type { SessionView, Stage } from '../src/lib/api/types.ts';
 import {
   alarms,
   audit,
@@ -197,6 +197,8 @@ const plain: Record<string, () => unknown> = {
   '/api/admin/recordings': keepings,
 };
 
+const stages: Record<string, Stage> = { 'soan-thao': 'draft', 'da-be-mac': 'closed' };
+
 const verdicts: Record<string, () => unknown> = {
   'khong-toan-ven': brokenVerdict,
   'bao-sai': disputedVerdict,
@@ -207,7 +209,7 @@ const bySession: Record<string, (id: string) => unknown> = {
   drafts: (session: string) =>
     session.includes('du-thao') ? draftsInSession() : preparedDrafts(session),
   'resolutions/m5/versions/1': () => ({ ...draft(), version: 1 }),
-  '': (id) => detail(id === 'soan-thao' ? 'draft' : 'convened'),
+  '': (id) => ({ ...detail(stages[id] ?? 'convened'), i_lead: !id.startsWith('dang-vien') }),
   'draft-sources': draftSources,
   view: (id) => scenes[id]?.(),
   recording: (id) =>
@@ -253,7 +255,7 @@ const byCell: Record<string, () => unknown> = {
 export function answer(path: string, page: string): unknown {
   const open = /^\/(dang-nhap|mot-lan|trinh-dien|phong-hop)/.test(page);
   // Nothing here signs a log, so in a session's room no keys are held against it.
-  const room = /^\/phien\/[^/]+\/(chu-tri|thu-ky|phong|sau-hop)/.test(page);
+  const room = /^\/phien\/(da-be-mac$|[^/]+\/(chu-tri|thu-ky|phong|sau-hop))/.test(page);
   if (path === '/api/me') return open ? null : room ? { ...me(), installation: null } : me();
   const fixed = plain[path];
   if (fixed) return fixed();

@@ -48,7 +48,9 @@ const vote = [...signIn, 'room'];
 const sheets = ['People', 'Documents', 'Chat', 'Result', 'Minutes', 'Leave'];
 const room = [
   ...vote,
-  ...['Home', 'Session', 'DeviceTest', 'room/RoomStage'].map((name) => page(`member/${name}`)),
+  ...['frame/Frame', 'frame/Start', 'session/SessionPage'].map(page),
+  'src/routes/leaders.ts',
+  ...['Home', 'DeviceTest', 'room/RoomStage'].map((name) => page(`member/${name}`)),
   ...sheets.map((name) => page(`member/room/${name}Sheet`)),
   'src/fonts/more.css',
 ];

@@ -41,6 +41,6 @@ test('a leader needs a permit that still runs, enough who are away, and everybod
   const permit = (valid_until: string) => ({ valid_until }) as Authorisation;
   const away = (cannot_meet: number) => ({ cannot_meet, needed: 2 });
   const entered = { ...chung, has_factor: true };
-  expect(done(leadersSteps('c1', [permit('2020-01-01')], [chung], away(1), []))).toBe('----');
-  expect(done(leadersSteps('c1', [permit('2999-01-01')], [entered], away(2), []))).toBe('xxx-');
+  expect(done(leadersSteps([permit('2020-01-01')], [chung], away(1), []))).toBe('----');
+  expect(done(leadersSteps([permit('2999-01-01')], [entered], away(2), []))).toBe('xxx-');
 });

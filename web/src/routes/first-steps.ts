@@ -44,7 +44,7 @@ export function administratorsSteps({ kind, cell, members, peers }: Begun, acts:
       label: t(`${kind}.members`),
       help: t(`${kind}.members.help`),
       done: here.length > 0,
-      act: cell && { label: t(`${kind}.members.do`), href: `/chi-bo/${cell.id}?phan=members` },
+      act: cell && { label: t(`${kind}.members.do`), href: `/quan-tri/chi-bo/${cell.id}` },
     },
     {
       label: t(`${kind}.lead`),
@@ -72,7 +72,6 @@ export function administratorsSteps({ kind, cell, members, peers }: Begun, acts:
 
 /** Until a session is summoned: by then the leaders know the way. */
 export function leadersSteps(
-  cell: string,
   permits: readonly Authorisation[],
   members: readonly Member[],
   { cannot_meet: away, needed }: Pick<EligibilityView, 'cannot_meet' | 'needed'>,
@@ -83,26 +82,26 @@ export function leadersSteps(
     {
       label: t('permit'),
       done: permits.some(isValidToday),
-      act: { label: t('permit.do'), href: `/chi-bo/${cell}?phan=permit` },
+      act: { label: t('permit.do'), href: '/buoi-hop/truc-tuyen' },
     },
     {
       label: t('reasons'),
       help: t('reasons.help', { away, needed }),
       done: away >= needed,
-      act: { label: t('cards.do'), href: `/chi-bo/${cell}?phan=members` },
+      act: { label: t('cards.do'), href: '/dang-vien' },
     },
     {
       label: t('cards'),
       help: t('cards.help', { n: without }),
       done: !without,
-      act: { label: t('cards.do'), href: `/chi-bo/${cell}?phan=members` },
+      act: { label: t('cards.do'), href: '/dang-vien' },
     },
     {
       label: t('summons'),
       done: false,
       act: draft
-        ? { label: t('summons.go_on'), href: `/phien/${draft.id}/chuan-bi` }
-        : { label: t('summons.do'), href: `/chi-bo/${cell}/phien-moi` },
+        ? { label: t('summons.go_on'), href: `/phien/${draft.id}` }
+        : { label: t('summons.do'), href: '/buoi-hop/moi' },
     },
   ];
 }

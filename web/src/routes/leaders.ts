@@ -1,43 +1,68 @@
 /** The route table of all pages that a first visit does not need. */
 import type { Page } from '$lib/router.svelte';
+import { SECTIONS } from './session/sections';
 
 const writeDraft = () => import('./resolution/before/WriteDraft.svelte');
+const session = () => import('./session/SessionPage.svelte');
+const sessions = () => import('./cell/Sessions.svelte');
+const roster = () => import('./cell/Roster.svelte');
+const importing = () => import('./convene/Import.svelte');
+const moved = () => import('./cell/Moved.svelte');
 
 export const leaderPages: readonly Page[] = [
   { path: '/mot-lan', load: () => import('./sign-in/OneTimeLink.svelte'), open: true },
   { path: '/trinh-dien', load: () => import('./sign-in/Demo.svelte'), open: true },
   { path: '/tai-khoan', load: () => import('./member/Account.svelte'), place: 'any' },
-  { path: '/phien/:id', load: () => import('./member/Session.svelte') },
+  { path: '/buoi-hop', load: sessions, place: 'sessions' },
+  { path: '/buoi-hop/lich', load: sessions, place: 'sessions' },
+  { path: '/buoi-hop/truc-tuyen', load: sessions, place: 'sessions' },
+  { path: '/buoi-hop/moi', load: () => import('./convene/NewDraft.svelte'), place: 'sessions' },
+  { path: '/dang-vien', load: roster, place: 'members' },
+  { path: '/dang-vien/nhap', load: importing, place: 'members' },
+  { path: '/quan-tri/chi-bo/:cell', load: roster, place: 'server' },
+  { path: '/quan-tri/chi-bo/:cell/nhap', load: importing, place: 'server' },
+  { path: '/chi-bo/:cell', load: moved, place: 'any' },
+  { path: '/chi-bo/:cell/:part', load: moved, place: 'any' },
+  { path: '/phien/:id', load: session, place: 'sessions' },
+  ...Object.values(SECTIONS).map((word): Page => ({
+    path: `/phien/:id/${word}`,
+    load: session,
+    place: 'sessions',
+  })),
+  { path: '/phien/:id/van-ban/:name', load: session, place: 'sessions' },
   { path: '/phien/:id/tai-lieu/:document', load: () => import('./member/DocumentPage.svelte') },
   { path: '/phien/:id/du-thao/:item', load: () => import('./resolution/before/ReadDraft.svelte') },
   { path: '/phien/:id/chu-tri', load: () => import('./chair/Chair.svelte') },
   { path: '/phien/:id/thu-ky', load: () => import('./secretary/Secretary.svelte') },
   { path: '/phien/:id/may-chieu', load: () => import('./hall/Projector.svelte') },
-  { path: '/phien/:id/sau-hop', load: () => import('./after/After.svelte') },
-  { path: '/phien/:id/van-ban', load: () => import('./issuing/Issued.svelte') },
-  { path: '/phien/:id/van-ban/:name', load: () => import('./issuing/Issued.svelte') },
-  { path: '/phien/:id/ban-ghi', load: () => import('./after/RecordingPage.svelte') },
-  { path: '/phien/:id/truy-cap', load: () => import('./after/AccessLogPage.svelte') },
-  { path: '/phien/:id/chuan-bi', load: () => import('./convene/Draft.svelte') },
-  { path: '/phien/:id/chuan-bi/nghi-quyet', load: writeDraft },
-  { path: '/phien/:id/chuan-bi/nghi-quyet/:item', load: writeDraft },
-  { path: '/chi-bo/:cell', load: () => import('./convene/Cell.svelte') },
-  { path: '/chi-bo/:cell/nhap', load: () => import('./convene/Import.svelte') },
-  { path: '/chi-bo/:cell/phien-moi', load: () => import('./convene/NewDraft.svelte') },
-  { path: '/tim-kiem', load: () => import('./search/Search.svelte') },
-  { path: '/cap-tren/so-lieu', load: () => import('./officer/Period.svelte') },
-  { path: '/cap-tren/so-dang-ky', load: () => import('./register/Cells.svelte') },
-  { path: '/cap-tren/so-dang-ky/:peer/:cell', load: () => import('./register/Register.svelte') },
-  { path: '/cap-tren/chi-bo/:peer/:cell', load: () => import('./officer/CellHistory.svelte') },
-  { path: '/cap-tren', load: () => import('./officer/Board.svelte') },
-  { path: '/cap-tren/lich', load: () => import('./course/Calendars.svelte') },
-  { path: '/quy-dinh', load: () => import('./rules/Rules.svelte') },
-  { path: '/quan-tri', load: () => import('./admin/Admin.svelte') },
+  { path: '/phien/:id/chuan-bi/nghi-quyet', load: writeDraft, place: 'sessions' },
+  { path: '/phien/:id/chuan-bi/nghi-quyet/:item', load: writeDraft, place: 'sessions' },
+  { path: '/tim-kiem', load: () => import('./search/Search.svelte'), place: 'any' },
+  { path: '/cap-tren/so-lieu', load: () => import('./officer/Period.svelte'), place: 'figures' },
+  {
+    path: '/cap-tren/so-dang-ky',
+    load: () => import('./register/Cells.svelte'),
+    place: 'register',
+  },
+  {
+    path: '/cap-tren/so-dang-ky/:peer/:cell',
+    load: () => import('./register/Register.svelte'),
+    place: 'register',
+  },
+  {
+    path: '/cap-tren/chi-bo/:peer/:cell',
+    load: () => import('./officer/CellHistory.svelte'),
+    place: 'cells',
+  },
+  { path: '/cap-tren', load: () => import('./officer/Board.svelte'), place: 'cells' },
+  { path: '/cap-tren/lich', load: () => import('./course/Calendars.svelte'), place: 'calendar' },
+  { path: '/quy-dinh', load: () => import('./rules/Rules.svelte'), place: 'rules' },
+  { path: '/quan-tri', load: () => import('./admin/Admin.svelte'), place: 'server' },
   { path: '/de-nghi', load: () => import('./admin/Approvals.svelte') },
   { path: '/dang-ky', load: () => import('./witness/Enrol.svelte'), open: true },
   { path: '/xac-nhan', load: () => import('./witness/Confirm.svelte'), open: true },
   { path: '/xac-nhan/:token', load: () => import('./witness/Confirm.svelte'), open: true },
   { path: '/du-hop', load: () => import('./guest/Guest.svelte'), open: true },
   { path: '/phong-hop', load: () => import('./hall/Hall.svelte'), open: true },
-  { path: '/ho-so/:id', load: () => import('./dossier/Dossier.svelte') },
+  { path: '/ho-so/:id', load: () => import('./dossier/Dossier.svelte'), place: 'cells' },
 ];

@@ -23,7 +23,6 @@
   import AccessAlertsPart from './AccessAlertsPart.svelte';
   import ResetsPart from './ResetsPart.svelte';
   import RulesPart from './RulesPart.svelte';
-  import AccountLink from './AccountLink.svelte';
 
   const t = texts(admin);
   const PARTS = {
@@ -60,15 +59,7 @@
 
 <svelte:head><title>{t('title')}</title></svelte:head>
 
-<WorkHeader
-  title={t('title')}
-  detail={self.installation?.name ?? ''}
-  who={self.me?.name ?? ''}
-  role={t('role.administrator')}
-  back="/"
->
-  {#snippet end()}<AccountLink />{/snippet}
-</WorkHeader>
+<WorkHeader title={t('title')} detail={self.installation?.name ?? ''} />
 <Notices />
 <main>
   <Tabs

@@ -88,7 +88,7 @@
                 })}
               </span>
             </div>
-            <Button small kind="quiet" href="/chi-bo/{cell.id}?phan=members">
+            <Button small kind="quiet" href="/quan-tri/chi-bo/{cell.id}">
               {#snippet icon()}<Users size={20} />{/snippet}
               {t('cells.members')}<span class="sr"> {cell.name}</span>
             </Button>

@@ -2,9 +2,7 @@
 <script lang="ts">
   import { get } from '$lib/api/client';
   import { texts } from '$lib/i18n';
-  import { self } from '$lib/me.svelte';
   import { resource } from '$lib/resource.svelte';
-  import WorkHeader from '$lib/ui/WorkHeader.svelte';
   import { access } from '$texts/vi/access';
   import { desk } from '$texts/vi/desk';
   import Loaded from '$lib/ui/Loaded.svelte';
@@ -16,16 +14,8 @@
   const record = resource(() => get(`/api/sessions/${id}/access`));
 </script>
 
-<svelte:head><title>{t('members')}</title></svelte:head>
-
-<WorkHeader
-  title={t('members')}
-  detail={self.installation?.name ?? ''}
-  who={self.me?.name ?? ''}
-  back="/phien/{id}"
-  backLabel={t('back')}
-/>
 <main>
+  <h2>{t('members')}</h2>
   <p class="second">{t('members.help')}</p>
   <Loaded of={record}>
     {#snippet children(value)}
@@ -40,6 +30,7 @@
     flex: 1;
     min-width: 0;
   }
+  h2,
   main > p {
     padding: 16px 20px 0;
   }

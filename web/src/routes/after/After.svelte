@@ -20,14 +20,12 @@
   import Banner from '$lib/ui/Banner.svelte';
   import Button from '$lib/ui/Button.svelte';
   import Chip from '$lib/ui/Chip.svelte';
-  import WorkHeader from '$lib/ui/WorkHeader.svelte';
   import { shortHash } from '$lib/ui/fingerprint';
   import Technical from '$lib/ui/Technical.svelte';
   import DocumentView from '$lib/ui/DocumentView.svelte';
   import { desk } from '$texts/vi/desk';
   import Archive from '../archive/Archive.svelte';
   import AfterStep from './AfterStep.svelte';
-  import Assessment from './Assessment.svelte';
   import Correction from './Correction.svelte';
   import { numbered, deliverySteps, symbols, timeLeft } from './delivery';
   import { t as course } from '$texts/vi/course';
@@ -52,13 +50,6 @@
     reactiveNow();
     return timeLeft(Date.parse(delivery.minutes_due_at) - live.now());
   });
-  const me = $derived(live.me);
-  const leads = $derived(
-    self.me?.roles.some(
-      ({ role, cell_name }) =>
-        (role === 'secretary' || role === 'deputy') && cell_name === view?.cell_name,
-    ),
-  );
   const recorded = $derived(
     view?.opened_at && view.closed_at
       ? duration((Date.parse(view.closed_at) - Date.parse(view.opened_at)) / 1000)
@@ -67,44 +58,32 @@
   const kindName = (kind: string) => lookUp(desk, `after.kind.${kind}`) ?? kind;
 </script>
 
-<svelte:head
-  ><title>{view ? `${view.cell_name}, ${view.title}` : t('after.loading')}</title></svelte:head
->
-
 {#if live.refused}
   <main class="page"><Banner urgent title={live.refused} /></main>
 {:else if !view || !delivery}
   <main class="page" aria-busy="true"><p>{t('after.loading')}</p></main>
 {:else}
   <div class="desk">
-    <WorkHeader
-      title={view.cell_name}
-      detail="{view.title}, {day(view.starts_at)}"
-      who={me?.name ?? self.me?.name ?? ''}
-      role={me?.title ?? ''}
-      back="/phien/{id}"
-    >
-      {#snippet chips()}
-        {#if view.closed_at}
-          <Chip kind="ok">
-            {#snippet icon()}<Lock size={18} />{/snippet}
-            {t('after.closed', { time: clock(view.closed_at) })}
-          </Chip>
-          <Chip>
-            {#snippet icon()}<HardDrive size={18} />{/snippet}
-            {view.mode === 'in_room'
-              ? course('room.unrecorded')
-              : t('after.recorded', { time: recorded })}
-          </Chip>
-        {:else}
-          <Chip kind="warn">{t('after.not_over')}</Chip>
-        {/if}
-      {/snippet}
-    </WorkHeader>
     {#if live.alarm}<Banner urgent title={live.alarm.title}>{live.alarm.why}</Banner>{/if}
     <KeyChange {live} />
     <main>
       <section class="side" aria-labelledby="documents-title">
+        <div class="chips">
+          {#if view.closed_at}
+            <Chip kind="ok">
+              {#snippet icon()}<Lock size={18} />{/snippet}
+              {t('after.closed', { time: clock(view.closed_at) })}
+            </Chip>
+            <Chip>
+              {#snippet icon()}<HardDrive size={18} />{/snippet}
+              {view.mode === 'in_room'
+                ? course('room.unrecorded')
+                : t('after.recorded', { time: recorded })}
+            </Chip>
+          {:else}
+            <Chip kind="warn">{t('after.not_over')}</Chip>
+          {/if}
+        </div>
         <header>
           <h2 id="documents-title">{t('after.documents')}</h2>
           <span class="meta">{t('after.ready', { n: kinds.length })}</span>
@@ -218,7 +197,6 @@
         </ol>
         <hr class="rule" />
         <Correction {live} {delivery} />
-        {#if leads && (receipt || delivery.attempts)}<Assessment {id} />{/if}
         <h2>{t('after.receipt')}</h2>
         {#if receipt}
           <div class="receipt">
@@ -263,6 +241,7 @@
   main {
     flex: 1;
     min-height: 0;
+    border-top: 1px solid var(--line);
     display: grid;
     grid-template-columns: 388px minmax(0, 1fr) 388px;
   }
@@ -278,6 +257,11 @@
   .right {
     border-right: 0;
     border-left: 1px solid var(--line);
+  }
+  .chips {
+    display: flex;
+    flex-wrap: wrap;
+    gap: 8px;
   }
   header,
   .tools {
@@ -323,7 +307,6 @@
     display: flex;
     flex-direction: column;
     gap: 8px;
-    margin-top: auto;
     padding-top: 12px;
   }
   .sheet {
@@ -390,15 +373,6 @@
   dd {
     text-align: right;
     font-weight: 600;
-  }
-  @media (min-width: 1100px) {
-    :global(#app:has(> .desk)) {
-      height: 100dvh;
-      overflow: hidden;
-    }
-    .desk {
-      min-height: 0;
-    }
   }
   @media (max-width: 1099px) {
     main {

@@ -2,10 +2,7 @@
 <script lang="ts">
   import { get } from '$lib/api/client';
   import { texts } from '$lib/i18n';
-  import { clock, day } from '$lib/i18n/format';
-  import { self } from '$lib/me.svelte';
   import { resource } from '$lib/resource.svelte';
-  import WorkHeader from '$lib/ui/WorkHeader.svelte';
   import ErrorText from '$lib/ui/ErrorText.svelte';
   import { desk } from '$texts/vi/desk';
   import AccessLog from '../dossier/AccessLog.svelte';
@@ -19,7 +16,6 @@
   let { id }: { id: string } = $props();
   const t = texts(desk);
   let player = $state.raw<Player | null>(null);
-  const recording = $derived(player?.recording);
   const verified = resource(() => get(`/api/sessions/${id}/verdict`));
   const verdict = $derived(verified.value);
   const accessLog = resource(() => {
@@ -27,26 +23,8 @@
     return get(`/api/sessions/${id}/access`);
   });
   const access = $derived(accessLog.value);
-  const when = $derived(
-    recording
-      ? t('dossier.when', {
-          title: recording.title,
-          day: day(recording.started_at),
-          from: clock(recording.started_at),
-          to: clock(new Date(Date.parse(recording.started_at) + recording.duration_ms)),
-        })
-      : '',
-  );
 </script>
 
-<svelte:head><title>{t('player.title')}</title></svelte:head>
-
-<WorkHeader
-  title={recording?.cell_name || t('player.title')}
-  detail={when}
-  who={self.me?.name ?? ''}
-  back="/phien/{id}/sau-hop"
-/>
 <main>
   <Viewer base="/api/sessions/{id}" bind:player>
     {#snippet beside()}

@@ -36,7 +36,7 @@
   /** What lifts the block from this page. */
   const remedies = $derived.by((): Choice[] => {
     if (blocked?.code === 'roster_changed')
-      return [{ button: t('step.prepare'), href: `/phien/${controller.view.id}/chuan-bi` }];
+      return [{ button: t('step.prepare'), href: `/phien/${controller.view.id}` }];
     const silent = media && ['on', 'lost'].includes(media.state) && !media.microphone;
     if (controller.chairs && silent && /recorde|voice/.test(blocked?.code ?? ''))
       return [{ button: t('step.sound'), press: () => void media?.setMicrophone(true) }];

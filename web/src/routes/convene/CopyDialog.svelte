@@ -25,7 +25,7 @@
     const body = { starts_at: toIso(starts), late_reason: late.trim() || null };
     try {
       const made = await post(`/api/sessions/${session.id}/copy`, body);
-      go(`/phien/${made.id}/chuan-bi`);
+      go(`/phien/${made.id}`);
     } catch (error) {
       lateAsked ||= error instanceof ApiError && error.code === 'late_reason_needed';
       throw error;

@@ -6,17 +6,14 @@
   import { tick } from 'svelte';
   import { Action } from '$lib/action.svelte';
   import { del, get, post, put } from '$lib/api/client';
-  import type { SessionBody } from '$lib/api/types';
+  import type { SessionBody, SessionDetail } from '$lib/api/types';
   import { texts } from '$lib/i18n';
-  import { clock, day, weekday } from '$lib/i18n/format';
-  import { self } from '$lib/me.svelte';
+  import { clock, day } from '$lib/i18n/format';
   import { resource } from '$lib/resource.svelte';
   import { go } from '$lib/router.svelte';
   import Banner from '$lib/ui/Banner.svelte';
   import Button from '$lib/ui/Button.svelte';
   import Card from '$lib/ui/Card.svelte';
-  import Chip from '$lib/ui/Chip.svelte';
-  import WorkHeader from '$lib/ui/WorkHeader.svelte';
   import Dialog from '$lib/ui/Dialog.svelte';
   import ErrorText from '$lib/ui/ErrorText.svelte';
   import FormDialog from '$lib/ui/FormDialog.svelte';
@@ -29,12 +26,15 @@
   import DraftResolutions from './DraftResolutions.svelte';
   import SummonsList from './SummonsList.svelte';
   import Earlier from '../course/Earlier.svelte';
-  import { entryPath } from '../member/sessions';
+  import { entryPath, isOver } from '../member/sessions';
 
-  let { id }: { id: string } = $props();
+  let { id, onload }: { id: string; onload: (session: SessionDetail) => void } = $props();
   const t = texts(convene);
   const detail = resource(() => get(`/api/sessions/${id}`));
   const session = $derived(detail.value);
+  $effect(() => {
+    if (session) onload(session);
+  });
   const convening = new Action();
   let asking = $state(false);
   let deleting = $state(false);
@@ -49,12 +49,11 @@
   const reload = async () => (detail.value = await get(`/api/sessions/${id}`));
 
   async function deleteDraft() {
-    const cell = session?.cell_id;
     await del(`/api/sessions/${id}`);
     // The form goes first, or it would ask whether to save the draft.
     detail.value = null;
     await tick();
-    go(`/chi-bo/${cell}`, { replace: true });
+    go('/buoi-hop', { replace: true });
   }
 
   /** The question names the time as stored now, which somebody else may have changed. */
@@ -84,29 +83,11 @@
   );
 </script>
 
-<svelte:head><title>{session?.title ?? t('loading')}</title></svelte:head>
-
 {#if detail.error && !session}
   <main><Banner urgent title={detail.error} /></main>
 {:else if !session}
   <main aria-busy="true"><p>{t('loading')}</p></main>
 {:else}
-  <WorkHeader
-    title={session.stage === 'draft' ? t('draft.title') : session.title}
-    detail="{session.cell_name}, {clock(session.starts_at)}, {weekday(session.starts_at)} {day(
-      session.starts_at,
-    )}"
-    who={self.me?.name ?? ''}
-    back="/chi-bo/{session.cell_id}"
-  >
-    {#snippet chips()}
-      {#if session}
-        <Chip kind={session.stage === 'draft' ? 'line' : 'quiet'}
-          >{t(session.cancelled ? 'stage.cancelled' : `stage.${session.stage}`)}</Chip
-        >
-      {/if}
-    {/snippet}
-  </WorkHeader>
   {#if detail.error}<Banner urgent title={detail.error} />{/if}
   <main>
     <div class="columns">
@@ -188,7 +169,7 @@
         >
       {/snippet}
     </NextStepBar>
-  {:else if !session.cancelled}
+  {:else if !isOver(session)}
     <NextStepBar title={t('draft.convened')} detail={t('draft.convened.line')}>
       {#snippet step()}
         <Button kind="primary" href={entryPath(session!)}>{t('draft.enter')}</Button>
@@ -229,9 +210,9 @@
   main {
     flex: 1;
     width: 100%;
-    max-width: 1280px;
+    max-width: 1366px;
     margin: 0 auto;
-    padding: 20px 24px 40px;
+    padding: 12px 24px 40px;
   }
   .columns {
     display: grid;

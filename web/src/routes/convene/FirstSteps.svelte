@@ -22,4 +22,4 @@
 </script>
 
 <ErrorText text={found.error} />
-{#if found.value}<NextSteps steps={leadersSteps(cell, ...found.value, sessions)} />{/if}
+{#if found.value}<NextSteps steps={leadersSteps(...found.value, sessions)} />{/if}

@@ -7,6 +7,8 @@
   import { Action } from '$lib/action.svelte';
   import { post } from '$lib/api/client';
   import type { CsvLine, CsvPreview } from '$lib/api/types';
+  import { cell as own } from '$lib/cell.svelte';
+  import { router } from '$lib/router.svelte';
   import { texts } from '$lib/i18n';
   import { characterChanges } from '$lib/i18n/characters';
   import { bytes } from '$lib/i18n/written';
@@ -22,7 +24,9 @@
   import { convene } from '$texts/vi/convene';
   import StepUp from '../member/StepUp.svelte';
 
-  let { cell }: { cell: string } = $props();
+  /** An administrator names the cell; a leader has it at hand. */
+  let { cell = own.id }: { cell?: string } = $props();
+  const roster = router.path.replace(/\/nhap\/?$/, '');
   const t = texts(convene);
   /** As the server takes it. */
   const MOST = 5 * 1024 * 1024;
@@ -117,7 +121,7 @@
 <Unsaved when={() => !!text.trim() && !written} />
 <svelte:head><title>{t('csv.title')}</title></svelte:head>
 
-<WorkHeader title={t('csv.title')} back="/chi-bo/{cell}?phan=members" backLabel={t('csv.back')} />
+<WorkHeader title={t('csv.title')} back={roster} backLabel={t('csv.back')} />
 <main>
   <p>{t('csv.help')}</p>
   <label class="file">
@@ -199,7 +203,7 @@
 </main>
 {#if written}
   <NextStepBar title={done}>
-    {#snippet step()}<Button href="/chi-bo/{cell}?phan=members">{t('csv.back')}</Button>{/snippet}
+    {#snippet step()}<Button href={roster}>{t('csv.back')}</Button>{/snippet}
   </NextStepBar>
 {:else if asksCell}
   <NextStepBar title={t('csv.only_cell.choose')} />

@@ -11,6 +11,7 @@
   import { matchesPhone, isGeneratedNumber, phone } from '$lib/i18n/phone';
   import { self } from '$lib/me.svelte';
   import { resource } from '$lib/resource.svelte';
+  import { router } from '$lib/router.svelte';
   import Banner from '$lib/ui/Banner.svelte';
   import Button from '$lib/ui/Button.svelte';
   import Field from '$lib/ui/Field.svelte';
@@ -20,7 +21,7 @@
   import MemberDialog from './MemberDialog.svelte';
   import { sharedNames } from './namesakes';
 
-  let { cell }: { cell: string } = $props();
+  let { cell, onchange }: { cell: string; onchange: () => void } = $props();
   const t = texts(convene);
   const roster = resource(() => get(`/api/cells/${cell}/members`));
   const members = $derived(roster.value?.members);
@@ -59,7 +60,7 @@
 <div class="head">
   <h2>{t('members.title')}</h2>
   <div class="tools">
-    <Button small kind="quiet" href="/chi-bo/{cell}/nhap">
+    <Button small kind="quiet" href="{router.path}/nhap">
       {#snippet icon()}<FileUp size={20} />{/snippet}
       {t('members.import')}
     </Button>
@@ -87,7 +88,7 @@
       {t('members.touched.why', { names: session.names.join(', ') })}
       {#snippet action()}
         {#if leads}
-          <Button small href="/phien/{session.id}/chuan-bi">{t('members.touched.open')}</Button>
+          <Button small href="/phien/{session.id}">{t('members.touched.open')}</Button>
         {/if}
       {/snippet}
     </Banner>
@@ -144,6 +145,7 @@
     onsaved={() => {
       editing = null;
       void roster.reload();
+      onchange();
     }}
   />
 {/if}

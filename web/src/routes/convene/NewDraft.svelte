@@ -2,14 +2,15 @@
 <script lang="ts">
   import { post } from '$lib/api/client';
   import type { SessionBody } from '$lib/api/types';
+  import { cell as own } from '$lib/cell.svelte';
   import { texts } from '$lib/i18n';
   import { go } from '$lib/router.svelte';
-  import WorkHeader from '$lib/ui/WorkHeader.svelte';
   import { convene } from '$texts/vi/convene';
+  import ForLeaders from '../cell/ForLeaders.svelte';
   import { localTime, usualAgenda, type Draft } from './agenda';
   import DraftForm from './DraftForm.svelte';
 
-  let { cell }: { cell: string } = $props();
+  const cell = own.id;
   const t = texts(convene);
 
   /** Day 03 of a month is the Party's session day: the next one, in the evening. */
@@ -31,20 +32,18 @@
 
   async function save(body: SessionBody) {
     const made = await post(`/api/cells/${cell}/sessions`, body);
-    go(`/phien/${made.id}/chuan-bi`, { replace: true });
+    go(`/phien/${made.id}`, { replace: true });
   }
 </script>
 
 <svelte:head><title>{t('draft.title.new')}</title></svelte:head>
-<WorkHeader title={t('draft.title.new')} back="/chi-bo/{cell}" />
-<main><DraftForm {cell} from={draft} {save} /></main>
+<main class="page">
+  <h1>{t('draft.title.new')}</h1>
+  <ForLeaders><DraftForm {cell} from={draft} {save} /></ForLeaders>
+</main>
 
 <style>
   main {
-    flex: 1;
-    width: 100%;
     max-width: 860px;
-    margin: 0 auto;
-    padding: 20px var(--side) 40px;
   }
 </style>

@@ -1,7 +1,6 @@
 <!-- For an officer: the calendar of each cell that they follow, the one that has missed most first. -->
 <script lang="ts">
   import { get } from '$lib/api/client';
-  import { self } from '$lib/me.svelte';
   import { resource } from '$lib/resource.svelte';
   import WorkHeader from '$lib/ui/WorkHeader.svelte';
   import Loaded from '$lib/ui/Loaded.svelte';
@@ -12,7 +11,7 @@
 </script>
 
 <svelte:head><title>{t('title')}</title></svelte:head>
-<WorkHeader title={t('title')} who={self.me?.name ?? ''} back="/cap-tren" />
+<WorkHeader title={t('title')} />
 <main>
   <Loaded of={calendars}>
     {#snippet children({ cells })}

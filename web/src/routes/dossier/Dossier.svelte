@@ -6,7 +6,6 @@
   import { get, post } from '$lib/api/client';
   import { texts } from '$lib/i18n';
   import { clock, day } from '$lib/i18n/format';
-  import { self } from '$lib/me.svelte';
   import { resource } from '$lib/resource.svelte';
   import { router } from '$lib/router.svelte';
   import Banner from '$lib/ui/Banner.svelte';
@@ -184,8 +183,6 @@
   <WorkHeader
     title={t('dossier.title', { cell: dossier.cell_name })}
     detail={when}
-    who={self.me?.name ?? ''}
-    role={self.installation?.name ?? ''}
     back="/cap-tren"
     backLabel={t('dossier.back')}
   >

@@ -19,14 +19,12 @@
   let { page, children }: { page: Page; children: Snippet } = $props();
   const t = texts(frame);
   const place = $derived(page.place ?? 'any');
-  const roles = $derived(rolesOf(self.me));
-  /** A page that belongs to no place keeps the role of the page before it. */
+  const roles = $derived(rolesOf(self.me, self.installation?.name));
+  /** The role of the page before, which a page of no role's keeps. Empty for the cell at hand. */
   const last = new Remembered('chibo.role', '', 'tab');
-  const role = $derived(
-    roleAt(roles, place, place === 'any' ? [last.value, cell.id] : [cell.id, last.value]),
-  );
+  const role = $derived(roleAt(roles, place, [last.value, cell.id]));
   $effect(() => {
-    if (role) last.value = role.key;
+    if (role) last.value = role.key === cell.id ? '' : role.key;
   });
   const guide = $derived(`/huong-dan/${page.guide ?? role?.guide ?? 'dang-vien'}`);
   const searches = $derived(!!role && role.kind !== 'administrator' && router.path !== '/tim-kiem');
@@ -34,7 +32,9 @@
   let width = $state(innerWidth);
   let height = $state(innerHeight);
   let tabs = $state(0);
-  const laptop = $derived(width >= 900);
+  /** Measured, because a media query does not follow every way of enlarging text. */
+  let rem = $state(16);
+  const laptop = $derived(width >= 60 * rem);
   /** With large text or an open keyboard, tabs that stay would leave no room for the page. */
   const staying = $derived(!laptop && tabs < height / 5);
 
@@ -47,6 +47,7 @@
 
 <svelte:window bind:innerWidth={width} bind:innerHeight={height} />
 
+<span class="sr rem" bind:offsetWidth={rem}></span>
 {#if self.me}
   <header class={{ laptop }}>
     {#if laptop}
@@ -60,7 +61,7 @@
       </p>
     {/if}
     <div class="tools">
-      {#if searches && width >= 1280}
+      {#if searches && width >= 80 * rem}
         <SearchBox />
       {:else if searches}
         <a class="tool" href="/tim-kiem" aria-label={t('search')}><Search size={24} /></a>
@@ -75,7 +76,7 @@
         {role}
         {guide}
         compact={!laptop}
-        onchoose={(to) => cell.choose(to.key)}
+        onchoose={({ key }) => (last.value = cell.choose(key) ? '' : key)}
       />
     </div>
   </header>
@@ -90,6 +91,9 @@
 {/if}
 
 <style>
+  .rem {
+    width: 1rem;
+  }
   header {
     position: relative;
     display: flex;

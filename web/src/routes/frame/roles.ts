@@ -47,7 +47,7 @@ export interface Role extends Kind {
   where: string;
 }
 
-export function rolesOf(me: Me | null): Role[] {
+export function rolesOf(me: Me | null, installation = ''): Role[] {
   const role = (kind: Role['kind'], key: string, where: string): Role => ({
     ...KINDS[kind],
     kind,
@@ -58,7 +58,7 @@ export function rolesOf(me: Me | null): Role[] {
     ...cellsOf(me).map((cell) => role(cell.role, cell.id, cell.name)),
     ...(['officer', 'administrator'] as const)
       .filter((kind) => me?.roles.some((held) => held.role === kind))
-      .map((kind) => role(kind, kind, me?.installation.name ?? '')),
+      .map((kind) => role(kind, kind, installation)),
   ];
 }
 

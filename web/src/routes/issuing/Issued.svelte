@@ -3,11 +3,9 @@
   import ChevronRight from '@lucide/svelte/icons/chevron-right';
   import { get } from '$lib/api/client';
   import type { IssuedDocument } from '$lib/api/types';
-  import { self } from '$lib/me.svelte';
   import { resource } from '$lib/resource.svelte';
   import Banner from '$lib/ui/Banner.svelte';
   import Card from '$lib/ui/Card.svelte';
-  import WorkHeader from '$lib/ui/WorkHeader.svelte';
   import Loaded from '$lib/ui/Loaded.svelte';
   import Due from './Due.svelte';
   import { named, standing, t } from './issued';
@@ -22,7 +20,6 @@
   all.poll(() => !finished && 5000);
   const list = $derived(`/phien/${id}/van-ban`);
   const chosen = $derived(all.value?.documents.find((one) => one.name === name));
-  const title = $derived(chosen ? named(chosen) : t('title'));
 </script>
 
 {#snippet group(label: string, documents: IssuedDocument[])}
@@ -44,14 +41,6 @@
   {/if}
 {/snippet}
 
-<svelte:head><title>{title}</title></svelte:head>
-
-<WorkHeader
-  {title}
-  detail={all.value?.title ?? ''}
-  who={self.me?.name ?? ''}
-  back={name && !finished ? list : former ? '/' : `/phien/${id}`}
-/>
 <main class={{ wide: chosen }}>
   <Loaded of={all}>
     {#snippet children(value)}
@@ -59,6 +48,7 @@
       {#if finished}
         <Banner kind="ok" title={t('former.done')} />
       {:else if chosen}
+        <h2>{named(chosen)}</h2>
         <DocumentDetail
           one={chosen}
           all={value}
@@ -68,6 +58,7 @@
         />
       {:else}
         {#if name && !value.sealing && !former}<Banner title={t('unknown')} />{/if}
+        {#if former}<p><b>{value.title}</b></p>{/if}
         <Due of={value} />
         {@render group(
           t('owed'),
@@ -89,12 +80,12 @@
     grid-template-columns: minmax(0, 1fr);
     gap: 16px;
     width: 100%;
-    max-width: 720px;
+    max-width: 560px;
     margin: 0 auto;
-    padding: 16px;
+    padding: 16px var(--side);
   }
   .wide {
-    max-width: 1160px;
+    max-width: 1366px;
   }
   a {
     display: grid;

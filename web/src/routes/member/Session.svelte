@@ -1,17 +1,15 @@
-<!-- One session before and after it is held: summons, agenda, documents, my ballots. -->
+<!-- A member's own section of a session: summons, agenda, documents, my ballots. -->
 <script lang="ts">
-  import CalendarDays from '@lucide/svelte/icons/calendar-days';
-  import CircleCheck from '@lucide/svelte/icons/circle-check';
   import FileText from '@lucide/svelte/icons/file-text';
   import MapPin from '@lucide/svelte/icons/map-pin';
   import Users from '@lucide/svelte/icons/users-round';
-  import { resource } from '$lib/resource.svelte';
+  import { resource, type Resource } from '$lib/resource.svelte';
   import { reactiveNow } from '$lib/clock.svelte';
   import Banner from '$lib/ui/Banner.svelte';
   import Button from '$lib/ui/Button.svelte';
   import Card from '$lib/ui/Card.svelte';
-  import Header from '$lib/ui/Header.svelte';
   import { get } from '$lib/api/client';
+  import type { SessionDetail } from '$lib/api/types';
   import { texts } from '$lib/i18n';
   import { clock, day } from '$lib/i18n/format';
   import { self } from '$lib/me.svelte';
@@ -22,7 +20,6 @@
   import TranscriptionNotice from '../transcription/TranscriptionNotice.svelte';
   import Outcome from './session/Outcome.svelte';
   import Withdrawn from './session/Withdrawn.svelte';
-  import { date } from './hour';
   import { entryPath, isOver, memberStep } from './sessions';
   import DeviceKeys from './session/DeviceKeys.svelte';
   import DocumentRow from './session/DocumentRow.svelte';
@@ -31,10 +28,9 @@
   import Earlier from '../course/Earlier.svelte';
 
   const say = texts(stages);
-  let { id }: { id: string } = $props();
+  let { id, detail }: { id: string; detail: Resource<SessionDetail> } = $props();
   const t = texts(member);
   const v = texts(vote);
-  const detail = resource(() => get(`/api/sessions/${id}`));
   const session = $derived(detail.value);
   const view = resource(() =>
     session && !['draft', 'convened'].includes(session.stage) && !session.cancelled
@@ -101,17 +97,10 @@
   </Banner>
 {/if}
 <main class="page">
-  <Header back="/" />
   {#if session}
-    <div>
-      <h1>{session.title}</h1>
-      <p class="second">{session.cell_name}, {session.committee}</p>
-    </div>
     <ul class="facts">
-      <li><CalendarDays size={22} />{date(session.starts_at)}</li>
       <li><MapPin size={22} />{session.place}</li>
       <li><Users size={22} />{t(`mode.${session.mode}`)}</li>
-      <li><CircleCheck size={22} />{say(session.cancelled ? 'cancelled' : session.stage)}</li>
     </ul>
 
     {#each (isOver(session) ? [] : session.rescheduled)
@@ -158,8 +147,6 @@
         {#if session.end_reason}{t('why', { reason: session.end_reason })}{/if}
       </Banner>
       {#if outcome}<Outcome view={outcome} />{/if}
-      <Button wide href="/phien/{id}/van-ban">{t('issued')}</Button>
-      <Button kind="quiet" wide href="/phien/{id}/truy-cap">{t('readers')}</Button>
     {/if}
 
     {#if joining}{@render summons()}{/if}

@@ -13,7 +13,6 @@
   import { get } from '$lib/api/client';
   import { texts } from '$lib/i18n';
   import { clock, day } from '$lib/i18n/format';
-  import { self } from '$lib/me.svelte';
   import { resource } from '$lib/resource.svelte';
   import { reactiveNow } from '$lib/clock.svelte';
   import Banner from '$lib/ui/Banner.svelte';
@@ -26,7 +25,6 @@
   import { desk } from '$texts/vi/desk';
   import { figures } from '$texts/vi/figures';
   import Notices from '../admin/Notices.svelte';
-  import AccountLink from '../admin/AccountLink.svelte';
   import AccessRequest from './AccessRequest.svelte';
   import Answers from './Answers.svelte';
   import {
@@ -46,7 +44,7 @@
   import { cellPath } from './measures';
   import Running from './Running.svelte';
   import Tasks from './Tasks.svelte';
-  import Navigation from './Navigation.svelte';
+  import Send from '../dispatches/Send.svelte';
 
   const t = texts(desk);
   const asks = texts(access);
@@ -132,12 +130,7 @@
     {#if feed.error}<Banner urgent title={feed.error} />{:else}<p>{t('board.loading')}</p>{/if}
   </main>
 {:else}
-  <WorkHeader
-    title={board.committee}
-    detail={t('board.page')}
-    who={self.me?.name ?? ''}
-    role={self.installation?.operator ?? ''}
-  >
+  <WorkHeader title={board.committee} detail={t('board.page')}>
     {#snippet chips()}
       {#if feed.link === 'open'}
         <Chip>
@@ -152,7 +145,6 @@
       {/if}
       <span class="clock">{clock(new Date(reactiveNow()))}</span>
     {/snippet}
-    {#snippet end()}<AccountLink />{/snippet}
   </WorkHeader>
   <Notices />
   <main class="board">
@@ -167,7 +159,7 @@
       <Button small kind="quiet" href="/quy-dinh">{t('board.rules')}</Button>
     </aside>
     <section class="cells" aria-labelledby="board-title">
-      <Navigation />
+      <div><Send /></div>
       <header>
         <h2 id="board-title">
           {t('board.title', { month: board.month, n: board.tiles.length })}

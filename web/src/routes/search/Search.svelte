@@ -7,7 +7,6 @@
   import { clock, day } from '$lib/i18n/format';
   import Button from '$lib/ui/Button.svelte';
   import Field from '$lib/ui/Field.svelte';
-  import Header from '$lib/ui/Header.svelte';
   import Rows from '$lib/ui/Rows.svelte';
   import Select from '$lib/ui/Select.svelte';
   import ErrorText from '$lib/ui/ErrorText.svelte';
@@ -59,7 +58,6 @@
 <svelte:head><title>{t('title')}</title></svelte:head>
 
 <main class="page">
-  <Header back="/" />
   <h1>{t('title')}</h1>
   <form role="search" onsubmit={submit}>
     <Field type="search" label={t('words')} hint={t('hint')} maxlength={200} bind:value={typed} />

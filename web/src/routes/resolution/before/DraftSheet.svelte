@@ -34,7 +34,7 @@
   type Origin = Omit<Start, 'text'>;
 
   const url = $derived(`/api/sessions/${session}/drafts` as const);
-  const back = $derived(`/phien/${session}/chuan-bi`);
+  const back = $derived(`/phien/${session}`);
   const find = ({ drafts }: PreparedDrafts) => drafts.find((one) => !item || one.item_id === item);
   /** The last one that `edit` was given, which is what the form was made from. */
   let base: Stored;

@@ -1,7 +1,6 @@
 <!-- The page on which a leader of the cell writes the draft resolution before the session. -->
 <script lang="ts">
   import { get } from '$lib/api/client';
-  import { self } from '$lib/me.svelte';
   import { resource } from '$lib/resource.svelte';
   import Banner from '$lib/ui/Banner.svelte';
   import Chip from '$lib/ui/Chip.svelte';
@@ -25,12 +24,7 @@
 
 <svelte:head><title>{t('draft')}</title></svelte:head>
 
-<WorkHeader
-  title={t('draft')}
-  detail={both.value?.session.title ?? ''}
-  who={self.me?.name ?? ''}
-  back="/phien/{id}/chuan-bi"
->
+<WorkHeader title={t('draft')} detail={both.value?.session.title ?? ''} back="/phien/{id}">
   {#snippet chips()}
     {#if version}<Chip>{t('version', { version })}</Chip>{/if}
   {/snippet}

@@ -1,0 +1,15 @@
+<!-- An address that names a cell: makes it the cell at hand, and leads on to the place. -->
+<script lang="ts">
+  import { onMount } from 'svelte';
+  import { cell as own } from '$lib/cell.svelte';
+  import { self } from '$lib/me.svelte';
+  import { go, router } from '$lib/router.svelte';
+  import { movedTo } from './moved';
+
+  let { cell, part }: { cell: string; part?: string } = $props();
+  onMount(() => {
+    const asked = part ?? new URLSearchParams(router.search).get('phan') ?? '';
+    const leads = own.choose(cell) && own.leads;
+    go(movedTo(cell, asked, { leads, administers: self.has('administrator') }), { replace: true });
+  });
+</script>

@@ -1,0 +1,16 @@
+<!-- Whether a cell may meet online, and the authorisations that allow it. -->
+<script lang="ts">
+  import { get } from '$lib/api/client';
+  import { resource } from '$lib/resource.svelte';
+  import Authorisations from '../convene/Authorisations.svelte';
+  import Eligibility from '../convene/Eligibility.svelte';
+
+  let { cell }: { cell: string } = $props();
+  const cells = resource(() => get('/api/cells'));
+  const issuer = $derived(cells.value?.cells.find((one) => one.id === cell)?.committee ?? '');
+  /** Permits entered since the page was opened: what they decide is asked for anew. */
+  let permits = $state(0);
+</script>
+
+{#key permits}<Eligibility {cell} />{/key}
+<Authorisations {cell} {issuer} added={() => permits++} />

@@ -1,0 +1,109 @@
+<!-- The one page of a session: its present stage for this reader, or another section of it. -->
+<script lang="ts">
+  import { untrack } from 'svelte';
+  import { get } from '$lib/api/client';
+  import type { SessionDetail } from '$lib/api/types';
+  import { cell } from '$lib/cell.svelte';
+  import { texts } from '$lib/i18n';
+  import { resource } from '$lib/resource.svelte';
+  import { go, router } from '$lib/router.svelte';
+  import Button from '$lib/ui/Button.svelte';
+  import Chip from '$lib/ui/Chip.svelte';
+  import Lazy from '$lib/ui/Lazy.svelte';
+  import Loaded from '$lib/ui/Loaded.svelte';
+  import Sections from '$lib/ui/Sections.svelte';
+  import WorkHeader from '$lib/ui/WorkHeader.svelte';
+  import { sessionPage } from '$texts/vi/session-page';
+  import { stages } from '$texts/vi/stages';
+  import { date } from '../member/hour';
+  import Session from '../member/Session.svelte';
+  import { isOver, isRunning } from '../member/sessions';
+  import { SECTIONS, sectionAt, sectionsOf, type Section } from './sections';
+
+  let { id, name = '' }: { id: string; name?: string } = $props();
+  const t = texts(sessionPage);
+  const address = $derived(`/phien/${id}`);
+  const detail = resource(() => get(`/api/sessions/${id}`));
+  const session = $derived(detail.value);
+  const offered = $derived(session ? sectionsOf(session) : []);
+
+  // The page is made anew for each address.
+  const path = router.path;
+  const asked = sectionAt(path);
+  /** These ask the server for themselves: a former member signs, but reads no summons. */
+  const standsAlone = asked === 'documents' || asked === 'recording' || asked === 'readers';
+  /** Decided once, so that a change of stage takes nothing away from under the reader's hands. */
+  let shown = $state(standsAlone ? asked : undefined);
+
+  $effect(() => {
+    if (!session || router.path !== path) return;
+    untrack(() => cell.choose(session.cell_id));
+    if (shown) return;
+    // The chair and the minute-taker of a session need not be leaders.
+    const there = asked && (offered.includes(asked) || (asked === 'after' && isOver(session)));
+    if (!asked) shown = offered[0];
+    else if (there && asked !== offered[0]) shown = asked;
+    else go(address + location.search + location.hash, { replace: true });
+  });
+
+  function label(section: Section, of: SessionDetail): string {
+    if (section === 'own') {
+      return t(
+        isOver(of)
+          ? 'own.over'
+          : of.stage.match(/^(convened|waiting)$/)
+            ? 'own.before'
+            : 'own.running',
+      );
+    }
+    return t(section);
+  }
+
+  const sections = $derived(
+    (shown && !offered.includes(shown) ? [...offered, shown] : offered).map((one, at) => ({
+      href: at ? `${address}/${SECTIONS[one]}` : address,
+      label: session ? label(one, session) : '',
+      current: one === shown,
+    })),
+  );
+  const onload = (newer: SessionDetail) => (detail.value = newer);
+</script>
+
+<svelte:head><title>{session?.title ?? t('title')}</title></svelte:head>
+
+<WorkHeader
+  title={session?.title ?? t('title')}
+  detail={session ? date(session.starts_at) : ''}
+  narrow={!session?.i_lead && !name && (!shown || shown === 'own' || shown === 'documents')}
+>
+  {#snippet chips()}
+    {#if session}
+      <Chip kind={session.stage === 'draft' ? 'line' : 'quiet'}>
+        {texts(stages)(session.cancelled ? 'cancelled' : session.stage)}
+      </Chip>
+      {#if shown === 'summons' && (session.stage === 'convened' || isRunning(session))}
+        <Button small href="{address}/chu-tri">{t('chair')}</Button>
+      {/if}
+    {/if}
+  {/snippet}
+  <Sections label={t('sections')} {sections} />
+</WorkHeader>
+{#if shown === 'documents'}
+  <Lazy of={() => import('../issuing/Issued.svelte')} given={{ id, name }} />
+{:else if shown === 'recording'}
+  <Lazy of={() => import('../after/RecordingPage.svelte')} given={{ id }} />
+{:else if shown === 'readers'}
+  <Lazy of={() => import('../after/AccessLogPage.svelte')} given={{ id }} />
+{:else if shown === 'summons'}
+  <Lazy of={() => import('../convene/Draft.svelte')} given={{ id, onload }} />
+{:else if shown === 'after'}
+  <Lazy of={() => import('../after/After.svelte')} given={{ id }} />
+{:else if shown === 'assessment'}
+  <main class="page">
+    <Lazy of={() => import('../after/Assessment.svelte')} given={{ id }} />
+  </main>
+{:else if shown === 'own'}
+  <Session {id} {detail} />
+{:else}
+  <main class="page"><Loaded of={detail}>{#snippet children()}{/snippet}</Loaded></main>
+{/if}

@@ -1,0 +1,16 @@
+/** The page of one session, and its sections. */
+export const sessionPage = {
+  title: 'Buổi họp',
+  sections: 'Các phần của buổi họp',
+  draft: 'Chuẩn bị',
+  summons: 'Triệu tập',
+  'own.before': 'Giấy mời của tôi',
+  'own.running': 'Dự họp',
+  'own.over': 'Kết quả',
+  after: 'Sau họp',
+  documents: 'Văn bản và chữ ký',
+  recording: 'Bản ghi',
+  assessment: 'Cấp trên sẽ thấy',
+  readers: 'Ai đã xem',
+  chair: 'Vào điều hành',
+} as const;
