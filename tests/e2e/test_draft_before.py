@@ -61,7 +61,7 @@ async def reply_read_and_comment(sen: Screen) -> None:
     red = sen.page.locator(".button.primary")
     await expect(red).to_have_text("Tôi sẽ dự")
     await sen.look("home-reply")
-    await sen.press("Tôi không dự được")
+    await sen.press("Xin vắng")
     await sen.page.get_by_label("Lý do vắng").fill("Đi viện")
     await sen.press("Gửi báo vắng")
     await sen.sees("Đồng chí đã báo vắng: Đi viện")

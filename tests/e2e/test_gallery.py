@@ -30,6 +30,8 @@ AT_ONCE = 3  # pages, so that one is drawn while others wait
 SCREENS = {
     "dang-nhap": ("/dang-nhap",),
     "trang-dau": ("/",),
+    "ho-so-cua-toi": ("/ho-so-cua-toi",),
+    "cong-viec": ("/cong-viec",),
     "xac-nhan": ("/xac-nhan/ma",),
     "tai-khoan": ("/tai-khoan",),
     "phien": ("/phien/dang-vien-hop",),

@@ -395,7 +395,7 @@ async def a_member_replies_and_reads(stack: Stack, browser: Browser, chung: Scre
     await thinh.press(re.compile("Sinh hoạt chuyên đề nước sạch"))
     await thinh.sees("Đồng chí có dự buổi họp này không?")
     await thinh.look("53-summons")
-    await thinh.press("Tôi không dự được")
+    await thinh.press("Xin vắng")
     await thinh.page.get_by_label("Lý do vắng").fill("Đi biển")
     await thinh.press("Gửi báo vắng")
     await thinh.sees("Đồng chí đã báo vắng: Đi biển")
@@ -436,7 +436,7 @@ async def put_off_and_called_off(chung: Screen, thinh: Screen) -> None:
     await chung.sees("Buổi họp đã hủy")
     await thinh.page.reload()
     await thinh.sees("Bão số 12")
-    await expect(thinh.button("Tôi không dự được")).to_have_count(0)
+    await expect(thinh.button("Xin vắng")).to_have_count(0)
     await thinh.look("58-called-off")
 
 

@@ -107,7 +107,7 @@ async def test_one_signer_transfers_and_still_signs_and_a_leader_signs_for_the_o
 
     async with chromium() as browser:
         former = await opened(browser, cell, "p03", "/")
-        await sees(former, "Chi bộ cũ đang chờ đồng chí ký biên bản", "former")
+        await sees(former, "Mời đồng chí ký biên bản", "former")
         await press(former, "Đọc và ký", "link")
         await press(former, "Biên bản", "link")
         await sign(former)

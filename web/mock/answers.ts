@@ -17,6 +17,7 @@ import { demo, installation, me, notices, signIns } from './me.ts';
 import { amendingView, draft, draftVoteView, preparedDrafts as draftsInSession } from './draft.ts';
 import { issued, resolutions } from './issued.ts';
 import { archive, checks, films } from './archive.ts';
+import * as notebook from './member.ts';
 import * as desk from './desk.ts';
 import * as register from './register.ts';
 import { keeping, keepings } from './retention.ts';
@@ -172,7 +173,7 @@ const plain: Record<string, () => unknown> = {
   '/api/demo/people': demo,
   '/api/me/notices': notices,
   '/api/me/sign-ins': signIns,
-  '/api/me/tasks': () => ({ tasks: calendar().tasks, signatures: [] }),
+  ...notebook.answers,
   '/api/officer/calendars': calendars,
   '/api/sessions': listed,
   '/api/search/speech': () => ({ sessions: [], next: null }),
@@ -210,6 +211,7 @@ const bySession: Record<string, (id: string) => unknown> = {
     session.includes('du-thao') ? draftsInSession() : preparedDrafts(session),
   'resolutions/m5/versions/1': () => ({ ...draft(), version: 1 }),
   '': (id) => ({ ...detail(stages[id] ?? 'convened'), i_lead: !id.startsWith('dang-vien') }),
+  'task-reports': notebook.taskReports,
   'draft-sources': draftSources,
   view: (id) => scenes[id]?.(),
   recording: (id) =>

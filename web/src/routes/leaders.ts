@@ -37,6 +37,8 @@ export const leaderPages: readonly Page[] = [
   { path: '/phien/:id/may-chieu', load: () => import('./hall/Projector.svelte') },
   { path: '/phien/:id/chuan-bi/nghi-quyet', load: writeDraft, place: 'sessions' },
   { path: '/phien/:id/chuan-bi/nghi-quyet/:item', load: writeDraft, place: 'sessions' },
+  { path: '/cong-viec', load: () => import('./work/Work.svelte'), place: 'tasks' },
+  { path: '/ho-so-cua-toi', load: () => import('./record/OwnRecord.svelte'), place: 'any' },
   { path: '/tim-kiem', load: () => import('./search/Search.svelte'), place: 'any' },
   { path: '/cap-tren/so-lieu', load: () => import('./officer/Period.svelte'), place: 'figures' },
   {
@@ -65,4 +67,6 @@ export const leaderPages: readonly Page[] = [
   { path: '/du-hop', load: () => import('./guest/Guest.svelte'), open: true },
   { path: '/phong-hop', load: () => import('./hall/Hall.svelte'), open: true },
   { path: '/ho-so/:id', load: () => import('./dossier/Dossier.svelte'), place: 'cells' },
+  // Last: its parameter would match the other pages under /dang-vien.
+  { path: '/dang-vien/:member', load: () => import('./record/RecordOf.svelte'), place: 'members' },
 ];

@@ -128,7 +128,7 @@
           <Changes bind:this={changes} {session} onchange={(answer) => (detail.value = answer)} />
         {/if}
         <DraftResolutions {session} />
-        <Earlier tasks={session.tasks} answers={session.answers} />
+        <Earlier session={session.id} tasks={session.tasks} answers={session.answers} />
         <Documents {session} onchange={detail.reload} />
         {#if session.stage === 'draft'}
           <div>

@@ -29,6 +29,7 @@
     class="earlier"
   >
     <Earlier
+      session={controller.view.id}
       tasks={work.reviewed}
       answers={work.answers}
       orphaned={work.orphaned}

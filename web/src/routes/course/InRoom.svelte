@@ -27,7 +27,7 @@
   <Sheet label={t('work.title')} title {above} {onclose}>
     <section>
       <Entered {work} />
-      <Earlier tasks={work.reviewed} answers={work.answers} />
+      <Earlier session={view.id} tasks={work.reviewed} answers={work.answers} />
       {#if work.score}<h2>{t('score.title')}</h2>
         <Score score={work.score} />{/if}
     </section>

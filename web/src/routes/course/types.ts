@@ -8,7 +8,6 @@ export type Work = S['WorkShown'];
 export type Reviewed = S['ReviewFacts'];
 export type CellCalendar = S['CellCalendar'];
 export type Calendars = S['Calendars'];
-export type MyTasks = S['MyTasks'];
 export type ScoreLine = S['ScoreLine'];
 
 /** Whether that item, or else the one at hand, is a state secret. */

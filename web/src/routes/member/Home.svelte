@@ -1,220 +1,144 @@
-<!-- The home page: the next session, tasks, the last resolution, then other and past sessions. -->
+<!-- A member's home page: one current action, then notices, own tasks and past resolutions. -->
 <script lang="ts">
   import ChevronRight from '@lucide/svelte/icons/chevron-right';
-  import CircleCheck from '@lucide/svelte/icons/circle-check';
-  import Undo from '@lucide/svelte/icons/undo-2';
-  import User from '@lucide/svelte/icons/user-round';
+  import { get } from '$lib/api/client';
+  import { cell } from '$lib/cell.svelte';
+  import { reactiveNow } from '$lib/clock.svelte';
+  import { texts } from '$lib/i18n';
+  import { day } from '$lib/i18n/format';
   import { resource } from '$lib/resource.svelte';
-  import { Action } from '$lib/action.svelte';
   import Banner from '$lib/ui/Banner.svelte';
   import Button from '$lib/ui/Button.svelte';
   import Card from '$lib/ui/Card.svelte';
-  import Header from '$lib/ui/Header.svelte';
-  import { get, post } from '$lib/api/client';
-  import type { SessionListed } from '$lib/api/types';
-  import { texts } from '$lib/i18n';
-  import { day } from '$lib/i18n/format';
-  import { givenName } from '$lib/i18n/written';
-  import { self } from '$lib/me.svelte';
-  import { go } from '$lib/router.svelte';
-  import { pin } from '$lib/session/pins';
-  import { member } from '$texts/vi/member';
-  import { stages } from '$texts/vi/stages';
-  import { date } from './hour';
-  import NextSession from './NextSession.svelte';
-  import { isOver, isRunning, order } from './sessions';
-  import { tasks } from '../tasks';
   import Lazy from '$lib/ui/Lazy.svelte';
+  import { t } from '$texts/vi/home';
+  import { ui } from '$texts/vi/ui';
+  import { isUnread } from '../resolution/before/read-marks.svelte';
+  import TaskRows from '../work/TaskRows.svelte';
+  import ActionCard from './ActionCard.svelte';
+  import { currentAction, markOf, nextSession } from './current-action';
+  import { followed, markFollowed } from './followed.svelte';
+  import NextSession from './NextSession.svelte';
 
-  const t = texts(member);
-  const say = texts(stages);
-  const listed = resource(() => get('/api/sessions'));
-  const myTasks = resource(() => get('/api/me/tasks'));
-  const news = resource(() => get('/api/me/notices'));
-  const dismissal = new Action();
-  const sessions = $derived(listed.value && order(listed.value.sessions));
-  const given = $derived(myTasks.value?.tasks ?? []);
-  const signatures = $derived(myTasks.value?.signatures ?? []);
-  const notices = $derived(news.value?.notices ?? []);
-  const trouble = $derived(listed.error || myTasks.outage || news.outage || dismissal.error);
+  const common = texts(ui);
+  const listed = resource(() => get('/api/sessions')).poll(60_000);
+  const loaded = resource(() => get('/api/me/home'));
+  const home = $derived(loaded.value ?? undefined);
+  const session = $derived(nextSession(listed.value?.sessions ?? [], reactiveNow()));
+  const summoned = $derived(session && !session.removed ? session.id : '');
+  const prepared = resource(() => (summoned ? get(`/api/sessions/${summoned}/drafts`) : null));
+  const drafts = $derived(prepared.value?.drafts.filter((one) => one.text) ?? []);
+  /** Whoever writes the draft is not asked to read it. */
+  const unread = $derived(prepared.value?.may_edit ? undefined : drafts.find(isUnread));
+  const action = $derived(
+    currentAction({
+      session,
+      unreadDraft: !!unread,
+      home,
+      followed: followed(),
+      now: reactiveNow(),
+    }),
+  );
+  const step = $derived(
+    action?.kind === 'join' || action?.kind === 'reply' || action?.kind === 'read'
+      ? action.kind
+      : undefined,
+  );
+  const trouble = $derived(listed.error || loaded.outage);
+  /** Joining and replying wait for nothing else. Other actions are shown once they are certain. */
+  const ready = $derived(
+    !!listed.value && (step === 'join' || step === 'reply' || !!home || !!loaded.error),
+  );
+  const tasks = $derived(
+    (home?.tasks ?? []).filter((one) => action?.kind !== 'report' || one.id !== action.task.id),
+  );
+  const resolutions = $derived(
+    (home?.resolutions ?? []).slice(action?.kind === 'resolution' ? 1 : 0),
+  );
 
   function load() {
-    dismissal.error = '';
-    for (const each of [listed, myTasks, news]) void each.reload();
+    for (const each of [listed, loaded]) void each.reload();
   }
-
-  // The first page after signing in: the keys that this device holds the server to from now on.
-  $effect(() => {
-    if (self.installation) pin(self.installation).catch(() => {});
-  });
-
-  const coming = $derived((sessions ?? []).filter((one) => !isOver(one)));
-  const first = $derived(coming.find((one) => !one.removed) ?? coming[0]);
-  /** During a meeting its door comes first, news after it. */
-  const joining = $derived(!!first && isRunning(first) && !first.removed);
-  const past = $derived((sessions ?? []).filter(isOver));
-  const resolved = $derived(past.find((one) => one.id === listed.value?.latest_resolution));
-  const mine = $derived(self.me ? tasks(self.me) : []);
-  // Whoever is no member of a cell and has one task here came for that task.
-  $effect(() => {
-    const task = mine[0];
-    if (task && mine.length === 1 && !self.me?.member_id) go(task.href, { replace: true });
-  });
-
-  /** One at a time: what has not been on the screen has not been read. */
-  const seen = (id: string) =>
-    dismissal.run(async () => {
-      await post('/api/me/notices/seen', { ids: [id] });
-      news.value = { notices: notices.filter((one) => one.id !== id) };
-    });
 </script>
 
-{#snippet unread()}
-  {#each notices.slice(0, 1) as notice (notice.id)}
-    <Banner title={t('notices')}>
-      {notice.text}
-      {#snippet action()}
-        {#if notice.link}
-          <Button small href={notice.link} onclick={() => seen(notice.id)}>{t('noticeOpen')}</Button
-          >
-        {/if}
-        <Button small onclick={() => seen(notice.id)}>{t('noticeSeen')}</Button>
-      {/snippet}
-    </Banner>
-  {/each}
+{#snippet link(href: string, label: string)}
+  <a {href}><b>{label}</b><ChevronRight size={20} /></a>
 {/snippet}
-{#if !joining}{@render unread()}{/if}
-{#if trouble}
-  <Banner title={trouble} urgent>
-    {#snippet action()}<Button small onclick={load}>{t('retry')}</Button>{/snippet}
-  </Banner>
-{/if}
-<main class="page">
-  <Header>
-    {#snippet end()}
-      <Button kind="quiet" small href="/tai-khoan">
-        {#snippet icon()}<User size={22} />{/snippet}
-        {givenName(self.me?.name ?? '')}
-      </Button>
-    {/snippet}
-  </Header>
-  <h1>{t('mySessions')}</h1>
 
-  {#if signatures.length}<Lazy
-      of={() => import('../issuing/ToSign.svelte')}
-      given={{ signatures }}
-    />{/if}
-  {#if !sessions && !trouble}<p class="second" role="status">{t('loading')}</p>{/if}
-  {#if sessions && !first && !past.length}<p class="second">{t('none')}</p>{/if}
-  {#if first}{#key first.id}<NextSession session={first} onchange={listed.reload} />{/key}{/if}
-  {#if joining}{@render unread()}{/if}
-  {#if given.length}<Lazy
-      of={() => import('../course/OpenTasks.svelte')}
-      given={{ tasks: given }}
-    />{/if}
-  {#if resolved}
-    <Card rows>
-      <div class="rows">
-        <a href="/phien/{resolved.id}/van-ban/resolution">
-          <span>
-            <span class="meta">{t('latestResolution')}</span>
-            <b>{t('resolutionOf', { day: day(resolved.starts_at) })}</b>
-            <span class="meta">{resolved.title}</span>
-          </span>
-          <ChevronRight size={20} />
-        </a>
-      </div>
-    </Card>
+<main class="page">
+  <h1 class="sr">{t('title')}</h1>
+  {#if trouble}
+    <Banner title={trouble} urgent>
+      {#snippet action()}<Button small onclick={load}>{common('retry')}</Button>{/snippet}
+    </Banner>
+  {/if}
+  {#if ready}
+    {#if action?.kind === 'sign' || action?.kind === 'confirm' || action?.kind === 'resolution' || action?.kind === 'report'}
+      <ActionCard {action} onchange={loaded.reload} />
+    {/if}
+    {#if session}
+      {#key session.id}
+        <NextSession {session} {step} {drafts} {unread} onchange={listed.reload} />
+      {/key}
+    {:else if !action && home}
+      <Card>
+        <h2>{t('nothing')}</h2>
+        <p class="second">{t(cell.id ? 'nothingWhy' : 'former')}</p>
+      </Card>
+    {/if}
+  {:else if !trouble}
+    <p class="second" role="status">{common('loading')}</p>
   {/if}
 
-  {#snippet list(title: string, rows: SessionListed[])}
-    {#if rows.length}
-      <section>
-        <h2>{title}</h2>
-        <Card rows>
-          <ul class="rows">
-            {#each rows as one (one.id)}
-              <li>
-                <a href={one.stage === 'draft' ? `/phien/${one.id}/chuan-bi` : `/phien/${one.id}`}>
-                  <span>
-                    <b>{one.title}</b>
-                    <span class="meta">{date(one.starts_at)}</span>
-                    <span class="meta">{say(one.cancelled ? 'cancelled' : one.stage)}</span>
-                    {#if one.report_returned}
-                      <span class="returned"><Undo size={18} />{t('returned')}</span>
-                    {:else if one.report_received_at}
-                      <span class="ok">
-                        <CircleCheck size={18} />{t('reported', {
-                          day: day(one.report_received_at),
-                        })}
-                      </span>
-                    {/if}
-                  </span>
-                  <ChevronRight size={20} />
-                </a>
-              </li>
-            {/each}
-          </ul>
-        </Card>
-      </section>
-    {/if}
-  {/snippet}
-  {@render list(
-    t('others'),
-    coming.filter((one) => one !== first),
-  )}
-  {@render list(t('past'), past)}
-
-  {#if mine.length}
-    <section>
-      <h2>{t('moreWork')}</h2>
+  {#if ready || trouble}
+    <Lazy of={() => import('../notices/Unread.svelte')} given={{}} />
+    {#if tasks.length}<TaskRows {tasks} onchange={loaded.reload} />{/if}
+    {#if resolutions.length}
       <Card rows>
-        <ul class="rows">
-          {#each mine as task (task.href)}
-            <li>
-              <a href={task.href}><b>{task.label}</b><ChevronRight size={20} /></a>
-            </li>
-          {/each}
-        </ul>
+        {#each resolutions as one (one.id)}
+          <a
+            href="/phien/{one.id}/van-ban/resolution"
+            onclick={() => markFollowed(markOf('resolution', one.id))}
+          >
+            <span>
+              {#if one.id === home?.resolutions[0]?.id}
+                <span class="meta">{t('latestResolution')}</span>
+              {/if}
+              <b>{t('resolutionOf', { day: day(one.starts_at) })}</b>
+              <span class="meta">{one.title}</span>
+            </span>
+            <ChevronRight size={20} />
+          </a>
+        {/each}
       </Card>
-    </section>
+    {/if}
+    <Card rows label={t('more')}>
+      {#if cell.id}
+        {@render link('/thong-bao', t('notices'))}
+        {@render link('/y-kien', t('opinions'))}
+      {/if}
+      {@render link('/ho-so-cua-toi', t('record'))}
+    </Card>
   {/if}
 </main>
 
 <style>
-  section {
-    display: flex;
-    flex-direction: column;
-    gap: 8px;
-    padding-top: 8px;
-  }
-  .rows li + li {
-    border-top: 1px solid var(--line);
-  }
-  .rows a {
+  a {
     display: flex;
     align-items: center;
     justify-content: space-between;
     gap: 12px;
-    min-height: 60px;
+    min-height: 52px;
     padding: 12px 18px;
     text-decoration: none;
   }
-  .rows a > span {
+  a + a {
+    border-top: 1px solid var(--line);
+  }
+  a > span {
     display: flex;
     flex-direction: column;
     min-width: 0;
-  }
-  .ok,
-  .returned {
-    display: inline-flex;
-    align-items: center;
-    gap: 8px;
-    font-size: 1rem;
-    font-weight: 600;
-    color: var(--ok);
-  }
-  .returned {
-    color: var(--warn);
+    overflow-wrap: anywhere;
   }
 </style>

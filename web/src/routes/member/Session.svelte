@@ -84,6 +84,7 @@
         session={id}
         reply={mine.reply}
         reason={mine.reason}
+        answer={mine.answer}
         main={asked}
         onchange={detail.reload}
       />
@@ -187,7 +188,7 @@
           {/each}
         </ol>
       </Card>
-      <Earlier tasks={session.tasks} answers={session.answers} />
+      <Earlier session={session.id} tasks={session.tasks} answers={session.answers} />
     </section>
 
     {#if mine && !isOver(session) && session.stage !== 'draft'}<DeviceKeys {id} />{/if}

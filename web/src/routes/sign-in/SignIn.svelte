@@ -32,13 +32,16 @@
     keep(null);
   }
 
-  function enter(me: Me) {
+  async function enter(me: Me) {
+    const wanted = new URLSearchParams(router.search).get('ve') ?? '/';
+    // Only ever a path of this site.
+    let path = /^\/(?!\/)/.test(wanted) ? wanted : '/';
+    if (path.startsWith('/phien/'))
+      path = await import('./onward').then((it) => it.onward(path)).catch(() => path);
     keep(null);
     entering = null;
     self.take(me);
-    const wanted = new URLSearchParams(router.search).get('ve') ?? '/';
-    // Only ever a path of this site.
-    go(/^\/(?!\/)/.test(wanted) ? wanted : '/', { replace: true });
+    go(path, { replace: true });
   }
 </script>
 

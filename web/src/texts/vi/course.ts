@@ -52,7 +52,6 @@ export const course = {
   'task.ground.chair': 'Kết luận của chủ trì',
   'task.line': 'Đồng chí {name}, hạn {day}',
   'task.missing': 'Mời đồng chí ghi đủ việc cần làm, người thực hiện và thời hạn.',
-  'task.mine': 'Việc chi bộ giao cho tôi',
   choose: 'Chưa chọn',
   'petition.make': 'Thêm kiến nghị',
   'petition.text': 'Kiến nghị với cấp trên',

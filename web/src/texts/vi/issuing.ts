@@ -16,8 +16,6 @@ export const issuing = {
   'state.waits': 'Chờ đồng chí {name} ký',
   'state.signed': 'Đã ký đủ',
   'state.received': 'Đã ký đủ, cấp trên đã nhận',
-  'former.waits': 'Chi bộ cũ đang chờ đồng chí ký {documents}',
-  'former.open': 'Đọc và ký',
   'former.done': 'Đồng chí đã ký xong. Không còn văn bản nào của buổi họp này chờ đồng chí.',
   pass: 'Không chờ chữ ký này nữa',
   'pass.yes': 'Xác nhận',

@@ -15,11 +15,13 @@
     session: string;
     reply: 'none' | 'coming' | 'absent';
     reason: string;
+    /** The leaders' answer to a request for absence. */
+    answer?: 'none' | 'accepted' | 'refused';
     /** Answering is the main action of the page. */
     main: boolean;
     onchange: () => Promise<unknown>;
   }
-  let { session, reply, reason, main, onchange }: Props = $props();
+  let { session, reply, reason, answer = 'none', main, onchange }: Props = $props();
   const t = texts(member);
   const sending = new Action();
   let changing = $state(false);
@@ -46,6 +48,7 @@
       <ToolButton onclick={() => (changing = true)}><u>{t('replyChange')}</u></ToolButton>
     {/if}
   </div>
+  {#if reply === 'absent' && !changing}<p class={answer}>{t(`absence.${answer}`)}</p>{/if}
   {#if absent}
     <Field label={t('absentReason')} maxlength={500} bind:value={typed} />
     <CharacterNotice text={typed} />
@@ -89,5 +92,12 @@
   p :global(svg) {
     margin-top: 3px;
     color: var(--ok);
+  }
+  .accepted {
+    color: var(--ok);
+  }
+  .refused {
+    font-weight: 600;
+    color: var(--warn);
   }
 </style>
