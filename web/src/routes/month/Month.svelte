@@ -1,3 +1,145 @@
+<!-- A leader's first page: the month's tasks, the session, and what needs attention. -->
+<script lang="ts">
+  import { Action } from '$lib/action.svelte';
+  import { get, post } from '$lib/api/client';
+  import { cell } from '$lib/cell.svelte';
+  import { texts } from '$lib/i18n';
+  import { resource } from '$lib/resource.svelte';
+  import { go } from '$lib/router.svelte';
+  import Button from '$lib/ui/Button.svelte';
+  import Lazy from '$lib/ui/Lazy.svelte';
+  import Loaded from '$lib/ui/Loaded.svelte';
+  import NextStepBar from '$lib/ui/NextStepBar.svelte';
+  import { month } from '$texts/vi/month';
+  import CopyDialog from '../convene/CopyDialog.svelte';
+  import Unread from '../notices/Unread.svelte';
+  import Attention from './Attention.svelte';
+  import SessionCard from './SessionCard.svelte';
+  import TaskList from './TaskList.svelte';
+  import type { MonthTask } from './types';
+
+  const t = texts(month);
+  const loaded = resource(() => get(`/api/cells/${cell.id}/month`));
+  const view = $derived(loaded.value);
+  loaded.poll(() => (view?.session?.stage === 'closed' ? 10_000 : 30_000));
+  const sessions = resource(() => (view?.is_new ? get('/api/sessions') : null));
+  const counted = $derived(view?.tasks.filter((task) => task.key !== 'next') ?? []);
+  const offered = $derived(view?.tasks.find((task) => task.key === view.step?.task));
+  const title = $derived(
+    view
+      ? t('title', { month: Number(view.month.slice(5)), year: view.month.slice(0, 4) })
+      : t('place'),
+  );
+
+  const preparing = new Action();
+  let copying = $state(false);
+
+  async function act(task: MonthTask) {
+    if (task.act === 'copy') return void (copying = true);
+    await preparing.run(async () => {
+      const body = { starts_at: view!.next_starts_at };
+      go(`/phien/${(await post(`/api/cells/${cell.id}/month/prepare`, body)).id}`);
+    });
+    if (preparing.error) await loaded.reload();
+  }
+</script>
+
+<svelte:head><title>{t('place')}</title></svelte:head>
+
 <main class="page wide">
-  <h1>Tháng này</h1>
+  <div class="head">
+    <h1>{title}</h1>
+    {#if view}
+      {@const done = counted.filter((task) => task.state === 'done').length}
+      <p class="second">{t('progress', { cell: cell.name, done, all: counted.length })}</p>
+    {/if}
+  </div>
+  <Loaded of={loaded}>
+    {#snippet children(view)}
+      {#if view.is_new && sessions.value}
+        <Lazy
+          of={() => import('../convene/FirstSteps.svelte')}
+          given={{
+            cell: cell.id,
+            part: '',
+            sessions: sessions.value.sessions.filter((one) => one.cell_id === cell.id),
+          }}
+        />
+      {/if}
+      <div class="columns">
+        <TaskList {view} onact={act} />
+        <div class="aside">
+          {#if view.session}<SessionCard session={view.session} onchange={loaded.reload} />{/if}
+          {#if view.attention.length}<Attention notes={view.attention} />{/if}
+          <Unread />
+          <nav aria-label={t('more')}>
+            <a href="/thong-bao">{t('notices')}</a>
+            <a href="/y-kien">{t('opinions')}</a>
+            <a href="/hop-thu">{t('rehearsal')}</a>
+          </nav>
+        </div>
+      </div>
+    {/snippet}
+  </Loaded>
 </main>
+{#if view?.step && offered}
+  <NextStepBar
+    title={preparing.error || view.step.title}
+    detail={preparing.error ? '' : view.step.detail}
+    refused={!!preparing.error}
+    brief={!preparing.error}
+  >
+    {#snippet step()}
+      {#if offered.act}
+        <Button kind="primary" busy={preparing.busy} onclick={() => act(offered)}>
+          {offered.button}
+        </Button>
+      {:else}
+        <Button kind="primary" href={offered.link}>{offered.button}</Button>
+      {/if}
+    {/snippet}
+  </NextStepBar>
+{/if}
+{#if copying && view?.called_off}
+  <CopyDialog
+    session={{ id: view.called_off, starts_at: view.next_starts_at }}
+    onclose={() => (copying = false)}
+  />
+{/if}
+
+<style>
+  .head {
+    display: flex;
+    flex-wrap: wrap;
+    align-items: baseline;
+    gap: 0 16px;
+  }
+  .columns {
+    display: grid;
+    grid-template-columns: minmax(0, 1fr);
+    align-items: start;
+    gap: 16px 24px;
+  }
+  .aside {
+    display: flex;
+    flex-direction: column;
+    gap: 16px;
+  }
+  nav {
+    display: flex;
+    flex-wrap: wrap;
+    gap: 0 20px;
+  }
+  nav a {
+    display: flex;
+    align-items: center;
+    min-height: 48px;
+    color: var(--ink);
+    font-weight: 600;
+  }
+  @media (min-width: 60em) {
+    .columns {
+      grid-template-columns: minmax(0, 2.4fr) minmax(0, 1fr);
+    }
+  }
+</style>
