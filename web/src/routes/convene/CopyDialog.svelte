@@ -12,7 +12,7 @@
   import { inWords, localTime, toIso } from './agenda';
 
   interface Props {
-    session: SessionDetail;
+    session: Pick<SessionDetail, 'id' | 'starts_at'>;
     onclose: () => void;
   }
   let { session, onclose }: Props = $props();

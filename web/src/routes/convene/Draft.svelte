@@ -24,9 +24,10 @@
   import Documents from './Documents.svelte';
   import DraftForm from './DraftForm.svelte';
   import DraftResolutions from './DraftResolutions.svelte';
+  import ShareSummons from '../month/ShareSummons.svelte';
   import SummonsList from './SummonsList.svelte';
   import Earlier from '../course/Earlier.svelte';
-  import { entryPath, isOver } from '../member/sessions';
+  import { entryPath, isOver, memberStep } from '../member/sessions';
 
   let { id, onload }: { id: string; onload: (session: SessionDetail) => void } = $props();
   const t = texts(convene);
@@ -44,6 +45,7 @@
   // Messages go out and answers come in while the secretary looks at whom to phone.
   const summoned = $derived(session?.stage === 'convened' || session?.stage === 'waiting');
   detail.poll(() => summoned && 10_000);
+  const joining = $derived(!!session && memberStep(session, null, false, Date.now()) === 'join');
 
   const save = async (body: SessionBody) => (detail.value = await put(`/api/sessions/${id}`, body));
   const reload = async () => (detail.value = await get(`/api/sessions/${id}`));
@@ -171,8 +173,13 @@
     </NextStepBar>
   {:else if !isOver(session)}
     <NextStepBar title={t('draft.convened')} detail={t('draft.convened.line')}>
+      {#snippet others()}
+        {#if summoned}<ShareSummons session={session!} kind={joining ? 'second' : 'primary'} />{/if}
+      {/snippet}
       {#snippet step()}
-        <Button kind="primary" href={entryPath(session!)}>{t('draft.enter')}</Button>
+        <Button kind={joining ? 'primary' : 'second'} href={entryPath(session!)}
+          >{t('draft.enter')}</Button
+        >
       {/snippet}
     </NextStepBar>
   {/if}

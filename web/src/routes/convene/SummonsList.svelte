@@ -59,6 +59,9 @@
 <section aria-labelledby="summons-title">
   <h2 id="summons-title">{t('summons.title')}</h2>
   <p class="meta">{t('summons.counts', counts)}</p>
+  {#if ahead}
+    <div><Button small href="/phien/{session.id}/xin-vang">{t('summons.absences')}</Button></div>
+  {/if}
   {#if why}<p class="meta">{why}</p>{/if}
   {#if resendable.length > 1}
     <div>
@@ -88,6 +91,7 @@
               <UserMinus size={18} />{one.reason
                 ? t('summons.absent.reason', { reason: one.reason })
                 : t('summons.absent')}
+              {#if one.answer !== 'none'}<b>{t(`summons.${one.answer}`)}</b>{/if}
             {:else if one.seen_at}
               <Eye size={18} />{t('summons.seen', {
                 time: clock(one.seen_at),

@@ -70,7 +70,11 @@
                       {t(`answer.${one.answer}`)}
                     </Chip>
                     {#if open}
-                      <Button small kind="quiet" onclick={() => answer([one], one.answer === 'refused')}>
+                      <Button
+                        small
+                        kind="quiet"
+                        onclick={() => answer([one], one.answer === 'refused')}
+                      >
                         {t(`change.${one.answer}`)}{@render about(one)}
                       </Button>
                     {/if}

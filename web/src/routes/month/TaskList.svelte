@@ -12,7 +12,13 @@
 
   let { view, onact }: { view: MonthView; onact: (task: MonthTask) => void } = $props();
   const t = texts(month);
-  const ICONS = { done: Check, open: Hourglass, optional: CircleDashed, waiting: Clock, locked: Lock };
+  const ICONS = {
+    done: Check,
+    open: Hourglass,
+    optional: CircleDashed,
+    waiting: Clock,
+    locked: Lock,
+  };
   const GROUPS = ['before', 'during', 'after', 'next'] as const;
   const groupOf = ({ key }: MonthTask) =>
     key === 'meet' ? 'during' : key === 'sign' ? 'after' : key === 'next' ? 'next' : 'before';

@@ -321,6 +321,9 @@ export const convene = {
   'summons.call': 'Gọi {name}: ',
   'summons.seen': 'Đã xem {time}, {day}',
   'summons.coming': 'Sẽ dự',
+  'summons.absences': 'Trả lời, ghi xin vắng',
+  'summons.accepted': 'Đã đồng ý',
+  'summons.refused': 'Không đồng ý',
   'summons.absent': 'Xin vắng',
   'summons.absent.reason': 'Xin vắng: {reason}',
 } as const;

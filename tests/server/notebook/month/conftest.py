@@ -1,0 +1,5 @@
+"""The cell of the convening tests."""
+
+from tests.server.meeting.convening.conftest import cell
+
+__all__ = ["cell"]

@@ -1,0 +1,199 @@
+"""Which session the month is about, the next date, and each task's state."""
+
+from dataclasses import replace
+from datetime import datetime, timedelta
+from typing import Any
+
+import pytest
+
+from server.base.times import VIETNAM
+from server.notebook.dues.ledger import DuesCount
+from server.notebook.month import schedule
+from server.notebook.month.tasks import Progress, Signatures, Upcoming, month_tasks, next_step
+from server.store.meeting.rows import SessionRow
+from voting.rules import rules_at
+
+PAID = DuesCount(paid=30, exempt=0, unpaid=0)
+
+
+def at(month: int, day: int = 3, hour: int = 19) -> datetime:
+    """Month 13 is January 2027."""
+    return datetime(2026 + (month - 1) // 12, (month - 1) % 12 + 1, day, hour, tzinfo=VIETNAM)
+
+
+def session(stage: str, month: int, day: int = 3, kind: Any = "monthly") -> SessionRow:
+    when = at(month, day)
+    opened = None if stage in ("draft", "convened", "waiting", "cancelled") else when
+    stored = "abandoned" if stage == "cancelled" else stage
+    return SessionRow(
+        f"{stage} {day}/{month}", "c", "Họp", when, "Nhà văn hóa", "hybrid", kind, [], stored,
+        when, when, opened, opened, 0, "", 0, 0,
+    )  # fmt: skip
+
+
+NOVEMBER, DECEMBER = session("closed", 11), session("closed", 12)
+
+
+@pytest.mark.parametrize(
+    ("now", "sessions", "at_hand", "next_start"),
+    [
+        pytest.param(at(12, 14), [], None, at(13) + timedelta(minutes=30), id="new cell"),
+        pytest.param(at(11, 20), [NOVEMBER], "closed 3/11", at(12), id="month done"),
+        pytest.param(at(11, 30, 23), [NOVEMBER], "closed 3/11", at(12, 3), id="last evening"),
+        pytest.param(at(12, 1, 0), [NOVEMBER], None, at(12), id="month's turn in Vietnam"),
+        pytest.param(at(12, 14), [NOVEMBER], None, at(12, 16), id="late"),
+        pytest.param(at(12, 30), [NOVEMBER], None, at(13), id="too late for this month"),
+        pytest.param(
+            at(12, 20), [DECEMBER, session("convened", 13)], "convened 3/13", at(14), id="next"
+        ),
+        pytest.param(
+            at(12, 20), [DECEMBER, session("draft", 13)], "draft 3/13", at(14), id="next drafted"
+        ),
+        pytest.param(
+            at(12, 4), [NOVEMBER, session("cancelled", 12)], None, at(12, 6), id="cancelled"
+        ),
+        pytest.param(
+            at(12, 4), [NOVEMBER, session("adjourned", 12)], None, at(12, 6), id="adjourned"
+        ),
+        pytest.param(
+            at(12, 4),
+            [session("cancelled", 12), session("convened", 12, 9)],
+            "convened 9/12",
+            at(13),
+            id="convened again",
+        ),
+        pytest.param(
+            at(12, 9),
+            [DECEMBER, session("convened", 12, 20, "extraordinary")],
+            "convened 20/12",
+            at(13),
+            id="two in a month",
+        ),
+        pytest.param(
+            at(12, 9),
+            [NOVEMBER, session("closed", 12, 5, "thematic")],
+            None,
+            at(12, 11),
+            id="a theme is not the month's session",
+        ),
+        pytest.param(
+            at(12, 9), [DECEMBER, session("draft", 12, 10)], "closed 3/12", at(13), id="spare draft"
+        ),
+        pytest.param(
+            at(12, 9), [NOVEMBER, session("draft", 11, 20)], None, at(12, 11), id="stale draft"
+        ),
+        pytest.param(
+            at(12, 9),
+            [NOVEMBER, session("convened", 14, 5, "congress")],
+            None,
+            at(12, 11),
+            id="a far session hides nothing",
+        ),
+        pytest.param(
+            at(12, 9), [session("convened", 11)], "convened 3/11", at(12, 11), id="never opened"
+        ),
+        pytest.param(
+            at(12),
+            [session("convened", 12, 2, "committee"), session("items", 12)],
+            "items 3/12",
+            at(13),
+            id="running",
+        ),
+    ],
+)
+def test_the_session_at_hand_and_the_next_date(
+    now: datetime, sessions: list[SessionRow], at_hand: str | None, next_start: datetime
+) -> None:
+    found = schedule.session_at_hand(sessions, None, now)
+    assert (found and found.id) == at_hand
+    assert schedule.next_start(sessions, rules_at(now.date()), now) == next_start
+
+
+def test_signing_outlasts_the_month_but_yields_to_a_session_of_tomorrow() -> None:
+    late = session("closed", 11, 30)
+    for day, expected in ((9, "closed 30/11"), (2, "convened 2/12")):
+        sessions = [late, session("convened", 12, day)]
+        found = schedule.session_at_hand(sessions, late.id, at(12, 1, 20))
+        assert found is not None
+        assert found.id == expected
+
+
+@pytest.mark.parametrize(
+    ("title", "shifted"),
+    [
+        ("Báo cáo tháng 11, việc tháng 12 năm 2026", "Báo cáo tháng 12, việc tháng 1 năm 2027"),
+        ("Nghị quyết Tháng 09/2026", "Nghị quyết Tháng 10/2026"),
+        ("Kỷ niệm ngày 3 tháng 2", "Kỷ niệm ngày 3 tháng 2"),
+        ("Mỗi tháng 200 nghìn, 6 tháng cuối năm", "Mỗi tháng 200 nghìn, 6 tháng cuối năm"),
+    ],
+)
+def test_a_month_in_a_title_moves_on(title: str, shifted: str) -> None:
+    assert schedule.shift_months(title, 1) == shifted
+
+
+def offered(stage: str, now: datetime, dues: DuesCount = PAID, **facts: Any) -> tuple[Any, ...]:
+    """The task that the bar offers, with its status and link."""
+    facts = {"papers": ["Báo cáo"], "score_prepared": True} | facts
+    progress = Progress(replace(session(stage, 12), id="s"), **facts)
+    tasks = month_tasks(progress, Upcoming(at(13), has_model=True), dues, now)
+    step = next_step(tasks, progress)
+    return next(((t.key, t.status, t.link) for t in tasks if step and t.key == step.task), ())
+
+
+OWED = Signatures(["Biên bản"], mine=True, due_at=at(12, 5))
+BEFORE, AFTER = at(12, 1), at(12, 4)
+
+
+@pytest.mark.parametrize(
+    ("stage", "now", "facts", "expected"),
+    [
+        ("draft", BEFORE, {"papers": []}, ("summons", "Chưa gửi", "/phien/s")),
+        ("draft", BEFORE, {"obstacles": ["Hết hạn."]}, ("summons", "Còn vướng", "/phien/s")),
+        ("draft", BEFORE, {"resolution": "carried"}, ("papers", "Cần sửa", "/phien/s/chuan-bi/nghi-quyet")),
+        ("convened", BEFORE, {}, ()),
+        ("convened", BEFORE, {"dues": DuesCount(26, 0, 4)}, ("dues", "Đang thu", "/dang-phi")),
+        ("convened", BEFORE, {"score_prepared": False}, ("score", "Chưa ghi", "/phien/s/cham-diem")),
+        ("convened", BEFORE, {"waiting": ["An"], "papers": []}, ("absences", "1 chờ trả lời", "/phien/s/xin-vang")),
+        ("convened", at(12), {"to_amend": ["An"], "waiting": ["Bình"]}, ("summons", "Cần sửa", "/phien/s")),
+        ("waiting", at(12), {"waiting": ["An"]}, ("meet", "Đến giờ", "/phien/s/vao")),
+        ("convened", AFTER, {}, ("meet", "Quá giờ", "/phien/s")),
+        ("roll_call", at(12), {"waiting": ["An"]}, ("meet", "Đang họp", "/phien/s/vao")),
+        ("closed", AFTER, {"signatures": OWED, "waiting": ["An"]}, ("sign", "Chờ ký", "/phien/s/ky")),
+        ("adjourned", AFTER, {"signatures": OWED}, ("sign", "Chờ ký", "/phien/s/ky")),
+        ("closed", at(12, 6), {"signatures": OWED}, ("sign", "Quá hạn", "/phien/s/ky")),
+        ("closed", AFTER, {"signatures": replace(OWED, impeded="An")}, ("sign", "Còn vướng", "/phien/s/van-ban")),
+        ("closed", AFTER, {"signatures": replace(OWED, mine=False)}, ("next", "Chưa làm", "")),
+        ("closed", AFTER, {"returned": True}, ("sign", "Bị trả lại", "/phien/s")),
+        ("closed", AFTER, {}, ("next", "Chưa làm", "")),
+    ],
+)  # fmt: skip
+def test_the_bar_offers_the_first_open_task(
+    stage: str, now: datetime, facts: dict[str, Any], expected: tuple[str, ...]
+) -> None:
+    assert offered(stage, now, **facts) == expected
+
+
+@pytest.mark.parametrize(
+    ("upcoming", "act", "link"),
+    [
+        (Upcoming(at(12), has_model=False), None, "/buoi-hop/moi"),
+        (Upcoming(at(12), has_model=True), "prepare", ""),
+        (Upcoming(at(12, 7), True, session("cancelled", 12)), "copy", ""),
+        (Upcoming(at(12, 7), True, session("adjourned", 12)), "prepare", ""),
+    ],
+)
+def test_without_a_session_only_preparing_is_open(
+    upcoming: Upcoming, act: str | None, link: str
+) -> None:
+    first, *others = month_tasks(None, upcoming, PAID, BEFORE)
+    assert (first.state, first.act, first.link) == ("open", act, link)
+    assert {task.state for task in others if task.key != "dues"} == {"locked"}
+
+
+def test_the_days_left_are_counted_in_vietnam() -> None:
+    progress, upcoming = Progress(session("convened", 12)), Upcoming(at(13), has_model=True)
+    statuses = [
+        next(t.status for t in month_tasks(progress, upcoming, PAID, now) if t.key == "meet")
+        for now in (at(11, 30), at(12, 2, 23), at(12, 3, 0))
+    ]
+    assert statuses == ["Còn 3 ngày", "Ngày mai", "Hôm nay"]
