@@ -1,0 +1,76 @@
+"""Members report on their tasks; leaders and the next session see it."""
+
+from datetime import timedelta
+from typing import Any
+
+import pytest
+
+from server.base.errors import BadInput, NotFound
+from server.notebook.tasks.listing import tasks_in_trouble
+from tests.server.meeting.convening import conftest as convening
+from tests.server.meeting.convening.conftest import SESSION, Cell
+from tests.server.meeting.convening.test_calendar import hold
+from tests.server.meeting.convening.test_kinds import TALK
+
+cell = convening.cell
+
+
+async def with_tasks(cell: Cell) -> str:
+    """Member 3 has the tasks A and B, due in January. Returns the session that gave them."""
+    tasks = [("give-task", {"person": "p04", "text": x, "due": "2027-01-31"}) for x in "AB"]
+    return (await hold(cell, 1, *tasks, ("petition", {"text": "Sửa cầu"}))).session
+
+
+async def report(cell: Cell, task: str, state: str, text: str = "") -> None:
+    body = {"task": task, "state": state, "text": text}
+    await cell.desk("POST", "/api/cells/{cell_id}/task-reports", body, cell_id=cell.id)
+
+
+async def reviewed(cell: Cell, session_id: str) -> list[Any]:
+    shown = await cell.desk("GET", f"{SESSION}/task-reports", session_id=session_id)
+    return [task.report and task.report.text for task in shown.tasks]
+
+
+async def test_leaders_see_the_latest_report_and_what_is_overdue(cell: Cell) -> None:
+    desk, first = cell.desk, await with_tasks(cell)
+    assert await desk.services.database.read(tasks_in_trouble, cell.id, desk.now.date()) == []
+    cell.become(3)
+    await report(cell, f"{first}:t1", "ongoing", "Được 1 hộ")
+    await report(cell, f"{first}:t1", "blocked", "Được 3 hộ <b>\nThiếu ống")
+    await report(cell, f"{first}:t2", "done")
+    desk.now += timedelta(days=29)
+    cell.become(0)
+    shown = await desk("GET", "/api/cells/{cell_id}/tasks", cell_id=cell.id)
+    assert [(one.text, one.voted, one.overdue, one.report.text) for one in shown.tasks] == [
+        ("A", False, True, "Được 3 hộ <b>\nThiếu ống"),
+        ("B", False, False, ""),  # still open: only a session settles it
+    ]
+    assert [one.text for one in shown.petitions] == ["Sửa cầu"]
+    lines = await desk.services.database.read(tasks_in_trouble, cell.id, desk.now.date())
+    assert [line.title for line in lines] == ["1 việc đang vướng, cần giúp", "1 việc quá hạn"]
+
+
+async def test_only_its_member_reports_on_a_task_and_in_words(cell: Cell) -> None:
+    task = f"{await with_tasks(cell)}:t1"
+    with pytest.raises(NotFound, match="task_not_yours"):
+        await report(cell, task, "done")
+    cell.become(3)
+    with pytest.raises(BadInput, match="task_report_empty"):
+        await report(cell, task, "ongoing", " \n ")
+    assert [one.report for one in (await cell.desk("GET", "/api/me/home")).tasks] == [None, None]
+
+
+async def test_a_session_gets_the_reports_on_the_tasks_that_it_reviews(cell: Cell) -> None:
+    first = await with_tasks(cell)
+    cell.become(3)
+    await report(cell, f"{first}:t1", "ongoing", "Được 3 hộ")
+    cell.become(0)
+    assert await reviewed(cell, (await cell.draft()).id) == ["Được 3 hộ", None]
+    assert await reviewed(cell, (await cell.draft(kind="committee", items=[TALK])).id) == []
+    second = await hold(cell, 2, ("review-task", {"task": f"{first}:t2", "outcome": "done"}))
+    cell.desk.now += timedelta(days=1)
+    cell.become(3)
+    await report(cell, f"{first}:t1", "done", "Đủ 5 hộ")
+    assert await reviewed(cell, second.session) == ["Được 3 hộ", None]
+    with pytest.raises(NotFound, match="task_not_yours"):
+        await report(cell, f"{first}:t2", "done")
