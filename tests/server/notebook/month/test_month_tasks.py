@@ -132,12 +132,13 @@ def test_a_month_in_a_title_moves_on(title: str, shifted: str) -> None:
 
 
 def offered(stage: str, now: datetime, dues: DuesCount = PAID, **facts: Any) -> tuple[Any, ...]:
-    """The task that the bar offers, with its status and link."""
+    """The task that the bar offers, with its status and link. `~` is the session's address."""
     facts = {"papers": ["Báo cáo"], "score_prepared": True} | facts
     progress = Progress(replace(session(stage, 12), id="s"), **facts)
     tasks = month_tasks(progress, Upcoming(at(13), has_model=True), dues, now)
     step = next_step(tasks, progress)
-    return next(((t.key, t.status, t.link) for t in tasks if step and t.key == step.task), ())
+    found = (task for task in tasks if step and task.key == step.task)
+    return next(((t.key, t.status, t.link.replace("/phien/s", "~")) for t in found), ())
 
 
 OWED = Signatures(["Biên bản"], mine=True, due_at=at(12, 5))
@@ -147,26 +148,46 @@ BEFORE, AFTER = at(12, 1), at(12, 4)
 @pytest.mark.parametrize(
     ("stage", "now", "facts", "expected"),
     [
-        ("draft", BEFORE, {"papers": []}, ("summons", "Chưa gửi", "/phien/s")),
-        ("draft", BEFORE, {"obstacles": ["Hết hạn."]}, ("summons", "Còn vướng", "/phien/s")),
-        ("draft", BEFORE, {"resolution": "carried"}, ("papers", "Cần sửa", "/phien/s/chuan-bi/nghi-quyet")),
+        ("draft", BEFORE, {"papers": []}, ("summons", "Chưa gửi", "~")),
+        ("draft", BEFORE, {"obstacles": ["Hết hạn."]}, ("summons", "Còn vướng", "~")),
+        (
+            "draft",
+            BEFORE,
+            {"resolution": "carried"},
+            ("papers", "Cần sửa", "~/chuan-bi/nghi-quyet"),
+        ),
         ("convened", BEFORE, {}, ()),
         ("convened", BEFORE, {"dues": DuesCount(26, 0, 4)}, ("dues", "Đang thu", "/dang-phi")),
-        ("convened", BEFORE, {"score_prepared": False}, ("score", "Chưa ghi", "/phien/s/cham-diem")),
-        ("convened", BEFORE, {"waiting": ["An"], "papers": []}, ("absences", "1 chờ trả lời", "/phien/s/xin-vang")),
-        ("convened", at(12), {"to_amend": ["An"], "waiting": ["Bình"]}, ("summons", "Cần sửa", "/phien/s")),
-        ("waiting", at(12), {"waiting": ["An"]}, ("meet", "Đến giờ", "/phien/s/vao")),
-        ("convened", AFTER, {}, ("meet", "Quá giờ", "/phien/s")),
-        ("roll_call", at(12), {"waiting": ["An"]}, ("meet", "Đang họp", "/phien/s/vao")),
-        ("closed", AFTER, {"signatures": OWED, "waiting": ["An"]}, ("sign", "Chờ ký", "/phien/s/ky")),
-        ("adjourned", AFTER, {"signatures": OWED}, ("sign", "Chờ ký", "/phien/s/ky")),
-        ("closed", at(12, 6), {"signatures": OWED}, ("sign", "Quá hạn", "/phien/s/ky")),
-        ("closed", AFTER, {"signatures": replace(OWED, impeded="An")}, ("sign", "Còn vướng", "/phien/s/van-ban")),
+        ("convened", BEFORE, {"score_prepared": False}, ("score", "Chưa ghi", "~/cham-diem")),
+        (
+            "convened",
+            BEFORE,
+            {"waiting": ["An"], "papers": []},
+            ("absences", "1 chờ trả lời", "~/xin-vang"),
+        ),
+        (
+            "convened",
+            at(12),
+            {"to_amend": ["An"], "waiting": ["Bình"]},
+            ("summons", "Cần sửa", "~"),
+        ),
+        ("waiting", at(12), {"waiting": ["An"]}, ("meet", "Đến giờ", "~/vao")),
+        ("convened", AFTER, {}, ("meet", "Quá giờ", "~")),
+        ("roll_call", at(12), {"waiting": ["An"]}, ("meet", "Đang họp", "~/vao")),
+        ("closed", AFTER, {"signatures": OWED, "waiting": ["An"]}, ("sign", "Chờ ký", "~/ky")),
+        ("adjourned", AFTER, {"signatures": OWED}, ("sign", "Chờ ký", "~/ky")),
+        ("closed", at(12, 6), {"signatures": OWED}, ("sign", "Quá hạn", "~/ky")),
+        (
+            "closed",
+            AFTER,
+            {"signatures": replace(OWED, impeded="An")},
+            ("sign", "Còn vướng", "~/van-ban"),
+        ),
         ("closed", AFTER, {"signatures": replace(OWED, mine=False)}, ("next", "Chưa làm", "")),
-        ("closed", AFTER, {"returned": True}, ("sign", "Bị trả lại", "/phien/s")),
+        ("closed", AFTER, {"returned": True}, ("sign", "Bị trả lại", "~")),
         ("closed", AFTER, {}, ("next", "Chưa làm", "")),
     ],
-)  # fmt: skip
+)
 def test_the_bar_offers_the_first_open_task(
     stage: str, now: datetime, facts: dict[str, Any], expected: tuple[str, ...]
 ) -> None:

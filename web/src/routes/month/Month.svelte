@@ -12,6 +12,7 @@
   import NextStepBar from '$lib/ui/NextStepBar.svelte';
   import { month } from '$texts/vi/month';
   import CopyDialog from '../convene/CopyDialog.svelte';
+  import OwnAction from '../member/OwnAction.svelte';
   import Unread from '../notices/Unread.svelte';
   import Attention from './Attention.svelte';
   import SessionCard from './SessionCard.svelte';
@@ -71,6 +72,7 @@
         <div class="aside">
           {#if view.session}<SessionCard session={view.session} onchange={loaded.reload} />{/if}
           {#if view.attention.length}<Attention notes={view.attention} />{/if}
+          <OwnAction />
           <Unread />
           <nav aria-label={t('more')}>
             <a href="/thong-bao">{t('notices')}</a>
