@@ -9,7 +9,7 @@ from tests.e2e.eyes import barriers, flaws
 from tests.e2e.fictional import PHONE
 from tests.e2e.screens import ARTEFACTS, DESKTOP, chromium
 from tests.server.documents.issuing.conftest import authorities, cell_side, committee, pair
-from tests.server.documents.issuing.office import PASSWORD, Person, leaves, reported, tended
+from tests.server.documents.issuing.office import ISSUED, PASSWORD, Person, leaves, reported, tended
 from tests.server.documents.issuing.voted import CANAL, adopted
 from tests.server.federation.installations import SESSION, meeting_of, ok, until
 from tests.server.session.drafting import LABOUR, LEVY
@@ -109,9 +109,11 @@ async def test_one_signer_transfers_and_still_signs_and_a_leader_signs_for_the_o
         former = await opened(browser, cell, "p03", "/")
         await sees(former, "Mời đồng chí ký biên bản", "former")
         await press(former, "Đọc và ký", "link")
-        await press(former, "Biên bản", "link")
-        await sign(former)
-        await sees(former, "Đồng chí đã ký xong", "former-done")
+        await sees(former, "Đang xem")
+        await expect(former.get_by_role("article")).to_have_attribute("aria-busy", "false")
+        await former.get_by_label("Mật khẩu đăng nhập").fill(PASSWORD)
+        await press(former, "Ký văn bản này")
+        await sees(former, "Đã ký: Biên bản", "former-done")
 
         deputy = await opened(browser, cell, "p02", f"/phien/{SESSION}/van-ban/minutes", DESKTOP)
         await sees(deputy, "đã từ trần nên không ký được", "impeded")
@@ -181,3 +183,48 @@ async def test_the_voted_text_is_signed_corrected_and_read_content_first(pair):
         await chair.reload()
         await sees(chair, "Văn bản đã ký đủ", "all-signed")
         await expect(chair.get_by_role("link", name=re.compile("và ký"))).to_have_count(0)
+
+
+async def test_from_the_close_to_everything_signed_takes_at_most_six_presses(pair):
+    cell = pair[0]
+    scribe = (await reported(cell, adopted(meeting_of(cell))))[2]
+    async with chromium() as browser:
+        chair = await opened(browser, cell, "p01", f"/phien/{SESSION}/chu-tri", DESKTOP)
+        await chair.evaluate("window.presses = 0; addEventListener('click', () => presses++)")
+        await press(chair, "Xem và ký văn bản", "link")
+        await sees(chair, "Biên bản: chờ đồng chí Đảng viên 03 ký trước", "all-early")
+        await expect(chair.get_by_role("article")).to_contain_text("BÁO CÁO")
+        await expect(chair.get_by_label("Mật khẩu đăng nhập")).to_have_count(0)
+        ok(await scribe.sign("minutes"))
+        await press(chair, "Xem tiếp: Biên bản")
+        await expect(chair.get_by_role("article")).to_contain_text("BIÊN BẢN")
+        await press(chair, "Xem tiếp: Nghị quyết")
+        await sees(chair, LABOUR, "all-last")
+        await chair.get_by_label("Mật khẩu đăng nhập").fill(PASSWORD)
+        await press(chair, "Ký 3 văn bản")
+        await expect(chair.get_by_role("button", name="Đang ký…")).to_be_visible()
+        await sees(chair, "Không còn văn bản nào chờ đồng chí ký", "all-done")
+        assert await chair.evaluate("presses") == 4  # a second factor adds one
+    assert ok(await scribe("GET", ISSUED))["due_at"] is None
+
+
+async def test_a_document_that_changes_is_shown_again_before_it_is_signed(pair):
+    chair, _, scribe, _ = await reported(pair[0])
+    ok(await chair.sign("report"))
+    async with chromium() as browser:
+        page = await opened(browser, pair[0], "p01", f"/phien/{SESSION}/ky")
+        await sees(page, "QUYẾT NGHỊ")
+        await page.get_by_label("Mật khẩu đăng nhập").fill(PASSWORD)
+
+        async def changed_on_the_way(route) -> None:
+            written = {"revision": 0, "texts": {"plan": LEVY}}
+            ok(await scribe("PUT", f"{ISSUED}/resolution", json=written))
+            await route.continue_()
+
+        await page.route("**/signatures", changed_on_the_way, times=1)
+        await press(page, "Ký văn bản này")
+        await sees(page, "vừa thay đổi sau khi đồng chí xem")
+        await sees(page, LEVY, "all-changed")
+        assert (await chair.documents())["resolution"]["versions"] == []
+        await press(page, "Ký văn bản này")
+        await sees(page, "Đã ký: Nghị quyết")

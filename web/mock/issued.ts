@@ -8,6 +8,7 @@ const untouched = {
   outdated: false,
   impeded: null,
   revision: 0,
+  draft_sha256: '',
   versions: [],
 };
 
@@ -33,6 +34,7 @@ export const issued = (): IssuedDocuments => ({
           url: '/api/sessions/da-be-mac/reports/minutes',
           waits_for: 'Lò Văn Chung',
           mine: true,
+          mine_later: false,
           findings: [
             {
               level: 'ok',

@@ -5,6 +5,9 @@ members read what was signed for them. Somebody who has transferred away reads a
 only what waits for their signature.
 """
 
+from collections.abc import AsyncIterator
+from contextlib import asynccontextmanager
+
 from starlette.datastructures import UploadFile
 from starlette.exceptions import HTTPException
 from starlette.formparsers import MultiPartException
@@ -16,14 +19,16 @@ from server.accounts.identity import passwords
 from server.accounts.identity import throttling as slow
 from server.base.errors import BadInput, Conflict, Forbidden, NotFound
 from server.base.threads import in_thread_pool
-from server.documents.issuing import files, listing, passing, signing, writing
+from server.documents.issuing import batch, files, listing, passing, signing, writing
 from server.documents.issuing.drafting import draft_document
 from server.documents.issuing.kinds import FOR_MEMBERS, kind_of
 from server.documents.issuing.models import (
     IssueBody,
     IssuedDocuments,
     PassBody,
+    SignAllBody,
     SignBody,
+    SignedAll,
     Way,
     WritingBody,
 )
@@ -82,10 +87,36 @@ async def read_issued(call: Call) -> Response:
 
 async def sign_here(call: Call[SignBody]) -> IssuedDocuments:
     """With the personal key on the server, or a token that is plugged in there."""
-    body = call.body
-    services, (folder, version, signer) = call.services, await _require_signing_turn(call)
-    if body.sha256 != version.record.sha256:
+    folder, version, signer = await _require_signing_turn(call)
+    if call.body.sha256 != version.record.sha256:
         raise Conflict("issue_changed")
+    async with _signing_key(call, call.body, signer) as key:
+        await signing.sign_version(call.services, call.actor, folder, version, key)
+    return await _moved_on(call)
+
+
+async def sign_all(call: Call[SignAllBody]) -> SignedAll:
+    """Signs nothing if any of the documents has changed since it was shown."""
+    folder, shown = await _folder(call), call.body.documents
+    person, session_id = folder.person(call.principal.account_id), call.path["session_id"]
+    if len({one.name for one in shown}) < len(shown):
+        raise BadInput("sign_twice")
+    signers = [
+        await in_thread_pool(batch.require_as_shown, folder, one, person, call.now) for one in shown
+    ]
+    async with _signing_key(call, call.body, signers[0]) as key:
+        signed, failure = await batch.sign_in_turn(
+            call.services, call.actor, session_id, shown, key
+        )
+    return SignedAll(signed=signed, failure=failure, listing=await _moved_on(call))
+
+
+@asynccontextmanager
+async def _signing_key(
+    call: Call, body: SignBody | SignAllBody, signer: Signer
+) -> AsyncIterator[SoftwareKey | Pkcs11Token]:
+    """Counts as a wrong password or PIN unless the block ends without an error."""
+    services = call.services
     if body.way not in await _signing_methods(call):
         raise BadInput("sign_way")
     tries = [slow.key(services.keys, slow.SIGN_IN, call.principal.sign_in_id or "")]
@@ -100,9 +131,8 @@ async def sign_here(call: Call[SignBody]) -> IssuedDocuments:
         key = await personal_keys.unlock_personal_key(
             services, call.actor, signer.name, body.secret
         )
-    await signing.sign_version(services, call.actor, folder, version, key)
+    yield key
     await services.database.write(slow.record_success, tries, call.now)
-    return await _moved_on(call)
 
 
 async def take_signed(call: Call) -> IssuedDocuments:
@@ -212,7 +242,9 @@ async def _document_listing(call: Call, folder: SessionDocuments) -> IssuedDocum
             one = one.model_copy(update={"impeded": impeded})
         if writes and folder.may_be_written(name):
             revision = folder.drafts[name].revision if name in folder.drafts else 0
+            signable = await in_thread_pool(batch.signable_draft, folder, name, reader, call.now)
             draft = {
+                "draft_sha256": signable[1] if signable else "",
                 "places": writing.writing_places(folder, name),
                 "passages": writing.correctable_passages(folder, name),
                 "revision": revision,

@@ -69,6 +69,7 @@ def _version(
         url=f"{base}/issued/{record.name}/{record.version}",
         waits_for=signer.name if signer else "",
         mine=signer is not None and signer.person == reader,
+        mine_later=any(one.person == reader for one in record.unsigned[1:]),
         findings=list(map(_finding, row.findings)) if row else [],
         received_at=row.received_at if row else None,
         error=version.error,

@@ -58,6 +58,7 @@ class IssuedVersion(Model):
     url: str  # of its files, without .pdf, .docx or .html
     waits_for: str  # who signs next; empty when all have
     mine: bool  # it is the reader's turn
+    mine_later: bool = False  # the reader signs after `waits_for`
     findings: list[IssuedFinding]
     received_at: datetime | None  # by the upper committee
     error: str  # why it has not gone there yet
@@ -86,6 +87,7 @@ class IssuedDocument(Model):
     # Decided text whose form the next version may correct; keys of `WritingBody.texts` too.
     passages: list[WritingPlace] = Field(default_factory=list)
     revision: int = 0
+    draft_sha256: str = ""  # set if the reader can make version 1 of the draft by signing it
     impeded: ImpededSigner | None = None  # of the newest version; for the cell's leaders
     versions: list[IssuedVersion]  # the newest first
 
@@ -119,3 +121,20 @@ class SignBody(Model):
     sha256: str = Field(max_length=64)  # of the file that was shown
     way: Literal["server", "token"]
     secret: str = Field(min_length=1, max_length=400, repr=False)  # password or PIN
+
+
+class ShownDocument(Model):
+    name: str = Field(max_length=60)
+    sha256: str = Field(max_length=64)  # of its newest version, or its `draft_sha256`
+
+
+class SignAllBody(Model):
+    documents: list[ShownDocument] = Field(min_length=1, max_length=30)  # in signing order
+    way: Literal["server", "token"]
+    secret: str = Field(min_length=1, max_length=400, repr=False)  # password or PIN
+
+
+class SignedAll(Model):
+    signed: list[str]  # names
+    failure: str  # why the others are not; empty when all are signed
+    listing: IssuedDocuments

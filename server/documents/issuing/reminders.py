@@ -48,7 +48,7 @@ async def send_reminders(services: CoreServices, folder: SessionDocuments) -> No
     """Replaces each person's reminder, and removes it if they have nothing left to do."""
     state, now, due = folder.course.state, services.clock(), due_at(folder.course)
     ids = {one: sha256_of(f"sign/{state.session}/{one}".encode())[:40] for one in state.members}
-    params = {"session": state.convened.title, "link": f"/phien/{state.session}/van-ban"}
+    params = {"session": state.convened.title, "link": f"/phien/{state.session}/ky"}
     params["due"] = stamp_vi(due) if due else ""
     notices = [
         {

@@ -74,6 +74,7 @@ async def test_who_transfers_signs_what_waits_for_them_and_sees_nothing_else(pai
         "GET /issued/{name}/{version}.{form}",
         "POST /issued/{name}/{version}/signature",
         "POST /issued/{name}/{version}/signed",
+        "POST /signatures",
     }
     for other in ("report/1.pdf", "resolution/1.pdf"):
         assert (await scribe("GET", f"{ISSUED}/{other}")).status_code == 404

@@ -235,7 +235,7 @@ async def test_the_committee_believes_no_record_and_reminders_go_to_whose_turn_i
     due = await services.database.read(messages.due, "sms", services.clock(), 9)
     rows = [await services.database.read(messages.get_message, one) for one in due]
     assert sorted(map(address, rows)) == ["0900000101", "0900000103"]
-    assert link_to("", rows[0]) == f"/phien/{SESSION}/van-ban"
+    assert link_to("", rows[0]) == f"/phien/{SESSION}/ky"
     await send_due_reminders(later(cell, days=3))
     assert ("đã quá hạn" in await chair.notices(), await member.notices()) == (True, "")
 

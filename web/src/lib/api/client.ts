@@ -90,7 +90,7 @@ export async function request<T>(
   }
 }
 
-function json<T>(method: string, url: string, data?: unknown): Promise<T> {
+function json<T>(method: string, url: string, data?: unknown, timeout = TIMEOUT_MS): Promise<T> {
   const headers: Record<string, string> = { accept: 'application/json' };
   const body = data === undefined ? undefined : JSON.stringify(data);
   if (method !== 'GET' && csrf) headers['x-csrf'] = csrf;
@@ -101,7 +101,7 @@ function json<T>(method: string, url: string, data?: unknown): Promise<T> {
     return (text ? JSON.parse(text) : undefined) as T;
   };
   // A list of members may be megabytes, and the connection 64 kbit/s: eight bytes in a millisecond.
-  return request(url, { method, headers, body }, read, TIMEOUT_MS + (body?.length ?? 0) / 8);
+  return request(url, { method, headers, body }, read, timeout + (body?.length ?? 0) / 8);
 }
 
 export async function get<Url extends string>(
@@ -121,6 +121,10 @@ export async function get<Url extends string>(
 
 export const post = <Url extends string>(url: Url, ...body: BodyArguments<'post', Url>) =>
   json<ResponseOf<'post', Url>>('POST', url, body[0]);
+
+/** For work that may take the server minutes, such as several signatures with time stamps. */
+export const postLong = <Url extends string>(url: Url, ...body: BodyArguments<'post', Url>) =>
+  json<ResponseOf<'post', Url>>('POST', url, body[0], 9 * TIMEOUT_MS);
 
 export const put = <Url extends string>(url: Url, ...body: BodyArguments<'put', Url>) =>
   json<ResponseOf<'put', Url>>('PUT', url, body[0]);

@@ -1,5 +1,6 @@
 <!-- Shows a document as a page: fetched as HTML, sanitised, set in Tinos. -->
 <script lang="ts">
+  import { untrack } from 'svelte';
   import { getText } from '$lib/api/files';
   import { texts } from '$lib/i18n';
   import { resource } from '$lib/resource.svelte';
@@ -13,8 +14,10 @@
     large?: boolean;
     /** As running text in the reader's size, without letterhead and footer. */
     reflow?: boolean;
+    /** Called when the document is on the screen. */
+    onshown?: () => void;
   }
-  let { url, label, large = false, reflow = false }: Props = $props();
+  let { url, label, large = false, reflow = false, onshown }: Props = $props();
   const t = texts(desk);
   const loaded = resource(() => getText(url).then(sanitizeHtml), { clear: true });
   const sheet = $derived(loaded.value);
@@ -36,6 +39,7 @@
     <div
       {@attach (element: HTMLElement) => {
         element.replaceChildren(shown.cloneNode(true));
+        untrack(() => onshown?.());
       }}
     ></div>
   {:else}

@@ -37,10 +37,10 @@
   {#snippet step()}
     {#if delivery.review?.asks}
       <!-- The answer is written on this page. -->
-    {:else if owed?.kind === 'sign' || owed?.kind === 'write'}
-      <Button kind="primary" href="{list}/{owed.first}">
-        {t(owed.kind === 'sign' ? 'after.sign.one' : 'after.sign')}
-      </Button>
+    {:else if owed?.kind === 'sign'}
+      <Button kind="primary" href="/phien/{id}/ky">{t('after.sign.one')}</Button>
+    {:else if owed?.kind === 'write'}
+      <Button kind="primary" href="{list}/{owed.first}">{t('after.sign')}</Button>
     {:else}
       <Button href={list}>{t('after.signed')}</Button>
     {/if}

@@ -15,7 +15,7 @@ export function signingStep(all: IssuedDocuments | null): SigningStep | null {
   const owed = all.documents.filter((one) => one.owed);
   const signer = owed.find((one) => one.versions[0]?.waits_for)?.versions[0]?.waits_for;
   const steps: [SigningStep['kind'], IssuedDocument[]][] = [
-    ['sign', all.documents.filter((one) => one.versions[0]?.mine)],
+    ['sign', all.documents.filter((one) => one.versions[0]?.mine || one.draft_sha256)],
     ['write', owed.filter((one) => !one.versions.length)],
     ['others', owed.filter((one) => signer && one.versions[0]?.waits_for === signer)],
   ];

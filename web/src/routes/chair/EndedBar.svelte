@@ -35,7 +35,7 @@
     const names = [...new Set(owed.map((one) => one.title))].join(', ');
     return at ? t('ended.owed.due', { names, time: clock(at), day: day(at) }) : names;
   });
-  const signs = $derived(opened && (!due || due.kind === 'sign' || due.kind === 'write'));
+  const signs = $derived(opened && (!due || due.kind === 'sign'));
 </script>
 
 <NextStepBar {title} {detail}>
@@ -44,7 +44,7 @@
   {/snippet}
   {#snippet step()}
     {#if signs}
-      <Button kind="primary" href="/phien/{id}/van-ban">{t('ended.sign')}</Button>
+      <Button kind="primary" href="/phien/{id}/ky">{t('ended.sign')}</Button>
     {:else if opened}
       <Button kind="primary" href="/phien/{id}/sau-hop">{t('ended.open')}</Button>
     {:else}

@@ -5,14 +5,13 @@
   import { upload } from '$lib/api/files';
   import type { SessionUrl } from '$lib/api/routes';
   import type { IssuedDocuments, IssuedVersion } from '$lib/api/types';
-  import { self } from '$lib/me.svelte';
   import Button from '$lib/ui/Button.svelte';
-  import Field from '$lib/ui/Field.svelte';
   import FormDialog from '$lib/ui/FormDialog.svelte';
   import Select from '$lib/ui/Select.svelte';
   import StepUp from '../member/StepUp.svelte';
   import Changes from './Changes.svelte';
   import { t } from './issued';
+  import SecretField from './SecretField.svelte';
 
   type Way = NonNullable<IssuedDocuments['ways']>[number];
   interface Props {
@@ -51,11 +50,6 @@
     }
     onclose();
   }
-
-  async function fill() {
-    const { demoPerson } = await import('../sign-in/demo-fill');
-    secret = (await demoPerson(self.me?.name))?.password ?? '';
-  }
 </script>
 
 {#if !action.awaitingStepUp}
@@ -89,16 +83,7 @@
         {#if file}<span class="meta">{file.name}</span>{/if}
       </label>
     {:else}
-      <Field
-        label={t(`secret.${way}`)}
-        hint={t(`help.${way}`)}
-        type="password"
-        autocomplete={way === 'server' ? 'current-password' : 'one-time-code'}
-        bind:value={secret}
-      />
-      {#if self.installation?.demo && way === 'server'}
-        <Button kind="quiet" wide onclick={fill}>{t('sign.demo')}</Button>
-      {/if}
+      <SecretField {way} bind:value={secret} />
     {/if}
   </FormDialog>
 {/if}

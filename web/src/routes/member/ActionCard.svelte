@@ -46,7 +46,7 @@
     {/if}
   {/snippet}
   {#if action.kind === 'sign'}
-    <Button {kind} wide href="/phien/{action.signatures.session_id}/van-ban">{t('signAct')}</Button>
+    <Button {kind} wide href="/phien/{action.signatures.session_id}/ky">{t('signAct')}</Button>
   {:else if action.kind === 'confirm'}
     <p class="second">{t('confirmWhy', { host: new URL(action.session.url).host })}</p>
     <Button {kind} wide href={action.session.url} target="_blank" onclick={follow}>

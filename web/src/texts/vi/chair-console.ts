@@ -115,7 +115,7 @@ export const chairConsole = {
   'ended.closed': 'Buổi họp đã bế mạc',
   'ended.closed.help': 'Nhật ký được niêm phong và gửi cấp trên tự động.',
   'ended.open': 'Xem văn bản và biên nhận',
-  'ended.sign': 'Soạn và ký văn bản',
+  'ended.sign': 'Xem và ký văn bản',
   'ended.making': 'Văn bản của buổi họp',
   'ended.owed': 'Còn {n} văn bản chưa ký xong',
   'ended.owed.due': '{names}. Hạn {time}, {day}.',

@@ -1,0 +1,66 @@
+"""Several documents signed with one password, each as it was shown."""
+
+from unittest.mock import patch
+
+from server.base.errors import Unavailable
+from tests.server.documents.issuing.office import ISSUED, PASSWORD, Person, reported
+from tests.server.federation.installations import SESSION, ok
+
+
+async def shown_to(who: Person) -> list[dict[str, str]]:
+    documents = (await who.documents()).values()
+    mine = [one for one in documents if one["versions"] and one["versions"][0]["mine"]]
+    return [{"name": one["name"], "sha256": one["versions"][0]["sha256"]} for one in mine] + [
+        {"name": one["name"], "sha256": one["draft_sha256"]}
+        for one in documents
+        if one["draft_sha256"]
+    ]
+
+
+async def signs(who: Person, shown: list[dict[str, str]], secret: str = PASSWORD):
+    body = {"documents": shown, "way": "server", "secret": secret}
+    return await who("POST", f"/api/sessions/{SESSION}/signatures", json=body)
+
+
+async def test_only_what_was_shown_is_signed_in_order_and_a_failure_keeps_the_signed(pair):
+    cell = pair[0]
+    chair, deputy, scribe, member = await reported(cell)
+    early, (minutes,) = await shown_to(chair), await shown_to(scribe)
+    assert [one["name"] for one in early] == ["report", "resolution"]
+    assert await shown_to(deputy) == await shown_to(member) == []
+    assert (await chair.documents())["minutes"]["versions"][0]["mine_later"]
+    for who, shown, secret, code in (
+        (chair, [*early, minutes], PASSWORD, "sign_order"),
+        (chair, early * 2, PASSWORD, "sign_twice"),
+        (chair, early, "sai", "sign_password"),
+        (member, early[:1], PASSWORD, "sign_no_authority"),
+        (deputy, early[1:], PASSWORD, "issue_changed"),
+    ):
+        assert (await signs(who, shown, secret)).json()["code"] == code
+
+    ok(await scribe("PUT", f"{ISSUED}/resolution", json={"revision": 0, "texts": {"plan": "Mới"}}))
+    assert "xem lại" in (await signs(chair, early)).json()["message"]
+    assert (await shown_to(chair))[0] == early[0]  # the unchanged report was not signed either
+
+    assert ok(await signs(scribe, [minutes]))["signed"] == ["minutes"]
+    assert (await signs(chair, [minutes])).json()["code"] == "issue_changed"
+    shown = await shown_to(chair)
+    page = (await chair("GET", f"{ISSUED}/resolution")).text
+
+    blobs, put = cell.services.blobs, cell.services.blobs.put
+
+    async def full_after_the_minutes(name: str, data: bytes) -> None:
+        if not (await chair.documents())["minutes"]["versions"][0]["mine"]:
+            raise Unavailable("issued_missing")
+        await put(name, data)
+
+    with patch.object(blobs, "put", full_after_the_minutes):
+        stopped = ok(await signs(chair, shown))
+    assert stopped["signed"] == ["minutes"]
+    assert stopped["failure"].startswith("Báo cáo: ")
+    assert await shown_to(chair) == shown[1:]
+
+    done = ok(await signs(chair, shown[1:]))
+    assert (done["signed"], done["failure"]) == (["report", "resolution"], "")
+    assert done["listing"]["due_at"] is None
+    assert (await member("GET", f"{ISSUED}/resolution/1.html")).text == page
