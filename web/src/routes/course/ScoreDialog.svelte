@@ -1,11 +1,16 @@
 <!-- The dialog that scores the criteria which the session judges itself. -->
 <script lang="ts">
+  import { untrack } from 'svelte';
+  import { get } from '$lib/api/client';
   import { Edit } from '$lib/edit.svelte';
+  import { resource } from '$lib/resource.svelte';
   import Button from '$lib/ui/Button.svelte';
   import { t } from '$texts/vi/course';
   import { fieldValue } from '$texts/vi/edit';
+  import { t as beforehand } from '$texts/vi/prepared-score';
   import type { ConsoleController } from '../chair/controller.svelte';
   import ActDialog from './ActDialog.svelte';
+  import ScoreInput from './ScoreInput.svelte';
   import ScoreLines from './ScoreLines.svelte';
 
   let { controller }: { controller: ConsoleController } = $props();
@@ -28,6 +33,19 @@
     ),
   );
 
+  // The first claim starts from the prepared points, in the fields where nothing is typed yet.
+  const first = untrack(() => (controller.view.work.score ? '' : controller.view.id));
+  const loaded = resource(() => (first ? get(`/api/sessions/${first}/score`) : null));
+  const prepared = $derived(loaded.value?.source === 'prepared' ? loaded.value.lines : []);
+  $effect(() => {
+    for (const { key, points: given } of prepared)
+      untrack(() => {
+        const judged = lines.some((one) => one.key === key && !one.whole);
+        if (judged && given !== null) points[key] ??= given;
+      });
+  });
+  const complete = $derived(lines.every(({ key, whole }) => whole || points[key] != null));
+
   /** The quick way: full marks where nothing is typed, then lower the exceptions. */
   function fill() {
     for (const { key, most, whole } of lines) if (!whole) points[key] ??= most;
@@ -42,31 +60,11 @@
 </script>
 
 <ActDialog {controller} title={t('score.claim')} command="claim-score" {body} {edit} {onclose}>
-  <p class="second">{t('score.help')}</p>
-  <Button small onclick={fill}>{t('score.fill')}</Button>
+  <p class="second">{t('score.help')} {prepared.length ? beforehand('filled') : ''}</p>
+  {#if !(prepared.length && complete)}<Button small onclick={fill}>{t('score.fill')}</Button>{/if}
   <ScoreLines {lines}>
     {#snippet judged({ key, label, most })}
-      <input
-        type="number"
-        inputmode="numeric"
-        min="0"
-        max={most}
-        aria-label={t('score.of', { label, most })}
-        bind:value={points[key]}
-      />
+      <ScoreInput {label} {most} bind:value={points[key]} />
     {/snippet}
   </ScoreLines>
 </ActDialog>
-
-<style>
-  input {
-    width: 3.6em;
-    min-height: 48px;
-    margin-right: 4px;
-    padding: 0 8px;
-    border: 2px solid currentColor;
-    border-radius: var(--r-control);
-    background: var(--surface);
-    text-align: right;
-  }
-</style>

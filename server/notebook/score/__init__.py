@@ -1,0 +1,1 @@
+"""The points of a session's score that a leader prepares before it."""

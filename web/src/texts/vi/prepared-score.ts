@@ -1,0 +1,20 @@
+/** The score that a leader prepares before the session. */
+import { texts } from '$lib/i18n';
+
+export const t = texts({
+  title: 'Chấm điểm trước',
+  lead: 'Đây là điểm dự kiến. Chi bộ vẫn xem và thông qua trong buổi họp.',
+  last_session: 'Đã điền theo buổi họp trước.',
+  judged: 'Chi bộ tự đánh giá',
+  measured: 'Máy tự điền trong buổi họp',
+  most: 'tối đa {most}',
+  'if.papers': 'Nếu buổi họp không có tài liệu thì lấy điểm này.',
+  'if.tasks': 'Nếu không có việc đến hạn thì lấy điểm này.',
+  sum: 'Phần tự đánh giá: {total}/{most} điểm',
+  save: 'Lưu điểm dự kiến',
+  saved: 'Đã lưu. Trong buổi họp, bảng điểm sẽ mở sẵn với các điểm này.',
+  home: 'Về Tháng này',
+  ended: 'Buổi họp đã kết thúc. Điểm của buổi họp ghi trong biên bản.',
+  unscored: 'Loại buổi họp này không chấm điểm.',
+  filled: 'Đã điền theo điểm chấm trước.',
+} as const);
