@@ -3,6 +3,7 @@
 import asyncio
 import re
 from datetime import UTC, datetime, timedelta
+from urllib.parse import urljoin
 
 import pytest
 from playwright.async_api import expect
@@ -50,6 +51,22 @@ async def last_month(account: Account) -> None:
     await chair.command("abandon", reason="Mất điện")
 
 
+async def prepare(chair: Screen, path: str) -> None:
+    """Records this month's dues and prepares full marks, then opens the console."""
+    page = chair.page
+    await chair.press("Tất cả đã đóng")
+    await page.get_by_role("radiogroup", name=SEN).get_by_label("Miễn").check()
+    await page.get_by_role("button", name="Lưu", exact=True).click()
+    await chair.sees("Đã lưu.")
+    await page.goto(urljoin(page.url, f"{path}/cham-diem"))
+    await chair.sees("Chi bộ tự đánh giá")
+    for field in await page.get_by_role("spinbutton").all():
+        await field.fill(await field.get_attribute("max") or "")
+    await chair.press("Lưu điểm dự kiến")
+    await chair.sees("bảng điểm sẽ mở sẵn")
+    await page.goto(urljoin(page.url, f"{path}/chu-tri"))
+
+
 async def test_last_months_task_is_brought_back_and_scored(stack: Stack) -> None:
     account = await stack.account(CHAIR)
     await last_month(account)
@@ -61,9 +78,14 @@ async def test_last_months_task_is_brought_back_and_scored(stack: Stack) -> None
         await sen.sign_in()
         await sen.sees(TASK)
         await sen.press("Vào họp")
-        chair = await Screen.open(stack, browser, CHAIR, DESKTOP, f"{path}/chu-tri")
+        chair = await Screen.open(stack, browser, CHAIR, DESKTOP, "/dang-phi")
         await chair.sign_in()
+        await prepare(chair, path)
         await chair.sees(TASK)
+        await chair.sees(re.compile(r"Đảng phí tháng \d+/\d+: \d+/\d+ đồng chí đã đóng"))
+        await chair.picture("course-dues")
+        await chair.press("Ghi đảng phí vào biên bản")
+        await expect(chair.button("Ghi đảng phí vào biên bản")).to_have_count(0)
         await chair.press_step()  # approves the agenda, which starts its item
         await sen.sees("Mục này thuộc bí mật nhà nước.")
         await panel(chair, "Phân công")
@@ -88,14 +110,14 @@ async def test_last_months_task_is_brought_back_and_scored(stack: Stack) -> None
         await dialog.get_by_role("button").last.click()
         await chair.press("Chấm điểm")
         await expect(dialog).to_contain_text("Nhật ký: 1/1 việc")
-        for field in await dialog.get_by_role("spinbutton").all():
-            await field.fill(await field.get_attribute("max") or "")
+        await expect(dialog).to_contain_text("Đã điền theo điểm chấm trước")
         await chair.press("Ghi vào biên bản")
         await chair.press("Thông qua 90 điểm")
         await sen.press_control("Việc giao, điểm")
         await sen.sees("Xếp loại Tốt. Chi bộ đã thông qua.")
         await chair.press_step()
         await chair.sees(re.compile(f"{TASK} .*Đã hoàn thành. Xong 300 m"))
+        await chair.sees(re.compile("Thông báo: Đảng phí tháng .* được miễn"))
         for _ in ("agreement", "close"):
             await chair.press_step()
         assert [*chair.troubles, *sen.troubles] == []

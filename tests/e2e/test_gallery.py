@@ -83,6 +83,7 @@ SCREENS = {
     "thu-ky": ("/phien/ghi-chep/thu-ky",),
     "sau-hop": ("/phien/da-be-mac/sau-hop",),
     "ky": ("/phien/da-be-mac/van-ban/minutes", "Ký văn bản"),
+    "dang-phi": ("/dang-phi", "Tất cả đã đóng"),
     "luu-tru": ("/phien/da-be-mac/sau-hop", "Lưu trữ"),
     "ban-ghi": ("/phien/da-be-mac/ban-ghi",),
     "soan-thao": ("/phien/soan-thao/chuan-bi",),

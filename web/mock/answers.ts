@@ -15,6 +15,7 @@ import { cells, detail, eligibility, listed, members, permits } from './convene.
 import { draftSources, preparedDrafts } from './drafts-before.ts';
 import { demo, installation, me, notices, signIns } from './me.ts';
 import { amendingView, draft, draftVoteView, preparedDrafts as draftsInSession } from './draft.ts';
+import { duesReading, duesYear, preparedScore } from './dues.ts';
 import { issued, resolutions } from './issued.ts';
 import { archive, checks, films } from './archive.ts';
 import * as notebook from './member.ts';
@@ -230,6 +231,8 @@ const bySession: Record<string, (id: string) => unknown> = {
   keeping,
   space: () => ({ warning: '' }),
   issued,
+  dues: duesReading,
+  score: preparedScore,
   resolutions,
   papers: (id) => ({ papers: id === 'da-chieu' ? [{ ...listedPaper, state: 'here' }] : [] }),
   [`papers/${listedPaper.sha256}/text`]: () => paperText(),
@@ -247,6 +250,7 @@ const byCell: Record<string, () => unknown> = {
   members: () => ({ members: members() }),
   'members/effects': () => ({ sessions: [] }),
   eligibility,
+  'dues/now': duesYear,
   dispatches: desk.threads,
   calendar,
   authorisations: permits,

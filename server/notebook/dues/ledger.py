@@ -35,14 +35,15 @@ def owing_members(members: Sequence[MemberRow], month: str) -> set[str]:
     """The ids of those who owe dues to this cell for that month. Pure.
 
     `members` are all that the cell ever had. Its first roster is older than its entry here, so
-    only those added in a later month begin to owe with that month. The month of leaving is not
-    owed. A member who attends another cell for a time pays there.
+    only those added in a later month begin to owe with that month. Nobody owes for the month of
+    leaving, or before admission. A member who attends another cell for a time pays there.
     """
     first_roster = min(map(_added, members), default="")
     return {
         one.id
         for one in members
         if _added(one) <= max(month, first_roster)
+        and (one.admitted_on is None or month_of(one.admitted_on) <= month)
         and (one.left_at is None or month < month_of(one.left_at))
         and one.temporary != "elsewhere"
     }

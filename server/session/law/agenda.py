@@ -214,6 +214,8 @@ def add_note(case: CommandContext) -> Events:
     state = case.state
     if not body.text.strip():
         raise Unlawful("text_missing")
+    if body.kind == "information" and not state.convened.under_law(2):
+        raise Unlawful("note_kind_too_new")
     if body.item is not None:
         item_of(state, body.item)
     if body.person is not None:

@@ -4,7 +4,15 @@ from dataclasses import dataclass
 from typing import ClassVar, Literal
 
 NoteKind = Literal[
-    "opinion", "reserved", "task", "conclusion", "question", "reply", "self_criticism", "criticism"
+    "opinion",
+    "reserved",
+    "task",
+    "conclusion",
+    "question",
+    "reply",
+    "self_criticism",
+    "criticism",
+    "information",  # from law 2 on
 ]
 
 

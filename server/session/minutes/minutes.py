@@ -393,7 +393,7 @@ def remark_text(said: Remark) -> str:
             return text("task" if who else "task_nobody", who=who, text=words)
         case "conclusion":
             return text("conclusion", text=words)
-        case "question" | "reply" | "self_criticism" | "criticism":
+        case "question" | "reply" | "self_criticism" | "criticism" | "information":
             what = course.text(f"note.{said.kind}")
             return course.text("said" if who else "said_nobody", what=what, who=who, text=words)
         case other:

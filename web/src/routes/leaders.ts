@@ -34,6 +34,13 @@ export const leaderPages: readonly Page[] = [
   { path: '/phien/:id/du-thao/:item', load: () => import('./resolution/before/ReadDraft.svelte') },
   { path: '/phien/:id/chu-tri', load: () => import('./chair/Chair.svelte') },
   { path: '/phien/:id/thu-ky', load: () => import('./secretary/Secretary.svelte') },
+  { path: '/phien/:id/ky', load: () => import('./issuing/SignAll.svelte'), place: 'sessions' },
+  {
+    path: '/phien/:id/cham-diem',
+    load: () => import('./course/ScorePage.svelte'),
+    place: 'sessions',
+  },
+  { path: '/dang-phi', load: () => import('./dues/Dues.svelte'), place: 'members' },
   { path: '/phien/:id/may-chieu', load: () => import('./hall/Projector.svelte') },
   { path: '/phien/:id/chuan-bi/nghi-quyet', load: writeDraft, place: 'sessions' },
   { path: '/phien/:id/chuan-bi/nghi-quyet/:item', load: writeDraft, place: 'sessions' },

@@ -5,6 +5,7 @@
   import KeyChange from '$lib/session/KeyChange.svelte';
   import type { LiveSession } from '$lib/session/live.svelte';
   import { t } from '$texts/vi/chair';
+  import ReadOut from '../dues/ReadOut.svelte';
   import Guests from '../guest/Guests.svelte';
   import { isOver } from '../member/sessions';
   import { Notebook } from '../secretary/notebook.svelte';
@@ -74,6 +75,7 @@
   <Warnings {controller} {live} />
   <KeyChange {live} />
   <Guests {view} onanswer={(body) => controller.send('answer-guest', body)} />
+  <ReadOut {controller} />
   <main>
     <nav aria-label={t('rails')}>
       <div class="rail left"><AgendaRail {controller} onmore={() => (more = true)} /></div>

@@ -1,8 +1,7 @@
 <!-- A sheet with one row for each name and one radio button for each column. -->
-<script lang="ts" generics="T extends string">
+<script lang="ts" generics="T extends string, Person extends { id: string; name: string }">
   import type Check from '@lucide/svelte/icons/check';
   import type { Snippet } from 'svelte';
-  import type { Person } from '$lib/api/types';
   import { t } from '$texts/vi/names';
 
   interface Props {

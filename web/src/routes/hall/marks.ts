@@ -6,8 +6,8 @@ export type Presence = 'in_room' | 'excused' | 'unseen';
 export type Marks<T> = Record<string, T | undefined>;
 
 /** Vietnamese lists go by the given name, which is the last word. */
-export function inRollOrder(people: Person[]): Person[] {
-  const key = ({ name }: Person) =>
+export function inRollOrder<Named extends { name: string }>(people: Named[]): Named[] {
+  const key = ({ name }: Named) =>
     `${name
       .replace(/ [A-Z]$/, '')
       .split(' ')

@@ -19,6 +19,7 @@ export const chairNotes = {
   'notes.kind.conclusion': 'Kết luận',
   'notes.kind.question': 'Câu hỏi',
   'notes.kind.reply': 'Trả lời',
+  'notes.kind.information': 'Thông báo',
   'notes.kind.self_criticism': 'Tự phê bình',
   'notes.kind.criticism': 'Góp ý, phê bình',
   'notes.none': 'Chưa có ghi chép.',

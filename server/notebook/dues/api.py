@@ -1,0 +1,120 @@
+"""HTTP handlers for the record of dues: a cell's year, changes to it, and what is read out."""
+
+from datetime import timedelta
+
+from server.base.errors import BadInput, Conflict, NotFound
+from server.base.texts import say
+from server.base.times import VIETNAM
+from server.http.call import Call
+from server.notebook.dues.ledger import month_of, owing_members, paid_count
+from server.notebook.dues.models import DuesBody, DuesLine, DuesReading, DuesYear
+from server.store.accounts import people
+from server.store.accounts.rows import MemberRow
+from server.store.caller import Actor
+from server.store.database import Connection
+from server.store.meeting import convening
+from server.store.notebook import dues as store
+from voting.kinds import REGULAR
+
+FIRST_YEAR = 2000
+
+
+async def show_year(call: Call) -> DuesYear:
+    return await call.services.database.read(_year, call.actor, call.path["cell_id"], _asked(call))
+
+
+async def record(call: Call[DuesBody]) -> DuesYear:
+    """Records all changes or none. Two leaders conflict only over the same member and month."""
+    cell_id, year = call.path["cell_id"], _asked(call)
+    return await call.services.database.write(_record, call.actor, cell_id, year, call.body)
+
+
+async def show_reading(call: Call) -> DuesReading:
+    """Counts only: the sentence goes into the minutes, which the upper committee reads."""
+    return DuesReading(
+        sentence=await call.services.database.read(_sentence, call.path["session_id"])
+    )
+
+
+def _asked(call: Call) -> int:
+    """The year in the path, which may be `now`."""
+    last = call.actor.today.year + 1
+    if call.path["year"] == "now":
+        return last - 1
+    if call.path["year"] not in map(str, range(FIRST_YEAR, last + 1)):
+        raise BadInput("dues_year", first=FIRST_YEAR, last=last)
+    return int(call.path["year"])
+
+
+def _last_month(member: MemberRow, year: int) -> int:
+    """0 for somebody who left in an earlier year."""
+    if member.left_at is None or member.left_at.year > year:
+        return 12
+    return member.left_at.month if member.left_at.year == year else 0
+
+
+def _year(conn: Connection, actor: Actor, cell_id: str, year: int) -> DuesYear:
+    members, months = people.members(conn, cell_id), [f"{year}-{n:02d}" for n in range(1, 13)]
+    rows = store.marks_of_cell(conn, cell_id, f"{year - 1}-01", months[-1])
+    marks = {(row.member_id, row.month): row.mark for row in rows}
+    before = {row.member_id: row.mark for row in rows if row.month < months[0]}
+    marked = {row.member_id for row in rows if row.month >= months[0]}
+    owing = [owing_members(members, month) for month in months]
+    lines = [
+        DuesLine(
+            id=one.id,
+            name=one.name,
+            months=[marks.get((one.id, month), "unpaid") for month in months],
+            owed=[one.id in ids for ids in owing],
+            last_month=_last_month(one, year),
+            exempt_before=before.get(one.id) == "exempt",
+        )
+        for one in members
+        if _last_month(one, year) or one.id in marked
+    ]
+    today = actor.today
+    return DuesYear(year=year, this_year=today.year, this_month=today.month, members=lines)
+
+
+def _record(conn: Connection, actor: Actor, cell_id: str, year: int, body: DuesBody) -> DuesYear:
+    people.lock_cell(conn, cell_id)
+    lines = {one.id: one for one in _year(conn, actor, cell_id, year).members}
+    for change in body.changes:
+        line, month = lines.get(change.member_id), f"{year}-{change.month:02d}"
+        if line is None:
+            raise BadInput("dues_member")
+        stored = line.months[change.month - 1]
+        if stored == change.state:
+            continue  # sent again, or entered by the other leader too
+        if stored != change.before:
+            now = say(f"dues.state.{stored}")
+            raise Conflict("dues_changed", name=line.name, month=change.month, state=now)
+        if change.state == "unpaid":
+            store.clear_mark(conn, line.id, month)
+        elif change.month > line.last_month:
+            raise BadInput("dues_left", name=line.name, month=change.month)
+        else:
+            by = actor.account_id or ""
+            store.put_mark(conn, store.DuesMarkRow(line.id, month, change.state, by, actor.now))
+    return _year(conn, actor, cell_id, year)
+
+
+def _sentence(conn: Connection, session_id: str) -> str:
+    """The session's month, after the month before unless that is settled and this one begun.
+
+    A month without any mark is left out: nobody has recorded it.
+    """
+    session = convening.session_by_id(conn, session_id)
+    if session is None:
+        raise NotFound
+    if session.kind not in REGULAR:
+        return ""
+    day = session.starts_at.astimezone(VIETNAM).date()
+    parts: list[str] = []
+    for one in (day, day.replace(day=1) - timedelta(days=1)):
+        count = paid_count(conn, session.cell_id, month_of(one))
+        if (count.paid or count.exempt) and (count.unpaid or not parts):
+            exempt = say("dues.exempt", n=count.exempt) if count.exempt else ""
+            figures = {"paid": count.paid, "owing": count.owing, "exempt": exempt}
+            parts.insert(0, say("dues.reading", month=one.month, year=one.year, **figures))
+    return " ".join(parts)

@@ -1,0 +1,148 @@
+"""The record of dues, what is read out of it, and the prepared score."""
+
+from dataclasses import replace
+from datetime import UTC, datetime
+from typing import Any
+
+import pytest
+
+from server.base.errors import BadInput, Conflict
+from server.notebook.dues.ledger import DuesCount, paid_count
+from server.session.law.refusal import Unlawful
+from server.store.meeting import convening, events
+from server.store.notebook.dues import paid_months
+from server.store.notebook.scores import score_prepared
+from server.store.tables import main as t
+from tests.server.conftest import NOW, Desk
+from tests.server.session.working import concluded, full_marks
+
+DUES, SCORE = "/api/cells/{cell_id}/dues/{year}", "/api/sessions/{session_id}/score"
+MEMBERS = {
+    "old": {},
+    "exempt": {},
+    "admitted": {"admitted_on": datetime(2026, 3, 3).date()},
+    "joined": {"created_at": datetime(2026, 10, 20, tzinfo=UTC)},
+    "left": {"left_at": datetime(2026, 9, 15).date()},
+    "long gone": {"left_at": datetime(2025, 1, 1).date()},
+    "away": {"temporary": "elsewhere"},
+}
+
+
+@pytest.fixture
+async def cell(desk: Desk, cell_id: str) -> str:
+    """Entered in June 2026, with a session in November."""
+
+    def enter(conn) -> None:
+        row = {"cell_id": cell_id, "kind": "official", "created_at": NOW.replace(month=6)}
+        for n, (name, more) in enumerate(MEMBERS.items()):
+            who = {"id": name, "name": name, "phone": f"091200000{n}"}
+            conn.execute(t.member.insert(), row | who | more)
+        held = {"id": "s", "title": "Tháng 11", "starts_at": NOW, "mode": "online"}
+        conn.execute(t.session.insert(), row | held | {"kind": "monthly", "stage": "draft"})
+
+    await desk.administer()
+    await desk.services.database.write(enter)
+    return cell_id
+
+
+async def record(desk: Desk, cell: str, *changes: tuple[str, int, str, str]) -> Any:
+    keys = ("member_id", "month", "before", "state")
+    body = {"changes": [dict(zip(keys, one, strict=True)) for one in changes]}
+    return await desk("POST", DUES, body, cell_id=cell, year="2026")
+
+
+async def test_each_member_owes_the_months_in_the_cell(desk: Desk, cell: str) -> None:
+    year = await desk("GET", DUES, cell_id=cell, year="now")
+    assert {one.id: "".join("-x"[owed] for owed in one.owed) for one in year.members} == {
+        "old": "xxxxxxxxxxxx",
+        "exempt": "xxxxxxxxxxxx",
+        "admitted": "--xxxxxxxxxx",
+        "joined": "---------xxx",
+        "left": "xxxxxxxx----",
+        "away": "------------",
+    }
+    for unknown in ("2028", "1999", "20x6", "２０２６"):
+        with pytest.raises(BadInput, match="dues_year"):
+            await desk("GET", DUES, cell_id=cell, year=unknown)
+
+
+async def test_months_are_recorded_corrected_and_read_out(desk: Desk, cell: str) -> None:
+    async def read_out() -> str:
+        return (await desk("GET", "/api/sessions/{session_id}/dues", session_id="s")).sentence
+
+    read = desk.services.database.read
+    assert await read_out() == ""
+    paid = [(who, month, "unpaid", "paid") for who in ("old", "joined") for month in (10, 11)]
+    await record(desk, cell, *paid, *(("exempt", n, "unpaid", "exempt") for n in (10, 11)))
+    await record(desk, cell, ("joined", 11, "paid", "unpaid"))
+    assert await read(paid_months, "joined") == {"2026-10": "paid"}
+    assert await read(paid_count, cell, "2026-11") == DuesCount(paid=1, exempt=1, unpaid=2)
+    november = "Đảng phí tháng 11/2026: 1/3 đồng chí đã đóng, 1 đồng chí được miễn."
+    october = "Đảng phí tháng 10/2026: 2/3 đồng chí đã đóng, 1 đồng chí được miễn."
+    assert await read_out() == f"{october} {november}"
+    await record(desk, cell, ("admitted", 10, "unpaid", "paid"))
+    assert await read_out() == november
+    next_year = await desk("GET", DUES, cell_id=cell, year="2027")
+    assert [one.id for one in next_year.members if one.exempt_before] == ["exempt"]
+
+
+async def test_a_refused_change_records_none_of_its_request(desk: Desk, cell: str) -> None:
+    await record(desk, cell, ("old", 11, "unpaid", "exempt"))
+    await record(desk, cell, ("old", 11, "unpaid", "exempt"))  # the other leader agrees
+    for change, code in (
+        (("old", 11, "unpaid", "paid"), "dues_changed"),
+        (("left", 10, "unpaid", "paid"), "dues_left"),
+        (("long gone", 1, "unpaid", "paid"), "dues_member"),
+        (("of another cell", 1, "unpaid", "paid"), "dues_member"),
+    ):
+        with pytest.raises((BadInput, Conflict), match=code):
+            await record(desk, cell, ("admitted", 11, "unpaid", "paid"), change)
+    assert await desk.services.database.read(paid_months, "admitted") == {}
+
+
+def test_the_sentence_is_an_announcement_in_the_minutes_from_law_2_on() -> None:
+    meeting, words = concluded(), "Đảng phí tháng 11/2026: 1/3 đồng chí đã đóng."
+    meeting.give("p01", "note", item="i1", kind="information", text=words)
+    meeting.give("p01", "read-minutes")
+    assert f"Thông báo: {words}" in meeting.view("p04").model_dump_json()
+    old = concluded()
+    old.state = replace(old.state, convened=replace(old.state.convened, law=1))
+    with pytest.raises(Unlawful, match="note_kind_too_new"):
+        old.give("p01", "note", kind="information", text=words)
+
+
+async def test_a_score_is_prepared_for_the_judged_lines_only(desk: Desk, cell: str) -> None:
+    database, sheet = desk.services.database, await desk("GET", SCORE, session_id="s")
+    assert sheet.source == "none"
+    points = {one.key: one.most for one in sheet.lines if one.how == "judged"}
+    for unfit in ({}, points | {"length": 5}, points | {"closing.1": 3}, points | {"tasks": -1}):
+        with pytest.raises(BadInput):
+            await desk("PUT", SCORE, {"points": unfit}, session_id="s")
+    assert not await database.read(score_prepared, "s")
+    body = {"points": points, "revision": sheet.revision}
+    saved = await desk("PUT", SCORE, body, session_id="s")
+    assert {one.key: one.points for one in saved.lines if one.points is not None} == points
+    with pytest.raises(Conflict, match="stale_revision"):
+        await desk("PUT", SCORE, body | {"points": points | {"closing.1": 0}}, session_id="s")
+    await database.write(convening.change_session, "s", {"stage": "closed"})
+    with pytest.raises(Conflict, match="prepared_score_late"):
+        await desk("PUT", SCORE, {"points": points}, session_id="s")
+    await database.write(convening.delete_draft, "s")
+
+
+async def test_a_score_starts_from_the_last_agreed_one(desk: Desk, cell: str) -> None:
+    meeting = concluded()
+    agreed = full_marks(meeting) | {"conduct.1": 21}
+    meeting.give("p03", "claim-score", points=agreed).give("p01", "agree-score", total=78)
+    meeting.give("p03", "claim-score", points=agreed | {"conduct.1": 25})  # never agreed
+    last = meeting.entries[0].session
+
+    def hold(conn) -> None:
+        row = {"id": last, "cell_id": cell, "title": "Tháng 10", "mode": "online", "stage": "items"}
+        conn.execute(t.session.insert(), row | {"starts_at": NOW, "created_at": NOW})
+        events.append(conn, last, meeting.entries, "closed", NOW, NOW)
+
+    await desk.services.database.write(hold)
+    sheet = await desk("GET", SCORE, session_id="s")
+    assert sheet.source == "last_session"
+    assert {one.key: one.points for one in sheet.lines if one.points is not None} == agreed
