@@ -13,6 +13,7 @@ from voting.rules_course import COURSE
 from voting.rules_data import ENTRIES, LABEL
 from voting.rules_open import BEFORE
 from voting.rules_product import NO_WORDS, ONCE_FIXED, OUTSIDE_SESSIONS
+from voting.rules_roster import ROSTER
 from voting.ruleset import Confidence, Rule, RuleSet, RuleValue
 
 __all__ = [
@@ -29,7 +30,7 @@ __all__ = [
 
 
 # What a log means that lacks these entries.
-UNSAID = (NO_WORDS, *ONCE_FIXED, *OUTSIDE_SESSIONS, *COURSE, *BEFORE, *BALLOTS_UNSAID)
+UNSAID = (NO_WORDS, *ONCE_FIXED, *OUTSIDE_SESSIONS, *COURSE, *BEFORE, *BALLOTS_UNSAID, *ROSTER)
 
 
 @cache

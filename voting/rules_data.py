@@ -14,6 +14,7 @@ from voting.rules_course import COURSE
 from voting.rules_open import OPEN
 from voting.rules_product import PRODUCT
 from voting.rules_renewed import renewed
+from voting.rules_roster import ROSTER
 from voting.ruleset import Confidence, Rule, dated
 
 LABEL = "vn-chibo"
@@ -381,6 +382,11 @@ _SESSION = (
     ),
 )
 
-ENTRIES: tuple[Rule, ...] = tuple(
-    renewed((*_ONLINE, *_ELECTORATE, *_DECISIONS, *BALLOTS, *_SESSION, *COURSE, *PRODUCT, *OPEN))
+ENTRIES: tuple[Rule, ...] = (
+    tuple(
+        renewed(
+            (*_ONLINE, *_ELECTORATE, *_DECISIONS, *BALLOTS, *_SESSION, *COURSE, *PRODUCT, *OPEN)
+        )
+    )
+    + ROSTER
 )

@@ -3,7 +3,7 @@
 import re
 from collections.abc import Iterable, Mapping
 from dataclasses import dataclass, replace
-from datetime import date
+from datetime import date, datetime
 from enum import StrEnum
 from fractions import Fraction
 from typing import Any, Self
@@ -15,6 +15,8 @@ from voting.signing import statement_hash
 # Settings such as "2/3"; None sets none.
 _SHARES = frozenset({"quorum.attendance_floor", "kind.committee.quorum", "kind.group.quorum"})
 _SHARE = re.compile(r"[0-9]{1,3}(/[1-9][0-9]{0,2})?")
+DAY_LISTS = frozenset({"session.added_days_off"})  # settings such as "03/02/2028; 04/02/2028"
+_MOST_DAYS = 60
 _MOST = 7200  # two hours in seconds, five days in minutes: no number a body may set needs more
 
 RuleValue = int | str | bool | tuple[str, ...] | None
@@ -123,6 +125,11 @@ class RuleSet:
             raise RuleMissing(f"{key} is not a list")
         return value
 
+    def days(self, key: str) -> frozenset[date]:
+        if (days := _days(self.rule(key).value)) is None:
+            raise RuleMissing(f"{key} is not a list of days")
+        return days
+
     def adjusted(
         self, settings: Mapping[str, RuleValue], source: str, since: date | None = None
     ) -> Self:
@@ -174,6 +181,8 @@ class RuleSet:
 def _fits(old: Rule, value: RuleValue) -> bool:
     if old.key in _SHARES:
         return value is None or _share(value) is not None
+    if old.key in DAY_LISTS:
+        return _days(value) is not None
     if type(value) is not type(old.value):
         return False
     match value:
@@ -199,6 +208,17 @@ def _share(value: RuleValue) -> Fraction | None:
     above, _, below = value.partition("/")
     share = Fraction(int(above), int(below or 1))
     return share if 0 < share <= 1 else None
+
+
+def _days(value: RuleValue) -> frozenset[date] | None:
+    if not isinstance(value, str):
+        return None
+    written = re.findall(r"[^;,\s]+", value)
+    try:
+        days = frozenset(datetime.strptime(f"{one} +0700", "%d/%m/%Y %z").date() for one in written)
+    except ValueError:
+        return None
+    return days if len(written) <= _MOST_DAYS else None
 
 
 def _digest(entries: tuple[Rule, ...]) -> str:

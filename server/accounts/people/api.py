@@ -1,11 +1,13 @@
 """Handlers for cells, members, roles, authorisations and rulings."""
 
+from dataclasses import replace
 from datetime import date
 
 from server.accounts.people import members, rulings
 from server.accounts.people import models as m
 from server.accounts.people.cited_documents import validate_document
 from server.accounts.people.member_import import import_members
+from server.accounts.people.party_dates import probation_ends
 from server.accounts.people.roster import eligibility_view, in_roster_order
 from server.accounts.people.rules_view import rules_in_force
 from server.base.errors import BadInput, Conflict, NotFound
@@ -15,6 +17,7 @@ from server.base.revisions import require_revision, revision_of
 from server.base.texts import say
 from server.base.times import VIETNAM
 from server.base.user_text import one_line
+from server.http.authorise import leads
 from server.http.call import Call
 from server.store.accounts import people as store
 from server.store.accounts.rows import AuthorisationRow, CountedCell, MemberWithFactor, RoleRow
@@ -81,7 +84,7 @@ async def list_members(call: Call) -> m.Members:
     """Current members in roster order, then former ones."""
     rows, roles = await call.services.database.read(_roster, call.path["cell_id"])
     ordered = sorted(in_roster_order(rows, roles), key=lambda row: row.left_at is not None)
-    listed = [_member(row, roles) for row in ordered]
+    listed = [_member(call, row, roles) for row in ordered]
     return m.Members(members=listed, sessions_touched=await _affected_summonses(call))
 
 
@@ -241,11 +244,18 @@ async def _member_view(call: Call, member_id: str) -> m.Member:
         if row is None:
             raise NotFound()
         held = store.roles_of(conn, [row.account_id] if row.account_id else [])
-        return _member(row, list(held))
+        return _member(call, row, list(held))
 
     return await call.services.database.read(read)
 
 
-def _member(row: MemberWithFactor, roles: list[RoleRow]) -> m.Member:
-    held, revision = members.held_roles(row, roles), members.member_revision(row, roles)
-    return m.Member.from_row(row, roles=held, revision=revision)
+def _member(call: Call, row: MemberWithFactor, roles: list[RoleRow]) -> m.Member:
+    with_record = leads(call.principal, row.cell_id)
+    if not with_record:
+        row = replace(row, admitted_on=None, official_on=None, transferred_to="")
+    return m.Member.from_row(
+        row,
+        roles=members.held_roles(row, roles),
+        probation_ends=probation_ends(row),
+        revision=members.member_revision(row, roles, with_record=with_record),
+    )

@@ -131,7 +131,8 @@ class _Import:
         unchanged = {
             field: getattr(known, field) for field in KEPT if field not in body.model_fields_set
         }
-        whole = MemberBody.model_validate({**body.model_dump(), **unchanged, "name": known.name})
+        told = body.model_dump(exclude_unset=True)
+        whole = MemberBody.model_validate({**told, **unchanged, "name": known.name})
         changed = change_member(conn, self._actor, known.id, whole)
         return changed, notes
 

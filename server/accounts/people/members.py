@@ -10,6 +10,7 @@ from server.accounts.identity import access_grants, second_person
 from server.accounts.identity.models import Role
 from server.accounts.messages.queue import resend_to_new_address
 from server.accounts.people.models import MemberBody
+from server.accounts.people.record_fields import RECORD_FIELDS, record_values
 from server.base.errors import BadInput, Conflict, NotFound
 from server.base.names import (
     is_generated_number,
@@ -32,7 +33,7 @@ from server.store.meeting import convening
 
 LEADERS: tuple[Role, ...] = ("secretary", "deputy")
 _AUDITED = ("kind", "exempt", "suspended", "detained", "temporary", "circumstance", "left_at")
-_EDITABLE = sorted(MemberBody.model_fields.keys() - {"revision"})
+_EDITABLE = sorted(MemberBody.model_fields.keys() - {"revision", *RECORD_FIELDS})
 
 
 def held_roles(member: MemberRow, roles: Iterable[RoleRow]) -> list[Role]:
@@ -45,8 +46,10 @@ def held_roles(member: MemberRow, roles: Iterable[RoleRow]) -> list[Role]:
     return [role for role in get_args(Role) if role in held]
 
 
-def member_revision(member: MemberRow, roles: Iterable[RoleRow]) -> str:
-    return revision_of([getattr(member, name) for name in _EDITABLE], held_roles(member, roles))
+def member_revision(member: MemberRow, roles: Iterable[RoleRow], *, with_record: bool) -> str:
+    """An administrator's leaves the record out: a date could be guessed from its hash."""
+    names = (*_EDITABLE, *(RECORD_FIELDS if with_record else ()))
+    return revision_of([getattr(member, name) for name in names], held_roles(member, roles))
 
 
 def create_member(conn: Connection, actor: Actor, cell_id: str, body: MemberBody) -> str:
@@ -63,6 +66,7 @@ def create_member(conn: Connection, actor: Actor, cell_id: str, body: MemberBody
             raise Conflict("phone_in_cell", name=known.name)
         change_member(conn, actor, known.id, body)
         return str(known.id)
+    values |= record_values(body, None, actor.today, may_empty=True)
     found = store.account_by_phone(conn, values["phone"])
     if found is not None and not same_name(found.name, values["name"]):
         raise Conflict("phone_of_another", phone=values["phone"])
@@ -81,17 +85,18 @@ def create_member(conn: Connection, actor: Actor, cell_id: str, body: MemberBody
 
 def change_member(conn: Connection, actor: Actor, member_id: str, body: MemberBody) -> bool:
     """Writes what differs, and whether anything did. Leaving the cell ends the roles in it."""
-    before, cell = _locked_member(conn, member_id, body.revision)
+    before, cell = locked_member(conn, actor, member_id, body.revision)
     values = _validated_values(actor, body, before.phone)
+    values |= record_values(body, before, actor.today, may_empty=is_leader(conn, actor, cell.id))
     if not values["phone"]:
         made = is_generated_number(before.phone)
         values["phone"] = before.phone if made else _generate_sign_in_number(conn, actor)
     changed = {name: value for name, value in values.items() if getattr(before, name) != value}
     if not changed:
         return False
-    leads = [r for r in _roles(conn, before) if r.cell_id == before.cell_id]
+    leads = [r for r in roles_of(conn, before) if r.cell_id == before.cell_id]
     leaves = values["left_at"] is not None
-    if leads and not leaves and not _may_lead(replace(before, **values)):
+    if leads and not leaves and not may_lead(replace(before, **values)):
         raise Conflict("leader_must_be_official", name=before.name)
     if "phone" in changed:
         other = store.member_by_phone(conn, before.cell_id, values["phone"])
@@ -115,7 +120,7 @@ def change_member(conn: Connection, actor: Actor, member_id: str, body: MemberBo
         second_person.withdraw(conn, account_id, "role", actor.now, member_id=member_id)
     if leaves or returns:
         for held in leads:
-            _end(conn, actor, held, before.name, cell.name)
+            end_role(conn, actor, held, before.name, cell.name)
     # Who returns comes last: a cell that took them in meanwhile manages their account.
     store.change_member(conn, member_id, changed | ({"created_at": actor.now} if returns else {}))
     for field, way in (("email", "email"), ("phone", "sms")):
@@ -130,9 +135,9 @@ def change_roles(
     conn: Connection, actor: Actor, member_id: str, wanted: set[Role], revision: str | None = None
 ) -> list[Role]:
     """Makes the member's roles exactly those, and returns those that wait for a second person."""
-    member, cell = _locked_member(conn, member_id, revision)
+    member, cell = locked_member(conn, actor, member_id, revision)
     account_id = _require_may_hold(conn, member, wanted)
-    held = {r.role: r for r in _roles(conn, member) if r.cell_id in (None, cell.id)}
+    held = {r.role: r for r in roles_of(conn, member) if r.cell_id in (None, cell.id)}
     waiting: list[Role] = []
     for name in sorted(wanted - set(held)):
         cell_id = cell.id if name in LEADERS else ""
@@ -151,19 +156,19 @@ def change_roles(
     for ended in sorted(set(held) - wanted - kept):
         if ended == "administrator" and len(store.holders(conn, ended, None)) < 2:
             raise Conflict("last_administrator")
-        _end(conn, actor, held[ended], member.name, cell.name)
+        end_role(conn, actor, held[ended], member.name, cell.name)
     return waiting
 
 
 def apply_role(conn: Connection, actor: Actor, member_id: str, role: Role) -> None:
     """Grants a role that a second person has approved. Raises Refused if it no longer fits."""
-    member, cell = _locked_member(conn, member_id, None)
+    member, cell = locked_member(conn, actor, member_id, None)
     _require_may_hold(conn, member, {role})
-    held = {r.role: r for r in _roles(conn, member) if r.cell_id in (None, cell.id)}
+    held = {r.role: r for r in roles_of(conn, member) if r.cell_id in (None, cell.id)}
     if role in held:
         return
     for other in held.keys() & set(LEADERS) if role in LEADERS else ():
-        _end(conn, actor, held[other], member.name, cell.name)
+        end_role(conn, actor, held[other], member.name, cell.name)
     _grant(conn, actor, member, cell, role)
 
 
@@ -173,7 +178,7 @@ def _require_may_hold(conn: Connection, member: MemberRow, roles: set[Role]) -> 
         raise NotFound()
     if roles >= set(LEADERS):
         raise BadInput("one_leading_role")
-    if roles & set(LEADERS) and not _may_lead(member):
+    if roles & set(LEADERS) and not may_lead(member):
         raise Conflict("leader_must_be_official", name=member.name)
     there = store.holders(conn, "secretary", member.cell_id) if "secretary" in roles else []
     if there and member.account_id not in {one.id for one in there}:
@@ -211,7 +216,7 @@ def delete_member(conn: Connection, actor: Actor, member_id: str) -> None:
 
     Raises Conflict if a session or a sign-in depends on the entry.
     """
-    member, cell = _locked_member(conn, member_id, None)
+    member, cell = locked_member(conn, actor, member_id, None)
     if store.member_has_history(conn, member):
         raise Conflict("member_in_use", name=member.name)
     convening.remove_from_drafts(conn, cell.id, member_id)
@@ -220,8 +225,8 @@ def delete_member(conn: Connection, actor: Actor, member_id: str) -> None:
     actor.audit(conn, "member.delete", f"{member.name} ({cell.name})")
 
 
-def _locked_member(
-    conn: Connection, member_id: str, revision: str | None
+def locked_member(
+    conn: Connection, actor: Actor, member_id: str, revision: str | None
 ) -> tuple[MemberRow, CountedCell]:
     """The member as stored once their cell is locked. Raises Conflict for a stale revision."""
     unlocked = store.member_by_id(conn, member_id)
@@ -232,8 +237,13 @@ def _locked_member(
     if member is None:
         raise NotFound()
     if revision is not None:  # an import sends none, and is spared a query for each line
-        require_revision(revision, member_revision(member, _roles(conn, member)))
+        roles, whole = roles_of(conn, member), is_leader(conn, actor, cell.id)
+        require_revision(revision, member_revision(member, roles, with_record=whole))
     return member, cell
+
+
+def is_leader(conn: Connection, actor: Actor, cell_id: str) -> bool:
+    return actor.account_id in accounts.leaders_of(conn, cell_id)
 
 
 def locked_cell(conn: Connection, cell_id: str) -> CountedCell:
@@ -268,7 +278,7 @@ def _validated_values(actor: Actor, body: MemberBody, present: str) -> dict[str,
         raise BadInput("honour_too_long")
     if body.left_at is not None and body.left_at > actor.today:
         raise BadInput("left_in_future")
-    values = body.model_dump(exclude={"revision"}) | {
+    values = body.model_dump(exclude={"revision", *RECORD_FIELDS}) | {
         "name": name,
         "phone": phone,
         "honour": honour,
@@ -286,7 +296,7 @@ def _validated_values(actor: Actor, body: MemberBody, present: str) -> dict[str,
     return values | {"circumstance": body.circumstance.value}
 
 
-def _may_lead(member: MemberRow) -> bool:
+def may_lead(member: MemberRow) -> bool:
     """Điều lệ art. 3.4: leading bodies are of official members; of this cell, and active."""
     barred = member.suspended or member.detained or member.temporary != "none"
     return member.kind == "official" and not barred
@@ -315,11 +325,11 @@ def _prepare_access_grant(
         accounts.end_links(conn, account_id, actor.now)
 
 
-def _roles(conn: Connection, member: MemberRow) -> list[RoleRow]:
+def roles_of(conn: Connection, member: MemberRow) -> list[RoleRow]:
     return list(store.roles_of(conn, [member.account_id] if member.account_id else []))
 
 
-def _end(conn: Connection, actor: Actor, held: RoleRow, name: str, cell: str) -> None:
+def end_role(conn: Connection, actor: Actor, held: RoleRow, name: str, cell: str) -> None:
     """Tells the holder and the leaders: ending roles removes those who could object."""
     told = {held.account_id, *(accounts.leaders_of(conn, held.cell_id) if held.cell_id else ())}
     by, role = accounts.name_of(conn, actor.account_id), say(f"role.{held.role}")

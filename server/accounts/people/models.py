@@ -51,6 +51,11 @@ class Member(Model):
     honour: str  # "Huy hiệu 50 năm tuổi Đảng"
     left_at: Day | None
     left_reason: LeftReason  # means nothing without `left_at`
+    # Only the cell's leaders get these four; for an administrator they are empty.
+    admitted_on: Day | None = None
+    official_on: Day | None = None
+    probation_ends: Day | None = None
+    transferred_to: str = ""
     roles: list[Role]
     roles_waiting: list[Role] = Field(default=[])  # only in the answer to a change of roles
     has_factor: bool
@@ -84,6 +89,10 @@ class MemberBody(Edit):
     honour: str = ""
     left_at: Day | None = None
     left_reason: LeftReason | None = None  # null: as it is, at first `transferred`
+    # One that is left out stays as it is. Only the cell's leaders can empty them.
+    admitted_on: Day | None = None
+    official_on: Day | None = None  # kept only for an official member
+    transferred_to: str = ""  # kept only with `left_at` and the reason `transferred`
 
 
 class RolesBody(Edit):
@@ -202,7 +211,7 @@ class RuleListed(Model):
     effective_from: Day
     note: str
     # What a body may decide: a value of that kind, merely that it stands as it is, or nothing.
-    open_to: Literal["number", "share", "points", "one", "several", "confirmation"] | None
+    open_to: Literal["number", "share", "points", "days", "one", "several", "confirmation"] | None
     unit: str  # of a number: "phút"
     choices: list[RuleChoice]  # for one or several
     rulings: list[RulingListed]

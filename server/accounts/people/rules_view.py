@@ -12,6 +12,7 @@ from server.store.database import Connection
 from voting.eligibility import Circumstance
 from voting.points import entries, scale
 from voting.rules import Rule, RuleValue, rules_at
+from voting.ruleset import DAY_LISTS
 
 
 def rules_in_force(conn: Connection, day: date) -> RulesInForce:
@@ -62,6 +63,8 @@ def _open_to(rule: Rule) -> dict[str, Any]:
             kind, choices = "several", [(name,) for name in rule.value]
         case int():
             kind, unit = "number", say(f"rule_number.{rule.key}", n="").strip()
+        case str() if rule.key in DAY_LISTS:
+            kind = "days"
         case str() if entries(rule.value):
             kind = "points"
         case _:
@@ -96,13 +99,13 @@ def parse_value(rule: Rule, text: str) -> RuleValue:
         case tuple():
             return tuple(text.split(",")) if text else ()
         case _:
-            return text or None
+            return text if rule.key in DAY_LISTS else text or None
 
 
 def format_value(key: str, value: RuleValue) -> str:
     """A rule's value as people read it."""
     match value:
-        case None:
+        case None | "":
             return say("rule_value.none")
         case bool():
             return say("rule_value.true" if value else "rule_value.false")
@@ -110,6 +113,8 @@ def format_value(key: str, value: RuleValue) -> str:
             return _number_text(key, value)
         case tuple():
             return "; ".join(_value_text(key, name) for name in value) or say("rule_value.nothing")
+        case str() if key in DAY_LISTS:
+            return value
         case str() if steps := scale(value):
             return "; ".join(say("course.step", least=least, points=n) for least, n in steps)
         case str():

@@ -18,6 +18,7 @@ from server.store.database import Connection
 from server.store.oversight import verdicts
 from voting.errors import RuleMissing, RuleNotAdjustable
 from voting.rules import Rule, RuleSet, RuleValue, rules_at
+from voting.ruleset import DAY_LISTS
 
 
 def rule_on(conn: Connection, actor: Actor, body: RulingBody) -> None:
@@ -92,7 +93,7 @@ def _parse_ruling(setting: RuleSetting, rules: RuleSet) -> tuple[Rule, RuleValue
         value = parse_value(rule, setting.value.strip())
         rules.adjusted({rule.key: value}, rule.source)
     except (LookupError, ValueError, RuleNotAdjustable):
-        raise BadInput("rule_value_unfit") from None
+        raise BadInput("rule_days_unfit" if rule.key in DAY_LISTS else "rule_value_unfit") from None
     return rule, value
 
 

@@ -12,6 +12,7 @@ from datetime import date, datetime, timedelta
 
 from server.base.texts import say
 from server.base.times import VIETNAM, stamp_vi
+from server.meeting.followup.days_off import day_off
 from server.meeting.followup.models import Duty, Topic, Urgency
 from server.meeting.followup.session_summary import Roll
 from server.session.log.stages import BROKEN_OFF, ENDED
@@ -19,7 +20,6 @@ from voting.kinds import MONTHLY, REGULAR, THEMATIC
 from voting.ruleset import RuleSet
 
 MONTHS_BACK = 12
-SATURDAY = 5
 
 
 @dataclass(frozen=True, slots=True)
@@ -95,7 +95,8 @@ def _monthly(
     usual, last = rules.number("session.regular_day"), rules.number("session.last_regular_day")
     for month in (months.stop, *reversed(months)):
         due, over = date(month // 12, month % 12 + 1, usual), month < _month(today)
-        params = {"month": f"{due:%m/%Y}", "usual": usual, "last": last}
+        off = day_off(due, rules)
+        params = {"month": f"{due:%m/%Y}", "usual": usual, "last": last, "off": off}
         within = [one for one in held if _month(one.day) == month]
         found = next((one for one in within if one.kind in MONTHLY), None)
         begun = [one for one in broken_off if _month(one.day) == month and one.kind in MONTHLY]
@@ -107,7 +108,7 @@ def _monthly(
             if found.day.day > last:
                 yield _duty("month", "missed", "late_day", **params, what=what)
             elif not over:
-                key = "usual_day" if found.day == due else "other_day"
+                key = "usual_day" if found.day == due else "moved" if off else "other_day"
                 yield _duty("month", "met" if done else "due", key, **params, what=what)
         elif unknown := next((one for one in within if not one.kind), None):
             yield _duty("month", "due", "unreported", **params, day=f"{unknown.day:%d/%m}")
@@ -117,9 +118,7 @@ def _monthly(
         elif late:
             yield _duty("month", "missed", "not_held", **params)
         else:
-            yield _duty(
-                "month", "due", "day_off" if due.weekday() >= SATURDAY else "ahead", **params
-            )
+            yield _duty("month", "due", "day_off" if off else "ahead", **params)
 
 
 def _themes(closed: Sequence[CalendarSession], months: range, rules: RuleSet) -> Iterator[Duty]:

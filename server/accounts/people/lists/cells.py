@@ -116,6 +116,15 @@ def is_mark(text: str) -> bool:
 
 def days(text: str) -> list[date]:
     """The days in a cell; of a month or a year, its first."""
+    return exact_days(text) or [date(int(year), 1, 1) for year in _YEAR.findall(text)]
+
+
+def written_years(text: str) -> int:
+    """How many dates the cell seems to hold, whole or not."""
+    return len(_YEAR.findall(text))
+
+
+def exact_days(text: str) -> list[date]:
     found = []
     for match in _DAY.finditer(text):
         d, m, y, year, month, day = (int(part or 0) for part in match.groups())
@@ -123,4 +132,4 @@ def days(text: str) -> list[date]:
             found.append(date(y or year, m or month, d or day))
         except ValueError:
             continue
-    return found or [date(int(year), 1, 1) for year in _YEAR.findall(text)]
+    return found

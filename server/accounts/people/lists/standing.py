@@ -5,6 +5,7 @@ from datetime import date, timedelta
 from server.accounts.people.lists import cells as c
 from server.accounts.people.lists.table import Row, Table
 from server.accounts.people.models import MemberKind
+from server.accounts.people.record_fields import PARTY_FOUNDED
 from server.base.names import fold_for_matching
 from server.base.shortening import shorten
 from server.base.texts import say
@@ -61,3 +62,26 @@ class MemberKindResolver:
         official = c.days(row.cells.get("official", "")) or both[1:2]
         admitted = c.days(row.cells.get("probationary", "")) or both[:1]
         return next(iter(official), None), next(iter(admitted), None)
+
+
+def party_dates(row: Row, today: date) -> dict[str, date] | None:
+    """The days of admission and of official membership that the row gives; None if one is unfit.
+
+    A month or a year alone is unfit: it would give a wrong anniversary.
+    """
+    found: dict[str, date] = {}
+    columns = {
+        "dates": ("admitted_on", "official_on"),
+        "probationary": ("admitted_on",),
+        "official": ("official_on",),
+    }
+    for column, names in columns.items():
+        text = row.cells.get(column, "")
+        if len(days := c.exact_days(text)) < c.written_years(text):
+            return None
+        found |= dict(zip(names, days, strict=False))
+    admitted, official = found.get("admitted_on"), found.get("official_on")
+    if official and official > today:  # the day on which probation will end
+        del found["official_on"]
+    in_order = not (admitted and official and official < admitted)
+    return found if in_order and all(PARTY_FOUNDED <= d <= today for d in found.values()) else None

@@ -1,0 +1,30 @@
+"""Days off, on which the monthly session may be moved: weekends, public holidays and a body's own.
+
+The `holidays` library follows art. 112 of the Labour Code 2019, with lunar dates for UTC+7. The
+government settles the days around Tết and 2 September each year; until the library has that
+decision, they are its estimate.
+"""
+
+from datetime import date
+from functools import cache
+
+from server.base.texts import say
+from voting.ruleset import RuleSet
+
+SATURDAY = 5
+
+
+def day_off(day: date, rules: RuleSet) -> str | None:
+    """What makes it a day off, in words; None for a working day."""
+    if name := _public_holidays(day.year).get(day):
+        return say("days_off.holiday", name=name)
+    if day in rules.days("session.added_days_off"):
+        return say("days_off.added")
+    return say("days_off.weekend") if day.weekday() >= SATURDAY else None
+
+
+@cache
+def _public_holidays(year: int) -> dict[date, str]:
+    from holidays import country_holidays  # takes 0.1 s to import, and most processes need none
+
+    return dict(country_holidays("VN", years=year, language="vi"))
