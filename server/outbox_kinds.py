@@ -12,6 +12,7 @@ from server.federation.cell.attachments import AttachmentSender
 from server.federation.cell.dispatches import DispatchSync
 from server.federation.cell.documents import document_kind
 from server.federation.cell.formats import formats_kind
+from server.federation.cell.offices import OfficesSender
 from server.federation.cell.register import RosterSender
 from server.federation.cell.report_delivery import report_kinds
 from server.federation.cell.resync import ReportReconciler
@@ -34,7 +35,10 @@ def lanes(services: CoreServices, client: PeerClient, app: AppClient) -> dict[st
             *DispatchSync(services, client).kinds(),
             review_kind(services, client, app),
         ],
-        "register": RosterSender(services, client).kinds(),
+        "register": [
+            *RosterSender(services, client).kinds(),
+            *OfficesSender(services, client).kinds(),
+        ],
         "documents": [
             Recovery(services, client).kind(),
             access_heads_kind(services, client),

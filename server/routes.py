@@ -26,12 +26,20 @@ from server.documents.papers.text import PaperText
 from server.documents.search.models import SearchBody, SearchHits
 from server.documents.signatures.messages import MAX_SIGNED_BYTES
 from server.federation.cell import dispatch_api
-from server.federation.committee import access_heads, chunks, dispatches, holdings, restores
+from server.federation.committee import (
+    access_heads,
+    chunks,
+    dispatches,
+    holdings,
+    offices,
+    restores,
+)
 from server.federation.committee import register as rosters
 from server.federation.protocol import models as f
 from server.federation.protocol import recovery_models as rm
 from server.federation.protocol.chunked_upload import CHUNK_BYTES
 from server.federation.protocol.formats import Formats
+from server.federation.protocol.offices import CellOffices, OfficesHeld
 from server.federation.protocol.register import (
     MAX_ROSTER_BYTES,
     RosterBody,
@@ -79,6 +87,10 @@ from server.notebook.record import api as record
 from server.notebook.record import models as record_models
 from server.notebook.rehearsal import api as rehearsal
 from server.notebook.rehearsal.models import LatestRehearsal
+from server.notebook.roster import changes as roster_changes
+from server.notebook.roster import groups as party_groups
+from server.notebook.roster import handover
+from server.notebook.roster import models as roster_models
 from server.notebook.tasks import api as tasks
 from server.notebook.tasks import models as task_models
 from server.ops import api as ops
@@ -414,6 +426,8 @@ ROUTES: list[Route] = [
     Route("GET", "/api/officer/register", None, RegisterCells, Who.OFFICER, register.list_cells),
     Route("GET", "/api/officer/cells/{peer_id}/{cell_id}/register", None, CellRegister, Who.FOLLOWER, register.show_cell),
     Route("POST", "/api/officer/cells/{peer_id}/{cell_id}/permits/{dispatch_id}/revocation", RevocationBody, CellRegister, Who.ASSIGNED_STEPPED_UP, register.revoke_permit),
+    Route("GET", "/api/peer/offices", None, OfficesHeld, Who.PEER, offices.list_offices, rate=PEER_RATE),
+    Route("POST", "/api/peer/offices", CellOffices, Done, Who.PEER, offices.receive_offices, rate=PEER_RATE),
     Route("GET", "/api/peer/register", None, RostersHeld, Who.PEER, rosters.list_rosters, rate=PEER_RATE),
     Route("POST", "/api/peer/register", RosterBody, RosterHeld, Who.PEER, rosters.receive_roster, max_body=MAX_ROSTER_BYTES, rate=PEER_RATE),
     Route("POST", "/api/officer/sessions/{session_id}/signing-question", d.RemarkBody, d.SigningQuestion, Who.READER, sending.ask_signature, rate=HEAVY_RATE),
@@ -483,6 +497,17 @@ ROUTES: list[Route] = [
     Route("POST", "/api/members/{member_id}/record/entries", record_models.RecordEntryBody, Done, Who.LEADER_OF_MEMBER, record.add_entry),
     Route("DELETE", "/api/members/{member_id}/record/entries/{entry_id}", None, Done, Who.LEADER_OF_MEMBER, record.withdraw_entry),
     Route("POST", "/api/members/{member_id}/record/requests/{request_id}/answer", record_models.RecordAnswerBody, Done, Who.LEADER_OF_MEMBER, record.answer_request),
+    # the roster over the years
+    Route("GET", "/api/cells/{cell_id}/roster-changes", None, roster_models.RosterChanges, Who.CELL_LEADER, roster_changes.list_changes),
+    Route("POST", "/api/cells/{cell_id}/roster-changes/{proposal_id}/confirm", roster_models.ConfirmChangeBody, Done, Who.CELL_LEADER, roster_changes.confirm_change),
+    Route("POST", "/api/cells/{cell_id}/roster-changes/{proposal_id}/dismiss", roster_models.DismissChangeBody, Done, Who.CELL_LEADER, roster_changes.dismiss_change),
+    Route("GET", "/api/cells/{cell_id}/handover", None, roster_models.SecretaryHandover, Who.CELL_LEADER, handover.show_handover),
+    Route("POST", "/api/cells/{cell_id}/handover", roster_models.SuccessorBody, Done, Who.CELL_LEADER, handover.hand_over),
+    Route("DELETE", "/api/cells/{cell_id}/handover", None, Done, Who.CELL_LEADER, handover.withdraw_handover),
+    Route("GET", "/api/cells/{cell_id}/groups", None, roster_models.PartyGroups, Who.CELL_LEADER, party_groups.list_groups),
+    Route("POST", "/api/cells/{cell_id}/groups", roster_models.PartyGroupBody, roster_models.PartyGroups, Who.CELL_LEADER, party_groups.save_group),
+    Route("PUT", "/api/cells/{cell_id}/groups/{group_id}", roster_models.PartyGroupBody, roster_models.PartyGroups, Who.CELL_LEADER, party_groups.save_group),
+    Route("DELETE", "/api/cells/{cell_id}/groups/{group_id}", None, roster_models.PartyGroups, Who.CELL_LEADER, party_groups.delete_group),
     # the rehearsal
     Route("GET", "/api/cells/{cell_id}/rehearsal", None, LatestRehearsal, Who.CELL_MEMBER, rehearsal.show_rehearsal),
     Route("POST", "/api/cells/{cell_id}/rehearsal", None, LatestRehearsal, Who.CELL_LEADER, rehearsal.start_rehearsal, rate=HEAVY_RATE),

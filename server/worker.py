@@ -31,6 +31,7 @@ from server.jobs.leadership import Leadership
 from server.jobs.scheduler import Job, Scheduler
 from server.meeting.convening.previews import drop_stale_previews
 from server.notebook.rehearsal.lifetime import end_and_remove_rehearsals
+from server.notebook.roster.reminders import remind_of_probations
 from server.ops.backup.restored_copy import require_original
 from server.ops.backup.schedule import back_up_when_due
 from server.ops.condition import HealthStatus
@@ -106,6 +107,7 @@ class Worker:
             Job("email", partial(send_due, services, "email"), ["message"]),
             Job("sms", partial(send_due, services, "sms"), ["message"]),
             Job("signing_reminders", partial(send_due_reminders, services)),
+            Job("probation_reminders", partial(remind_of_probations, services), ["member"], 3600, 5),
             Job("document_checks", partial(recheck_next_document, services), ["issued_document"]),
             Job("search_index", Indexer(services).run, ["session", "inbox"], 300, 2),
             Job("confirmations", partial(ask_members, services), ["inbox", "registered_member"]),
@@ -123,7 +125,7 @@ class Worker:
             Job("stale_previews", partial(drop_stale_previews, services), [], 600),
             Job("outbox_reports", self.outbox["reports"], PEERS, 300, 0.1),
             Job("outbox_polls", self.outbox["polls"], [*PEERS, "dispatch"]),
-            Job("outbox_register", self.outbox["register"], [*PEERS, "cell", "member"], 300, 1),
+            Job("outbox_register", self.outbox["register"], [*PEERS, "cell", "member", "role"], 300, 1),
             Job("outbox_documents", self.outbox["documents"], [*PEERS, "session", "issued_document"], 300, 2),
             Job("outbox_recordings", self.outbox["recordings"], [*PEERS, "session", "handover", "transcript"], 300, 1),
         ]

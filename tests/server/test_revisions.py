@@ -27,6 +27,7 @@ NOT_EDITS = """
     AbsenceAnswerBody PhonedReplyBody PrepareMonthBody
     RecordAnswerBody RecordEntryBody RecordRequestBody TaskReportBody
     CallAnswerBody ReleaseDisputeBody SettleDisputeBody InviteBody RevocationBody RevokeDeviceBody
+    ConfirmChangeBody DismissChangeBody SuccessorBody
     PassBody RulingBody SeenKeyBody SendBody SignBody SpeechSearch VisitBody WithdrawalBody
 
     Adjourn AddNote AgreeMinutes AgreeScore AllowChat AnswerGuest BeginStep CastBallot CheckIn

@@ -302,6 +302,8 @@ def address(route: Route, session: str = "held", cell: str = "a") -> str:
         "grant_id",
         "device_id",
         "approval_id",
+        "proposal_id",
+        "group_id",
     ):
         path = path.replace("{" + other + "}", "1")
     return path.replace("{kind}.{form}", "report.pdf").replace("{kind}", "report")

@@ -7,6 +7,7 @@ from server.accounts.access.assignments import apply_assignment
 from server.accounts.identity import access_grants
 from server.accounts.identity.second_person import WAITS, deciders
 from server.accounts.people.members import apply_role
+from server.accounts.people.offices import OfficeChange, apply_change
 from server.base.errors import Conflict, Forbidden, NotFound
 from server.base.model import Model
 from server.http.call import Call
@@ -43,7 +44,7 @@ def _approvals(conn: Connection, actor: Actor) -> Approvals:
     shown = []
     for row in store.find(conn, state="waiting"):
         may = deciders(conn, row.cell_id, row.asked_by, row.account_id)
-        if actor.account_id in {row.asked_by, *may} and not _has_lapsed(conn, row, actor.now):
+        if actor.account_id in {row.asked_by, *may} and not has_lapsed(conn, row, actor.now):
             view = Approval.from_row(
                 row,
                 asked_by=accounts.name_of(conn, row.asked_by),
@@ -55,8 +56,11 @@ def _approvals(conn: Connection, actor: Actor) -> Approvals:
     return Approvals(approvals=shown)
 
 
-def _has_lapsed(conn: Connection, row: store.ApprovalRow, now: datetime) -> bool:
-    may_still_ask = ("administrator", None) in permissions.roles_held(conn, row.asked_by)
+def has_lapsed(conn: Connection, row: store.ApprovalRow, now: datetime) -> bool:
+    if row.kind == "office":
+        may_still_ask = row.asked_by in accounts.leaders_of(conn, row.cell_id)
+    else:
+        may_still_ask = ("administrator", None) in permissions.roles_held(conn, row.asked_by)
     return now - row.asked_at > WAITS or not (may_still_ask or row.kind == "invitation")
 
 
@@ -76,13 +80,15 @@ def _decide(conn: Connection, actor: Actor, approval_id: str, approve: bool) -> 
         raise NotFound
     access_grants.require_recent_factor(conn, actor)
     state: store.ApprovalState = "approved" if approve else "refused"
-    lapsed = _has_lapsed(conn, row, actor.now)
+    lapsed = has_lapsed(conn, row, actor.now)
     if (approve and lapsed) or not store.settle(conn, row.id, state, actor.account_id, actor.now):
         raise Conflict("approval_over")
     actor.audit(conn, "approval.give" if approve else "approval.refuse", row.subject)
     asker = replace(actor, account_id=row.asked_by)
     if approve and row.kind == "role":
         apply_role(conn, asker, **row.change)
+    if approve and row.kind == "office":
+        apply_change(conn, asker, OfficeChange.model_validate(row.change))
     if approve and row.kind == "assignment":
         apply_assignment(conn, asker, **row.change)
     words = {"by": accounts.name_of(conn, actor.account_id), "subject": row.subject}

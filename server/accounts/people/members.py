@@ -118,6 +118,7 @@ def change_member(conn: Connection, actor: Actor, member_id: str, body: MemberBo
         _tell_of_own_entry(conn, actor, account_id, cell.id)
     if leaves and account_id:
         second_person.withdraw(conn, account_id, "role", actor.now, member_id=member_id)
+        second_person.withdraw(conn, account_id, "office", actor.now, member_id=member_id)
     if leaves or returns:
         for held in leads:
             end_role(conn, actor, held, before.name, cell.name)

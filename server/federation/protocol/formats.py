@@ -42,6 +42,8 @@ EXPLANATIONS = Formats(release=VERSION, versions={"explanation": 1}, entry_types
 # What it takes to keep a register of rosters, and to receive the revocation of a permit.
 REGISTER = Formats(release=VERSION, versions={"register": 1}, entry_types=[])
 REVOCATION = Formats(release=VERSION, versions={"revocation": 1}, entry_types=[])
+# What it takes to register who leads a cell.
+OFFICES = Formats(release=VERSION, versions={"offices": 1}, entry_types=[])
 
 
 def own_formats() -> Formats:
@@ -52,6 +54,7 @@ def own_formats() -> Formats:
         **SET_APART.versions,
         **REGISTER.versions,
         **REVOCATION.versions,
+        **OFFICES.versions,
         **EXPLANATIONS.versions,
     }
     return Formats(release=VERSION, versions=versions, entry_types=sorted(e.BY_TYPE))

@@ -6,11 +6,13 @@ from sqlalchemy import Connection
 
 from server.notebook.month.attention import Attention, Source
 from server.notebook.record.reading import waiting_requests
+from server.notebook.roster.reminders import roster_attention
 from server.notebook.tasks.listing import tasks_in_trouble
 
 SOURCES: list[Source] = [
     waiting_requests,
     tasks_in_trouble,
+    roster_attention,
 ]
 
 

@@ -11,6 +11,7 @@ from server.federation.committee import register_history as history
 from server.federation.committee.register_history import Step
 from server.federation.peers.formats import has_announced
 from server.federation.protocol.formats import REVOCATION
+from server.federation.protocol.offices import CellOffices
 from server.federation.protocol.register import RosterMember
 from server.http.call import Call
 from server.oversight.dispatches.sending import queue_dispatch
@@ -21,6 +22,7 @@ from server.oversight.register.wording import describe_change
 from server.store.accounts import assignments
 from server.store.database import Connection
 from server.store.federation import permits
+from server.store.notebook.roster import reported_offices
 from server.store.oversight import register as store
 from server.store.oversight import verdicts
 from server.store.oversight.rows import RegisteredCell, RegisteredMember
@@ -95,9 +97,17 @@ def _cell_register(conn: Connection, call: Call) -> m.CellRegister:
         members=_members(rows, list(members.values()), steps),
         history=[_line(one, first=one is steps[0]) for one in reversed(steps)],
         permits=[_permit(one, call.actor.today) for one in reversed(issued)],
+        offices=_offices(conn, cell),
         can_revoke=_scope(conn, call).assigned_to(cell),
         can_be_told=has_announced(conn, cell[0], REVOCATION),
     )
+
+
+def _offices(conn: Connection, cell: Cell) -> list[m.RegisterOffices]:
+    return [
+        m.RegisterOffices.from_row(CellOffices.model_validate_json(row.body), at=row.received_at)
+        for row in reversed(reported_offices(conn, peer_id=cell[0], cell_id=cell[1]))
+    ]
 
 
 def _cell(

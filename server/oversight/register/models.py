@@ -6,6 +6,7 @@ from pydantic import Field
 
 from server.base.model import Model
 from server.base.user_text import Paragraphs
+from server.federation.protocol.offices import OfficeHolder
 from server.federation.protocol.register import RosterStanding
 
 
@@ -58,6 +59,13 @@ class RegisterPermit(Model):
     told_at: datetime | None  # when the cell's server received the revocation
 
 
+class RegisterOffices(Model):
+    """Who led the cell from the time at which it said so."""
+
+    at: datetime
+    holders: list[OfficeHolder]
+
+
 class CellRegister(Model):
     cell: RegisterCell
     intact: bool  # the history bears our signatures, and leads to these members
@@ -65,6 +73,7 @@ class CellRegister(Model):
     members: list[RegisterMember]
     history: list[RegisterLine]  # the newest first
     permits: list[RegisterPermit]  # likewise
+    offices: list[RegisterOffices]  # likewise
     can_revoke: bool  # this officer is assigned to the cell
     can_be_told: bool  # the cell's release understands a revocation
 

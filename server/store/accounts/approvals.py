@@ -13,7 +13,7 @@ from server.store.tables.federation import inbox
 from server.store.tables.main import account, member, one_time_link, role, session, summons
 from voting.kinds import REHEARSAL
 
-ApprovalKind = Literal["role", "invitation", "assignment"]
+ApprovalKind = Literal["role", "invitation", "assignment", "office"]
 ApprovalState = Literal["waiting", "approved", "refused", "replaced"]
 
 

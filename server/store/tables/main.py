@@ -33,6 +33,7 @@ from server.store.tables import recovery as recovery
 from server.store.tables import register as register
 from server.store.tables import rehearsal as rehearsal
 from server.store.tables import review as review
+from server.store.tables import roster as roster
 from server.store.tables import transcripts as transcripts
 from server.store.tables.columns import BoundedString, Id, at, ref, text
 

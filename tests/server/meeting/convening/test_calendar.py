@@ -12,7 +12,8 @@ from server.oversight.desk.indexing import Indexer
 from server.session.log.state import State
 from tests.server.meeting.convening.conftest import SESSION, STARTS, Cell
 from tests.server.meeting.convening.test_kinds import TALK, convened
-from voting.rules import rules_at
+from voting.errors import RuleNotAdjustable
+from voting.rules import RuleSet, rules_at
 
 
 def at(month: int, day: int = 3) -> datetime:
@@ -130,3 +131,27 @@ async def test_tasks_come_back_until_they_are_settled(cell: Cell) -> None:
     assert [(one.text, one.answer) for one in shown.petitions] == [("Sửa cầu", "")]
     cell.become(3)
     assert (await cell.desk("GET", "/api/me/tasks")).tasks == []
+
+
+@pytest.mark.parametrize(
+    ("now", "said"),
+    [
+        (datetime(2027, 8, 20, tzinfo=UTC), "ngày nghỉ lễ (Quốc khánh)"),  # a Friday
+        (datetime(2028, 1, 2, tzinfo=UTC), "Tết Dương lịch (nghỉ bù)"),  # a Monday
+        (datetime(2030, 1, 20, tzinfo=UTC), "Mùng hai Tết"),  # in China it is the first day
+    ],
+)
+def test_a_public_holiday_on_day_03_is_named(now: datetime, said: str) -> None:
+    assert any(said in sentence for _, sentence in told("month", now))
+
+
+def test_a_body_adds_a_day_off_and_a_session_moved_for_it_needs_no_reason() -> None:
+    def november(rules: RuleSet) -> str:
+        return calendar_duties([held(11, 4)], rules, at(11, 20))[1].sentence
+
+    rules, key = rules_at(at(11).date()), "session.added_days_off"
+    assert "lý do đặc biệt" in november(rules)
+    added = rules.adjusted({key: "02/11/2026; 3/11/2026"}, "12-QĐ/ĐU")
+    assert november(added).endswith("Ngày 03 là ngày nghỉ theo văn bản của cấp ủy.")
+    with pytest.raises(RuleNotAdjustable):
+        rules.adjusted({key: "31/11/2026"}, "12-QĐ/ĐU")

@@ -1,0 +1,109 @@
+"""Changes of secretary or deputy that a cell's own leader enters, with the approving document.
+
+Such a change waits for a second person of the cell. Only a cell in which nobody else can sign in
+makes it at once.
+"""
+
+from datetime import date
+
+from server.accounts.identity import access_grants, second_person
+from server.accounts.people import members
+from server.base.errors import Conflict
+from server.base.model import Model
+from server.base.texts import say
+from server.store.accounts import accounts, approvals, people
+from server.store.accounts.rows import CountedCell, MemberRow
+from server.store.caller import Actor
+from server.store.database import Connection
+from server.store.notebook import roster as store
+
+
+class OfficeChange(Model):
+    """The member takes the office of that kind, or with `removal` loses theirs."""
+
+    kind: store.OfficeKind
+    member_id: str
+    replaces: bool  # the present holders of that office lose it
+    proposal: str | None
+    issuer: str
+    number: str
+    date: date
+
+
+def request_change(conn: Connection, actor: Actor, change: OfficeChange) -> None:
+    """Takes the place of a waiting request for the same office. Raises Refused."""
+    member, cell, account_id = _require_fit(conn, actor, change)
+    access_grants.require_recent_factor(conn, actor)
+    for row, earlier in waiting_changes(conn, cell.id):
+        same_office = earlier.kind == change.kind != "removal"
+        if same_office or earlier.member_id == member.id:
+            approvals.settle(conn, row.id, "replaced", None, actor.now)
+    if not second_person.deciders(conn, cell.id, actor.account_id, account_id):
+        apply_change(conn, actor, change)
+        return
+    words = {"name": member.name, "cell": cell.name, "document": cited(change)}
+    subject = say(f"roster.approval.{change.kind}", **words)
+    if outgoing := [one.name for one in _outgoing(conn, change, member)]:
+        subject += say("roster.approval.instead", names=", ".join(outgoing))
+    second_person.ask(
+        conn, actor, "office", account_id, cell.id, change.model_dump(mode="json"), subject
+    )
+
+
+def apply_change(conn: Connection, actor: Actor, change: OfficeChange) -> None:
+    """Raises Refused if it no longer fits the roster."""
+    member, cell, _ = _require_fit(conn, actor, change)
+    for one in [member] if change.kind == "removal" else _outgoing(conn, change, member):
+        for held in members.roles_of(conn, one):
+            if held.cell_id == cell.id:
+                members.end_role(conn, actor, held, one.name, cell.name)
+    if change.kind != "removal":
+        members.apply_role(conn, actor, member.id, change.kind)
+    row = store.RosterChangeRow(
+        id=actor.new_id(),
+        cell_id=cell.id,
+        entered_by=actor.account_id or "",
+        entered_at=actor.now,
+        **change.model_dump(exclude={"replaces"}),
+    )
+    store.add_change(conn, row)
+
+
+def waiting_changes(
+    conn: Connection, cell_id: str
+) -> list[tuple[approvals.ApprovalRow, OfficeChange]]:
+    """Also those that have lapsed."""
+    rows = approvals.find(conn, kind="office", cell_id=cell_id, state="waiting")
+    return [(row, OfficeChange.model_validate(row.change)) for row in rows]
+
+
+def can_sign_in(conn: Connection, member: MemberRow) -> bool:
+    account = accounts.by_id(conn, member.account_id or "")
+    return bool(account and account.password_hash and not account.disabled)
+
+
+def cited(document: OfficeChange | store.RosterChangeRow) -> str:
+    """As people cite it: 12-QĐ/ĐU ngày 05/01/2027, Đảng ủy xã Mường Tha."""
+    day = f"{document.date:%d/%m/%Y}"
+    return say("roster.document", number=document.number, day=day, issuer=document.issuer)
+
+
+def _outgoing(conn: Connection, change: OfficeChange, member: MemberRow) -> list[MemberRow]:
+    if not change.replaces:
+        return []
+    holders = {one.id for one in people.holders(conn, change.kind, member.cell_id)}
+    current = people.current_members(conn, member.cell_id)
+    return [one for one in current if one.account_id in holders and one.id != member.id]
+
+
+def _require_fit(
+    conn: Connection, actor: Actor, change: OfficeChange
+) -> tuple[MemberRow, CountedCell, str]:
+    """Returns the member, their locked cell and their account."""
+    member, cell = members.locked_member(conn, actor, change.member_id, None)
+    if change.kind != "removal":
+        if member.left_at is not None or not members.may_lead(member):
+            raise Conflict("successor_unfit", name=member.name)
+        if not can_sign_in(conn, member):
+            raise Conflict("successor_cannot_sign_in", name=member.name)
+    return member, cell, member.account_id or ""

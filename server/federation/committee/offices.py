@@ -1,0 +1,41 @@
+"""Receives who leads a cell, and keeps each change for the register."""
+
+from datetime import timedelta
+
+from server.base.errors import Conflict
+from server.base.model import Done
+from server.federation.committee.register import MAX_DAILY_ENTRIES
+from server.federation.protocol.offices import CellOffices, OfficesHeld
+from server.http.call import Call
+from server.store.database import Connection
+from server.store.notebook import roster as store
+from server.store.oversight import register
+
+
+async def list_offices(call: Call) -> OfficesHeld:
+    peer_id = call.principal.peer_id or ""
+    rows = await call.services.database.read(store.reported_offices, peer_id=peer_id)
+    latest = {row.cell_id: row.body for row in rows}
+    return OfficesHeld(
+        cells={cell: CellOffices.model_validate_json(body).digest for cell, body in latest.items()}
+    )
+
+
+async def receive_offices(call: Call[CellOffices]) -> Done:
+    """The same offices again change nothing. The cell's roster must have arrived first."""
+    where = {"peer_id": call.principal.peer_id or "", "cell_id": call.body.cell_id}
+    body = call.body.model_dump_json()
+
+    def write(conn: Connection) -> None:
+        if register.cell(conn, **where) is None:
+            raise Conflict("offices_before_roster")
+        rows = store.reported_offices(conn, **where)
+        if rows and rows[-1].body == body:
+            return
+        if sum(call.now - row.received_at < timedelta(days=1) for row in rows) >= MAX_DAILY_ENTRIES:
+            raise Conflict("register_busy", most=MAX_DAILY_ENTRIES)
+        row = store.RegisteredOfficesRow(**where, n=len(rows) + 1, body=body, received_at=call.now)
+        store.add_reported_offices(conn, row)
+
+    await call.services.database.write(write)
+    return Done()

@@ -1,0 +1,1 @@
+"""The roster over the years: proposed changes, handing over, party groups and reminders."""

@@ -1,0 +1,71 @@
+"""Handlers for a cell's party groups. A member belongs to at most one."""
+
+from server.accounts.people.members import locked_cell
+from server.base.errors import BadInput, Conflict, NotFound
+from server.base.names import title_order
+from server.base.revisions import require_revision, revision_of
+from server.http.call import Call
+from server.notebook.roster import models as m
+from server.store.accounts import people
+from server.store.database import Connection
+from server.store.notebook import roster as store
+
+
+async def list_groups(call: Call) -> m.PartyGroups:
+    return await call.services.database.read(_groups, call.path["cell_id"])
+
+
+async def save_group(call: Call[m.PartyGroupBody]) -> m.PartyGroups:
+    """Creates a group, or overwrites the one that the path names."""
+    body, cell_id, group_id = call.body, call.path["cell_id"], call.path.get("group_id")
+
+    def write(conn: Connection) -> m.PartyGroups:
+        locked_cell(conn, cell_id)
+        others = {one.id: one for one in _groups(conn, cell_id).groups}
+        if group_id is not None:
+            if group_id not in others:
+                raise NotFound()
+            require_revision(body.revision, others.pop(group_id).revision)
+        member_ids = sorted(set(body.member_ids) - {body.head_id})
+        row = store.PartyGroupRow(
+            group_id or call.services.new_id(), cell_id, body.name, body.head_id, member_ids
+        )
+        _require_fit(conn, row, list(others.values()))
+        store.put_group(conn, row)
+        return _groups(conn, cell_id)
+
+    return await call.services.database.write(write)
+
+
+async def delete_group(call: Call) -> m.PartyGroups:
+    cell_id = call.path["cell_id"]
+    await call.services.database.write(store.delete_group, cell_id, call.path["group_id"])
+    return await list_groups(call)
+
+
+def _require_fit(conn: Connection, row: store.PartyGroupRow, others: list[m.PartyGroup]) -> None:
+    current = {one.id: one for one in people.current_members(conn, row.cell_id)}
+    if not row.name:
+        raise BadInput("group_name_missing")
+    if row.head_id not in current or current[row.head_id].kind != "official":
+        raise BadInput("group_head_unfit")
+    if not current.keys() >= set(row.member_ids):
+        raise BadInput("participant_unknown")
+    for other in others:
+        if other.name.casefold() == row.name.casefold():
+            raise Conflict("group_exists", name=other.name)
+        if both := {row.head_id, *row.member_ids} & {other.head_id, *other.member_ids}:
+            raise Conflict("group_member_taken", name=current[min(both)].name, group=other.name)
+
+
+def _groups(conn: Connection, cell_id: str) -> m.PartyGroups:
+    free = {one.id: one for one in people.current_members(conn, cell_id)}
+    found = []
+    for row in sorted(store.groups(conn, cell_id), key=lambda one: title_order(one.name)):
+        here = {one: free.pop(one) for one in (row.head_id, *row.member_ids) if one in free}
+        head = here.get(row.head_id)
+        head_id = head.id if head and head.kind == "official" else ""
+        ids = sorted(here.keys() - {head_id})
+        revision = revision_of(row.name, head_id, ids)
+        found.append(m.PartyGroup.from_row(row, head_id=head_id, member_ids=ids, revision=revision))
+    return m.PartyGroups(groups=found)

@@ -1,0 +1,132 @@
+"""Finds the changes of the roster that a cell's votes have proposed and nobody has answered.
+
+They are read from the logs of ended sessions and have no table of their own.
+"""
+
+import re
+from collections.abc import Iterator, Sequence
+from datetime import date, timedelta
+
+from server.accounts.people.members import LEADERS
+from server.base.names import canonical_spelling
+from server.base.times import VIETNAM
+from server.meeting.followup.open_tasks import event_of
+from server.notebook.roster.models import RosterProposal
+from server.session.log import events as e
+from server.store.accounts import people
+from server.store.accounts.rows import MemberRow
+from server.store.database import Connection
+from server.store.meeting import followup
+from server.store.meeting.rows import EndedSessionEntry
+from server.store.notebook import roster as store
+from voting.decision import DecisionKind
+from voting.matter import Purpose
+from voting.paper import Verdict
+
+LAPSES = timedelta(days=365)  # or an upgrade would bring up every vote that was ever taken
+_BY_DECISION: dict[str, store.ChangeKind] = {
+    DecisionKind.ADMIT_MEMBER: "admission",
+    DecisionKind.RECOGNISE_OFFICIAL: "official",
+}
+_BY_PURPOSE: dict[Purpose, store.ChangeKind] = {
+    Purpose.SECRETARY: "secretary",
+    Purpose.DEPUTY: "deputy",
+    Purpose.REMOVAL: "removal",
+    Purpose.STRIKE: "strike",
+    Purpose.EXPULSION: "expulsion",
+}
+
+
+def open_proposals(conn: Connection, cell_id: str, today: date) -> list[RosterProposal]:
+    """The oldest first. Left out is what the roster already shows, however it got there."""
+    answered = store.changes(conn, cell_id)
+    votes = [
+        vote
+        for vote in _passed_votes(conn, cell_id)
+        if today - _day(vote[0]) <= LAPSES
+        and _id(vote[0], vote[1]) not in {one.proposal for one in answered}
+    ]
+    if not votes:
+        return []
+    summoned = followup.summoned_members(conn, cell_id)
+    roster = {one.id: one for one in people.current_members(conn, cell_id)}
+    accounts = {one.account_id: one for one in roster.values()}
+    holders = {
+        role: [
+            accounts[one.id] for one in people.holders(conn, role, cell_id) if one.id in accounts
+        ]
+        for role in LEADERS
+    }
+    found = []
+    for row, motion, kind, person in votes:
+        if person:
+            member = roster.get(summoned[row.session_id, person][0])
+            stands = kind in ("strike", "expulsion") or (
+                any(member in some for some in holders.values())
+                if kind == "removal"
+                else member not in holders["secretary" if kind == "secretary" else "deputy"]
+            )
+            if member is None or not stands:
+                continue
+        else:
+            member = _named_in(motion.text, list(roster.values())) if kind == "official" else None
+        outgoing: list[MemberRow] = []
+        if kind == "secretary" or (kind == "deputy" and row.kind == "congress"):
+            outgoing += holders[kind]
+        found.append(
+            RosterProposal(
+                id=_id(row, motion),
+                kind=kind,
+                session_id=row.session_id,
+                voted_on=_day(row),
+                text=motion.text,
+                member_id=member.id if member else None,
+                name=member.name if member else "",
+                replaces=[one.name for one in outgoing],
+            )
+        )
+    return found
+
+
+def _passed_votes(
+    conn: Connection, cell_id: str
+) -> Iterator[tuple[EndedSessionEntry, e.MotionProposed, store.ChangeKind, str]]:
+    """Each with the pseudonym of the member whom it is about; empty for a motion in free text."""
+    motions: dict[tuple[str, str], e.MotionProposed] = {}
+    types = ("motion-proposed", "vote-announced", "count-announced")
+    for row in followup.log_entries(conn, cell_id, types):
+        event = event_of(row)
+        if isinstance(event, e.MotionProposed):
+            motions[row.session_id, event.motion] = event
+        elif isinstance(event, e.VoteAnnounced | e.CountAnnounced) and event.passed:
+            if (motion := motions.get((row.session_id, event.motion))) is None:
+                continue
+            if kind := _BY_DECISION.get(motion.decision):
+                yield row, motion, kind, ""
+            elif motion.matter and (kind := _BY_PURPOSE.get(motion.matter.purpose)):
+                names = motion.matter.names
+                if kind in LEADERS and isinstance(event, e.CountAnnounced):
+                    rows = zip(names, event.verdicts, strict=False)
+                    names = tuple(one for one, verdict in rows if verdict == Verdict.ELECTED)
+                if names:
+                    yield row, motion, kind, names[0]
+
+
+def _named_in(text: str, members: Sequence[MemberRow]) -> MemberRow | None:
+    """The one probationary member whose whole name the text contains."""
+    words = canonical_spelling(re.sub(r"[.,;:()“”]", " ", text))
+    named = [
+        one
+        for one in members
+        if one.kind == "probationary"
+        and re.search(rf"\b{re.escape(canonical_spelling(one.name))}\b", words)
+    ]
+    return named[0] if len(named) == 1 else None
+
+
+def _id(row: EndedSessionEntry, motion: e.MotionProposed) -> str:
+    return f"{row.session_id}.{motion.motion}"
+
+
+def _day(row: EndedSessionEntry) -> date:
+    return row.opened_at.astimezone(VIETNAM).date()

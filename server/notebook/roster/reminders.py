@@ -1,0 +1,100 @@
+"""Tells a cell's leaders of ends of probation, anniversaries and proposed changes."""
+
+from datetime import date, datetime, timedelta
+
+from server.accounts.identity.access_grants import notify_accounts
+from server.accounts.people.party_dates import next_anniversary, probation_ends
+from server.base.texts import say
+from server.base.times import VIETNAM
+from server.notebook.month.attention import Attention
+from server.notebook.roster.proposals import open_proposals
+from server.store import key_values
+from server.store.accounts import accounts, people
+from server.store.accounts.rows import MemberRow
+from server.store.accounts.rulings import rules_on
+from server.store.core import CoreServices
+from server.store.database import Connection
+
+PAGE = "/dang-vien"
+ANNIVERSARY_NOTICE = timedelta(days=14)
+MOST_LINES = 3  # of one topic; more become one line
+REMINDED = "probation/"  # followed by the member's id: the end of which the leaders were told
+
+
+def roster_attention(conn: Connection, cell_id: str, today: date) -> list[Attention]:
+    lines = []
+    if proposals := open_proposals(conn, cell_id, today):
+        title = say("roster.attention.proposals", n=len(proposals))
+        lines.append(Attention(title, say("roster.attention.proposals_detail"), PAGE))
+    probations = [
+        _about(one, say(f"roster.attention.{_tense(ends, today)}", day=_day(ends)), ends < today)
+        for one, ends in _ending_probations(conn, cell_id, today)
+    ]
+    coming = [
+        (found, one)
+        for one in people.current_members(conn, cell_id)
+        if (found := next_anniversary(one, today)) and found[0] - today <= ANNIVERSARY_NOTICE
+    ]
+    anniversaries = [
+        _about(one, say("roster.attention.anniversary", years=years, day=f"{day:%d/%m}"))
+        for (day, years), one in sorted(coming, key=lambda pair: pair[0])
+    ]
+    return [*lines, *_at_most(probations, "probations"), *_at_most(anniversaries, "anniversaries")]
+
+
+async def remind_of_probations(services: CoreServices) -> None:
+    """One notice for each end of probation."""
+    now = services.clock()
+    if await services.database.read(_unreminded, now):
+        await services.database.write(_remind, now)
+
+
+def _remind(conn: Connection, now: datetime) -> None:
+    for member, ends in _unreminded(conn, now):
+        words = {"name": member.name, "day": _day(ends), "link": f"{PAGE}/{member.id}"}
+        leaders = accounts.leaders_of(conn, member.cell_id)
+        notify_accounts(conn, "probation_ends", leaders, words, now)
+        key_values.put(conn, REMINDED + member.id, ends.isoformat(), now)
+
+
+def _unreminded(conn: Connection, now: datetime) -> list[tuple[MemberRow, date]]:
+    told, today = key_values.with_prefix(conn, REMINDED), now.astimezone(VIETNAM).date()
+    return [
+        (member, ends)
+        for cell in people.cells(conn)
+        if cell.probationary and accounts.leaders_of(conn, cell.id)
+        for member, ends in _ending_probations(conn, cell.id, today)
+        if told.get(member.id) != ends.isoformat()
+    ]
+
+
+def _ending_probations(conn: Connection, cell_id: str, today: date) -> list[tuple[MemberRow, date]]:
+    """Soon or already, of the cell's own members; the earliest first."""
+    until = today + timedelta(days=rules_on(conn, today).number("probation.remind_days"))
+    found: list[tuple[MemberRow, date]] = [
+        (one, ends)
+        for one in people.current_members(conn, cell_id)
+        if one.temporary != "here" and (ends := probation_ends(one)) and ends <= until
+    ]
+    return sorted(found, key=lambda pair: pair[1])
+
+
+def _about(member: MemberRow, detail: str, urgent: bool = False) -> Attention:
+    title = say("roster.attention.member", name=member.name)
+    return Attention(title, detail, f"{PAGE}/{member.id}", urgent)
+
+
+def _at_most(lines: list[Attention], topic: str) -> list[Attention]:
+    if len(lines) <= MOST_LINES:
+        return lines
+    title = say(f"roster.attention.{topic}", n=len(lines))
+    names = ", ".join(line.title for line in lines)
+    return [Attention(title, names, PAGE, any(line.urgent for line in lines))]
+
+
+def _tense(ends: date, today: date) -> str:
+    return "probation_ended" if ends < today else "probation_ends"
+
+
+def _day(day: date) -> str:
+    return f"{day:%d/%m/%Y}"

@@ -1,0 +1,79 @@
+"""Queries for answered proposals, party groups, and the offices in the committee's register."""
+
+import datetime as dt
+from dataclasses import asdict, dataclass
+from typing import Literal
+
+from sqlalchemy import Connection, delete, insert, select, update
+
+from server.store.rows import fetch_all
+from server.store.tables.roster import party_group, registered_offices, roster_change
+
+OfficeKind = Literal["secretary", "deputy", "removal"]
+ChangeKind = Literal["admission", "official", "strike", "expulsion"] | OfficeKind
+
+
+@dataclass(frozen=True, slots=True)
+class RosterChangeRow:
+    id: str
+    cell_id: str
+    proposal: str | None
+    kind: ChangeKind
+    member_id: str | None
+    entered_by: str
+    entered_at: dt.datetime
+    issuer: str = ""
+    number: str = ""
+    date: dt.date | None = None
+    reason: str = ""
+
+
+@dataclass(frozen=True, slots=True)
+class PartyGroupRow:
+    id: str
+    cell_id: str
+    name: str
+    head_id: str
+    member_ids: list[str]
+
+
+@dataclass(frozen=True, slots=True)
+class RegisteredOfficesRow:
+    peer_id: str
+    cell_id: str
+    n: int
+    body: str
+    received_at: dt.datetime
+
+
+def changes(conn: Connection, cell_id: str) -> list[RosterChangeRow]:
+    """The oldest first."""
+    query = select(roster_change).filter_by(cell_id=cell_id)
+    return fetch_all(conn, RosterChangeRow, query.order_by(roster_change.c.entered_at))
+
+
+def add_change(conn: Connection, row: RosterChangeRow) -> None:
+    conn.execute(insert(roster_change).values(**asdict(row)))
+
+
+def groups(conn: Connection, cell_id: str) -> list[PartyGroupRow]:
+    return fetch_all(conn, PartyGroupRow, select(party_group).filter_by(cell_id=cell_id))
+
+
+def put_group(conn: Connection, row: PartyGroupRow) -> None:
+    if conn.execute(update(party_group).filter_by(id=row.id).values(**asdict(row))).rowcount == 0:
+        conn.execute(insert(party_group).values(**asdict(row)))
+
+
+def delete_group(conn: Connection, cell_id: str, group_id: str) -> None:
+    conn.execute(delete(party_group).filter_by(cell_id=cell_id, id=group_id))
+
+
+def reported_offices(conn: Connection, /, **having: str) -> list[RegisteredOfficesRow]:
+    """Those with these values in their columns, each cell's oldest first."""
+    query = select(registered_offices).filter_by(**having).order_by(registered_offices.c.n)
+    return fetch_all(conn, RegisteredOfficesRow, query)
+
+
+def add_reported_offices(conn: Connection, row: RegisteredOfficesRow) -> None:
+    conn.execute(insert(registered_offices).values(**asdict(row)))
