@@ -66,6 +66,20 @@ const register = (): CellRegister => ({
       told_at: '2026-08-10T03:00:08Z',
     },
   ],
+  offices: [
+    {
+      at: '2026-08-10T03:00:08Z',
+      holders: [
+        {
+          id: 'tv1',
+          name: 'Lò Văn Chung',
+          role: 'secretary',
+          document: '12-QĐ/ĐU ngày 07/08/2026, Đảng ủy xã Mường Tha',
+        },
+        { id: 'tv4', name: 'Hà Thị Mến', role: 'deputy', document: '' },
+      ],
+    },
+  ],
   can_revoke: true,
   can_be_told: true,
 });

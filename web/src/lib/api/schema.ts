@@ -758,23 +758,6 @@ export interface paths {
         patch?: never;
         trace?: never;
     };
-    "/api/me/tasks": {
-        parameters: {
-            query?: never;
-            header?: never;
-            path?: never;
-            cookie?: never;
-        };
-        /** list my tasks */
-        get: operations["get_me_tasks"];
-        put?: never;
-        post?: never;
-        delete?: never;
-        options?: never;
-        head?: never;
-        patch?: never;
-        trace?: never;
-    };
     "/api/cells/{cell_id}/calendar": {
         parameters: {
             query?: never;
@@ -1162,6 +1145,108 @@ export interface paths {
         put?: never;
         /** reply */
         post: operations["post_sessions_session_id_reply"];
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/api/cells/{cell_id}/month": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        /** show month */
+        get: operations["get_cells_cell_id_month"];
+        put?: never;
+        post?: never;
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/api/cells/{cell_id}/month/prepare": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        get?: never;
+        put?: never;
+        /** prepare month */
+        post: operations["post_cells_cell_id_month_prepare"];
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/api/sessions/{session_id}/absences": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        /** show absences */
+        get: operations["get_sessions_session_id_absences"];
+        put?: never;
+        post?: never;
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/api/sessions/{session_id}/absences/answer": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        get?: never;
+        put?: never;
+        /** answer absences */
+        post: operations["post_sessions_session_id_absences_answer"];
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/api/sessions/{session_id}/absences/enter": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        get?: never;
+        put?: never;
+        /** enter reply */
+        post: operations["post_sessions_session_id_absences_enter"];
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/api/sessions/{session_id}/remind": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        get?: never;
+        put?: never;
+        /** remind */
+        post: operations["post_sessions_session_id_remind"];
         delete?: never;
         options?: never;
         head?: never;
@@ -5146,6 +5231,24 @@ export interface paths {
         patch?: never;
         trace?: never;
     };
+    "/api/peer/offices": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        /** list offices */
+        get: operations["get_peer_offices"];
+        put?: never;
+        /** receive offices */
+        post: operations["post_peer_offices"];
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
     "/api/peer/register": {
         parameters: {
             query?: never;
@@ -5984,6 +6087,334 @@ export interface paths {
         patch?: never;
         trace?: never;
     };
+    "/api/me/home": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        /** show home */
+        get: operations["get_me_home"];
+        put?: never;
+        post?: never;
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/api/me/tasks": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        /** list my tasks */
+        get: operations["get_me_tasks"];
+        put?: never;
+        post?: never;
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/api/cells/{cell_id}/task-reports": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        get?: never;
+        put?: never;
+        /** report progress */
+        post: operations["post_cells_cell_id_task_reports"];
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/api/cells/{cell_id}/tasks": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        /** list cell tasks */
+        get: operations["get_cells_cell_id_tasks"];
+        put?: never;
+        post?: never;
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/api/sessions/{session_id}/task-reports": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        /** list reviewed tasks */
+        get: operations["get_sessions_session_id_task_reports"];
+        put?: never;
+        post?: never;
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/api/me/record": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        /** show own records */
+        get: operations["get_me_record"];
+        put?: never;
+        post?: never;
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/api/me/record/requests": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        get?: never;
+        put?: never;
+        /** request correction */
+        post: operations["post_me_record_requests"];
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/api/members/{member_id}/record": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        /** show record */
+        get: operations["get_members_member_id_record"];
+        put?: never;
+        post?: never;
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/api/members/{member_id}/record/entries": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        get?: never;
+        put?: never;
+        /** add entry */
+        post: operations["post_members_member_id_record_entries"];
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/api/members/{member_id}/record/entries/{entry_id}": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        get?: never;
+        put?: never;
+        post?: never;
+        /** withdraw entry */
+        delete: operations["delete_members_member_id_record_entries_entry_id"];
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/api/members/{member_id}/record/requests/{request_id}/answer": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        get?: never;
+        put?: never;
+        /** answer request */
+        post: operations["post_members_member_id_record_requests_request_id_answer"];
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/api/cells/{cell_id}/roster-changes": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        /** list changes */
+        get: operations["get_cells_cell_id_roster_changes"];
+        put?: never;
+        post?: never;
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/api/cells/{cell_id}/roster-changes/{proposal_id}/confirm": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        get?: never;
+        put?: never;
+        /** confirm change */
+        post: operations["post_cells_cell_id_roster_changes_proposal_id_confirm"];
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/api/cells/{cell_id}/roster-changes/{proposal_id}/dismiss": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        get?: never;
+        put?: never;
+        /** dismiss change */
+        post: operations["post_cells_cell_id_roster_changes_proposal_id_dismiss"];
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/api/cells/{cell_id}/handover": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        /** show handover */
+        get: operations["get_cells_cell_id_handover"];
+        put?: never;
+        /** hand over */
+        post: operations["post_cells_cell_id_handover"];
+        /** withdraw handover */
+        delete: operations["delete_cells_cell_id_handover"];
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/api/cells/{cell_id}/groups": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        /** list groups */
+        get: operations["get_cells_cell_id_groups"];
+        put?: never;
+        /** save group */
+        post: operations["post_cells_cell_id_groups"];
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/api/cells/{cell_id}/groups/{group_id}": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        get?: never;
+        /** save group */
+        put: operations["put_cells_cell_id_groups_group_id"];
+        post?: never;
+        /** delete group */
+        delete: operations["delete_cells_cell_id_groups_group_id"];
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/api/cells/{cell_id}/rehearsal": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        /** show rehearsal */
+        get: operations["get_cells_cell_id_rehearsal"];
+        put?: never;
+        /** start rehearsal */
+        post: operations["post_cells_cell_id_rehearsal"];
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/api/cells/{cell_id}/rehearsal/end": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        get?: never;
+        put?: never;
+        /** end rehearsal */
+        post: operations["post_cells_cell_id_rehearsal_end"];
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
     "/healthz": {
         parameters: {
             query?: never;
@@ -6090,6 +6521,50 @@ export interface paths {
 export type webhooks = Record<string, never>;
 export interface components {
     schemas: {
+        /** AbsenceAnswerBody */
+        AbsenceAnswerBody: {
+            /** Requests */
+            requests: components["schemas"]["SeenRequest"][];
+            /** Accepted */
+            accepted: boolean;
+        };
+        /** AbsenceRequest */
+        AbsenceRequest: {
+            /** Member Id */
+            member_id: string;
+            /** Name */
+            name: string;
+            /** Reason */
+            reason: string;
+            /**
+             * Answer
+             * @enum {string}
+             */
+            answer: "none" | "accepted" | "refused";
+            /** Entered By */
+            entered_by: string;
+            /** Counts */
+            counts: boolean;
+        };
+        /** Absences */
+        Absences: {
+            /** Title */
+            title: string;
+            /**
+             * Starts At
+             * Format: date-time
+             */
+            starts_at: string;
+            /** Open */
+            open: boolean;
+            /** Requests */
+            requests: components["schemas"]["AbsenceRequest"][];
+            /** Others */
+            others: components["schemas"]["Summoned"][];
+            forecast: components["schemas"]["Forecast"];
+            /** Effect */
+            effect: string;
+        };
         /** AccessHead */
         AccessHead: {
             /** Seq */
@@ -6459,6 +6934,26 @@ export interface components {
             text: string;
             /** Answer */
             answer: string;
+        };
+        /** AnsweredChange */
+        AnsweredChange: {
+            /** Id */
+            id: string;
+            /** Kind */
+            kind: ("admission" | "official" | "strike" | "expulsion") | ("secretary" | "deputy" | "removal");
+            /** Name */
+            name: string;
+            /** Document */
+            document: string;
+            /** Reason */
+            reason: string;
+            /** Entered By */
+            entered_by: string;
+            /**
+             * Entered At
+             * Format: date-time
+             */
+            entered_at: string;
         };
         /**
          * Answers
@@ -6852,6 +7347,13 @@ export interface components {
             /** Revision */
             revision: string;
         };
+        /** CellOffices */
+        CellOffices: {
+            /** Cell Id */
+            cell_id: string;
+            /** Holders */
+            holders: components["schemas"]["OfficeHolder"][];
+        };
         /** CellRegister */
         CellRegister: {
             cell: components["schemas"]["RegisterCell"];
@@ -6865,6 +7367,8 @@ export interface components {
             history: components["schemas"]["RegisterLine"][];
             /** Permits */
             permits: components["schemas"]["RegisterPermit"][];
+            /** Offices */
+            offices: components["schemas"]["RegisterOffices"][];
             /** Can Revoke */
             can_revoke: boolean;
             /** Can Be Told */
@@ -6881,6 +7385,15 @@ export interface components {
             name: string;
             /** Members */
             members: components["schemas"]["RosterMember"][];
+        };
+        /** CellTasks */
+        CellTasks: {
+            /** Tasks */
+            tasks: components["schemas"]["TaskShown"][];
+            /** Orphaned */
+            orphaned: string[];
+            /** Petitions */
+            petitions: components["schemas"]["PetitionListed"][];
         };
         /** CellTile */
         CellTile: {
@@ -7148,6 +7661,29 @@ export interface components {
             command_id: string;
             /** Text */
             text: string;
+        };
+        /**
+         * ConfirmChangeBody
+         * @description `on` is the day of admission, of official membership or of leaving.
+         */
+        ConfirmChangeBody: {
+            /** Issuer */
+            issuer: string;
+            /** Number */
+            number: string;
+            /**
+             * Date
+             * Format: date
+             */
+            date: string;
+            /** On */
+            on?: string | null;
+            /** Member Id */
+            member_id?: string | null;
+            /** Name */
+            name?: string;
+            /** Phone */
+            phone?: string;
         };
         /** ConfirmCount */
         ConfirmCount: {
@@ -7607,6 +8143,11 @@ export interface components {
             credential?: {
                 [key: string]: unknown;
             } | null;
+        };
+        /** DismissChangeBody */
+        DismissChangeBody: {
+            /** Reason */
+            reason: string;
         };
         /** DispatchAnswerBody */
         DispatchAnswerBody: {
@@ -8614,6 +9155,18 @@ export interface components {
             officers: string[];
         };
         /**
+         * Forecast
+         * @description The quorum if everybody comes who has no absence request standing.
+         */
+        Forecast: {
+            /** Expected */
+            expected: number;
+            /** Base */
+            base: number;
+            /** Needed */
+            needed: number;
+        };
+        /**
          * Formats
          * @description What a release writes and can judge. `versions` has the highest version of each format.
          *
@@ -8979,21 +9532,10 @@ export interface components {
                 [key: string]: components["schemas"]["AccessHead"] | null;
             };
         };
-        /** HeldSession */
-        HeldSession: {
-            /** Session Id */
-            session_id: string;
-            /** Title */
-            title: string;
-            /** Reports */
-            reports: string[];
-            /** Documents */
-            documents: string[];
-        };
         /** HeldSinceBackup */
         HeldSinceBackup: {
             /** Sessions */
-            sessions: components["schemas"]["HeldSession"][];
+            sessions: components["schemas"]["server__federation__protocol__recovery_models__HeldSession"][];
             /** Destroyed */
             destroyed: {
                 [key: string]: unknown;
@@ -9396,6 +9938,10 @@ export interface components {
             /** Text */
             text: string;
         };
+        /** LatestRehearsal */
+        LatestRehearsal: {
+            rehearsal: components["schemas"]["Rehearsal"] | null;
+        };
         /** LeadersAnswers */
         LeadersAnswers: {
             lawful: components["schemas"]["Answer"];
@@ -9591,6 +10137,26 @@ export interface components {
              * @enum {string}
              */
             left_reason: "transferred" | "died" | "expelled" | "unknown";
+            /**
+             * Admitted On
+             * @default null
+             */
+            admitted_on: string | null;
+            /**
+             * Official On
+             * @default null
+             */
+            official_on: string | null;
+            /**
+             * Probation Ends
+             * @default null
+             */
+            probation_ends: string | null;
+            /**
+             * Transferred To
+             * @default
+             */
+            transferred_to: string;
             /** Roles */
             roles: ("secretary" | "deputy" | "officer" | "administrator")[];
             /**
@@ -9636,6 +10202,12 @@ export interface components {
             left_at?: string | null;
             /** Left Reason */
             left_reason?: ("transferred" | "died" | "expelled" | "unknown") | null;
+            /** Admitted On */
+            admitted_on?: string | null;
+            /** Official On */
+            official_on?: string | null;
+            /** Transferred To */
+            transferred_to?: string;
         };
         /** MemberChange */
         MemberChange: {
@@ -9672,6 +10244,38 @@ export interface components {
             /** Invitations */
             invitations: components["schemas"]["OpenInvitation"][];
             contact: components["schemas"]["VerifiedContact"] | null;
+        };
+        /** MemberHome */
+        MemberHome: {
+            /** Tasks */
+            tasks: components["schemas"]["TaskShown"][];
+            /** Signatures */
+            signatures: components["schemas"]["OpenSignatures"][];
+            /** Confirmations */
+            confirmations: components["schemas"]["ToConfirm"][];
+            /** Resolutions */
+            resolutions: components["schemas"]["server__notebook__home__HeldSession"][];
+        };
+        /**
+         * MemberRecord
+         * @description Every list has the newest first.
+         */
+        MemberRecord: {
+            standing: components["schemas"]["RecordStanding"];
+            /** Attendance */
+            attendance: components["schemas"]["RecordAttendance"][];
+            /** Dues */
+            dues: components["schemas"]["RecordDues"][];
+            /** Tasks */
+            tasks: components["schemas"]["TaskShown"][];
+            /** Decisions */
+            decisions: components["schemas"]["RecordDecision"][];
+            /** Requests */
+            requests: components["schemas"]["RecordRequest"][];
+            /** Readers */
+            readers: components["schemas"]["RecordReader"][];
+            /** May Change */
+            may_change: boolean;
         };
         /**
          * MemberStatement
@@ -9736,6 +10340,113 @@ export interface components {
             dropped: boolean;
             /** Lines */
             lines: components["schemas"]["SpokenLine"][];
+        };
+        /** MonthNote */
+        MonthNote: {
+            /** Title */
+            title: string;
+            /** Detail */
+            detail: string;
+            /** Link */
+            link: string;
+            /** Urgent */
+            urgent: boolean;
+        };
+        /** MonthSession */
+        MonthSession: {
+            /** Id */
+            id: string;
+            /** Title */
+            title: string;
+            /**
+             * Kind
+             * @enum {string}
+             */
+            kind: "monthly" | "thematic" | "monthly_thematic" | "extraordinary" | "congress" | "committee" | "group" | "review";
+            /**
+             * Starts At
+             * Format: date-time
+             */
+            starts_at: string;
+            /** Place */
+            place: string;
+            /**
+             * Mode
+             * @enum {string}
+             */
+            mode: "online" | "hybrid" | "in_room";
+            /** Stage */
+            stage: string;
+            replies: components["schemas"]["ReplyCounts"] | null;
+        };
+        /**
+         * MonthStep
+         * @description What the bar offers.
+         */
+        MonthStep: {
+            /**
+             * Task
+             * @enum {string}
+             */
+            task: "prepare" | "papers" | "summons" | "absences" | "dues" | "score" | "meet" | "sign" | "next";
+            /** Title */
+            title: string;
+            /** Detail */
+            detail: string;
+        };
+        /** MonthTask */
+        MonthTask: {
+            /**
+             * Key
+             * @enum {string}
+             */
+            key: "prepare" | "papers" | "summons" | "absences" | "dues" | "score" | "meet" | "sign" | "next";
+            /**
+             * State
+             * @enum {string}
+             */
+            state: "done" | "open" | "optional" | "waiting" | "locked";
+            /** Title */
+            title: string;
+            /** Detail */
+            detail: string;
+            /** Status */
+            status: string;
+            /**
+             * Link
+             * @default
+             */
+            link: string;
+            /**
+             * Act
+             * @default null
+             */
+            act: ("prepare" | "copy") | null;
+            /**
+             * Button
+             * @default
+             */
+            button: string;
+        };
+        /** MonthView */
+        MonthView: {
+            /** Month */
+            month: string;
+            /** Is New */
+            is_new: boolean;
+            session: components["schemas"]["MonthSession"] | null;
+            /** Tasks */
+            tasks: components["schemas"]["MonthTask"][];
+            step: components["schemas"]["MonthStep"] | null;
+            /**
+             * Next Starts At
+             * Format: date-time
+             */
+            next_starts_at: string;
+            /** Called Off */
+            called_off: string | null;
+            /** Attention */
+            attention: components["schemas"]["MonthNote"][];
         };
         /** Motion */
         Motion: {
@@ -9841,7 +10552,7 @@ export interface components {
         /** MyTasks */
         MyTasks: {
             /** Tasks */
-            tasks: components["schemas"]["TaskLine"][];
+            tasks: components["schemas"]["TaskShown"][];
             /** Signatures */
             signatures: components["schemas"]["OpenSignatures"][];
         };
@@ -9983,6 +10694,20 @@ export interface components {
             /** Text */
             text: string;
         };
+        /** OfficeHolder */
+        OfficeHolder: {
+            /** Id */
+            id: string;
+            /** Name */
+            name: string;
+            /**
+             * Role
+             * @enum {string}
+             */
+            role: "secretary" | "deputy";
+            /** Document */
+            document: string;
+        };
         /** OfficerListed */
         OfficerListed: {
             /** Account Id */
@@ -9994,6 +10719,16 @@ export interface components {
              * @default true
              */
             officer: boolean;
+        };
+        /**
+         * OfficesHeld
+         * @description The digest of the offices that the register holds, by the caller's cell id.
+         */
+        OfficesHeld: {
+            /** Cells */
+            cells: {
+                [key: string]: string;
+            };
         };
         /**
          * OneTimeLinkBody
@@ -10050,6 +10785,11 @@ export interface components {
             why_ordinary?: string | null;
             /** Why Unheard */
             why_unheard?: string | null;
+        };
+        /** OwnRecords */
+        OwnRecords: {
+            /** Records */
+            records: components["schemas"]["MemberRecord"][];
         };
         /** OwnStatement */
         OwnStatement: {
@@ -10264,6 +11004,38 @@ export interface components {
              * @default false
              */
             settled: boolean;
+        };
+        /**
+         * PartyGroup
+         * @description Without those who have left the cell. `head_id` is empty if its head can no longer be one.
+         */
+        PartyGroup: {
+            /** Id */
+            id: string;
+            /** Name */
+            name: string;
+            /** Head Id */
+            head_id: string;
+            /** Member Ids */
+            member_ids: string[];
+            /** Revision */
+            revision: string;
+        };
+        /** PartyGroupBody */
+        PartyGroupBody: {
+            /** Revision */
+            revision?: string | null;
+            /** Name */
+            name: string;
+            /** Head Id */
+            head_id: string;
+            /** Member Ids */
+            member_ids: string[];
+        };
+        /** PartyGroups */
+        PartyGroups: {
+            /** Groups */
+            groups: components["schemas"]["PartyGroup"][];
         };
         /** PassBody */
         PassBody: {
@@ -10549,6 +11321,15 @@ export interface components {
             /** Answer */
             answer: string;
         };
+        /** PhonedReplyBody */
+        PhonedReplyBody: {
+            /** Coming */
+            coming: boolean;
+            /** Reason */
+            reason?: string;
+            /** Member Id */
+            member_id: string;
+        };
         /** PhotographSheet */
         PhotographSheet: {
             /** Command Id */
@@ -10571,6 +11352,14 @@ export interface components {
             item: string;
             /** Reason */
             reason: string;
+        };
+        /** PrepareMonthBody */
+        PrepareMonthBody: {
+            /**
+             * Starts At
+             * Format: date-time
+             */
+            starts_at: string;
         };
         /** PreparedDraft */
         PreparedDraft: {
@@ -10892,6 +11681,162 @@ export interface components {
             /** Sure */
             sure: number[];
         };
+        /** RecordAnswerBody */
+        RecordAnswerBody: {
+            /** Text */
+            text: string;
+        };
+        /** RecordAttendance */
+        RecordAttendance: {
+            /** Title */
+            title: string;
+            /**
+             * Starts At
+             * Format: date-time
+             */
+            starts_at: string;
+            /**
+             * Mark
+             * @enum {string}
+             */
+            mark: "present" | "excused" | "absent";
+        };
+        /**
+         * RecordDecision
+         * @description A commendation, a sanction or a yearly class.
+         */
+        RecordDecision: {
+            /**
+             * Kind
+             * @enum {string}
+             */
+            kind: "commendation" | "discipline" | "classification";
+            /** Title */
+            title: string;
+            /**
+             * Date
+             * Format: date
+             */
+            date: string;
+            /** Source */
+            source: string;
+            /**
+             * Entry Id
+             * @default null
+             */
+            entry_id: string | null;
+        };
+        /** RecordDues */
+        RecordDues: {
+            /** Month */
+            month: string;
+            /** Mark */
+            mark: string;
+        };
+        /** RecordEntryBody */
+        RecordEntryBody: {
+            /**
+             * Kind
+             * @enum {string}
+             */
+            kind: "commendation" | "discipline";
+            /** Title */
+            title: string;
+            /** Issuer */
+            issuer: string;
+            /** Number */
+            number: string;
+            /**
+             * Date
+             * Format: date
+             */
+            date: string;
+        };
+        /** RecordReader */
+        RecordReader: {
+            /** Name */
+            name: string;
+            /** Own */
+            own: boolean;
+            /** Times */
+            times: number;
+            /**
+             * Last At
+             * Format: date-time
+             */
+            last_at: string;
+        };
+        /** RecordRequest */
+        RecordRequest: {
+            /** Id */
+            id: string;
+            /** Text */
+            text: string;
+            /**
+             * Asked At
+             * Format: date-time
+             */
+            asked_at: string;
+            /** Answer */
+            answer: string;
+            /** Answered By */
+            answered_by: string | null;
+            /** Answered At */
+            answered_at: string | null;
+        };
+        /** RecordRequestBody */
+        RecordRequestBody: {
+            /** Member Id */
+            member_id: string;
+            /** Text */
+            text: string;
+        };
+        /** RecordStanding */
+        RecordStanding: {
+            /** Id */
+            id: string;
+            /** Name */
+            name: string;
+            /** Cell Name */
+            cell_name: string;
+            /** Phone */
+            phone: string;
+            /** Email */
+            email: string;
+            /**
+             * Kind
+             * @enum {string}
+             */
+            kind: "official" | "probationary";
+            /** Offices */
+            offices: ("secretary" | "deputy")[];
+            /** Exempt */
+            exempt: boolean;
+            /** Suspended */
+            suspended: boolean;
+            /** Detained */
+            detained: boolean;
+            /**
+             * Temporary
+             * @enum {string}
+             */
+            temporary: "none" | "elsewhere" | "here";
+            /** Admitted On */
+            admitted_on: string | null;
+            /** Official On */
+            official_on: string | null;
+            /** Probation Ends */
+            probation_ends: string | null;
+            /** Left At */
+            left_at: string | null;
+            /**
+             * Left Reason
+             * @enum {string}
+             */
+            left_reason: "transferred" | "died" | "expelled" | "unknown";
+            /** Transferred To */
+            transferred_to: string;
+        };
         /** RecorderJob */
         RecorderJob: {
             /** Session Id */
@@ -11134,6 +12079,19 @@ export interface components {
             /** Contact Changed At */
             contact_changed_at: string | null;
         };
+        /**
+         * RegisterOffices
+         * @description Who led the cell from the time at which it said so.
+         */
+        RegisterOffices: {
+            /**
+             * At
+             * Format: date-time
+             */
+            at: string;
+            /** Holders */
+            holders: components["schemas"]["OfficeHolder"][];
+        };
         /** RegisterPermit */
         RegisterPermit: {
             /** Id */
@@ -11157,6 +12115,24 @@ export interface components {
             reason: string;
             /** Told At */
             told_at: string | null;
+        };
+        /** Rehearsal */
+        Rehearsal: {
+            /** Id */
+            id: string;
+            /**
+             * Ends At
+             * Format: date-time
+             */
+            ends_at: string;
+            /** Over */
+            over: boolean;
+            /** End Reason */
+            end_reason: string;
+            /** I Chair */
+            i_chair: boolean;
+            /** People */
+            people: components["schemas"]["Tried"][];
         };
         /** ReleaseDisputeBody */
         ReleaseDisputeBody: {
@@ -11210,6 +12186,19 @@ export interface components {
             coming: boolean;
             /** Reason */
             reason?: string;
+        };
+        /** ReplyCounts */
+        ReplyCounts: {
+            /** Coming */
+            coming: number;
+            /** Absent */
+            absent: number;
+            /** Silent */
+            silent: number;
+            /** To Remind */
+            to_remind: number;
+            /** Reminded At */
+            reminded_at: string | null;
         };
         /** ReportReceipt */
         ReportReceipt: {
@@ -11491,6 +12480,11 @@ export interface components {
             /** Due */
             due?: string | null;
         };
+        /** ReviewedTasks */
+        ReviewedTasks: {
+            /** Tasks */
+            tasks: components["schemas"]["TaskShown"][];
+        };
         /** RevocationBody */
         RevocationBody: {
             /** Reason */
@@ -11581,6 +12575,15 @@ export interface components {
             /** After */
             after: number;
         };
+        /** RosterChanges */
+        RosterChanges: {
+            /** Issuer */
+            issuer: string;
+            /** Proposals */
+            proposals: components["schemas"]["RosterProposal"][];
+            /** Answered */
+            answered: components["schemas"]["AnsweredChange"][];
+        };
         /** RosterHeld */
         RosterHeld: {
             /** Digest */
@@ -11602,6 +12605,33 @@ export interface components {
             email?: string;
             /** Phone */
             phone?: string;
+        };
+        /**
+         * RosterProposal
+         * @description A change of the roster that a vote has proposed.
+         */
+        RosterProposal: {
+            /** Id */
+            id: string;
+            /** Kind */
+            kind: ("admission" | "official" | "strike" | "expulsion") | ("secretary" | "deputy" | "removal");
+            /** Session Id */
+            session_id: string;
+            /**
+             * Voted On
+             * Format: date
+             */
+            voted_on: string;
+            /** Text */
+            text: string;
+            /** Member Id */
+            member_id: string | null;
+            /** Name */
+            name: string;
+            /** Replaces */
+            replaces: string[];
+            /** @default null */
+            waiting: components["schemas"]["WaitingOffice"] | null;
         };
         /**
          * RosterStanding
@@ -11669,7 +12699,7 @@ export interface components {
             /** Note */
             note: string;
             /** Open To */
-            open_to: ("number" | "share" | "points" | "one" | "several" | "confirmation") | null;
+            open_to: ("number" | "share" | "points" | "days" | "one" | "several" | "confirmation") | null;
             /** Unit */
             unit: string;
             /** Choices */
@@ -11963,6 +12993,25 @@ export interface components {
             more: boolean;
         };
         /**
+         * SecretaryHandover
+         * @description Who can become secretary, and what the present one leaves open.
+         */
+        SecretaryHandover: {
+            /** Secretary */
+            secretary: string;
+            /** Issuer */
+            issuer: string;
+            /** Successors */
+            successors: components["schemas"]["Successor"][];
+            /** Signatures */
+            signatures: components["schemas"]["OpenSignatures"][];
+            /** Tasks */
+            tasks: components["schemas"]["TaskLine"][];
+            /** Sessions */
+            sessions: components["schemas"]["SessionAhead"][];
+            waiting: components["schemas"]["WaitingOffice"] | null;
+        };
+        /**
          * SeenBody
          * @description The notices that were on the screen: one that came meanwhile is still to be read.
          */
@@ -11974,6 +13023,13 @@ export interface components {
         SeenKeyBody: {
             /** Fingerprint */
             fingerprint: string;
+        };
+        /** SeenRequest */
+        SeenRequest: {
+            /** Member Id */
+            member_id: string;
+            /** Reason */
+            reason: string;
         };
         /**
          * SegmentAsked
@@ -12025,6 +13081,18 @@ export interface components {
             /** @default null */
             handover: components["schemas"]["Handover"] | null;
         };
+        /** SessionAhead */
+        SessionAhead: {
+            /** Id */
+            id: string;
+            /** Title */
+            title: string;
+            /**
+             * Starts At
+             * Format: date-time
+             */
+            starts_at: string;
+        };
         /**
          * SessionBody
          * @description A draft, or a change to one that is not yet convened.
@@ -12052,7 +13120,7 @@ export interface components {
              * Kind
              * @enum {string}
              */
-            kind?: "monthly" | "thematic" | "monthly_thematic" | "extraordinary" | "congress" | "committee" | "group";
+            kind?: "monthly" | "thematic" | "monthly_thematic" | "extraordinary" | "congress" | "committee" | "group" | "review";
             /** Participants */
             participants?: string[];
         };
@@ -12085,7 +13153,7 @@ export interface components {
              * @default monthly
              * @enum {string}
              */
-            kind: "monthly" | "thematic" | "monthly_thematic" | "extraordinary" | "congress" | "committee" | "group";
+            kind: "monthly" | "thematic" | "monthly_thematic" | "extraordinary" | "congress" | "committee" | "group" | "review";
             /** Participants */
             participants?: string[];
             /** Revision */
@@ -12195,7 +13263,7 @@ export interface components {
              * @default monthly
              * @enum {string}
              */
-            kind: "monthly" | "thematic" | "monthly_thematic" | "extraordinary" | "congress" | "committee" | "group";
+            kind: "monthly" | "thematic" | "monthly_thematic" | "extraordinary" | "congress" | "committee" | "group" | "review";
             /** Stage */
             stage: "draft" | ("convened" | "waiting" | "open" | "roll_call" | "agenda" | "items" | "concluding" | "minutes" | "recess" | "adjourned" | "closed" | "abandoned");
             /** Cancelled */
@@ -12228,6 +13296,12 @@ export interface components {
              * @default
              */
             reply_reason: string;
+            /**
+             * Reply Answer
+             * @default none
+             * @enum {string}
+             */
+            reply_answer: "none" | "accepted" | "refused";
         };
         /** SessionSummary */
         SessionSummary: {
@@ -12273,7 +13347,7 @@ export interface components {
              * @default monthly
              * @enum {string}
              */
-            kind: "monthly" | "thematic" | "monthly_thematic" | "extraordinary" | "congress" | "committee" | "group";
+            kind: "monthly" | "thematic" | "monthly_thematic" | "extraordinary" | "congress" | "committee" | "group" | "review" | "rehearsal";
             /** Stage */
             stage: "draft" | ("convened" | "waiting" | "open" | "roll_call" | "agenda" | "items" | "concluding" | "minutes" | "recess" | "adjourned" | "closed" | "abandoned");
             /**
@@ -12678,6 +13752,29 @@ export interface components {
             /** Faults */
             faults: string[];
         };
+        /** Successor */
+        Successor: {
+            /** Id */
+            id: string;
+            /** Name */
+            name: string;
+            /** Can Sign In */
+            can_sign_in: boolean;
+        };
+        /** SuccessorBody */
+        SuccessorBody: {
+            /** Issuer */
+            issuer: string;
+            /** Number */
+            number: string;
+            /**
+             * Date
+             * Format: date
+             */
+            date: string;
+            /** Member Id */
+            member_id: string;
+        };
         /**
          * Suggestion
          * @description What is left of a language model's answer when it has been checked.
@@ -12689,6 +13786,13 @@ export interface components {
             cites: number[];
             /** Topic */
             topic: string;
+        };
+        /** Summoned */
+        Summoned: {
+            /** Member Id */
+            member_id: string;
+            /** Name */
+            name: string;
         };
         /**
          * SummonedOtherwise
@@ -12727,6 +13831,17 @@ export interface components {
             reply: "none" | "coming" | "absent";
             /** Reason */
             reason: string;
+            /**
+             * Answer
+             * @default none
+             * @enum {string}
+             */
+            answer: "none" | "accepted" | "refused";
+            /**
+             * Entered By
+             * @default
+             */
+            entered_by: string;
             /** Phone */
             phone: string;
             /** Reached At */
@@ -12789,6 +13904,63 @@ export interface components {
             due: string;
             /** Given On */
             given_on: string;
+        };
+        /**
+         * TaskReport
+         * @description The member's own word. Only a session settles a task.
+         */
+        TaskReport: {
+            /**
+             * State
+             * @enum {string}
+             */
+            state: "ongoing" | "done" | "blocked";
+            /** Text */
+            text: string;
+            /**
+             * Reported At
+             * Format: date-time
+             */
+            reported_at: string;
+        };
+        /** TaskReportBody */
+        TaskReportBody: {
+            /** Task */
+            task: string;
+            /**
+             * State
+             * @enum {string}
+             */
+            state: "ongoing" | "done" | "blocked";
+            /** Text */
+            text?: string;
+        };
+        /** TaskShown */
+        TaskShown: {
+            /** Id */
+            id: string;
+            /** Cell Id */
+            cell_id: string;
+            /** Member Id */
+            member_id: string;
+            /** Name */
+            name: string;
+            /** Text */
+            text: string;
+            /** Due */
+            due: string;
+            /** Given On */
+            given_on: string;
+            /** Voted */
+            voted: boolean;
+            /**
+             * Outcome
+             * @enum {string}
+             */
+            outcome: "open" | "done" | "dropped";
+            /** Overdue */
+            overdue: boolean;
+            report: components["schemas"]["TaskReport"] | null;
         };
         /** TextBlock */
         TextBlock: {
@@ -12896,6 +14068,23 @@ export interface components {
             outcome: string;
         };
         /**
+         * ToConfirm
+         * @description The committee has its report. Whether the member has answered, the cell never learns.
+         */
+        ToConfirm: {
+            /** Id */
+            id: string;
+            /** Title */
+            title: string;
+            /**
+             * Starts At
+             * Format: date-time
+             */
+            starts_at: string;
+            /** Url */
+            url: string;
+        };
+        /**
          * ToldGap
          * @description A gap as the recorder reports it.
          *
@@ -12984,6 +14173,24 @@ export interface components {
             utterances: components["schemas"]["Recognised"][];
             /** Unread */
             unread?: number;
+        };
+        /**
+         * Tried
+         * @description What one member has done. Camera and microphone are as their device reported them.
+         */
+        Tried: {
+            /** Name */
+            name: string;
+            /** Joined */
+            joined: boolean;
+            /** Camera */
+            camera: boolean;
+            /** Microphone */
+            microphone: boolean;
+            /** May Vote */
+            may_vote: boolean;
+            /** Voted */
+            voted: boolean;
         };
         /**
          * UnusualReading
@@ -13231,6 +14438,18 @@ export interface components {
             next_try_at: string;
         };
         /**
+         * WaitingOffice
+         * @description A change of office that a second person has not approved yet.
+         */
+        WaitingOffice: {
+            /** Id */
+            id: string;
+            /** Subject */
+            subject: string;
+            /** Deciders */
+            deciders: string[];
+        };
+        /**
          * WantedFiles
          * @description The next files to hand over, by the last part of their names in the manifest, and what is
          *     left with them; none: it is done.
@@ -13437,6 +14656,29 @@ export interface components {
              * @default false
              */
             later: boolean;
+        };
+        /** HeldSession */
+        server__federation__protocol__recovery_models__HeldSession: {
+            /** Session Id */
+            session_id: string;
+            /** Title */
+            title: string;
+            /** Reports */
+            reports: string[];
+            /** Documents */
+            documents: string[];
+        };
+        /** HeldSession */
+        server__notebook__home__HeldSession: {
+            /** Id */
+            id: string;
+            /** Title */
+            title: string;
+            /**
+             * Starts At
+             * Format: date-time
+             */
+            starts_at: string;
         };
     };
     responses: never;
@@ -15037,35 +16279,6 @@ export interface operations {
             };
         };
     };
-    get_me_tasks: {
-        parameters: {
-            query?: never;
-            header?: never;
-            path?: never;
-            cookie?: never;
-        };
-        requestBody?: never;
-        responses: {
-            /** @description OK */
-            200: {
-                headers: {
-                    [name: string]: unknown;
-                };
-                content: {
-                    "application/json": components["schemas"]["MyTasks"];
-                };
-            };
-            /** @description Refused */
-            default: {
-                headers: {
-                    [name: string]: unknown;
-                };
-                content: {
-                    "application/json": components["schemas"]["Problem"];
-                };
-            };
-        };
-    };
     get_cells_cell_id_calendar: {
         parameters: {
             query?: never;
@@ -15863,6 +17076,204 @@ export interface operations {
                 "application/json": components["schemas"]["ReplyBody"];
             };
         };
+        responses: {
+            /** @description OK */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["Done"];
+                };
+            };
+            /** @description Refused */
+            default: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["Problem"];
+                };
+            };
+        };
+    };
+    get_cells_cell_id_month: {
+        parameters: {
+            query?: never;
+            header?: never;
+            path: {
+                cell_id: string;
+            };
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            /** @description OK */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["MonthView"];
+                };
+            };
+            /** @description Refused */
+            default: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["Problem"];
+                };
+            };
+        };
+    };
+    post_cells_cell_id_month_prepare: {
+        parameters: {
+            query?: never;
+            header?: never;
+            path: {
+                cell_id: string;
+            };
+            cookie?: never;
+        };
+        requestBody: {
+            content: {
+                "application/json": components["schemas"]["PrepareMonthBody"];
+            };
+        };
+        responses: {
+            /** @description OK */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["SessionDetail"];
+                };
+            };
+            /** @description Refused */
+            default: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["Problem"];
+                };
+            };
+        };
+    };
+    get_sessions_session_id_absences: {
+        parameters: {
+            query?: never;
+            header?: never;
+            path: {
+                session_id: string;
+            };
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            /** @description OK */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["Absences"];
+                };
+            };
+            /** @description Refused */
+            default: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["Problem"];
+                };
+            };
+        };
+    };
+    post_sessions_session_id_absences_answer: {
+        parameters: {
+            query?: never;
+            header?: never;
+            path: {
+                session_id: string;
+            };
+            cookie?: never;
+        };
+        requestBody: {
+            content: {
+                "application/json": components["schemas"]["AbsenceAnswerBody"];
+            };
+        };
+        responses: {
+            /** @description OK */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["Absences"];
+                };
+            };
+            /** @description Refused */
+            default: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["Problem"];
+                };
+            };
+        };
+    };
+    post_sessions_session_id_absences_enter: {
+        parameters: {
+            query?: never;
+            header?: never;
+            path: {
+                session_id: string;
+            };
+            cookie?: never;
+        };
+        requestBody: {
+            content: {
+                "application/json": components["schemas"]["PhonedReplyBody"];
+            };
+        };
+        responses: {
+            /** @description OK */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["Absences"];
+                };
+            };
+            /** @description Refused */
+            default: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["Problem"];
+                };
+            };
+        };
+    };
+    post_sessions_session_id_remind: {
+        parameters: {
+            query?: never;
+            header?: never;
+            path: {
+                session_id: string;
+            };
+            cookie?: never;
+        };
+        requestBody?: never;
         responses: {
             /** @description OK */
             200: {
@@ -24138,6 +25549,68 @@ export interface operations {
             };
         };
     };
+    get_peer_offices: {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            /** @description OK */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["OfficesHeld"];
+                };
+            };
+            /** @description Refused */
+            default: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["Problem"];
+                };
+            };
+        };
+    };
+    post_peer_offices: {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        requestBody: {
+            content: {
+                "application/json": components["schemas"]["CellOffices"];
+            };
+        };
+        responses: {
+            /** @description OK */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["Done"];
+                };
+            };
+            /** @description Refused */
+            default: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["Problem"];
+                };
+            };
+        };
+    };
     get_peer_register: {
         parameters: {
             query?: never;
@@ -25833,6 +27306,784 @@ export interface operations {
                 };
                 content: {
                     "application/json": components["schemas"]["UnusualReadings"];
+                };
+            };
+            /** @description Refused */
+            default: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["Problem"];
+                };
+            };
+        };
+    };
+    get_me_home: {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            /** @description OK */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["MemberHome"];
+                };
+            };
+            /** @description Refused */
+            default: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["Problem"];
+                };
+            };
+        };
+    };
+    get_me_tasks: {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            /** @description OK */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["MyTasks"];
+                };
+            };
+            /** @description Refused */
+            default: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["Problem"];
+                };
+            };
+        };
+    };
+    post_cells_cell_id_task_reports: {
+        parameters: {
+            query?: never;
+            header?: never;
+            path: {
+                cell_id: string;
+            };
+            cookie?: never;
+        };
+        requestBody: {
+            content: {
+                "application/json": components["schemas"]["TaskReportBody"];
+            };
+        };
+        responses: {
+            /** @description OK */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["Done"];
+                };
+            };
+            /** @description Refused */
+            default: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["Problem"];
+                };
+            };
+        };
+    };
+    get_cells_cell_id_tasks: {
+        parameters: {
+            query?: never;
+            header?: never;
+            path: {
+                cell_id: string;
+            };
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            /** @description OK */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["CellTasks"];
+                };
+            };
+            /** @description Refused */
+            default: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["Problem"];
+                };
+            };
+        };
+    };
+    get_sessions_session_id_task_reports: {
+        parameters: {
+            query?: never;
+            header?: never;
+            path: {
+                session_id: string;
+            };
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            /** @description OK */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["ReviewedTasks"];
+                };
+            };
+            /** @description Refused */
+            default: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["Problem"];
+                };
+            };
+        };
+    };
+    get_me_record: {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            /** @description OK */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["OwnRecords"];
+                };
+            };
+            /** @description Refused */
+            default: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["Problem"];
+                };
+            };
+        };
+    };
+    post_me_record_requests: {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        requestBody: {
+            content: {
+                "application/json": components["schemas"]["RecordRequestBody"];
+            };
+        };
+        responses: {
+            /** @description OK */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["Done"];
+                };
+            };
+            /** @description Refused */
+            default: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["Problem"];
+                };
+            };
+        };
+    };
+    get_members_member_id_record: {
+        parameters: {
+            query?: never;
+            header?: never;
+            path: {
+                member_id: string;
+            };
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            /** @description OK */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["MemberRecord"];
+                };
+            };
+            /** @description Refused */
+            default: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["Problem"];
+                };
+            };
+        };
+    };
+    post_members_member_id_record_entries: {
+        parameters: {
+            query?: never;
+            header?: never;
+            path: {
+                member_id: string;
+            };
+            cookie?: never;
+        };
+        requestBody: {
+            content: {
+                "application/json": components["schemas"]["RecordEntryBody"];
+            };
+        };
+        responses: {
+            /** @description OK */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["Done"];
+                };
+            };
+            /** @description Refused */
+            default: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["Problem"];
+                };
+            };
+        };
+    };
+    delete_members_member_id_record_entries_entry_id: {
+        parameters: {
+            query?: never;
+            header?: never;
+            path: {
+                member_id: string;
+                entry_id: string;
+            };
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            /** @description OK */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["Done"];
+                };
+            };
+            /** @description Refused */
+            default: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["Problem"];
+                };
+            };
+        };
+    };
+    post_members_member_id_record_requests_request_id_answer: {
+        parameters: {
+            query?: never;
+            header?: never;
+            path: {
+                member_id: string;
+                request_id: string;
+            };
+            cookie?: never;
+        };
+        requestBody: {
+            content: {
+                "application/json": components["schemas"]["RecordAnswerBody"];
+            };
+        };
+        responses: {
+            /** @description OK */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["Done"];
+                };
+            };
+            /** @description Refused */
+            default: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["Problem"];
+                };
+            };
+        };
+    };
+    get_cells_cell_id_roster_changes: {
+        parameters: {
+            query?: never;
+            header?: never;
+            path: {
+                cell_id: string;
+            };
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            /** @description OK */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["RosterChanges"];
+                };
+            };
+            /** @description Refused */
+            default: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["Problem"];
+                };
+            };
+        };
+    };
+    post_cells_cell_id_roster_changes_proposal_id_confirm: {
+        parameters: {
+            query?: never;
+            header?: never;
+            path: {
+                cell_id: string;
+                proposal_id: string;
+            };
+            cookie?: never;
+        };
+        requestBody: {
+            content: {
+                "application/json": components["schemas"]["ConfirmChangeBody"];
+            };
+        };
+        responses: {
+            /** @description OK */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["Done"];
+                };
+            };
+            /** @description Refused */
+            default: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["Problem"];
+                };
+            };
+        };
+    };
+    post_cells_cell_id_roster_changes_proposal_id_dismiss: {
+        parameters: {
+            query?: never;
+            header?: never;
+            path: {
+                cell_id: string;
+                proposal_id: string;
+            };
+            cookie?: never;
+        };
+        requestBody: {
+            content: {
+                "application/json": components["schemas"]["DismissChangeBody"];
+            };
+        };
+        responses: {
+            /** @description OK */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["Done"];
+                };
+            };
+            /** @description Refused */
+            default: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["Problem"];
+                };
+            };
+        };
+    };
+    get_cells_cell_id_handover: {
+        parameters: {
+            query?: never;
+            header?: never;
+            path: {
+                cell_id: string;
+            };
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            /** @description OK */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["SecretaryHandover"];
+                };
+            };
+            /** @description Refused */
+            default: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["Problem"];
+                };
+            };
+        };
+    };
+    post_cells_cell_id_handover: {
+        parameters: {
+            query?: never;
+            header?: never;
+            path: {
+                cell_id: string;
+            };
+            cookie?: never;
+        };
+        requestBody: {
+            content: {
+                "application/json": components["schemas"]["SuccessorBody"];
+            };
+        };
+        responses: {
+            /** @description OK */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["Done"];
+                };
+            };
+            /** @description Refused */
+            default: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["Problem"];
+                };
+            };
+        };
+    };
+    delete_cells_cell_id_handover: {
+        parameters: {
+            query?: never;
+            header?: never;
+            path: {
+                cell_id: string;
+            };
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            /** @description OK */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["Done"];
+                };
+            };
+            /** @description Refused */
+            default: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["Problem"];
+                };
+            };
+        };
+    };
+    get_cells_cell_id_groups: {
+        parameters: {
+            query?: never;
+            header?: never;
+            path: {
+                cell_id: string;
+            };
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            /** @description OK */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["PartyGroups"];
+                };
+            };
+            /** @description Refused */
+            default: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["Problem"];
+                };
+            };
+        };
+    };
+    post_cells_cell_id_groups: {
+        parameters: {
+            query?: never;
+            header?: never;
+            path: {
+                cell_id: string;
+            };
+            cookie?: never;
+        };
+        requestBody: {
+            content: {
+                "application/json": components["schemas"]["PartyGroupBody"];
+            };
+        };
+        responses: {
+            /** @description OK */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["PartyGroups"];
+                };
+            };
+            /** @description Refused */
+            default: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["Problem"];
+                };
+            };
+        };
+    };
+    put_cells_cell_id_groups_group_id: {
+        parameters: {
+            query?: never;
+            header?: never;
+            path: {
+                cell_id: string;
+                group_id: string;
+            };
+            cookie?: never;
+        };
+        requestBody: {
+            content: {
+                "application/json": components["schemas"]["PartyGroupBody"];
+            };
+        };
+        responses: {
+            /** @description OK */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["PartyGroups"];
+                };
+            };
+            /** @description Refused */
+            default: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["Problem"];
+                };
+            };
+        };
+    };
+    delete_cells_cell_id_groups_group_id: {
+        parameters: {
+            query?: never;
+            header?: never;
+            path: {
+                cell_id: string;
+                group_id: string;
+            };
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            /** @description OK */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["PartyGroups"];
+                };
+            };
+            /** @description Refused */
+            default: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["Problem"];
+                };
+            };
+        };
+    };
+    get_cells_cell_id_rehearsal: {
+        parameters: {
+            query?: never;
+            header?: never;
+            path: {
+                cell_id: string;
+            };
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            /** @description OK */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["LatestRehearsal"];
+                };
+            };
+            /** @description Refused */
+            default: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["Problem"];
+                };
+            };
+        };
+    };
+    post_cells_cell_id_rehearsal: {
+        parameters: {
+            query?: never;
+            header?: never;
+            path: {
+                cell_id: string;
+            };
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            /** @description OK */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["LatestRehearsal"];
+                };
+            };
+            /** @description Refused */
+            default: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["Problem"];
+                };
+            };
+        };
+    };
+    post_cells_cell_id_rehearsal_end: {
+        parameters: {
+            query?: never;
+            header?: never;
+            path: {
+                cell_id: string;
+            };
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            /** @description OK */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["LatestRehearsal"];
                 };
             };
             /** @description Refused */

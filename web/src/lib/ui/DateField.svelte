@@ -16,6 +16,8 @@
     hint?: string;
     error?: string;
     required?: boolean;
+    /** Something is written that is no date. */
+    unreadable?: boolean;
   }
   let {
     label,
@@ -24,6 +26,7 @@
     hint = '',
     error = '',
     required,
+    unreadable = $bindable(),
   }: Props = $props();
   const t = texts(later);
   let text = $state(untrack(() => formatDate(value)));
@@ -32,6 +35,7 @@
   $effect(() => {
     const read = parseDate(text, hour);
     if (read !== untrack(() => value)) value = read;
+    unreadable = !read && !!text.trim();
   });
   $effect(() => {
     if (value !== untrack(() => parseDate(text, hour))) text = formatDate(value);

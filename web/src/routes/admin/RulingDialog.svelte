@@ -127,6 +127,14 @@
         rows={3}
         maxlength={1500}
       />
+    {:else if rule.open_to === 'days'}
+      <Field
+        label={t('ruling.days')}
+        hint={t('ruling.days.hint')}
+        bind:value
+        rows={3}
+        maxlength={720}
+      />
     {:else if rule.open_to === 'confirmation'}
       <p class="second">{t('ruling.confirmation')}</p>
     {:else if rule.open_to === 'one'}

@@ -6,6 +6,8 @@
   import Checkboxes from '$lib/ui/Checkboxes.svelte';
   import ErrorText from '$lib/ui/ErrorText.svelte';
   import { t } from '$texts/vi/kinds';
+  import { t as years } from '$texts/vi/roster';
+  import { named } from '../roster/roster';
   import { isUsual, KINDS, usualAgenda, type Draft } from './agenda';
 
   let { cell, draft = $bindable() }: { cell: string; draft: Draft } = $props();
@@ -13,7 +15,6 @@
   const partial = $derived(draft.kind === 'committee' || draft.kind === 'group');
   const roster = resource(() => (partial ? get(`/api/cells/${cell}/members`) : null));
   const members = $derived(roster.value?.members.filter((one) => !one.left_at) ?? []);
-  const named = (some: typeof members) => some.map((one) => ({ value: one.id, label: one.name }));
   const official = $derived(members.filter((one) => one.kind === 'official'));
   const chair = $derived(draft.participants[0] ?? '');
 
@@ -26,6 +27,16 @@
     draft.participants = [];
   }
   const group = (...ids: string[]) => (draft.participants = [...new Set(ids)].filter(Boolean));
+
+  const kept = resource(() => (draft.kind === 'group' ? get(`/api/cells/${cell}/groups`) : null));
+  const groups = $derived(kept.value?.groups.filter((one) => one.head_id) ?? []);
+  const chosen = $derived(
+    groups.find((one) => one.head_id === chair || one.member_ids.includes(chair)),
+  );
+  function fill(id: string) {
+    const one = groups.find((each) => each.id === id);
+    if (one) group(one.head_id, ...one.member_ids);
+  }
 </script>
 
 <Select
@@ -45,6 +56,14 @@
     bind:chosen={draft.participants}
   />
 {:else if draft.kind === 'group'}
+  {#if groups.length}
+    <Select
+      label={years('groups')}
+      options={named(groups)}
+      empty={years('group.choose')}
+      bind:value={() => chosen?.id ?? '', fill}
+    />
+  {/if}
   <Select
     label={t('group.chair')}
     options={named(official)}

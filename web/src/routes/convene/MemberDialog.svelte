@@ -25,6 +25,7 @@
   import Unsaved from '$lib/ui/Unsaved.svelte';
   import DateField from '$lib/ui/DateField.svelte';
   import { convene } from '$texts/vi/convene';
+  import { t as roster } from '$texts/vi/roster';
   import StepUp from '../member/StepUp.svelte';
   import { dayInWords, localTime } from './agenda';
   import CardDialog from './CardDialog.svelte';
@@ -65,10 +66,21 @@
   let effects = $state<MemberEffects>();
   let deleting = $state(false);
 
+  const leads = $derived(self.has('secretary', cell) || self.has('deputy', cell));
+  /** A date that cannot be read would be saved as none. */
+  const unreadable = $state({ admitted: false, official: false, left: false });
   const leavesLater = $derived(form.left_at > localTime(new Date()));
 
   /** Saves and amends the summonses, unless a warning must be read first. */
   async function saved(): Promise<boolean> {
+    if (
+      unreadable.admitted ||
+      unreadable.left ||
+      (unreadable.official && form.kind === 'official')
+    ) {
+      action.error = roster('unreadable');
+      return false;
+    }
     if (!(await effects?.accepted())) return false;
     await edit.save(async (sent, read) => {
       const body = memberBody(sent);
@@ -162,6 +174,20 @@
         autocomplete="off"
       />
       <Select label={t('member.kind')} bind:value={form.kind} options={CHOICES.kind} />
+      {#if leads}
+        <DateField
+          label={roster('admitted_on')}
+          bind:value={form.admitted_on}
+          bind:unreadable={unreadable.admitted}
+        />
+        {#if form.kind === 'official'}
+          <DateField
+            label={roster('official_on')}
+            bind:value={form.official_on}
+            bind:unreadable={unreadable.official}
+          />
+        {/if}
+      {/if}
       <Select
         label={t('member.temporary')}
         bind:value={form.temporary}
@@ -183,6 +209,7 @@
         label={t('member.left_at')}
         hint={form.left_at ? dayInWords(form.left_at) : t('member.left_at.hint')}
         bind:value={form.left_at}
+        bind:unreadable={unreadable.left}
         error={leavesLater ? t('member.left_at.later') : ''}
       />
       {#if form.left_at}
@@ -191,6 +218,14 @@
           options={CHOICES.left_reason}
           bind:value={form.left_reason}
         />
+        {#if leads && form.left_reason === 'transferred'}
+          <Field
+            label={roster('transferred_to')}
+            hint={roster('transferred_to.hint')}
+            bind:value={form.transferred_to}
+            maxlength={160}
+          />
+        {/if}
       {/if}
       <Checkboxes
         label={t('member.standing')}

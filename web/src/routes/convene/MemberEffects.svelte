@@ -16,11 +16,13 @@
     /** Null for a new member. */
     memberId: string | null;
     change: { member?: MemberBody; roles?: Member['roles'] };
+    /** `change` differs from the stored member from the start. */
+    proposed?: boolean;
   }
-  let { cell, memberId, change }: Props = $props();
+  let { cell, memberId, change, proposed = false }: Props = $props();
   const t = texts(convene);
   const TYPING_PAUSE_MS = 500;
-  const unchanged = untrack(() => JSON.stringify(change));
+  const unchanged = untrack(() => (proposed ? '' : JSON.stringify(change)));
 
   let effects = $state.raw<Effects | null>(null);
   let reason = $state('');

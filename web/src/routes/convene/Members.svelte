@@ -17,7 +17,9 @@
   import Field from '$lib/ui/Field.svelte';
   import Rows from '$lib/ui/Rows.svelte';
   import { convene } from '$texts/vi/convene';
+  import { t as years } from '$texts/vi/roster';
   import { matchesText } from '$lib/i18n/search';
+  import Proposals from '../roster/Proposals.svelte';
   import MemberDialog from './MemberDialog.svelte';
   import { sharedNames } from './namesakes';
 
@@ -42,6 +44,11 @@
     ),
   );
 
+  function changed() {
+    void roster.reload();
+    onchange();
+  }
+
   const standing = (member: Member): string =>
     [
       t(`member.kind.${member.kind}`),
@@ -57,6 +64,9 @@
       .join(', ');
 </script>
 
+{#if leads && members}
+  <Proposals {cell} {members} onchange={changed} />
+{/if}
 <div class="head">
   <h2>{t('members.title')}</h2>
   <div class="tools">
@@ -114,10 +124,18 @@
     {#each shown as member (member.id)}
       <li>
         <div>
-          <b>{member.name}</b>
+          {#if leads}<a class="name" href="/dang-vien/{member.id}">{member.name}</a>{:else}<b
+              >{member.name}</b
+            >{/if}
           <span class="meta">{standing(member)}</span>
+          {#if member.probation_ends && !member.left_at}
+            <span class="meta">{years('probation', { day: day(member.probation_ends) })}</span>
+          {/if}
           {#if member.left_at}
             <span class="meta">{t('members.left', { day: day(member.left_at) })}</span>
+            {#if member.transferred_to}
+              <span class="meta">{years('transferred', { to: member.transferred_to })}</span>
+            {/if}
           {:else if !member.has_factor}
             <span class="warn"><TriangleAlert size={18} />{t('members.no_factor')}</span>
           {/if}
@@ -144,8 +162,7 @@
     onclose={() => (editing = null)}
     onsaved={() => {
       editing = null;
-      void roster.reload();
-      onchange();
+      changed();
     }}
   />
 {/if}
@@ -160,6 +177,12 @@
   }
   .head {
     justify-content: space-between;
+  }
+  .name {
+    align-self: start;
+    margin-block: -10px;
+    padding-block: 10px;
+    font-weight: 700;
   }
   .warn {
     display: inline-flex;

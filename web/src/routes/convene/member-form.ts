@@ -5,6 +5,7 @@ import { isGeneratedNumber } from '$lib/i18n/phone';
 import type { Change } from '$lib/merge';
 import { convene } from '$texts/vi/convene';
 import { fieldValue } from '$texts/vi/edit';
+import { t as roster } from '$texts/vi/roster';
 import { dayInWords } from './agenda';
 import { CIRCUMSTANCES } from './circumstances';
 
@@ -22,6 +23,9 @@ export const memberForm = (member: Member | null) => ({
   honour: member?.honour ?? '',
   left_at: member?.left_at ?? '',
   left_reason: member?.left_reason ?? 'transferred',
+  admitted_on: member?.admitted_on ?? '',
+  official_on: member?.official_on ?? '',
+  transferred_to: member?.transferred_to ?? '',
 });
 export type MemberForm = ReturnType<typeof memberForm>;
 
@@ -35,6 +39,8 @@ export const memberBody = ({ standing, ...form }: MemberForm): MemberBody => ({
   detained: standing.includes('detained'),
   honour: form.honour.trim().replace(/\s+/g, ' '),
   left_at: form.left_at || null,
+  admitted_on: form.admitted_on || null,
+  official_on: form.official_on || null,
 });
 
 export const CHOICES = {
@@ -56,6 +62,10 @@ export const CHOICES = {
 
 export function describeChange({ path, after }: Change, theirs: MemberForm): string {
   const field = path[0] as keyof MemberForm;
+  if (field === 'transferred_to') return fieldValue(roster(field), after);
+  if (field === 'admitted_on' || field === 'official_on') {
+    return fieldValue(roster(field), dayInWords(theirs[field]));
+  }
   const value = field === 'left_at' ? dayInWords(theirs.left_at) : after;
   return fieldValue(t(`member.${field}`), value, CHOICES[field as keyof typeof CHOICES]);
 }

@@ -11,6 +11,7 @@
   import MemberDevices from '../witness/MemberDevices.svelte';
   import History from './History.svelte';
   import Member from './Member.svelte';
+  import Offices from './Offices.svelte';
   import Permits from './Permits.svelte';
   import { t } from './register';
 
@@ -30,6 +31,7 @@
       <div class="columns">
         <div>
           <Permits {register} onchange={(next) => (found.value = next)} />
+          {#if register.offices.length}<Offices offices={register.offices} />{/if}
           {#if register.history.length}<History
               lines={register.history}
               head={register.head}

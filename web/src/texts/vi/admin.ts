@@ -120,6 +120,8 @@ export const admin = {
   'ruling.title': 'Ghi quyết định',
   'ruling.now': 'Đang áp dụng',
   'ruling.number': 'Cấp ủy quyết định ({unit})',
+  'ruling.days': 'Các ngày nghỉ',
+  'ruling.days.hint': 'Ghi như 03/02/2028; 04/02/2028. Giữ lại những ngày đã ghi.',
   'ruling.points': 'Tiêu chí hoặc thang điểm',
   'ruling.points.hint':
     'Viết “tên tiêu chí: điểm” hoặc “từ bao nhiêu %: điểm”, cách nhau bằng dấu chấm phẩy. Điểm tối đa của phần này giữ nguyên.',
