@@ -59,7 +59,7 @@ OPINIONS = (
     "Nên giao đoàn thanh niên cùng lo việc {}.",
     "Đảng viên phải làm trước trong việc {}.",
 )
-ELDEST = "p04"  # always has a task, so that her home page shows one
+ELDEST = "Lường Thị Sen"  # always has a task, so that her home page shows one
 
 
 async def seed_year(config: Config, cell_id: str) -> bool:
@@ -146,8 +146,9 @@ def _prepare(conn: Connection, cell_id: str, starts_at: datetime) -> Preparation
     session = convening.session_by_id(conn, session_id)
     assert session is not None
     prepared = with_open_work(conn, load_preparation(conn, session))
-    members = {person: member_id for member_id, person in prepared.pseudonyms.items()}
-    text = _resolution(theme, starts_at, members[ELDEST], members[f"p{month + 4:02}"])
+    members = {row.name: row.id for row in prepared.summoned}
+    eldest = members.pop(ELDEST)
+    text = _resolution(theme, starts_at, eldest, list(members.values())[month])
     return replace(prepared, drafts={prepared.items[-1].id: text})
 
 
