@@ -2,6 +2,7 @@
 import type { Page } from '$lib/router.svelte';
 import { SECTIONS } from './session/sections';
 
+const guide = () => import('./guide/Guide.svelte');
 const writeDraft = () => import('./resolution/before/WriteDraft.svelte');
 const session = () => import('./session/SessionPage.svelte');
 const sessions = () => import('./cell/Sessions.svelte');
@@ -67,6 +68,8 @@ export const leaderPages: readonly Page[] = [
   { path: '/cap-tren/lich', load: () => import('./course/Calendars.svelte'), place: 'calendar' },
   { path: '/quy-dinh', load: () => import('./rules/Rules.svelte'), place: 'rules' },
   { path: '/quan-tri', load: () => import('./admin/Admin.svelte'), place: 'server' },
+  { path: '/huong-dan', load: guide, open: true },
+  { path: '/huong-dan/:page', load: guide, open: true },
   { path: '/de-nghi', load: () => import('./admin/Approvals.svelte') },
   { path: '/dang-ky', load: () => import('./witness/Enrol.svelte'), open: true },
   { path: '/xac-nhan', load: () => import('./witness/Confirm.svelte'), open: true },

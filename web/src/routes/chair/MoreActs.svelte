@@ -6,6 +6,7 @@
   import Dialog from '$lib/ui/Dialog.svelte';
   import Technical from '$lib/ui/Technical.svelte';
   import { t } from '$texts/vi/chair';
+  import GuideLink from '../guide/GuideLink.svelte';
   import StepUp from '../member/StepUp.svelte';
   import CaptionsButton from '../transcription/CaptionsButton.svelte';
   import { opensVote } from './acts';
@@ -109,6 +110,7 @@
       </Button>
     {/if}
     <CaptionsButton id={controller.view.id} />
+    <GuideLink to={controller.chairs ? 'chu-tri' : 'thu-ky'} />
   </div>
   {#if choices.length}
     <ul>

@@ -15,6 +15,7 @@
   import InApp from '$lib/ui/InApp.svelte';
   import ConnectionBars, { type Quality } from '$lib/ui/ConnectionBars.svelte';
   import Tile from '$lib/ui/Tile.svelte';
+  import GuideLink from '../guide/GuideLink.svelte';
   import { texts } from '$lib/i18n';
   import { number } from '$lib/i18n/written';
   import { self } from '$lib/me.svelte';
@@ -200,6 +201,7 @@
       </li>
     </ul>
     <DeviceChoice onchoose={choose} />
+    <GuideLink to="su-co#khong-co-tieng-hoac-hinh" />
   </main>
   <div class="foot">
     <div>

@@ -14,6 +14,7 @@
 <main>
   <Header />
   {@render children()}
+  <a href="/huong-dan" target="_blank">{t('guide')}</a>
 </main>
 {#if self.installation?.operator}
   <footer>
@@ -40,6 +41,10 @@
   }
   main :global(h1) {
     font-size: 1.875rem;
+  }
+  a {
+    align-self: start;
+    padding: 10px 0;
   }
   footer {
     background: var(--sunken);

@@ -5,6 +5,7 @@
   import Button from '$lib/ui/Button.svelte';
   import Dialog from '$lib/ui/Dialog.svelte';
   import { roomStage } from '$texts/vi/room-stage';
+  import GuideLink from '../guide/GuideLink.svelte';
   import ControlButton from './ControlButton.svelte';
   import { arrange, type Control } from './controls';
 
@@ -60,6 +61,7 @@
         <ControlButton control={{ ...control, press: () => ((open = false), control.press()) }} />
       {/each}
     </div>
+    <GuideLink to="su-co#khong-co-tieng-hoac-hinh" />
     {#snippet foot()}<Button onclick={() => (open = false)}>{t('close')}</Button>{/snippet}
   </Dialog>
 {/if}

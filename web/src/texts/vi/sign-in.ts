@@ -7,6 +7,7 @@ export const signIn = {
   enter: 'Đăng nhập',
   forgot: 'Quên mật khẩu?',
   callHelper: 'Gọi\u00a0{phone}',
+  guide: 'Hướng dẫn',
   runBy: 'Trang này do',
   runOnly: 'quản lý.',
   runAt: 'quản lý, máy chủ đặt tại {place}.',
