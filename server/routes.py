@@ -79,7 +79,7 @@ from server.meeting.followup import api as followup
 from server.meeting.followup.models import Calendars, CellCalendar
 from server.meeting.live import api as session
 from server.meeting.live import ballots, projector
-from server.notebook import home
+from server.notebook import home, library
 from server.notebook.month import absences, preparing
 from server.notebook.month import api as month
 from server.notebook.month import models as month_models
@@ -508,6 +508,8 @@ ROUTES: list[Route] = [
     Route("POST", "/api/cells/{cell_id}/groups", roster_models.PartyGroupBody, roster_models.PartyGroups, Who.CELL_LEADER, party_groups.save_group),
     Route("PUT", "/api/cells/{cell_id}/groups/{group_id}", roster_models.PartyGroupBody, roster_models.PartyGroups, Who.CELL_LEADER, party_groups.save_group),
     Route("DELETE", "/api/cells/{cell_id}/groups/{group_id}", None, roster_models.PartyGroups, Who.CELL_LEADER, party_groups.delete_group),
+    # the signed documents of all sessions
+    Route("GET", "/api/me/documents", None, library.SignedDocuments, Who.SIGNED_IN, library.list_signed),
     # the rehearsal
     Route("GET", "/api/cells/{cell_id}/rehearsal", None, LatestRehearsal, Who.CELL_MEMBER, rehearsal.show_rehearsal),
     Route("POST", "/api/cells/{cell_id}/rehearsal", None, LatestRehearsal, Who.CELL_LEADER, rehearsal.start_rehearsal, rate=HEAVY_RATE),

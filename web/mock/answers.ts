@@ -17,6 +17,7 @@ import { demo, installation, me, notices, signIns } from './me.ts';
 import { amendingView, draft, draftVoteView, preparedDrafts as draftsInSession } from './draft.ts';
 import { duesReading, duesYear, preparedScore } from './dues.ts';
 import { issued, resolutions } from './issued.ts';
+import { library } from './library.ts';
 import { archive, checks, films } from './archive.ts';
 import * as notebook from './member.ts';
 import * as desk from './desk.ts';
@@ -173,6 +174,7 @@ const plain: Record<string, () => unknown> = {
   '/api/installation': () => installation,
   '/api/demo/people': demo,
   '/api/me/notices': notices,
+  '/api/me/documents': library,
   '/api/me/sign-ins': signIns,
   ...notebook.answers,
   '/api/officer/calendars': calendars,

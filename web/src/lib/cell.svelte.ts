@@ -33,6 +33,11 @@ class CellAtHand {
   /** The reader is its secretary or deputy. */
   readonly leads = $derived(!!this.#one && this.#one.role !== 'member');
 
+  /** What comes from a cell that the reader cannot change to is listed with this one's. */
+  lists(id: string): boolean {
+    return id === this.id || !this.all.some((one) => one.id === id);
+  }
+
   /** False, and nothing changes, for a cell that is not the reader's. */
   choose(id: string): boolean {
     const own = this.all.some((one) => one.id === id);

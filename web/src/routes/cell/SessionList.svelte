@@ -16,11 +16,8 @@
 
   const t = texts(cellPages);
   const listed = resource(() => get('/api/sessions'));
-  /** Sessions of a cell that the reader cannot switch to are listed with this one's. */
   const sessions = $derived(
-    order(listed.value?.sessions ?? []).filter(
-      ({ cell_id }) => cell_id === cell.id || !cell.all.some((own) => own.id === cell_id),
-    ),
+    order(listed.value?.sessions ?? []).filter((one) => cell.lists(one.cell_id)),
   );
   const coming = $derived(sessions.filter((one) => !isOver(one)));
 </script>

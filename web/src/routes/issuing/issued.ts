@@ -5,7 +5,7 @@ import { issuing } from '$texts/vi/issuing';
 
 export const t = texts(issuing);
 
-export const named = ({ title, number }: IssuedDocument) =>
+export const named = ({ title, number }: Pick<IssuedDocument, 'title' | 'number'>) =>
   `${title} ${number.replace(/^./, (first) => first.toLowerCase())}`.trim();
 
 export function standing(one: IssuedDocument): { kind: 'ok' | 'warn' | 'quiet'; words: string } {

@@ -1,0 +1,23 @@
+"""The list of signed documents names what a reader can open, and nothing else."""
+
+from tests.server.documents.issuing.office import Person, reported
+from tests.server.federation.installations import ok
+
+
+async def listed(who: Person) -> list[str]:
+    documents = ok(await who("GET", "/api/me/documents"))["documents"]
+    assert {one["name"] for one in documents} <= set(await who.documents())
+    return [f"{one['title']} {one['number']}" for one in documents]
+
+
+async def test_each_reader_gets_the_signed_documents_that_are_theirs_to_read(pair):
+    chair, deputy, scribe, member = await reported(pair[0])
+    ok(await scribe.issue("resolution"))
+    ok(await scribe.sign("minutes"))
+    assert await listed(chair) == [], "a signature is still missing on each"
+    for name in ("report", "minutes", "resolution"):
+        ok(await chair.sign(name))
+    resolution, minutes = "Nghị quyết Số 01-NQ/CB", "Biên bản Số 01-BB/CB"
+    assert await listed(deputy) == [resolution, minutes, "Báo cáo Số 01-BC/CB"]
+    assert await listed(scribe) == [resolution, minutes]
+    assert await listed(member) == [resolution]
