@@ -27,7 +27,7 @@ async def lost_and_replaced(stack: Stack, browser: Browser) -> str:
     assert new != old
     await phong.press("Tạo mã ghép")
     code = await phong.page.locator("p.code").inner_text()
-    await van.page.get_by_role("tab", name="Máy chủ khác").click()
+    await van.go_to("Kết nối")
     await van.page.get_by_label("Địa chỉ máy chủ bên kia").fill(stack.committee_url)
     await van.page.get_by_label("Mã ghép bên kia đọc cho").fill(code)
     await van.press("Ghép")
@@ -40,7 +40,7 @@ async def lost_and_replaced(stack: Stack, browser: Browser) -> str:
 
 async def read_out(administrator: Screen) -> str:
     """The fingerprint of their own installation."""
-    await administrator.page.get_by_role("tab", name="Máy chủ khác").click()
+    await administrator.go_to("Kết nối")
     return await administrator.page.locator("p.print").first.inner_text()
 
 

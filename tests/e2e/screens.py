@@ -118,6 +118,18 @@ async def press_control(page: Page, name: str) -> None:
     await control.click()
 
 
+async def go_to(page: Page, place: str) -> None:
+    """Presses one of the navigation's places, in the top bar or among a phone's tabs."""
+    places = page.get_by_role("navigation", name="Các mục chính")
+    await places.get_by_role("link", name=place, exact=True).click()
+
+
+async def from_menu(page: Page, name: str) -> None:
+    """Presses an entry of the account menu."""
+    await page.get_by_role("button", name="Tài khoản và vai trò").click()
+    await page.locator("#account-menu").get_by_role("link", name=name).click()
+
+
 class Screen:
     """One person at one browser."""
 
@@ -173,6 +185,16 @@ class Screen:
 
     async def press(self, name: str | re.Pattern[str]) -> None:
         await self.button(name).first.click()
+
+    async def go_to(self, place: str) -> None:
+        await go_to(self.page, place)
+
+    async def is_at_home(self) -> None:
+        home = self.page.get_by_role("link", name="Tháng này", exact=True)
+        await expect(home).to_have_attribute("aria-current", "page")
+
+    async def from_menu(self, name: str) -> None:
+        await from_menu(self.page, name)
 
     async def press_control(self, name: str) -> None:
         await press_control(self.page, name)

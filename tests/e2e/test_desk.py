@@ -42,7 +42,7 @@ async def write(screen: Screen, act: str, text: str) -> None:
 async def test_a_finding_goes_down_and_its_answer_comes_back(pair: Pair, reported: Meeting):
     async with chromium() as browser:
         officer = await seated(browser, await pair[1].officer(), DESKTOP)
-        await officer.press("Tìm trong các buổi họp")
+        await officer.page.get_by_role("searchbox", name="Tìm kiếm").press("Enter")
         await officer.page.get_by_label("Từ cần tìm").fill("duong ong")
         await officer.press("Tìm")
         await officer.press(re.compile(r"^Chi bộ bản Thử"))

@@ -78,7 +78,7 @@ async def reply_read_and_comment(sen: Screen) -> None:
     await sen.press("Quay lại")
     await sen.sees("mời đọc và góp ý")
     await sen.look("summons-with-draft")
-    await sen.press("Quay lại")
+    await sen.go_to("Tháng này")
     await sen.sees("Dự thảo nghị quyết")
     await expect(red).to_have_count(0)
 

@@ -17,7 +17,7 @@ from server.config import Config
 from server.store.database import Database
 from server.store.schema import upgrade
 from tests.e2e.eyes import barriers, flaws
-from tests.e2e.screens import ARTEFACTS, NARROWEST, PATIENCE, chromium, picture
+from tests.e2e.screens import ARTEFACTS, NARROWEST, PATIENCE, chromium, go_to, picture
 from tests.e2e.stack import ROOT
 from tests.e2e.test_signing_in import LOCK, UNLOCK
 from tests.server.meeting.live.town import application, settings
@@ -72,10 +72,6 @@ async def press(page: Page, *names: str) -> None:
         await button.or_(page.get_by_role("link", name=name, exact=True)).first.click()
 
 
-async def press_tab(page: Page, name: str) -> None:
-    await page.get_by_role("tab", name=name).click()
-
-
 async def well_made(page: Page, name: str) -> None:
     """On a narrow phone and on a desk."""
     for size in (NARROWEST, DESK):
@@ -100,11 +96,12 @@ async def test_an_empty_installation_leads_to_a_first_session(tmp_path: Path) ->
         await page.get_by_label("Tên chi bộ").fill("Chi bộ bản Pú Nhung")
         await page.get_by_label("Cấp ủy cấp trên").fill("Đảng ủy xã Pú Nhung")
         await press(page, "Lưu", "Mở danh sách")
-        await expect(page.get_by_role("tab")).to_have_text(["Đảng viên"])
+        await expect(page.get_by_role("heading", level=1)).to_have_text("Chi bộ bản Pú Nhung")
+        await expect(page.get_by_role("link", name="Đảng phí")).to_have_count(0)
         await press(page, "Thêm đồng chí")
         await page.get_by_label("Họ và tên").fill("Lò Văn Chung")
         await page.get_by_label("Số điện thoại", exact=True).fill("0900000202")
-        await press(page, "Lưu", "Quản trị", "Ghi chức vụ", "Đổi chức vụ Lò Văn Chung")
+        await press(page, "Lưu", "Chi bộ", "Ghi chức vụ", "Đổi chức vụ Lò Văn Chung")
         await page.get_by_label("Bí thư", exact=True).check()
         await press(page, "Lưu", "Đóng", "Tạo đường dẫn mời")
         invitation = await page.get_by_text("/mot-lan#").inner_text()
@@ -122,19 +119,19 @@ async def test_an_empty_installation_leads_to_a_first_session(tmp_path: Path) ->
 
         own = "#" + invitation.partition("#")[2]
         leader = await enter(browser, cell, own, "Lò Văn Chung", "0900000202")
-        await press(leader, "Chi bộ: Chi bộ bản Pú Nhung")
         await expect(steps(leader).get_by_role("listitem")).to_have_count(4)
         await well_made(leader, "first-steps-secretary")
         await press(leader, "Ghi văn bản")
-        await expect(leader.get_by_role("tab", selected=True)).to_have_text("Điều kiện họp")
         await press(leader, "Thêm văn bản")
         await leader.get_by_label("Số văn bản").fill("12-CV/ĐU")
         await leader.get_by_label("Ngày ban hành").fill("01/01/2026")
         await leader.get_by_label("Có hiệu lực đến hết ngày").fill("31/12/2099")
         await leader.get_by_label("Có hiệu lực đến hết ngày").press("Enter")
+        await expect(leader.get_by_role("dialog")).to_have_count(0)
+        await press(leader, "Tháng này")
         await expect(steps(leader).get_by_role("listitem").first).to_have_class(re.compile("done"))
         await expect(steps(leader)).to_contain_text("Đã ghi 0, cần 1 đồng chí")
-        await press_tab(leader, "Đảng viên")
+        await press(leader, "Đảng viên")
         await press(leader, "Sửa Lò Văn Chung", "Cấp thẻ mã")
         card = leader.get_by_role("dialog", name="Thẻ mã của đồng chí Lò Văn Chung")
         await expect(card.get_by_role("listitem")).to_have_count(30)
@@ -143,10 +140,10 @@ async def test_an_empty_installation_leads_to_a_first_session(tmp_path: Path) ->
         (sheet,) = pypdfium2.PdfDocument(paper)
         printed = sheet.get_textpage().get_text_bounded().replace(" ", "")
         assert all(code in printed for code in codes)
-        await press(leader, "Xong", "Soạn buổi họp")
+        await press(leader, "Xong", "Tháng này", "Soạn buổi họp")
         await expect(leader.get_by_label("Tên buổi họp")).to_be_visible()
 
         # All is done, and the way is gone.
-        await press_tab(page, "Chi bộ và chức vụ")
+        await go_to(page, "Chi bộ")
         await expect(page.get_by_role("link", name="Danh sách đảng viên")).to_be_visible()
         await expect(steps(page)).to_have_count(0)

@@ -35,7 +35,7 @@ async def test_office_files_are_previewed_then_published_or_discarded(stack: Sta
     async with chromium() as browser:
         chung = await Screen.open(stack, browser, "Lò Văn Chung", PHONE)
         await chung.sign_in()
-        await chung.press(re.compile("^Chi bộ: "))
+        await chung.go_to("Buổi họp")
         await chung.press("Soạn buổi họp mới")
         await chung.page.get_by_label("Địa điểm").fill("Nhà văn hóa bản Nà Lúa")
         await chung.press("Lưu bản nháp")

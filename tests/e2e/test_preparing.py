@@ -70,9 +70,9 @@ async def test_nothing_of_a_list_is_written_until_every_line_is_right(
 ) -> None:
     chung = await signed_in(stack, browser, SECRETARY, DESKTOP)
     await chung.look("20-sessions")
-    await chung.press(re.compile("^Chi bộ: "))
+    await chung.go_to("Buổi họp")
     await chung.look("21-cell-sessions")
-    await chung.page.get_by_role("tab", name="Đảng viên").click()
+    await chung.go_to("Đảng viên")
     await chung.sees("Quàng Văn Thịnh")
     await chung.look("22-members")
     await chung.press("Nhập từ bảng tính")
@@ -110,7 +110,7 @@ async def names(stack: Stack) -> list[str]:
 
 async def a_newcomer_gets_in(stack: Stack, browser: Browser, chung: Screen) -> None:
     """Invited by a link handed over, with an authenticator of her own."""
-    await chung.page.get_by_role("tab", name="Đảng viên").click()
+    await chung.go_to("Đảng viên")
     row = chung.page.get_by_role("listitem").filter(has_text="Mùa Thị Dợ")
     await row.get_by_role("button").click()
     await chung.press("Mời đăng nhập lần đầu")
@@ -155,7 +155,7 @@ async def a_printed_card_is_enough(stack: Stack, browser: Browser, chung: Screen
     await expect(loi.page.get_by_role("alert")).to_contain_text(re.compile("[Mm]ã"))
     await loi.page.get_by_label("Mã đăng nhập, 6 số").fill(codes[1])
     await loi.press("Đăng nhập")
-    await loi.sees("Buổi họp của tôi")
+    await loi.is_at_home()
     no_complaints(loi)
     await loi.context.close()
 
@@ -182,14 +182,14 @@ async def with_a_new_authenticator(phone: Screen) -> None:
     await phone.sees("Chép các mã dự phòng")
     await phone.look("27-recovery-codes")
     await phone.press("Tôi đã chép xong")
-    await phone.sees("Buổi họp của tôi")
+    await phone.is_at_home()
 
 
 async def test_a_bodys_decision_on_a_rule_is_written_down_and_taken_back(
     stack: Stack, browser: Browser
 ) -> None:
     van = await signed_in(stack, browser, ADMINISTRATOR, DESKTOP)
-    await van.page.get_by_role("tab", name="Quy định áp dụng").click()
+    await van.go_to("Quy định")
     await van.page.get_by_label("Tìm quy định").fill("mỗi lượt phát biểu")
     row = van.page.get_by_role("listitem")
     await expect(row).to_contain_text("Mặc định của phần mềm")
@@ -235,8 +235,7 @@ async def test_a_lost_password_needs_two_people_and_ends_every_sign_in(
     await elsewhere.page.reload()
     await elsewhere.sees("Mời đồng chí nhập số điện thoại")
     chung = await signed_in(stack, browser, SECRETARY, DESKTOP)
-    await chung.press(re.compile("^Chi bộ: "))
-    await chung.page.get_by_role("tab", name="Đảng viên").click()
+    await chung.go_to("Đảng viên")
     await chung.page.get_by_label("Tìm theo tên").fill("Sen")
     row = chung.page.get_by_role("listitem").filter(has_text=SEN)
     await row.get_by_role("button").click()
@@ -266,13 +265,13 @@ async def test_a_lost_password_needs_two_people_and_ends_every_sign_in(
 
 
 async def everything_an_administrator_sees(van: Screen) -> None:
-    for tab in ("Chi bộ và chức vụ", "Quy định áp dụng", "Nhật ký quản trị", "Tình trạng máy chủ"):
-        await van.page.get_by_role("tab", name=tab).click()
+    for number, place in enumerate(("Chi bộ", "Quy định", "Nhật ký", "Máy chủ")):
+        await van.go_to(place)
         await expect(van.page.get_by_text("Đang mở…")).to_have_count(0)
-        await van.look(f"33-administration-{len(tab)}")
-    await van.page.get_by_role("tab", name="Nhật ký quản trị").click()
+        await van.look(f"33-administration-{number}")
+    await van.go_to("Nhật ký")
     await van.sees("Đặt lại mật khẩu")
-    await van.page.get_by_role("tab", name="Chi bộ và chức vụ").click()
+    await van.go_to("Chi bộ")
     await van.press(re.compile("^Chức vụ"))
     row = van.page.get_by_role("listitem").filter(has_text="Vi Thị Duyên")
     await row.get_by_role("button").click()
@@ -290,7 +289,7 @@ async def test_installations_are_enrolled_by_code_and_fingerprint(
     van = await signed_in(stack, browser, ADMINISTRATOR, DESKTOP)
     phong = await signed_in(stack, browser, OTHER, DESKTOP)
     for screen in (van, phong):
-        await screen.page.get_by_role("tab", name="Máy chủ khác").click()
+        await screen.go_to("Kết nối")
         await screen.sees("Mã đối chiếu của máy chủ này")
     await van.look("40-installations")
     theirs = await phong.page.locator("p.print").first.inner_text()
@@ -330,11 +329,10 @@ async def test_a_session_from_nothing_to_summons(
     stack: Stack, browser: Browser, tmp_path: Path
 ) -> None:
     chung = await signed_in(stack, browser, SECRETARY, DESKTOP)
-    await chung.press(re.compile("^Chi bộ: "))
-    await chung.page.get_by_role("tab", name="Điều kiện họp").click()
+    await chung.go_to("Buổi họp")
+    await chung.press("Điều kiện họp")
     await chung.sees("Đủ điều kiện")
     await chung.look("50-eligibility")
-    await chung.page.get_by_role("tab", name="Buổi họp").click()
     await chung.press("Soạn buổi họp mới")
     await chung.press("Lưu bản nháp")
     await chung.sees("Mời đồng chí ghi địa điểm.")
@@ -392,6 +390,7 @@ async def unconfirmed_messages_are_resent(stack: Stack, chung: Screen) -> None:
 
 async def a_member_replies_and_reads(stack: Stack, browser: Browser, chung: Screen) -> None:
     thinh = await signed_in(stack, browser, "Quàng Văn Thịnh", PHONE)
+    await thinh.go_to("Buổi họp")
     await thinh.press(re.compile("Sinh hoạt chuyên đề nước sạch"))
     await thinh.sees("Đồng chí có dự buổi họp này không?")
     await thinh.look("53-summons")
@@ -442,7 +441,7 @@ async def put_off_and_called_off(chung: Screen, thinh: Screen) -> None:
 
 async def test_two_leaders_edit_one_draft_and_delete_it(stack: Stack, browser: Browser) -> None:
     chung = await signed_in(stack, browser, SECRETARY, DESKTOP)
-    await chung.press(re.compile("^Chi bộ: "))
+    await chung.go_to("Buổi họp")
     await chung.press("Soạn buổi họp mới")
     await chung.page.get_by_label("Tên buổi họp").fill("Bản nháp soạn nhầm")
     await chung.page.get_by_label("Địa điểm").fill("Nhà văn hóa")

@@ -138,17 +138,17 @@ async def test_a_member_who_was_put_out_is_offered_no_door(page: Page) -> None:
 
 
 async def test_a_session_written_and_not_saved_is_not_lost_by_going_back(page: Page) -> None:
-    await page.goto("/chi-bo/c1")
+    await page.goto("/buoi-hop")
     await page.get_by_role("link", name="Soạn buổi họp mới").click()
     place = page.get_by_label("Địa điểm")
     await place.fill("Nhà văn hóa bản")
-    await page.get_by_role("link", name="Quay lại").click()
+    await page.get_by_role("link", name="Văn bản", exact=True).click()
     await button(page, "Ở lại để lưu").click()
     await expect(place).to_have_value("Nhà văn hóa bản")
     await page.go_back()
     await expect(page.get_by_role("dialog", name="Đồng chí chưa lưu")).to_be_visible()
     await button(page, "Bỏ, không lưu").click()
-    await expect(page).to_have_url(re.compile("/chi-bo/c1$"))
+    await expect(page).to_have_url(re.compile("/buoi-hop$"))
 
 
 async def test_a_card_is_made_for_the_member_as_corrected_in_the_dialog(page: Page) -> None:
@@ -159,7 +159,7 @@ async def test_a_card_is_made_for_the_member_as_corrected_in_the_dialog(page: Pa
         await route.fulfill(status=409, json={"code": "x", "message": "Thử thôi.", "params": {}})
 
     await page.route("**/api/members/**", take)
-    await page.goto("/chi-bo/c1?phan=members")
+    await page.goto("/dang-vien")
     await page.get_by_label("Tìm").fill("luong  thi sen")
     await page.get_by_role("button", name=re.compile("^Sửa Lường Thị Sen")).click()
     await page.get_by_label("Họ và tên").fill("Lường Thị Sên")
@@ -176,12 +176,12 @@ async def test_a_leader_reads_at_the_list_that_a_summoned_session_cannot_be_open
     touched = {"id": "da-trieu-tap", "title": "Họp tháng 12", "names": ["Vi Văn Mới"]}
     touched["starts_at"] = "2026-12-20T12:30:00Z"
     await changed(page, "**/members", lambda told: told.update(sessions_touched=[touched]))
-    await page.goto("/chi-bo/c1?phan=members")
+    await page.goto("/dang-vien")
     warning = page.get_by_role("alert").filter(has_text="Vi Văn Mới")
     await expect(warning).to_contain_text("chưa khai mạc được")
     await warning.get_by_role("link", name="Mở buổi họp ấy").click()
-    await expect(page).to_have_url(re.compile("/phien/da-trieu-tap/chuan-bi$"))
-    await page.goto("/chi-bo/c1?phan=members")
+    await expect(page).to_have_url(re.compile("/phien/da-trieu-tap$"))
+    await page.goto("/dang-vien")
     await page.get_by_label("Tìm").fill("không ai tên thế")
     await expect(page.get_by_text("Không tìm thấy đồng chí nào")).to_be_visible()
 
@@ -252,7 +252,7 @@ async def test_a_members_change_is_never_saved_past_its_warning(page: Page) -> N
     await page.route("**/members/effects", lambda route: route.fulfill(json=effects))
     await page.route(re.compile("/api/(members/tv1|sessions/s1/amend)"), written)
     reason = page.get_by_label("Lý do sửa danh sách triệu tập")
-    await page.goto("/chi-bo/c1?phan=members")
+    await page.goto("/dang-vien")
     await button(page, f"Sửa {member['name']}").click()
     await page.get_by_label("Họ và tên").fill("Lò Văn Trung")
     await button(page, "Đề nghị cấp lại mật khẩu").click()
@@ -272,5 +272,5 @@ async def test_a_members_change_is_never_saved_past_its_warning(page: Page) -> N
     await expect(page.get_by_text("mời báo bí thư hoặc phó bí thư")).to_be_visible()
     await expect(reason).to_have_count(0)
     await button(page, "Lưu").click()
-    await expect(page.get_by_role("heading", name="Buổi họp của tôi")).to_be_visible()
+    await expect(page.get_by_role("heading", name="Tháng")).to_be_attached()
     assert sent[3:] == ["tv1"]

@@ -136,7 +136,7 @@ async def a_keyboard_is_enough_to_come(meeting: Meeting) -> None:
     await deputy.page.get_by_label("Mã đăng nhập, 6 số").wait_for()
     await keys.fill("Mã đăng nhập, 6 số", meeting.stack.code(DEPUTY))
     await deputy.page.keyboard.press("Enter")
-    await deputy.sees("Buổi họp của tôi")
+    await deputy.is_at_home()
     await keys.press("Vào họp")
     await deputy.sees("Tôi đã sẵn sàng")
     await deputy.look("71-device-check")

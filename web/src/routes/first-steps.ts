@@ -65,7 +65,7 @@ export function administratorsSteps({ kind, cell, members, peers }: Begun, acts:
       label: t(`${kind}.peer`),
       help: t(`${kind}.peer.help`),
       done: peers.some((peer) => peer.confirmed),
-      act: { label: t('peer.do'), href: '/quan-tri?phan=peers' },
+      act: { label: t('peer.do'), href: '/quan-tri/ket-noi' },
     },
   ];
 }

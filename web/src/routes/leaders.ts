@@ -8,6 +8,7 @@ const session = () => import('./session/SessionPage.svelte');
 const sessions = () => import('./cell/Sessions.svelte');
 const roster = () => import('./cell/Roster.svelte');
 const importing = () => import('./convene/Import.svelte');
+const admin = () => import('./admin/Admin.svelte');
 const moved = () => import('./cell/Moved.svelte');
 
 export const leaderPages: readonly Page[] = [
@@ -18,10 +19,11 @@ export const leaderPages: readonly Page[] = [
   { path: '/buoi-hop/lich', load: sessions, place: 'sessions' },
   { path: '/buoi-hop/truc-tuyen', load: sessions, place: 'sessions' },
   { path: '/buoi-hop/moi', load: () => import('./convene/NewDraft.svelte'), place: 'sessions' },
+  { path: '/van-ban', load: () => import('./cell/Library.svelte'), place: 'documents' },
   { path: '/dang-vien', load: roster, place: 'members' },
   { path: '/dang-vien/nhap', load: importing, place: 'members' },
-  { path: '/quan-tri/chi-bo/:cell', load: roster, place: 'server' },
-  { path: '/quan-tri/chi-bo/:cell/nhap', load: importing, place: 'server' },
+  { path: '/quan-tri/chi-bo/:cell', load: roster, place: 'accounts' },
+  { path: '/quan-tri/chi-bo/:cell/nhap', load: importing, place: 'accounts' },
   { path: '/chi-bo/:cell', load: moved, place: 'any' },
   { path: '/chi-bo/:cell/:part', load: moved, place: 'any' },
   { path: '/phien/:id', load: session, place: 'sessions' },
@@ -66,10 +68,14 @@ export const leaderPages: readonly Page[] = [
   },
   { path: '/cap-tren', load: () => import('./officer/Board.svelte'), place: 'cells' },
   { path: '/cap-tren/lich', load: () => import('./course/Calendars.svelte'), place: 'calendar' },
-  { path: '/quy-dinh', load: () => import('./rules/Rules.svelte'), place: 'rules' },
-  { path: '/quan-tri', load: () => import('./admin/Admin.svelte'), place: 'server' },
   { path: '/huong-dan', load: guide, open: true },
   { path: '/huong-dan/:page', load: guide, open: true },
+  { path: '/quy-dinh', load: () => import('./rules/Rules.svelte'), place: 'any' },
+  { path: '/quan-tri', load: admin, place: 'accounts' },
+  { path: '/quan-tri/ket-noi', load: admin, place: 'peers' },
+  { path: '/quan-tri/quy-dinh', load: admin, place: 'rules' },
+  { path: '/quan-tri/nhat-ky', load: admin, place: 'audit' },
+  { path: '/quan-tri/may-chu', load: admin, place: 'server' },
   { path: '/de-nghi', load: () => import('./admin/Approvals.svelte') },
   { path: '/dang-ky', load: () => import('./witness/Enrol.svelte'), open: true },
   { path: '/xac-nhan', load: () => import('./witness/Confirm.svelte'), open: true },

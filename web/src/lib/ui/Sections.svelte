@@ -2,7 +2,7 @@
 <script lang="ts">
   interface Props {
     label: string;
-    sections: { href: string; label: string; current: boolean }[];
+    sections: { href: string; label: string; current?: boolean }[];
   }
   let { label, sections }: Props = $props();
 </script>
@@ -25,7 +25,7 @@
     display: flex;
     align-items: center;
     min-height: 44px;
-    padding: 2px 12px;
+    padding: 2px 10px;
     border: 1px solid var(--line-mid);
     border-radius: var(--r-small);
     background: var(--surface);

@@ -75,6 +75,14 @@
     font-weight: 600;
     text-decoration: none;
   }
+  @media (max-width: 599px) {
+    h1 {
+      font-size: 1.25rem;
+    }
+    p {
+      font-size: 1rem;
+    }
+  }
   @media (min-width: 900px) {
     section:not(.narrow) {
       padding-inline: 24px;

@@ -1,6 +1,5 @@
 <!-- The administrator's page, one part at a time. -->
 <script lang="ts">
-  import { untrack } from 'svelte';
   import { get } from '$lib/api/client';
   import { texts } from '$lib/i18n';
   import { self } from '$lib/me.svelte';
@@ -19,6 +18,7 @@
   import FollowersPart from './FollowersPart.svelte';
   import HealthPart from './HealthPart.svelte';
   import Notices from './Notices.svelte';
+  import { addressOf, partsAt, type Part } from './parts';
   import PeersPart from './PeersPart.svelte';
   import AccessAlertsPart from './AccessAlertsPart.svelte';
   import ResetsPart from './ResetsPart.svelte';
@@ -36,20 +36,20 @@
     keeping: RetentionPart,
     health: HealthPart,
   };
-  type Part = keyof typeof PARTS;
-  const parts = Object.keys(PARTS) as Part[];
+  // The page is made anew for each place.
+  const path = router.path;
+  const parts = partsAt(path);
 
   /** Kept in the address, so that a reload stays and a link leads to it. */
-  const asked = $derived(new URLSearchParams(router.search).get('phan') as Part);
-  let part = $state<Part>('cells');
+  let part = $state(parts[0]!);
+  const open = (one: Part) => go(addressOf(one)!, { replace: true });
   $effect.pre(() => {
-    if (parts.includes(asked)) part = asked;
-  });
-  $effect(() => {
-    const wanted = `?phan=${part}`;
     // While the next page is on its way this one still stands, under an address not its own.
-    const { path, search } = untrack(() => ({ path: router.path, search: router.search }));
-    if (path === '/quan-tri' && search !== wanted) go(`/quan-tri${wanted}`, { replace: true });
+    if (router.path !== path) return;
+    const asked = new URLSearchParams(router.search).get('phan') as Part;
+    if (parts.includes(asked)) part = asked;
+    else if (addressOf(asked)) open(asked);
+    else part = parts[0]!;
   });
   const Shown = $derived(PARTS[part]);
 
@@ -65,7 +65,7 @@
   <Tabs
     label={t('sections')}
     panel="part"
-    bind:value={part}
+    bind:value={() => part, open}
     tabs={parts.map((value) => ({ value, label: t(`tab.${value}`) }))}
   />
   <div class="panel" role="tabpanel" id="part-{part}" aria-labelledby="part-tab-{part}">
@@ -76,7 +76,7 @@
     {:else if found.length}
       <Banner title={t('alarms.count', { n: found.length })}>
         {#snippet action()}
-          <Button small onclick={() => (part = 'health')}>{t('alarms.show')}</Button>
+          <Button small href={addressOf('health')}>{t('alarms.show')}</Button>
         {/snippet}
       </Banner>
     {/if}
@@ -100,12 +100,6 @@
   @media (max-width: 599px) {
     .panel {
       padding: 16px var(--side) 32px;
-    }
-  }
-  /* A mouse does not scroll sideways: at a desk no part is out of sight. */
-  @media (min-width: 900px) {
-    main > :global([role='tablist']) {
-      flex-wrap: wrap;
     }
   }
 </style>

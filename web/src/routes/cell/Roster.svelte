@@ -4,7 +4,7 @@
   import { cell as own } from '$lib/cell.svelte';
   import { texts } from '$lib/i18n';
   import { resource } from '$lib/resource.svelte';
-  import Button from '$lib/ui/Button.svelte';
+  import Sections from '$lib/ui/Sections.svelte';
   import { cellPages } from '$texts/vi/cell-pages';
   import Members from '../convene/Members.svelte';
   import CellPage from './CellPage.svelte';
@@ -17,16 +17,17 @@
   const counts = $derived(
     about && t('counts', { official: about.official, probationary: about.probationary }),
   );
+  const sections = [
+    { href: '/dang-phi', label: t('dues') },
+    { href: '/dang-vien/to-dang', label: t('groups') },
+    { href: '/dang-vien/ban-giao', label: t('handover') },
+  ];
 </script>
 
 <CellPage title={(cell && about?.name) || t('members')} detail={counts}>
   {#snippet acts()}
     {#if !cell && own.leads}
-      <nav aria-label={t('members.work')}>
-        <Button small href="/dang-phi">{t('dues')}</Button>
-        <Button small href="/dang-vien/to-dang">{t('groups')}</Button>
-        <Button small href="/dang-vien/ban-giao">{t('handover')}</Button>
-      </nav>
+      <Sections label={t('members.work')} {sections} />
     {/if}
   {/snippet}
   {#if cell}
@@ -35,11 +36,3 @@
     <ForLeaders><Members cell={own.id} onchange={cells.reload} /></ForLeaders>
   {/if}
 </CellPage>
-
-<style>
-  nav {
-    display: flex;
-    flex-wrap: wrap;
-    gap: 8px;
-  }
-</style>

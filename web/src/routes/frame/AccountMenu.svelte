@@ -6,7 +6,7 @@
   import { initials } from '$lib/i18n/written';
   import { self } from '$lib/me.svelte';
   import { frame } from '$texts/vi/frame';
-  import { ADDRESSES, type Role } from './roles';
+  import { ADDRESSES, type Listed, type Role } from './roles';
 
   interface Props {
     roles: Role[];
@@ -14,9 +14,11 @@
     guide: string;
     /** A phone has room for the initials only. */
     compact: boolean;
+    /** Offered here too while the tabs are out of sight, at the page's end. */
+    places: readonly Listed[];
     onchoose: (role: Role) => void;
   }
-  let { roles, role, guide, compact, onchoose }: Props = $props();
+  let { roles, role, guide, compact, places, onchoose }: Props = $props();
   const t = texts(frame);
   const name = $derived(self.me?.name ?? '');
   let open = $state(false);
@@ -58,6 +60,7 @@
   </button>
   <div class="menu" id="account-menu" hidden={!open}>
     {#if open}
+      {#each places as place (place)}<a href={ADDRESSES[place]}>{t(`place.${place}`)}</a>{/each}
       {#if self.me?.member_id}<a href="/ho-so-cua-toi">{t('record')}</a>{/if}
       <a href="/tai-khoan">{t('account')}</a>
       <a href={guide}>{t('guide')}</a>
@@ -98,9 +101,10 @@
   .initials {
     display: grid;
     place-items: center;
-    width: 2.5rem;
-    height: 2.5rem;
-    border-radius: 50%;
+    min-width: 40px;
+    min-height: 40px;
+    padding: 0 6px;
+    border-radius: 20px;
     background: var(--sunken);
     font-size: 1rem;
     font-weight: 600;

@@ -56,13 +56,13 @@
       {#if role}<Places places={role.places} current={place} />{/if}
     {:else}
       <p>
-        <b>{t('greeting', { name: givenName(self.me.name) })}</b>
+        {#if width >= 15 * rem}<b>{t('greeting', { name: givenName(self.me.name) })}</b>{/if}
         <span class="meta">{role?.where}</span>
       </p>
     {/if}
     <div class="tools">
       {#if searches && width >= 80 * rem}
-        <SearchBox />
+        <SearchBox people={!!role?.places.includes('members')} />
       {:else if searches}
         <a class="tool" href="/tim-kiem" aria-label={t('search')}><Search size={24} /></a>
       {/if}
@@ -76,6 +76,7 @@
         {role}
         {guide}
         compact={!laptop}
+        places={laptop || staying ? [] : (role?.places ?? [])}
         onchoose={({ key }) => (last.value = cell.choose(key) ? '' : key)}
       />
     </div>
@@ -111,7 +112,7 @@
   }
   p {
     display: flex;
-    flex: 1 1 10rem;
+    flex: 1 1 5rem;
     flex-direction: column;
     line-height: 1.3;
   }

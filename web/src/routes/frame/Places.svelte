@@ -5,6 +5,7 @@
   import Chart from '@lucide/svelte/icons/chart-column';
   import FileText from '@lucide/svelte/icons/file-text';
   import House from '@lucide/svelte/icons/house';
+  import Link from '@lucide/svelte/icons/link';
   import ListChecks from '@lucide/svelte/icons/list-checks';
   import Server from '@lucide/svelte/icons/server';
   import Users from '@lucide/svelte/icons/users-round';
@@ -31,6 +32,9 @@
     calendar: Calendar,
     figures: Chart,
     register: Book,
+    accounts: Users,
+    peers: Link,
+    audit: FileText,
     server: Server,
     rules: Book,
   };
@@ -40,7 +44,7 @@
   {#each places as place (place)}
     {@const Icon = ICONS[place]}
     <a href={ADDRESSES[place]} aria-current={place === current ? 'page' : undefined}>
-      {#if tabs}<Icon size={24} />{/if}{t(`place.${place}`)}
+      {#if tabs}<Icon size={24} />{/if}<span>{t(`place.${place}`)}</span>
     </a>
   {/each}
 </nav>
@@ -89,12 +93,14 @@
   }
   /* Five names do not fit a small phone in one line each. */
   @media (max-width: 459px) {
-    .tabs.many a {
-      flex: 1 0 3.5rem;
+    .many.tabs span {
+      width: min-content;
       line-height: 1.15;
       text-align: center;
       white-space: normal;
-      word-spacing: 100vw;
+    }
+    .many.tabs a {
+      flex-basis: 3.5rem;
     }
   }
 </style>

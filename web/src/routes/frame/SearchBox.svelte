@@ -5,6 +5,8 @@
   import { go } from '$lib/router.svelte';
   import { frame } from '$texts/vi/frame';
 
+  /** The reader finds members too. */
+  let { people }: { people: boolean } = $props();
   const t = texts(frame);
   let words = $state('');
 
@@ -20,7 +22,12 @@
 
 <form role="search" onsubmit={search}>
   <Search size={20} />
-  <input type="search" aria-label={t('search')} placeholder={t('searchHint')} bind:value={words} />
+  <input
+    type="search"
+    aria-label={t('search')}
+    placeholder={t(people ? 'search.people' : 'search.papers')}
+    bind:value={words}
+  />
 </form>
 
 <style>

@@ -16,8 +16,11 @@ export const ADDRESSES: Record<Listed, string> = {
   figures: '/cap-tren/so-lieu',
   register: '/cap-tren/so-dang-ky',
   opinions: '/cap-tren/y-kien',
-  server: '/quan-tri',
-  rules: '/quy-dinh',
+  accounts: '/quan-tri',
+  peers: '/quan-tri/ket-noi',
+  rules: '/quan-tri/quy-dinh',
+  audit: '/quan-tri/nhat-ky',
+  server: '/quan-tri/may-chu',
 };
 
 interface Kind {
@@ -36,7 +39,7 @@ const KINDS = {
   secretary: LEADER,
   deputy: LEADER,
   officer: { places: ['cells', 'calendar', 'figures', 'register', 'opinions'], guide: 'can-bo' },
-  administrator: { places: ['server', 'rules'], guide: 'su-co' },
+  administrator: { places: ['accounts', 'peers', 'rules', 'audit', 'server'], guide: 'su-co' },
 } satisfies Record<string, Kind>;
 
 export interface Role extends Kind {

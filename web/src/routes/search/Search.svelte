@@ -3,6 +3,7 @@
   import { Action } from '$lib/action.svelte';
   import { post } from '$lib/api/client';
   import type { SearchHit } from '$lib/api/types';
+  import { cell } from '$lib/cell.svelte';
   import { texts } from '$lib/i18n';
   import { clock, day } from '$lib/i18n/format';
   import Button from '$lib/ui/Button.svelte';
@@ -11,6 +12,7 @@
   import Select from '$lib/ui/Select.svelte';
   import ErrorText from '$lib/ui/ErrorText.svelte';
   import { search } from '$texts/vi/search';
+  import People from './People.svelte';
   import SpeechSearch from '../transcription/SpeechSearch.svelte';
 
   const KINDS = [
@@ -35,6 +37,7 @@
   let asked = $state('');
   let askedKind: Kind = 'all';
   let hits = $state.raw<SearchHit[]>([]);
+  let people = $state(0);
   let more = $state(false);
 
   const find = (text: string, kind: Kind, shown: SearchHit[] = []) =>
@@ -72,9 +75,10 @@
     <p class="meta">{t('recorded')}</p>
   </form>
   <ErrorText text={action.error} />
+  {#if asked && cell.leads}<People text={asked} bind:count={people} />{/if}
   <p role="status">
     {#if hits.length}{t(more ? 'some' : 'found', { n: hits.length })}
-    {:else if asked}{t('none', { text: asked })}{/if}
+    {:else if asked && !people}{t('none', { text: asked })}{/if}
   </p>
   {#if hits.length}
     <Rows>

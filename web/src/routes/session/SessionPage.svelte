@@ -8,7 +8,6 @@
   import { resource } from '$lib/resource.svelte';
   import { go, router } from '$lib/router.svelte';
   import Button from '$lib/ui/Button.svelte';
-  import Chip from '$lib/ui/Chip.svelte';
   import Lazy from '$lib/ui/Lazy.svelte';
   import Loaded from '$lib/ui/Loaded.svelte';
   import Sections from '$lib/ui/Sections.svelte';
@@ -17,7 +16,7 @@
   import { stages } from '$texts/vi/stages';
   import { date } from '../member/hour';
   import Session from '../member/Session.svelte';
-  import { isOver, isRunning } from '../member/sessions';
+  import { isOver } from '../member/sessions';
   import { SECTIONS, sectionAt, sectionsOf, type Section } from './sections';
 
   let { id, name = '' }: { id: string; name?: string } = $props();
@@ -47,16 +46,9 @@
   });
 
   function label(section: Section, of: SessionDetail): string {
-    if (section === 'own') {
-      return t(
-        isOver(of)
-          ? 'own.over'
-          : of.stage.match(/^(convened|waiting)$/)
-            ? 'own.before'
-            : 'own.running',
-      );
-    }
-    return t(section);
+    if (section !== 'own') return t(section);
+    if (of.cancelled || of.stage === 'convened') return t('own.before');
+    return t(isOver(of) ? 'own.over' : 'own.running');
   }
 
   const sections = $derived(
@@ -73,17 +65,14 @@
 
 <WorkHeader
   title={session?.title ?? t('title')}
-  detail={session ? date(session.starts_at) : ''}
+  detail={session
+    ? `${date(session.starts_at)}. ${texts(stages)(session.cancelled ? 'cancelled' : session.stage)}`
+    : ''}
   narrow={!session?.i_lead && !name && (!shown || shown === 'own' || shown === 'documents')}
 >
-  {#snippet chips()}
-    {#if session}
-      <Chip kind={session.stage === 'draft' ? 'line' : 'quiet'}>
-        {texts(stages)(session.cancelled ? 'cancelled' : session.stage)}
-      </Chip>
-      {#if shown === 'summons' && (session.stage === 'convened' || isRunning(session))}
-        <Button small href="{address}/chu-tri">{t('chair')}</Button>
-      {/if}
+  {#snippet end()}
+    {#if session && shown === 'summons' && session.stage !== 'draft' && !isOver(session)}
+      <Button small href="{address}/chu-tri">{t('chair')}</Button>
     {/if}
   {/snippet}
   <Sections label={t('sections')} {sections} />

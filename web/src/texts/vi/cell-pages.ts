@@ -3,7 +3,7 @@ export const cellPages = {
   sessions: 'Buổi họp',
   sections: 'Các phần của mục Buổi họp',
   list: 'Các buổi họp',
-  calendar: 'Lịch, việc',
+  calendar: 'Lịch',
   permit: 'Điều kiện họp',
   new: 'Soạn buổi họp mới',
   coming: 'Sắp họp',
@@ -23,6 +23,5 @@ export const cellPages = {
   documents: 'Văn bản',
   'documents.none': 'Chưa có văn bản nào. Nghị quyết và biên bản sẽ hiện ở đây sau khi được ký.',
   'documents.year': 'Năm {year}',
-  'documents.search': 'Tìm trong nội dung',
   review: 'Tổng kết năm',
 } as const;

@@ -2,7 +2,6 @@
 export const sessionPage = {
   title: 'Buổi họp',
   sections: 'Các phần của buổi họp',
-  draft: 'Chuẩn bị',
   summons: 'Triệu tập',
   'own.before': 'Giấy mời của tôi',
   'own.running': 'Dự họp',

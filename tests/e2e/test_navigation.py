@@ -1,0 +1,89 @@
+"""One navigation: each role's places, a session's one address, and where old addresses lead."""
+
+from collections.abc import AsyncIterator
+from typing import Any
+
+import pytest
+from playwright.async_api import Locator, Page, Route, expect
+
+from tests.e2e.fictional import fictional_answers, visitor
+from tests.e2e.screens import DESKTOP, chromium, from_menu, go_to
+
+pytestmark = pytest.mark.browser
+
+LEADER = ["Tháng này", "Buổi họp", "Đảng viên", "Văn bản", "Công việc"]
+MEMBER = ["Tháng này", "Buổi họp", "Văn bản", "Công việc"]
+OLD_ADDRESSES = {
+    "/phien/da-trieu-tap/chuan-bi": "/phien/da-trieu-tap",
+    "/phien/da-trieu-tap/sau-hop": "/phien/da-trieu-tap",
+    "/phien/da-be-mac/sau-hop": "/phien/da-be-mac",
+    "/chi-bo/c1?phan=permit": "/buoi-hop/truc-tuyen",
+    "/quan-tri?phan=health": "/quan-tri/may-chu?phan=health",
+    "/chi-bo/c1/nhap": "/dang-vien/nhap",
+}
+
+
+@pytest.fixture
+async def page() -> AsyncIterator[Page]:
+    with fictional_answers() as url:
+        async with chromium() as browser, visitor(browser, url) as page:
+            yield page
+
+
+def places(page: Page) -> Locator:
+    return page.get_by_role("navigation", name="Các mục chính").get_by_role("link")
+
+
+async def with_roles(page: Page, *roles: dict[str, Any]) -> None:
+    async def answer(route: Route) -> None:
+        await route.fulfill(json=await (await route.fetch()).json() | {"roles": roles})
+
+    await page.route("**/api/me", answer)
+
+
+async def test_each_role_and_cell_has_its_places(page: Page) -> None:
+    await with_roles(
+        page,
+        {"role": "deputy", "cell_id": "c2", "cell_name": "Chi bộ bản Pú Nhung"},
+        {"role": "officer", "cell_id": None, "cell_name": None},
+    )
+    await page.goto("/van-ban")
+    await expect(places(page)).to_have_text(MEMBER)
+    await expect(places(page).last).to_be_in_viewport(ratio=1)
+    await expect(page.get_by_role("link", name="Nghị quyết số 11-NQ/CB")).to_be_visible()
+
+    await from_menu(page, "Phó bí thư")
+    await expect(places(page)).to_have_text(LEADER)
+    await go_to(page, "Văn bản")
+    await page.reload()
+    await expect(page.get_by_role("banner")).to_contain_text("Chi bộ bản Pú Nhung")
+    await expect(page.get_by_text("Chưa có văn bản nào.")).to_be_visible()
+
+    await page.set_viewport_size(DESKTOP)
+    await from_menu(page, "Cán bộ cấp trên")
+    await expect(places(page).first).to_have_text("Các chi bộ")
+    menu = page.get_by_role("button", name="Tài khoản và vai trò")
+    await menu.press("Enter")
+    await page.keyboard.press("Tab")
+    await expect(page.get_by_role("link", name="Hồ sơ của tôi")).to_be_focused()
+    await page.keyboard.press("Escape")
+    await expect(menu).to_be_focused()
+    await from_menu(page, "Tài khoản")
+    await expect(page).to_have_url("/tai-khoan")
+    await expect(places(page).first).to_have_text("Các chi bộ")
+
+
+async def test_a_session_shows_its_present_stage_and_old_addresses_lead_on(page: Page) -> None:
+    for old, new in OLD_ADDRESSES.items():
+        await page.goto(old)
+        await expect(page).to_have_url(new)
+    await page.goto("/phien/soan-thao")
+    await expect(page.get_by_label("Địa điểm")).to_be_editable()
+    await page.goto("/phien/dang-vien-cho/chuan-bi")
+    await expect(page).to_have_url("/phien/dang-vien-cho")
+    await expect(page.get_by_role("link", name="Vào họp")).to_be_visible()
+    await expect(page.get_by_role("link", name="Vào điều hành")).to_have_count(0)
+    await page.goto("/phien/da-be-mac")
+    await page.get_by_role("link", name="Cấp trên sẽ thấy").click()
+    await expect(page.get_by_role("heading", name="Cấp trên sẽ thấy")).to_be_visible()
+    await expect(places(page)).to_have_text(LEADER)
