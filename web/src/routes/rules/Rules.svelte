@@ -11,12 +11,7 @@
 
 <svelte:head><title>{t('tab.rules')}</title></svelte:head>
 
-<WorkHeader
-  title={t('tab.rules')}
-  detail={self.installation?.name ?? ''}
-  who={self.me?.name ?? ''}
-  back="/"
-/>
+<WorkHeader title={t('tab.rules')} detail={self.installation?.name ?? ''} />
 <main>
   <RulesPart readonly />
 </main>

@@ -24,7 +24,7 @@
   const address = $derived(`/phien/${id}`);
   const detail = resource(() => get(`/api/sessions/${id}`));
   const session = $derived(detail.value);
-  const offered = $derived(session ? sectionsOf(session) : []);
+  const offered: Section[] = $derived(session ? sectionsOf(session) : []);
 
   // The page is made anew for each address.
   const path = router.path;
@@ -32,7 +32,7 @@
   /** These ask the server for themselves: a former member signs, but reads no summons. */
   const standsAlone = asked === 'documents' || asked === 'recording' || asked === 'readers';
   /** Decided once, so that a change of stage takes nothing away from under the reader's hands. */
-  let shown = $state(standsAlone ? asked : undefined);
+  let shown = $state<Section | undefined>(standsAlone ? asked : undefined);
 
   $effect(() => {
     if (!session || router.path !== path) return;
