@@ -7,7 +7,7 @@
   import Button from '$lib/ui/Button.svelte';
   import { texts } from '$lib/i18n';
   import { self } from '$lib/me.svelte';
-  import { go, match, router, type Page } from '$lib/router.svelte';
+  import { go, inRehearsal, match, router, type Page } from '$lib/router.svelte';
   import { ui } from '$texts/vi/ui';
   import { allPages, pages } from './routes';
 
@@ -60,6 +60,9 @@
 
 {#if self.installation?.demo}
   <Lazy of={() => import('$lib/ui/DemoBadge.svelte')} given={{}} />
+{/if}
+{#if inRehearsal()}
+  <Lazy of={() => import('./routes/rehearsal/Band.svelte')} given={{}} />
 {/if}
 {#if !found && table !== pages}
   <main class="page">

@@ -91,6 +91,8 @@ class Router {
 }
 
 export const router = new Router();
+/** Whether a screen of a rehearsal is shown. Only a rehearsal's id begins with `thu-`. */
+export const inRehearsal = (): boolean => router.path.startsWith('/phien/thu-');
 export const go = (to: string, how?: { replace?: boolean }) => router.go(to, how);
 
 /** Put on `document`: plain links stay inside the page, unless opened in a new tab. */

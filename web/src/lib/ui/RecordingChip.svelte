@@ -2,6 +2,7 @@
 <script lang="ts">
   import CircleOff from '@lucide/svelte/icons/circle-off';
   import { texts } from '$lib/i18n';
+  import { inRehearsal } from '$lib/router.svelte';
   import { ui } from '$texts/vi/ui';
   import Digits from './Digits.svelte';
 
@@ -18,7 +19,9 @@
   const t = texts(ui);
 </script>
 
-{#if state === 'recording'}
+{#if inRehearsal()}
+  <span class="chip not"><CircleOff size={18} />{t('rehearsal')}</span>
+{:else if state === 'recording'}
   <span class={['chip', { plain }]} role="status">
     <i></i>{short ? t('recordingShort') : t('recording')}
     {#if time}<Digits text={time} />{/if}

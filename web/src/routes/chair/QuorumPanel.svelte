@@ -4,6 +4,7 @@
   import TriangleAlert from '@lucide/svelte/icons/triangle-alert';
   import QuorumMeter from '$lib/ui/QuorumMeter.svelte';
   import { t } from '$texts/vi/chair';
+  import { t as rehearsal } from '$texts/vi/rehearsal';
   import type { ConsoleController } from './controller.svelte';
 
   let { controller }: { controller: ConsoleController } = $props();
@@ -47,7 +48,9 @@
     label={t('quorum.meter', { present: quorum.present, base: quorum.base })}
   />
   <div class="words" role="status">
-    {#if both}
+    {#if controller.view.kind === 'rehearsal'}
+      <p>{rehearsal('no.quorum')}</p>
+    {:else if both}
       <p class="ok"><Check size={22} /><b>{t('quorum.both')}</b></p>
     {:else if ['convened', 'waiting', 'open'].includes(controller.view.stage)}
       <p>{t('quorum.uncounted')}</p>

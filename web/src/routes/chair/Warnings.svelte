@@ -41,7 +41,7 @@
     </Banner>
   {:else if minutes !== null && view.recorder.state === 'recording'}
     <Banner title={t('banner.disk', { minutes })}>{t('banner.disk.more')}</Banner>
-  {:else if !away && !view.upper_committee_connected && !ended && view.opened_at}
+  {:else if !away && !view.upper_committee_connected && !ended && view.opened_at && view.kind !== 'rehearsal'}
     <Banner kind="quiet" title={t('banner.offline')}>{t('banner.offline.more')}</Banner>
   {/if}
   {#if isSecret(view) && !ended}

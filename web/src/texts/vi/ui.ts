@@ -6,6 +6,7 @@ export const ui = {
   show: 'Hiện',
   hide: 'Ẩn',
   tooLong: 'Thừa {n} ký tự. Mời đồng chí rút ngắn.',
+  rehearsal: 'HỌP THỬ',
   recording: 'Đang ghi âm, ghi hình',
   recordingShort: 'Đang ghi',
   recordingSoon: 'Sắp ghi',

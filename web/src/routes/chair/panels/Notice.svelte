@@ -12,7 +12,10 @@
     stage === 'recess'
       ? {
           title: t('recess.title'),
-          help: controller.view.mode === 'in_room' ? course('room.recess') : t('recess.help'),
+          help:
+            controller.view.mode === 'in_room' || controller.view.kind === 'rehearsal'
+              ? course('room.recess')
+              : t('recess.help'),
         }
       : stage === 'adjourned'
         ? { title: t('ended.adjourned'), help: t('ended.adjourned.help') }

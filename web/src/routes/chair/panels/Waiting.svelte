@@ -24,7 +24,7 @@
     <li><Users size={22} /><span>{t('waiting.here', { n: here })}</span></li>
     {#if controller.view.mode === 'in_room'}<li>
         <MapPin size={22} /><span>{course('room.unrecorded')}</span>
-      </li>{:else}
+      </li>{:else if controller.view.kind !== 'rehearsal'}
       <li class={ready ? 'ok' : 'warn'}>
         {#if ready}<Check size={22} />{:else}<TriangleAlert size={22} />{/if}
         <span>
