@@ -54,6 +54,7 @@ export const KINDS = [
   'congress',
   'committee',
   'group',
+  'review',
 ] as const;
 
 export function usualAgenda(kind: Draft['kind'] = 'monthly'): DraftItem[] {
@@ -77,6 +78,12 @@ export function usualAgenda(kind: Draft['kind'] = 'monthly'): DraftItem[] {
     ],
     committee: [report('Đánh giá công tác tháng qua'), talk('Chuẩn bị sinh hoạt chi bộ')],
     group: [...lines.slice(0, 3), talk('Góp ý với chi ủy', '15'), ...lines.slice(-1)],
+    review: [
+      report('Báo cáo tổng kết năm của chi bộ'),
+      talk('Kiểm điểm tập thể chi ủy, chi bộ'),
+      { ...talk('Từng đảng viên tự kiểm điểm; chi bộ góp ý', '90'), content: 'personnel' as const },
+      vote('Xếp loại chất lượng đảng viên', 'classify_member'),
+    ],
   }[kind];
 }
 

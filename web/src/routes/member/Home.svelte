@@ -91,6 +91,8 @@
   {/if}
 
   {#if ready || trouble}
+    <Lazy of={() => import('../rehearsal/Running.svelte')} given={{}} />
+    <Lazy of={() => import('../review/Due.svelte')} given={{}} />
     <Lazy of={() => import('../notices/Unread.svelte')} given={{}} />
     {#if tasks.length}<TaskRows {tasks} onchange={loaded.reload} />{/if}
     {#if resolutions.length}

@@ -14,6 +14,8 @@
   import CopyDialog from '../convene/CopyDialog.svelte';
   import OwnAction from '../member/OwnAction.svelte';
   import Unread from '../notices/Unread.svelte';
+  import Running from '../rehearsal/Running.svelte';
+  import Due from '../review/Due.svelte';
   import Attention from './Attention.svelte';
   import SessionCard from './SessionCard.svelte';
   import TaskList from './TaskList.svelte';
@@ -73,6 +75,8 @@
           {#if view.session}<SessionCard session={view.session} onchange={loaded.reload} />{/if}
           {#if view.attention.length}<Attention notes={view.attention} />{/if}
           <OwnAction />
+          <Running />
+          <Due />
           <Unread />
           <nav aria-label={t('more')}>
             <a href="/thong-bao">{t('notices')}</a>

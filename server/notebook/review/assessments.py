@@ -1,0 +1,57 @@
+"""Who hands in a self-assessment, until when, and whether it may be online."""
+
+from datetime import date, timedelta
+
+from server.accounts.people.roster import in_roster_order
+from server.base.texts import say
+from server.notebook.month.attention import Attention
+from server.store.accounts import people
+from server.store.accounts.rows import MemberRow
+from server.store.accounts.rulings import rules_on
+from server.store.database import Connection
+from server.store.notebook import review as store
+from voting.decision import Content, online_bars
+
+ASKED_AFTER_DEADLINE = timedelta(days=60)  # then no home page asks for a missing one any more
+
+
+def is_barred(conn: Connection, today: date) -> bool:
+    """A self-assessment is a personnel matter, and as barred online as these are."""
+    return bool(online_bars([Content.PERSONNEL], rules_on(conn, today)))
+
+
+def is_assessed(member: MemberRow) -> bool:
+    """Not a member who is exempt from work and sessions, nor a guest from another cell."""
+    return not member.exempt and member.temporary != "here"
+
+
+def assessed_members(conn: Connection, cell_id: str) -> list[MemberRow]:
+    members = [one for one in people.current_members(conn, cell_id) if is_assessed(one)]
+    roles = people.roles_of(conn, {one.account_id for one in members if one.account_id})
+    return list(in_roster_order(members, roles))
+
+
+def is_closed(conn: Connection, cell_id: str, year: int) -> bool:
+    session = store.review_session(conn, cell_id, year)
+    return session is not None and session.opened_at is not None
+
+
+def is_collecting(conn: Connection, review: store.YearlyReviewRow, today: date) -> bool:
+    in_time = today <= review.due_on + ASKED_AFTER_DEADLINE
+    return in_time and not is_closed(conn, review.cell_id, review.year)
+
+
+def is_handed_in(row: store.SelfAssessmentRow | None) -> bool:
+    return row is not None and (row.on_paper or row.handed_at is not None)
+
+
+def assessments_missing(conn: Connection, cell_id: str, today: date) -> list[Attention]:
+    review = store.latest_review(conn, cell_id)
+    if review is None or not is_collecting(conn, review, today):
+        return []
+    rows = store.assessments(conn, cell_id, review.year)
+    missing = sum(not is_handed_in(rows.get(one.id)) for one in assessed_members(conn, cell_id))
+    title = say("review.missing", count=missing)
+    detail = say("review.due_on", day=f"{review.due_on:%d/%m/%Y}")
+    link = f"/tong-ket?nam={review.year}"
+    return [Attention(title, detail, link, today > review.due_on)] if missing else []

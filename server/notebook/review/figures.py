@@ -1,0 +1,125 @@
+"""The figures of a cell's year, from the logs of its sessions, its roster and its dues."""
+
+from collections import Counter, defaultdict
+from collections.abc import Iterable, Sequence
+from dataclasses import dataclass
+from datetime import date
+
+from server.base.times import VIETNAM
+from server.meeting.followup.open_tasks import event_of, list_petitions
+from server.notebook.dues.ledger import DuesCount, count
+from server.session.log import events as e
+from server.store.accounts import people
+from server.store.accounts.rows import MemberRow
+from server.store.database import Connection
+from server.store.meeting import followup
+from server.store.meeting.rows import EndedSessionEntry
+from server.store.notebook import dues
+
+_SESSION_ENTRIES = (
+    *("closed", "score-claimed", "score-agreed"),
+    *("motion-proposed", "vote-announced", "count-announced"),
+)
+_TASK_ENTRIES = ("task-given", "task-withdrawn", "task-reviewed")
+
+
+@dataclass(frozen=True, slots=True)
+class HeldSession:
+    """A closed session. Its attendance is that of the minutes' closing line."""
+
+    day: date
+    kind: str
+    members: int
+    attended: int
+    excused: int
+    score: e.ScoreClaimed | None  # if the cell agreed to it
+    resolutions: int  # that passed
+
+
+@dataclass(frozen=True, slots=True)
+class YearFigures:
+    year: int
+    today: date
+    sessions: Sequence[HeldSession]
+    tasks: Counter[str]  # given that year, by their latest outcome
+    petitions: int
+    answered: int
+    members: Sequence[MemberRow]  # all that the cell ever had
+    dues: dict[int, DuesCount]  # of the months for which anything is recorded
+
+    @property
+    def months(self) -> list[int]:
+        """Those that have begun."""
+        return [month for month in range(1, 13) if date(self.year, month, 1) <= self.today]
+
+
+def load_figures(conn: Connection, cell_id: str, year: int, today: date) -> YearFigures:
+    members = people.members(conn, cell_id)
+    marks = dues.marks_of_cell(conn, cell_id, f"{year}-01", f"{year}-12")
+    listed = (one for _, one in list_petitions(conn, cell_id))
+    petitions = [one for one in listed if date.fromisoformat(one.made_on).year == year]
+    return YearFigures(
+        year=year,
+        today=today,
+        sessions=_sessions(followup.log_entries(conn, cell_id, _SESSION_ENTRIES), year),
+        tasks=_tasks(followup.log_entries(conn, cell_id, _TASK_ENTRIES), year),
+        petitions=len(petitions),
+        answered=sum(bool(one.answer) for one in petitions),
+        members=members,
+        dues={int(m[5:]): count(members, marks, m) for m in sorted({one.month for one in marks})},
+    )
+
+
+def _day(row: EndedSessionEntry) -> date:
+    return row.opened_at.astimezone(VIETNAM).date()
+
+
+def _sessions(rows: Iterable[EndedSessionEntry], year: int) -> list[HeldSession]:
+    logs: dict[str, list[EndedSessionEntry]] = defaultdict(list)
+    for row in rows:
+        if row.stage == "closed" and _day(row).year == year:
+            logs[row.session_id].append(row)
+    return [_session(log) for log in logs.values()]
+
+
+def _session(log: Sequence[EndedSessionEntry]) -> HeldSession:
+    claim = score = None
+    resolutions, passed = set[str](), set[str]()
+    events = [event_of(row) for row in log]
+    for event in events:
+        match event:
+            case e.ScoreClaimed():
+                claim, score = event, None
+            case e.ScoreAgreed():
+                score = claim
+            case e.MotionProposed() if _is_resolution(event):
+                resolutions.add(event.motion)
+            case e.VoteAnnounced(passed=True) | e.CountAnnounced(passed=True):
+                passed.add(event.motion)
+            case _:
+                pass
+    closed = next(event for event in events if isinstance(event, e.Closed))
+    attendance = closed.members, closed.attended, closed.absent_with_reason
+    return HeldSession(_day(log[0]), log[0].kind, *attendance, score, len(resolutions & passed))
+
+
+def _is_resolution(motion: e.MotionProposed) -> bool:
+    """A whole draft, or a resolution without one; not a single point or amendment."""
+    if motion.draft:
+        return motion.draft.amendment is None and motion.draft.part is None
+    return motion.decision == "resolution"
+
+
+def _tasks(rows: Iterable[EndedSessionEntry], year: int) -> Counter[str]:
+    outcomes: dict[str, str] = {}
+    for row in rows:
+        match event_of(row):
+            case e.TaskGiven(name) if _day(row).year == year:
+                outcomes[f"{row.session_id}:{name}"] = "ongoing"
+            case e.TaskWithdrawn(name):
+                outcomes.pop(f"{row.session_id}:{name}", None)
+            case e.TaskReviewed(task, outcome) if task in outcomes:
+                outcomes[task] = outcome
+            case _:
+                pass
+    return Counter(outcomes.values())

@@ -1,0 +1,177 @@
+"""HTTP handlers with which a cell's leaders run the yearly review and edit the year's summary."""
+
+from dataclasses import replace
+from datetime import datetime, time, timedelta
+
+from starlette.responses import Response
+
+from server.base.errors import BadInput, Conflict, NotFound
+from server.base.revisions import require_revision, revision_of
+from server.base.threads import in_thread_pool
+from server.base.times import VIETNAM
+from server.documents.issuing.files import TYPES
+from server.documents.render.docx import render_docx
+from server.documents.render.pdf import render_pdf
+from server.http.call import Call
+from server.notebook.review import assessments, summary
+from server.notebook.review import models as m
+from server.notebook.review.figures import YearFigures, load_figures
+from server.session.minutes.document import Document
+from server.store.accounts import people
+from server.store.database import Connection
+from server.store.notebook import review as store
+
+YEARS_BACK = 10
+LATEST_DEADLINE = timedelta(days=366)
+_RENDERERS = {"docx": render_docx, "pdf": render_pdf}
+
+
+def _subject(call: Call) -> tuple[str, int]:
+    """The cell and the year of the path. Raises NotFound for a year that is not offered."""
+    now = call.actor.today.year
+    if call.path["year"] not in map(str, range(now - YEARS_BACK, now + 1)):
+        raise NotFound
+    return call.path["cell_id"], int(call.path["year"])
+
+
+async def show_review(call: Call) -> m.YearReview:
+    return await call.services.database.read(_review, call)
+
+
+def _review(conn: Connection, call: Call) -> m.YearReview:
+    cell_id, year = _subject(call)
+    review, session = store.review(conn, cell_id, year), store.review_session(conn, cell_id, year)
+    rows, due_on = store.assessments(conn, cell_id, year), review.due_on if review else None
+    listed = [
+        m.Assessed(
+            member_id=one.id,
+            name=one.name,
+            on_paper=one.id in rows and rows[one.id].on_paper,
+            handed_at=rows[one.id].handed_at if one.id in rows else None,
+        )
+        for one in assessments.assessed_members(conn, cell_id)
+    ]
+    return m.YearReview(
+        year=year,
+        due_on=due_on,
+        barred=assessments.is_barred(conn, call.actor.today),
+        people=listed,
+        session=m.ReviewSession.from_row(session, closed=bool(session.opened_at))
+        if session
+        else None,
+        revision=revision_of(due_on),
+    )
+
+
+async def set_deadline(call: Call[m.ReviewDeadlineBody]) -> m.YearReview:
+    """Opens the review, or moves its deadline."""
+    (cell_id, year), today = _subject(call), call.actor.today
+    if not today <= call.body.due_on <= today + LATEST_DEADLINE:
+        raise BadInput("review_deadline")
+
+    def put(conn: Connection) -> None:
+        people.lock_cell(conn, cell_id)
+        known, latest = store.review(conn, cell_id, year), store.latest_review(conn, cell_id)
+        require_revision(call.body.revision, revision_of(known.due_on if known else None))
+        if latest and latest.year > year:
+            raise Conflict("review_later_year", year=latest.year)
+        if assessments.is_closed(conn, cell_id, year):
+            raise Conflict("assessment_closed")
+        opened_at = known.opened_at if known else call.now
+        store.put_review(conn, store.YearlyReviewRow(cell_id, year, call.body.due_on, opened_at))
+
+    await call.services.database.write(put)
+    return await show_review(call)
+
+
+async def note_paper(call: Call[m.PaperReceivedBody]) -> m.YearReview:
+    """Records only that a paper was handed in, or takes that back."""
+    (cell_id, year), body = _subject(call), call.body
+
+    def note(conn: Connection) -> None:
+        people.lock_cell(conn, cell_id)
+        asked = {one.id for one in assessments.assessed_members(conn, cell_id)}
+        if body.member_id not in asked or store.review(conn, cell_id, year) is None:
+            raise NotFound
+        row = store.assessment(conn, body.member_id, year)
+        store.put_assessment(conn, replace(row, on_paper=body.received))
+
+    await call.services.database.write(note)
+    return await show_review(call)
+
+
+async def read_assessment(call: Call) -> m.HandedAssessment:
+    """What was handed in, never the draft. Each reading is logged."""
+    cell_id, year = _subject(call)
+
+    def read(conn: Connection) -> m.HandedAssessment:
+        member = people.member_by_id(conn, call.path["member_id"])
+        if member is None or member.cell_id != cell_id or member.left_at:
+            raise NotFound
+        if assessments.is_barred(conn, call.actor.today):
+            raise Conflict("assessment_barred")
+        row = store.assessment(conn, member.id, year)
+        if row.handed_at is None:
+            raise NotFound
+        call.actor.audit(conn, "assessment.read", member.name)
+        text = m.AssessmentText.model_validate(row.handed)
+        return m.HandedAssessment(name=member.name, handed_at=row.handed_at, text=text)
+
+    return await call.services.database.write(read)
+
+
+async def show_summary(call: Call) -> m.YearSummary:
+    return (await call.services.database.read(_summary, call))[0]
+
+
+def _summary(conn: Connection, call: Call) -> tuple[m.YearSummary, YearFigures]:
+    cell_id, year = _subject(call)
+    figures = load_figures(conn, cell_id, year, call.actor.today)
+    changed = store.changed_sections(conn, cell_id, year)
+    sections = [
+        m.SummarySection(
+            key=key,
+            heading=summary.text(f"heading.{key}"),
+            text=changed.get(key, drafted),
+            drafted=drafted,
+        )
+        for key, drafted in summary.drafted_sections(figures).items()
+    ]
+    revision = revision_of([one.text for one in sections])
+    return m.YearSummary(sections=sections, revision=revision), figures
+
+
+async def save_summary(call: Call[m.YearSummaryBody]) -> m.YearSummary:
+    """A section that reads as drafted goes on following the records."""
+    cell_id, year = _subject(call)
+
+    def save(conn: Connection) -> None:
+        people.lock_cell(conn, cell_id)
+        current, _ = _summary(conn, call)
+        require_revision(call.body.revision, current.revision)
+        typed = ((one, call.body.sections.get(one.key, one.text)) for one in current.sections)
+        changed: dict[str, str] = {one.key: text for one, text in typed if text != one.drafted}
+        store.put_sections(conn, cell_id, year, changed)
+
+    await call.services.database.write(save)
+    return await show_summary(call)
+
+
+async def download_summary(call: Call) -> Response:
+    """Dated by the day, so that attaching the same text twice is noticed."""
+    form, today = call.path["form"], datetime.combine(call.actor.today, time(), VIETNAM)
+    if form not in _RENDERERS:
+        raise NotFound
+    document = await call.services.database.read(_document, call, today)
+    data = await in_thread_pool(_RENDERERS[form], document, today)
+    disposition = f'attachment; filename="tong-ket-{call.path["year"]}.{form}"'
+    headers = {"Content-Disposition": disposition, "Cache-Control": "no-store"}
+    return Response(data, headers=headers, media_type=TYPES[form])
+
+
+def _document(conn: Connection, call: Call, today: datetime) -> Document:
+    shown, figures = _summary(conn, call)
+    cell = people.cell_by_id(conn, call.path["cell_id"])
+    assert cell is not None
+    sections = {one.key: one.text for one in shown.sections}
+    return summary.summary_document(figures, sections, cell.name, cell.committee, today)

@@ -1,0 +1,66 @@
+"""HTTP handlers for a member's own self-assessment."""
+
+from dataclasses import replace
+
+from server.base.errors import BadInput, Conflict
+from server.base.revisions import require_revision, revision_of
+from server.http.call import Call
+from server.notebook.review import assessments
+from server.notebook.review.models import AssessmentBody, AssessmentText, MyReview, OwnAssessment
+from server.store.accounts import people
+from server.store.database import Connection
+from server.store.notebook import review as store
+
+
+async def show_own(call: Call) -> MyReview:
+    return MyReview(assessment=await call.services.database.read(_own, call))
+
+
+def _own(conn: Connection, call: Call) -> OwnAssessment | None:
+    review = store.latest_review(conn, call.path["cell_id"])
+    member = people.member_by_id(conn, call.principal.member_id or "")
+    if review is None or member is None:
+        return None
+    today, row = call.actor.today, store.assessment(conn, member.id, review.year)
+    barred, expected = assessments.is_barred(conn, today), assessments.is_assessed(member)
+    owed = expected and not assessments.is_handed_in(row)
+    return OwnAssessment(
+        year=review.year,
+        due_on=review.due_on,
+        due=owed and assessments.is_collecting(conn, review, today),
+        expected=expected,
+        barred=barred,
+        closed=assessments.is_closed(conn, review.cell_id, review.year),
+        on_paper=row.on_paper,
+        handed_at=row.handed_at,
+        changed=row.handed_at is not None and row.draft != row.handed,
+        text=AssessmentText.model_validate({} if barred else row.draft),
+        revision=revision_of(review.year, {} if barred else row.draft),
+    )
+
+
+async def save_own(call: Call[AssessmentBody]) -> MyReview:
+    """Keeps the draft, and hands it in if asked. The deadline refuses nothing."""
+    body = call.body
+
+    def save(conn: Connection) -> None:
+        people.lock_cell(conn, call.path["cell_id"])
+        own = _own(conn, call)
+        if own is None or not own.expected:
+            raise Conflict("assessment_not_asked")
+        if own.barred:
+            raise Conflict("assessment_barred")
+        if own.closed:
+            raise Conflict("assessment_closed")
+        require_revision(body.revision, own.revision)
+        text = body.text
+        row = store.assessment(conn, call.principal.member_id or "", own.year)
+        row = replace(row, draft=text.model_dump())
+        if body.hand_in:
+            if not (text.strengths and text.shortcomings and text.level):
+                raise BadInput("assessment_incomplete")
+            row = replace(row, handed=row.draft, handed_at=call.now)
+        store.put_assessment(conn, row)
+
+    await call.services.database.write(save)
+    return await show_own(call)

@@ -1,0 +1,148 @@
+"""Words the year's figures as the sections of a summary, and makes its document. Pure."""
+
+from collections import Counter
+from collections.abc import Iterable, Iterator, Mapping
+from datetime import date, datetime
+
+from server.base.texts import say
+from server.notebook.review.figures import HeldSession, YearFigures
+from server.notebook.review.models import SectionKey
+from server.session.minutes.document import (
+    Block,
+    Document,
+    Heading,
+    Signature,
+    Table,
+    paragraph,
+    percent_vi,
+    place_date,
+    superior_of,
+)
+from voting.kinds import MONTHLY, PARTIAL
+
+
+def text(key: str, **params: object) -> str:
+    return say(f"review.summary.{key}", **params)
+
+
+def drafted_sections(figures: YearFigures) -> dict[SectionKey, str]:
+    """The last two are judgements, which only the cell can write."""
+    return {
+        "sessions": "\n".join([*_sessions(figures), *_attendance(figures), _scores(figures)]),
+        "decisions": "\n".join(_decisions(figures)),
+        "roster": "\n".join(_roster(figures)),
+        "dues": "\n".join(_dues(figures)),
+        "assessment": "",
+        "direction": "",
+    }
+
+
+def _listed(months: Iterable[int]) -> str:
+    return ", ".join(map(str, months))
+
+
+def _sessions(figures: YearFigures) -> Iterator[str]:
+    kinds = Counter(one.kind for one in figures.sessions)
+    parts = (text("of_kind", count=n, kind=text(f"kind.{kind}")) for kind, n in kinds.items())
+    if kinds:
+        yield text("held", year=figures.year, count=kinds.total(), kinds=", ".join(parts))
+    held = {one.day.month for one in figures.sessions if one.kind in MONTHLY}
+    if missing := [month for month in figures.months if month not in held]:
+        yield text("months_missing", months=_listed(missing))
+    elif len(held) == 12:
+        yield text("every_month")
+    if ahead := [month for month in range(1, 13) if month not in figures.months]:
+        yield text("months_ahead", months=_listed(ahead))
+
+
+def _attendance(figures: YearFigures) -> Iterator[str]:
+    whole = [one for one in figures.sessions if one.kind not in PARTIAL]
+    members, attended = sum(one.members for one in whole), sum(one.attended for one in whole)
+    if members:
+        excused, share = sum(one.excused for one in whole), percent_vi(attended, members)
+        absent = {"excused": excused, "unexcused": members - attended - excused}
+        yield text("attendance", attended=attended, members=members, share=share, **absent)
+
+
+def _scores(figures: YearFigures) -> str:
+    scores = [one.score for one in figures.sessions if one.score]
+    if not scores:
+        return text("no_scores")
+    mean = f"{sum(one.total for one in scores) * 10 // len(scores) / 10:g}".replace(".", ",")
+    grades = Counter(say(f"course.minutes.grade.{one.grade}") for one in scores)
+    listed = ", ".join(text("graded", count=n, grade=grade) for grade, n in grades.most_common())
+    return text("scores", count=len(scores), mean=mean, grades=listed)
+
+
+def _decisions(figures: YearFigures) -> Iterator[str]:
+    tasks = figures.tasks
+    yield text("resolutions", count=sum(one.resolutions for one in figures.sessions))
+    outcomes = {outcome: tasks[outcome] for outcome in ("done", "dropped", "ongoing")}
+    yield text("tasks", count=tasks.total(), **outcomes) if tasks else text("no_tasks")
+    if figures.petitions:
+        yield text("petitions", count=figures.petitions, answered=figures.answered)
+    else:
+        yield text("no_petitions")
+
+
+def _roster(figures: YearFigures) -> Iterator[str]:
+    def that_year(day: date | None) -> bool:
+        return day is not None and day.year == figures.year
+
+    own = [one for one in figures.members if one.temporary != "here"]
+    current = [one for one in own if one.left_at is None]
+    official = sum(one.kind == "official" for one in current)
+    kinds = {"official": official, "probationary": len(current) - official}
+    yield text("members", day=f"{figures.today:%d/%m/%Y}", count=len(current), **kinds)
+    left = [one.left_reason for one in own if that_year(one.left_at)]
+    changes = {
+        "admitted": sum(that_year(one.admitted_on) for one in own),
+        "official": sum(that_year(one.official_on) for one in own),
+        "transferred": left.count("transferred"),
+        "left": len(left) - left.count("transferred"),
+    }
+    listed = "; ".join(text(f"change.{key}", count=n) for key, n in changes.items() if n)
+    yield text("changes", changes=listed) if listed else text("no_changes")
+
+
+def _dues(figures: YearFigures) -> Iterator[str]:
+    if counts := figures.dues.values():
+        paid, owing = sum(one.paid for one in counts), sum(one.owing for one in counts)
+        yield text("dues", months=len(counts), paid=paid, owing=owing)
+    if missing := [month for month in figures.months if month not in figures.dues]:
+        yield text("dues_missing", months=_listed(missing))
+
+
+def summary_document(
+    figures: YearFigures, sections: Mapping[SectionKey, str], cell: str, above: str, now: datetime
+) -> Document:
+    """A draft without number or name. Empty sections are left out; the table is never edited."""
+    blocks: list[Block] = []
+    written = [(key, words) for key, words in sections.items() if words]
+    for number, (key, words) in enumerate(written, 1):
+        blocks.append(Heading(f"{number}. {text(f'heading.{key}')}"))
+        blocks += [paragraph(line) for line in words.splitlines() if line]
+    if figures.sessions:
+        head = tuple(text(f"column.{key}") for key in ("day", "kind", "attended", "score"))
+        rows = tuple(map(_row, figures.sessions))
+        blocks += [Heading(text("table")), Table((2, 4, 2, 1), head, rows)]
+    return Document(
+        kind="summary",
+        superior=superior_of(above),
+        issuer=cell.upper(),
+        number=text("draft"),
+        place_date=place_date(above, now),
+        title=text("title"),
+        subject=text("subject", year=figures.year),
+        addressee="",
+        blocks=tuple(blocks),
+        left=None,
+        recipients=(),
+        right=Signature((text("on_behalf"),), ""),
+        footer=text("footer"),
+    )
+
+
+def _row(one: HeldSession) -> tuple[str, ...]:
+    kind, score = text(f"kind.{one.kind}").capitalize(), str(one.score.total) if one.score else ""
+    return f"{one.day:%d/%m/%Y}", kind, f"{one.attended}/{one.members}", score

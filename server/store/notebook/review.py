@@ -1,0 +1,93 @@
+"""Queries for the yearly review: its deadline, the self-assessments and the summary's changes."""
+
+import datetime as dt
+from collections.abc import Mapping
+from dataclasses import asdict, dataclass
+
+from sqlalchemy import Connection, delete, insert, select
+
+from server.base.times import VIETNAM
+from server.store.meeting.rows import SessionRow
+from server.store.rows import fetch_all, fetch_first
+from server.store.tables.main import member, session
+from server.store.tables.review import self_assessment, year_summary, yearly_review
+
+
+@dataclass(frozen=True, slots=True)
+class YearlyReviewRow:
+    cell_id: str
+    year: int
+    due_on: dt.date
+    opened_at: dt.datetime
+
+
+@dataclass(frozen=True, slots=True)
+class SelfAssessmentRow:
+    member_id: str
+    year: int
+    draft: dict[str, str]
+    handed: dict[str, str]
+    handed_at: dt.datetime | None
+    on_paper: bool
+
+
+def review(conn: Connection, cell_id: str, year: int) -> YearlyReviewRow | None:
+    query = select(yearly_review).filter_by(cell_id=cell_id, year=year)
+    return fetch_first(conn, YearlyReviewRow, query)
+
+
+def latest_review(conn: Connection, cell_id: str) -> YearlyReviewRow | None:
+    query = select(yearly_review).filter_by(cell_id=cell_id).order_by(yearly_review.c.year.desc())
+    return fetch_first(conn, YearlyReviewRow, query)
+
+
+def put_review(conn: Connection, row: YearlyReviewRow) -> None:
+    conn.execute(delete(yearly_review).filter_by(cell_id=row.cell_id, year=row.year))
+    conn.execute(insert(yearly_review).values(asdict(row)))
+
+
+def review_session(conn: Connection, cell_id: str, year: int) -> SessionRow | None:
+    """The first from July of that year to June of the next that was not broken off."""
+    first, last = (dt.datetime(one, 7, 1, tzinfo=VIETNAM) for one in (year, year + 1))
+    query = (
+        select(session)
+        .filter_by(cell_id=cell_id, kind="review")
+        .where(session.c.starts_at >= first, session.c.starts_at < last)
+        .where(session.c.stage.not_in(("adjourned", "abandoned")))
+        .order_by(session.c.stage == "draft", session.c.starts_at)
+    )
+    return fetch_first(conn, SessionRow, query)
+
+
+def assessments(conn: Connection, cell_id: str, year: int) -> dict[str, SelfAssessmentRow]:
+    """By member."""
+    query = (
+        select(self_assessment)
+        .join(member, member.c.id == self_assessment.c.member_id)
+        .where(member.c.cell_id == cell_id, self_assessment.c.year == year)
+    )
+    return {row.member_id: row for row in fetch_all(conn, SelfAssessmentRow, query)}
+
+
+def assessment(conn: Connection, member_id: str, year: int) -> SelfAssessmentRow:
+    """An empty one if the member has none."""
+    query = select(self_assessment).filter_by(member_id=member_id, year=year)
+    found = fetch_first(conn, SelfAssessmentRow, query)
+    return found or SelfAssessmentRow(member_id, year, {}, {}, None, False)
+
+
+def put_assessment(conn: Connection, row: SelfAssessmentRow) -> None:
+    """An empty one is not stored, so that it keeps nobody from deleting the member."""
+    conn.execute(delete(self_assessment).filter_by(member_id=row.member_id, year=row.year))
+    if row.on_paper or row.handed or any(row.draft.values()):
+        conn.execute(insert(self_assessment).values(asdict(row)))
+
+
+def changed_sections(conn: Connection, cell_id: str, year: int) -> dict[str, str]:
+    query = select(year_summary.c.sections).filter_by(cell_id=cell_id, year=year)
+    return dict(conn.scalar(query) or {})
+
+
+def put_sections(conn: Connection, cell_id: str, year: int, sections: Mapping[str, str]) -> None:
+    conn.execute(delete(year_summary).filter_by(cell_id=cell_id, year=year))
+    conn.execute(insert(year_summary).values(cell_id=cell_id, year=year, sections=dict(sections)))
