@@ -83,12 +83,8 @@ SCREENS = {
     "thu-ky": ("/phien/ghi-chep/thu-ky",),
     "sau-hop": ("/phien/da-be-mac",),
     "ky": ("/phien/da-be-mac/van-ban/minutes", "Ký văn bản"),
-<<<<<<< Updated upstream
     "dang-phi": ("/dang-phi", "Tất cả đã đóng"),
-    "luu-tru": ("/phien/da-be-mac/sau-hop", "Lưu trữ"),
-=======
     "luu-tru": ("/phien/da-be-mac", "Lưu trữ"),
->>>>>>> Stashed changes
     "ban-ghi": ("/phien/da-be-mac/ban-ghi",),
     "soan-thao": ("/phien/soan-thao",),
     "trieu-tap": ("/phien/da-trieu-tap",),
