@@ -98,6 +98,7 @@ SCREENS = {
     "phien-moi": ("/buoi-hop/moi",),
     "quan-tri": ("/quan-tri",),
     "so-lieu": ("/cap-tren/so-lieu?ky=2026",),
+    "ban-giao": ("/dang-vien/ban-giao",),
     "so-dang-ky": ("/cap-tren/so-dang-ky/peer1/c1",),
     "so-dang-ky-cac-chi-bo": ("/cap-tren/so-dang-ky",),
     "lich-su": ("/cap-tren/chi-bo/peer1/c1",),

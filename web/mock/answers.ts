@@ -22,6 +22,7 @@ import { archive, checks, films } from './archive.ts';
 import * as notebook from './member.ts';
 import * as desk from './desk.ts';
 import * as register from './register.ts';
+import { rosterAnswers } from './roster.ts';
 import { keeping, keepings } from './retention.ts';
 import { board, copy, dossier, rules } from './officer.ts';
 import { brokenVerdict, disputedVerdict, openVerdict, verdict } from './verdicts.ts';
@@ -250,6 +251,7 @@ const bySession: Record<string, (id: string) => unknown> = {
 };
 const byCell: Record<string, () => unknown> = {
   members: () => ({ members: members() }),
+  ...rosterAnswers,
   'members/effects': () => ({ sessions: [] }),
   eligibility,
   'dues/now': duesYear,

@@ -22,6 +22,8 @@ export const leaderPages: readonly Page[] = [
   { path: '/van-ban', load: () => import('./cell/Library.svelte'), place: 'documents' },
   { path: '/dang-vien', load: roster, place: 'members' },
   { path: '/dang-vien/nhap', load: importing, place: 'members' },
+  { path: '/dang-vien/ban-giao', load: () => import('./roster/Handover.svelte'), place: 'members' },
+  { path: '/dang-vien/to-dang', load: () => import('./roster/Groups.svelte'), place: 'members' },
   { path: '/quan-tri/chi-bo/:cell', load: roster, place: 'accounts' },
   { path: '/quan-tri/chi-bo/:cell/nhap', load: importing, place: 'accounts' },
   { path: '/chi-bo/:cell', load: moved, place: 'any' },
