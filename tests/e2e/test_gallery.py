@@ -32,6 +32,7 @@ SCREENS = {
     "trang-dau": ("/",),
     "ho-so-cua-toi": ("/ho-so-cua-toi",),
     "cong-viec": ("/cong-viec",),
+    "xin-vang": ("/phien/da-trieu-tap/xin-vang",),
     "xac-nhan": ("/xac-nhan/ma",),
     "tai-khoan": ("/tai-khoan",),
     "phien": ("/phien/dang-vien-hop",),

@@ -12,6 +12,7 @@ import {
   resets,
 } from './admin.ts';
 import { cells, detail, eligibility, listed, members, permits } from './convene.ts';
+import { absences, month } from './month.ts';
 import { draftSources, preparedDrafts } from './drafts-before.ts';
 import { demo, installation, me, notices, signIns } from './me.ts';
 import { amendingView, draft, draftVoteView, preparedDrafts as draftsInSession } from './draft.ts';
@@ -217,6 +218,7 @@ const bySession: Record<string, (id: string) => unknown> = {
   '': (id) => ({ ...detail(stages[id] ?? 'convened'), i_lead: !id.startsWith('dang-vien') }),
   'task-reports': notebook.taskReports,
   'draft-sources': draftSources,
+  absences,
   view: (id) => scenes[id]?.(),
   recording: (id) =>
     id in verdicts
@@ -258,6 +260,7 @@ const byCell: Record<string, () => unknown> = {
   dispatches: desk.threads,
   calendar,
   authorisations: permits,
+  month,
   sessions: listed,
 };
 

@@ -37,6 +37,7 @@ export const leaderPages: readonly Page[] = [
   { path: '/phien/:id/van-ban/:name', load: session, place: 'sessions' },
   { path: '/phien/:id/tai-lieu/:document', load: () => import('./member/DocumentPage.svelte') },
   { path: '/phien/:id/du-thao/:item', load: () => import('./resolution/before/ReadDraft.svelte') },
+  { path: '/phien/:id/xin-vang', load: () => import('./month/Absences.svelte'), place: 'month' },
   { path: '/phien/:id/chu-tri', load: () => import('./chair/Chair.svelte') },
   { path: '/phien/:id/thu-ky', load: () => import('./secretary/Secretary.svelte') },
   { path: '/phien/:id/ky', load: () => import('./issuing/SignAll.svelte'), place: 'sessions' },
