@@ -15,7 +15,7 @@ from server.store.database import Connection, Database
 from server.store.schema import upgrade
 from tests.e2e.screens import PATIENCE, chromium
 from tests.e2e.stack import ROOT
-from tests.server.meeting.live.town import application, settings
+from tests.server.meeting.live.town import SESSION, application, settings, settle
 
 PHONE, NAME, PASSWORD = "0900000104", "Lường Thị Sen", "hoa ban trắng 1954"
 UNLOCK = "Mở khóa bằng vân tay, khuôn mặt hoặc mã khóa máy"
@@ -42,11 +42,17 @@ def invite(config: Config) -> None:
     database.close()
 
 
-async def give_password(page: Page, origin: str) -> None:
-    await page.goto(f"{origin}/dang-nhap")
-    await page.get_by_label("Số điện thoại").fill(PHONE)
+async def give_password(page: Page, address: str, phone: str = PHONE) -> None:
+    await page.goto(address)
+    await page.get_by_label("Số điện thoại").fill(phone)
     await page.get_by_label("Mật khẩu", exact=True).fill(PASSWORD)
     await page.get_by_role("button", name="Đăng nhập").click()
+
+
+async def add_lock(page: Page) -> None:
+    device = await page.context.new_cdp_session(page)
+    await device.send("WebAuthn.enable")
+    await device.send("WebAuthn.addVirtualAuthenticator", {"options": LOCK})
 
 
 @pytest.fixture
@@ -61,16 +67,48 @@ async def origin(tmp_path: Path) -> AsyncIterator[str]:
 async def test_a_phone_is_unlocked_instead_of_a_code(origin: str) -> None:
     async with chromium() as browser:
         page = await browser.new_page(viewport={"width": 390, "height": 844})
-        device = await page.context.new_cdp_session(page)
-        await device.send("WebAuthn.enable")
-        await device.send("WebAuthn.addVirtualAuthenticator", {"options": LOCK})
+        await add_lock(page)
         title = page.get_by_role("heading", level=1)
         for asked in ("Lần sau chỉ cần mở khóa máy", "Mở khóa để đăng nhập"):
             await page.context.clear_cookies()
-            await give_password(page, origin)
+            await give_password(page, f"{origin}/dang-nhap")
             await expect(title).to_have_text(asked, timeout=PATIENCE)
             await page.get_by_role("button", name=UNLOCK).click()
             await page.wait_for_url(f"{origin}/")
+
+
+async def test_three_presses_lead_from_the_summons_link_to_the_room(tmp_path: Path) -> None:
+    config = Config.load(settings(tmp_path, CHIBO_WEB_DIST=str(ROOT / "web/dist")))
+    await settle(config)
+    database, phone = Database(config.database_url), "0900000004"
+    await database.write(accounts.set_password, "account4", hash_blocking(PASSWORD))
+    database.close()
+    async with application(config) as address, chromium() as browser:
+        origin = f"http://localhost:{address.rsplit(':', 1)[1]}"
+        link = f"{origin}/phien/{SESSION}"
+        page = await browser.new_page(viewport={"width": 360, "height": 740})
+        page.set_default_timeout(PATIENCE)
+        await add_lock(page)
+        await give_password(page, origin, phone)  # an earlier visit, which records the passkey
+        await page.get_by_role("button", name=UNLOCK).click()
+        await page.get_by_role("link", name="Vào họp").wait_for()
+        await page.add_init_script(
+            "window.presses = 0; addEventListener('click', () => window.presses++, true)"
+        )
+
+        async def presses_to_the_room() -> int:
+            await page.get_by_role("button", name="Tôi đã sẵn sàng").click()
+            await page.get_by_role("button", name="Rời họp").wait_for()
+            return int(await page.evaluate("window.presses"))
+
+        await page.goto(link)
+        await page.get_by_role("link", name="Vào họp").click()
+        assert await presses_to_the_room() == 2
+
+        await page.context.clear_cookies()  # the sign-in has run out
+        await give_password(page, link, phone)
+        await page.get_by_role("button", name=UNLOCK).click()
+        assert await presses_to_the_room() == 3
 
 
 async def test_inside_zalo_the_way_out_stands_before_the_password(origin: str) -> None:
