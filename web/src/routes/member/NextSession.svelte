@@ -61,6 +61,7 @@
           <FilePen size={22} />{drafts.length > 1 ? one.text?.title : t('draft')}
         </a>
       {/each}
+      {#if step !== 'join'}<a href={entry}><Radio size={22} />{enter}</a>{/if}
     </div>
     {#if session.reply && (step !== 'join' || (session.reply === 'absent' && !isRunning(session)))}
       <Reply
@@ -76,9 +77,6 @@
       <Button kind="primary" wide href={unread ? `${path}/du-thao/${unread.item_id}` : path}>
         {t(unread ? 'readDraft' : 'readDocuments')}
       </Button>
-    {/if}
-    {#if step !== 'join'}
-      <Button kind="quiet" small wide href={entry}>{enter}</Button>
     {/if}
   {/if}
 </TopCard>

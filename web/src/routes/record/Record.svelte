@@ -98,7 +98,7 @@
     display: grid;
     grid-template-columns: repeat(auto-fit, minmax(min(100%, 22rem), 1fr));
     align-items: start;
-    gap: 12px 32px;
+    gap: 22px 32px;
   }
   .column {
     display: flex;

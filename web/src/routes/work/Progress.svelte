@@ -9,26 +9,24 @@
 
 {#if !task.voted}<span class="meta">{t('unvoted')}</span>{/if}
 {#if task.report}
-  <span class={['report', task.report.state]}
-    ><i>{t(`reported.${task.report.state}`, { day: day(task.report.reported_at) })}</i>
-    {task.report.text}</span
-  >
+  <span class={['meta', task.report.state]}>
+    {t(`reported.${task.report.state}`, { day: day(task.report.reported_at) })}
+  </span>
+  {#if task.report.text}<span class="words">{task.report.text}</span>{/if}
 {:else if task.outcome === 'open'}
   <span class="meta">{t('noReport')}</span>
 {/if}
 
 <style>
-  .report {
+  .words {
     white-space: pre-line;
   }
-  i {
-    font-style: normal;
+  .done {
     font-weight: 600;
-  }
-  .done i {
     color: var(--ok);
   }
-  .blocked i {
+  .blocked {
+    font-weight: 600;
     color: var(--warn);
   }
 </style>

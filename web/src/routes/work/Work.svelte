@@ -9,6 +9,7 @@
   import Rows from '$lib/ui/Rows.svelte';
   import { t as calendar } from '$texts/vi/calendar';
   import { t } from '$texts/vi/work';
+  import CellPage from '../cell/CellPage.svelte';
   import TaskRows from './TaskRows.svelte';
 
   const mine = resource(() => get('/api/me/tasks'));
@@ -16,8 +17,7 @@
   const own = $derived(new Set(mine.value?.tasks.map((task) => task.id)));
 </script>
 
-<main class={['page', { wide: cell.leads }]}>
-  <h1>{t('title')}</h1>
+<CellPage title={t('title')}>
   <Loaded of={mine}>
     {#snippet children({ tasks })}
       {#if tasks.length}
@@ -58,4 +58,4 @@
       {/snippet}
     </Loaded>
   {/if}
-</main>
+</CellPage>

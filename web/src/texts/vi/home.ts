@@ -4,14 +4,13 @@ import { texts } from '$lib/i18n';
 export const home = {
   title: 'Tháng này',
   now: 'Việc cần làm',
-  nothing: 'Hiện không có việc gì chờ đồng chí.',
+  nothing: 'Chưa có buổi họp nào sắp tới',
   nothingWhy: 'Khi chi bộ triệu tập họp, giấy mời sẽ hiện ở đây.',
   former: 'Đồng chí hiện không sinh hoạt ở chi bộ nào trên máy chủ này.',
   sign: 'Mời đồng chí ký {documents}',
   signAct: 'Đọc và ký',
   confirm: 'Mời đồng chí xác nhận buổi họp ngày {day} với cấp trên',
-  confirmWhy:
-    'Việc này làm ở trang của cấp trên, {host}. Nếu máy này chưa đăng ký ở đó, mời đồng chí dùng đường dẫn cấp trên gửi.',
+  confirmWhy: 'Xác nhận ở trang {host}. Máy chưa đăng ký thì dùng đường dẫn cấp trên gửi.',
   confirmAct: 'Mở trang của cấp trên',
   confirmHide: 'Không nhắc nữa',
   resolution: 'Nghị quyết ngày {day} đã ký',

@@ -1,17 +1,12 @@
 /** A member's own pages: sessions, documents, device check, account. */
 export const member = {
   loading: 'Đang mở…',
-  mySessions: 'Buổi họp của tôi',
-  hello: 'Chào đồng chí {name}',
   next: 'Buổi họp sắp tới',
   now: 'Đang họp',
-  others: 'Các buổi họp khác',
-  past: 'Đã họp',
   none: 'Chưa có buổi họp nào được triệu tập cho đồng chí.',
   enter: 'Vào họp',
   enterAsChair: 'Vào điều hành',
   openSession: 'Xem buổi họp',
-  prepare: 'Chuẩn bị buổi họp',
   removed:
     'Đồng chí không dự buổi họp này nữa, lý do đã ghi trong nhật ký. Nếu nhầm, mời đồng chí gọi chủ trì.',
   when: '{weekday}, {day}, {time}',
@@ -25,14 +20,8 @@ export const member = {
   draft: 'Dự thảo nghị quyết',
   draftOpen: 'Dự thảo: mời đọc và góp ý',
   draftWithdrawn: 'Dự thảo đã được rút lại',
-  latestResolution: 'Nghị quyết gần nhất',
-  resolutionOf: 'Nghị quyết ngày {day}',
   noDocuments: 'Chưa có tài liệu',
-  reported: 'Cấp trên đã nhận báo cáo {day}',
-  returned: 'Cấp trên trả lại báo cáo, cần bổ sung',
   noticeOpen: 'Mở',
-  account: 'Tài khoản của tôi',
-  moreWork: 'Việc khác của tôi',
   notices: 'Thông báo:',
   noticeSeen: 'Đã xem',
 

@@ -25,7 +25,7 @@ export const vote = {
   byHand: 'Phiếu này thư ký ghi khi đồng chí giơ tay tại phòng.',
   matter: 'Việc',
   at: 'Lúc',
-  later: 'Đồng chí xem lại phiếu này bất cứ lúc nào ở mục “Buổi họp của tôi”.',
+  later: 'Đồng chí xem lại phiếu này bất cứ lúc nào ở mục “Buổi họp”.',
   sendingWhy: 'Đồng chí không cần bấm lại. Máy tự gửi khi có đường truyền.',
   back: 'Về phòng họp',
   change: 'Đổi ý kiến',

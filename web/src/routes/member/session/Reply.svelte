@@ -44,11 +44,11 @@
         <b>{reply === 'coming' ? t('replyComing') : t('replyAbsent', { reason })}</b>
       {/if}
     </p>
+    {#if reply === 'absent'}<p class={['verdict', answer]}>{t(`absence.${answer}`)}</p>{/if}
     {#if reply !== 'none' && !changing}
       <ToolButton onclick={() => (changing = true)}><u>{t('replyChange')}</u></ToolButton>
     {/if}
   </div>
-  {#if reply === 'absent' && !changing}<p class={answer}>{t(`absence.${answer}`)}</p>{/if}
   {#if absent}
     <Field label={t('absentReason')} maxlength={500} bind:value={typed} />
     <CharacterNotice text={typed} />
@@ -92,6 +92,10 @@
   p :global(svg) {
     margin-top: 3px;
     color: var(--ok);
+  }
+  .verdict {
+    width: 100%;
+    padding-left: 34px;
   }
   .accepted {
     color: var(--ok);
