@@ -87,6 +87,9 @@ from server.notebook.record import api as record
 from server.notebook.record import models as record_models
 from server.notebook.rehearsal import api as rehearsal
 from server.notebook.rehearsal.models import LatestRehearsal
+from server.notebook.review import leader_api as review
+from server.notebook.review import member_api as own_review
+from server.notebook.review import models as yr
 from server.notebook.roster import changes as roster_changes
 from server.notebook.roster import groups as party_groups
 from server.notebook.roster import handover
@@ -510,6 +513,16 @@ ROUTES: list[Route] = [
     Route("DELETE", "/api/cells/{cell_id}/groups/{group_id}", None, roster_models.PartyGroups, Who.CELL_LEADER, party_groups.delete_group),
     # the signed documents of all sessions
     Route("GET", "/api/me/documents", None, library.SignedDocuments, Who.SIGNED_IN, library.list_signed),
+    # the yearly review
+    Route("GET", "/api/cells/{cell_id}/self-assessment", None, yr.MyReview, Who.CELL_MEMBER, own_review.show_own),
+    Route("PUT", "/api/cells/{cell_id}/self-assessment", yr.AssessmentBody, yr.MyReview, Who.CELL_MEMBER, own_review.save_own, max_body=yr.MAX_BODY),
+    Route("GET", "/api/cells/{cell_id}/reviews/{year}", None, yr.YearReview, Who.CELL_LEADER, review.show_review),
+    Route("PUT", "/api/cells/{cell_id}/reviews/{year}", yr.ReviewDeadlineBody, yr.YearReview, Who.CELL_LEADER, review.set_deadline),
+    Route("POST", "/api/cells/{cell_id}/reviews/{year}/papers", yr.PaperReceivedBody, yr.YearReview, Who.CELL_LEADER, review.note_paper),
+    Route("GET", "/api/cells/{cell_id}/reviews/{year}/assessments/{member_id}", None, yr.HandedAssessment, Who.CELL_LEADER, review.read_assessment),
+    Route("GET", "/api/cells/{cell_id}/reviews/{year}/summary", None, yr.YearSummary, Who.CELL_LEADER, review.show_summary, rate=HEAVY_RATE),
+    Route("PUT", "/api/cells/{cell_id}/reviews/{year}/summary", yr.YearSummaryBody, yr.YearSummary, Who.CELL_LEADER, review.save_summary, max_body=yr.MAX_BODY, rate=HEAVY_RATE),
+    Route("GET", "/api/cells/{cell_id}/reviews/{year}/files/{form}", None, None, Who.CELL_LEADER, review.download_summary, rate=HEAVY_RATE),
     # the rehearsal
     Route("GET", "/api/cells/{cell_id}/rehearsal", None, LatestRehearsal, Who.CELL_MEMBER, rehearsal.show_rehearsal),
     Route("POST", "/api/cells/{cell_id}/rehearsal", None, LatestRehearsal, Who.CELL_LEADER, rehearsal.start_rehearsal, rate=HEAVY_RATE),

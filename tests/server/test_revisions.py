@@ -23,7 +23,7 @@ NOT_EDITS = """
     AdviceBody AskBody AuthorisationBody CopyBody CsvBody DecisionBody DeviceKeyBody
     DispatchAnswerBody DisposalBody EnrolBody FilingBody KeepingBody NewKeyBody PurposeBody ReadBody
     ReasonBody RemarkBody ReminderBody RemovalBody ReplyBody ResendBody ResetBody ReviewBody
-    MemberChange PastedDraftBody
+    MemberChange PastedDraftBody PaperReceivedBody
     AbsenceAnswerBody PhonedReplyBody PrepareMonthBody
     RecordAnswerBody RecordEntryBody RecordRequestBody TaskReportBody
     CallAnswerBody ReleaseDisputeBody SettleDisputeBody InviteBody RevocationBody RevokeDeviceBody

@@ -6,6 +6,7 @@ from sqlalchemy import Connection
 
 from server.notebook.month.attention import Attention, Source
 from server.notebook.record.reading import waiting_requests
+from server.notebook.review.assessments import assessments_missing
 from server.notebook.roster.reminders import roster_attention
 from server.notebook.tasks.listing import tasks_in_trouble
 
@@ -13,6 +14,7 @@ SOURCES: list[Source] = [
     waiting_requests,
     tasks_in_trouble,
     roster_attention,
+    assessments_missing,
 ]
 
 

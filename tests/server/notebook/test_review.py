@@ -1,0 +1,168 @@
+"""The yearly review: self-assessments under the bar on personnel matters, and the summary."""
+
+import io
+from collections.abc import Callable
+from dataclasses import replace
+from datetime import timedelta
+from typing import Any
+
+import docx
+import pytest
+
+from server.base.errors import BadInput, Conflict, NotFound
+from server.notebook.month.sources import needs_attention
+from server.store.database import Connection
+from server.store.meeting import convening, events
+from server.store.notebook import dues
+from server.store.tables import main as t
+from tests.server.conftest import NOW
+from tests.server.meeting.convening.conftest import SESSION, Cell, cell
+from tests.server.session.working import worked
+
+__all__ = ["cell"]
+
+OWN, REVIEW = "/api/cells/{cell_id}/self-assessment", "/api/cells/{cell_id}/reviews/{year}"
+TEXT = {"strengths": "Đi họp <b>đủ</b>", "shortcomings": "Còn ngại nói", "level": "good"}
+
+
+async def lead(cell: Cell, method: str, part: str = "", body: Any = None, **path: str) -> Any:
+    cell.become(0)
+    return await cell.desk(method, REVIEW + part, body, cell_id=cell.id, **{"year": "2026"} | path)
+
+
+async def own(cell: Cell, n: int, body: Any = None) -> Any:
+    cell.become(n)
+    return (await cell.desk("PUT" if body else "GET", OWN, body, cell_id=cell.id)).assessment
+
+
+async def read(cell: Cell, n: int) -> Any:
+    return await lead(cell, "GET", "/assessments/{member_id}", member_id=cell.members[n].id)
+
+
+async def execute(cell: Cell, make: Callable[[], Any]) -> Any:
+    return await cell.desk.services.database.write(lambda conn: conn.execute(make()))
+
+
+async def rule(cell: Cell, barred: str, day: int) -> None:
+    """A body's ruling on what is barred online, from that day of October."""
+    dates = {"effective_from": f"2026-10-{day:02}", "date": "2026-10-01"}
+    settings = [{"key": "online.barred_contents", "value": barred}]
+    body = {"settings": settings, "issuer": "Đảng ủy xã", "number": f"{day}-QĐ/ĐU", **dates}
+    cell.become(0)
+    await cell.desk("POST", "/api/admin/rulings", body)
+
+
+async def missing(cell: Cell) -> list[str]:
+    lines = await cell.desk.services.database.read(needs_attention, cell.id, NOW.date())
+    return [one.title for one in lines if one.link.startswith("/tong-ket")]
+
+
+async def test_by_default_only_the_receipt_of_a_paper_is_recorded(cell: Cell) -> None:
+    await cell.change(5, exempt=True)
+    assert await own(cell, 3) is None
+    with pytest.raises(BadInput, match="review_deadline"):
+        await lead(cell, "PUT", body={"due_on": "2026-11-01"})
+    with pytest.raises(NotFound):
+        await lead(cell, "GET", year="2027")
+    await lead(cell, "PUT", body={"due_on": "2026-11-20"})
+    asked, exempt = await own(cell, 3), await own(cell, 5)
+    assert (asked.barred, asked.due, exempt.due) == (True, True, False)
+    with pytest.raises(Conflict, match="assessment_barred"):
+        await own(cell, 3, {"text": TEXT})
+    assert await missing(cell) == ["6 đồng chí chưa nộp bản tự kiểm điểm"]
+
+    for received in (True, False):
+        await lead(cell, "POST", "/papers", {"member_id": cell.members[3].id, "received": received})
+        assert (await own(cell, 3)).due is not received
+    with pytest.raises(NotFound):
+        await lead(cell, "POST", "/papers", {"member_id": "of another cell", "received": True})
+
+
+async def test_where_a_ruling_allows_it_is_typed_until_the_session_opens(cell: Cell) -> None:
+    await rule(cell, "discipline", day=1)
+    await lead(cell, "PUT", body={"due_on": "2026-11-20"})
+    empty = await own(cell, 3)
+    with pytest.raises(BadInput, match="assessment_incomplete"):
+        await own(cell, 3, {"text": TEXT | {"level": ""}, "hand_in": True})
+    assert (await own(cell, 3, {"text": TEXT})).text.strengths == TEXT["strengths"]
+    with pytest.raises(Conflict, match="stale_revision"):
+        await own(cell, 3, {"text": {}, "revision": empty.revision})
+    with pytest.raises(NotFound):  # a draft is its author's alone
+        await read(cell, 3)
+    assert (await own(cell, 4)).text.strengths == ""
+
+    assert not (await own(cell, 3, {"text": TEXT, "hand_in": True})).due
+    assert (await own(cell, 3, {"text": TEXT | {"plans": "Chưa nộp"}})).changed
+    handed = (await read(cell, 3)).text
+    assert (handed.strengths, handed.plans) == (TEXT["strengths"], "")
+    logged = t.audit.select().filter_by(action="assessment.read")
+    assert len(await cell.desk.services.database.read(lambda c: c.execute(logged).all())) == 1
+
+    draft = await cell.draft(kind="review", mode="in_room")
+    await cell.desk("POST", f"{SESSION}/convene", session_id=draft.id)
+    await own(cell, 3, {"text": TEXT})
+    await execute(cell, lambda: t.session.update().values(stage="open", opened_at=NOW))
+    with pytest.raises(Conflict, match="assessment_closed"):
+        await own(cell, 3, {"text": TEXT})
+    assert await missing(cell) == []
+
+    await rule(cell, "personnel", day=2)
+    assert (await own(cell, 3)).text.strengths == ""
+    with pytest.raises(Conflict, match="assessment_barred"):
+        await read(cell, 3)
+
+
+def enter_year(conn: Connection, cell: Cell) -> None:
+    """The same session in March of this year and of the last, and dues for March."""
+    for year in (2025, 2026):
+        meeting, day = worked(), NOW.replace(year=year, month=3, day=3)
+        values = {"id": f"s{year}", "cell_id": cell.id, "mode": "online", "stage": "draft"}
+        convening.create_session(conn, {**values, "starts_at": day, "created_at": day})
+        log = [replace(entry, session=f"s{year}") for entry in meeting.entries]
+        events.append(conn, f"s{year}", log, "closed", day, day + timedelta(hours=2))
+        summoned = [
+            {"member_id": one.id, "person": f"p{n:02}", "sent_at": day}
+            for n, one in enumerate(cell.members, 1)
+        ]
+        convening.put_summonses(conn, f"s{year}", summoned)
+    for one in cell.members[:5]:
+        dues.put_mark(conn, dues.DuesMarkRow(one.id, "2026-03", "paid", one.account_id, NOW))
+    left = t.member.update().filter_by(id=cell.members[5].id).values(left_at=NOW.date())
+    conn.execute(left)
+
+
+async def test_the_summary_has_the_records_figures_and_keeps_what_was_edited(cell: Cell) -> None:
+    await cell.desk.services.database.write(enter_year, cell)
+    drafted = await lead(cell, "GET", "/summary")
+    assert "\n".join(one.text for one in drafted.sections).strip().splitlines() == [
+        "Năm 2026 có 1 buổi họp đã bế mạc: 1 buổi sinh hoạt thường kỳ.",
+        "Hệ thống chưa có biên bản sinh hoạt thường kỳ của tháng 1, 2, 4, 5, 6, 7, 8, 9, 10, 11.",
+        "Chưa đến tháng 12.",
+        "Ở các buổi họp toàn chi bộ, có mặt 6/6 lượt, đạt 100%; "
+        "vắng có lý do 0 lượt, không có lý do 0 lượt.",
+        "Chi bộ chấm điểm 1 buổi, bình quân 82 điểm: 1 buổi loại Khá.",
+        "Theo biên bản, chi bộ đã thông qua 1 nghị quyết.",
+        "Chi bộ giao 1 việc: 0 việc đã xong, 0 việc thôi thực hiện, "
+        "1 việc chưa được ghi nhận là xong.",
+        "Chi bộ có 1 kiến nghị với cấp trên; 0 kiến nghị đã được trả lời.",
+        "Đến ngày 02/11/2026, chi bộ có 6 đảng viên: 5 chính thức, 1 dự bị.",
+        "Theo danh sách, trong năm có 1 đồng chí chuyển sinh hoạt đi.",
+        "Trong 1 tháng có ghi sổ, đã đóng 5/7 lượt.",
+        "Hệ thống chưa ghi đảng phí tháng 1, 2, 4, 5, 6, 7, 8, 9, 10, 11.",
+    ]
+
+    edit = {"sections": {"direction": "Làm xong đường & cầu."}, "revision": drafted.revision}
+    await lead(cell, "PUT", "/summary", edit)
+    with pytest.raises(Conflict, match="stale_revision"):
+        await lead(cell, "PUT", "/summary", edit)
+    await execute(cell, dues.dues_mark.delete)  # a section that was not edited follows the records
+    word = docx.Document(io.BytesIO((await lead(cell, "GET", "/files/{form}", form="docx")).body))
+    words = "\n".join(one.text for one in word.paragraphs)
+    assert "Làm xong đường & cầu." in words
+    assert "chưa ghi đảng phí tháng 1, 2, 3, 4" in words
+    assert ["03/03/2026", "Sinh hoạt thường kỳ", "6/6", "82"] in [
+        [one.text for one in row.cells] for table in word.tables for row in table.rows
+    ]
+    pdf = (await lead(cell, "GET", "/files/{form}", form="pdf")).body
+    session = await cell.draft(kind="review", mode="in_room")
+    assert (await cell.upload(session.id, pdf)).pages >= 1
