@@ -2,6 +2,7 @@
 
 from collections.abc import Iterator, Mapping, Sequence
 from datetime import date, datetime, timedelta
+from typing import Any
 
 from server.base.shortening import shorten
 from server.base.texts import say
@@ -26,10 +27,8 @@ def _note(code: str, link: str, *, urgent: bool = False, **words: object) -> Att
 def other_session(progress: Progress, now: datetime) -> Attention:
     """One that is still to be opened."""
     session = progress.session
-    page, words = (
-        f"/phien/{session.id}",
-        {"session": session.title, "when": hour_vi(session.starts_at)},
-    )
+    page = f"/phien/{session.id}"
+    words: dict[str, Any] = {"session": session.title, "when": hour_vi(session.starts_at)}
     if progress.to_amend:
         return _note("amend", page, urgent=True, **words)
     if session.stage != "draft" and session.starts_at < now:

@@ -18,7 +18,6 @@ from server.notebook.month.models import PrepareMonthBody
 from server.session.log.resolution import ResolutionText
 from server.store.accounts import people
 from server.store.accounts.rulings import rules_on
-from server.store.archive import disposals
 from server.store.database import Connection
 from server.store.meeting import convening as store
 from server.store.meeting import drafts
@@ -81,10 +80,8 @@ async def prepare_month(call: Call[PrepareMonthBody]) -> SessionDetail:
 
 
 async def last_texts(call: Call, model: SessionRow) -> dict[str, ResolutionText]:
-    """By agenda item: what that session adopted, or left undecided. None after a disposal."""
+    """By agenda item: what that session adopted, or left undecided."""
     read = call.services.database.read
-    if await read(disposals.destroyed, model.id, "record"):
-        return {}
     roster = {one.id: one.name for one in await read(people.current_members, model.cell_id)}
     sources = left_by(model, await call.services.session.state(model.id), roster)
     return {one.id.partition(":")[2]: one.text for one in sources}

@@ -5,6 +5,7 @@ from collections.abc import Sequence
 from datetime import date, datetime, time, timedelta
 
 from server.base.times import VIETNAM
+from server.meeting.followup.days_off import day_off
 from server.session.log.stages import BROKEN_OFF, ENDED, GATHERING, RUNNING
 from server.store.meeting.rows import SessionRow
 from voting.kinds import MONTHLY, REGULAR
@@ -79,24 +80,33 @@ def last_regular(sessions: Sequence[SessionRow]) -> SessionRow | None:
     return max(models, key=lambda s: s.starts_at, default=None)
 
 
+def due_day(month: int, rules: RuleSet) -> date:
+    """The usual day or, if that is a day off, the next working day that the rules allow."""
+    usual, last = rules.number("session.regular_day"), rules.number("session.last_regular_day")
+    days = (day_of(month, day) for day in range(usual, last + 1))
+    return next((day for day in days if not day_off(day, rules)), day_of(month, usual))
+
+
 def next_start(sessions: Sequence[SessionRow], rules: RuleSet, now: datetime) -> datetime:
     """When to hold the first monthly session that does not exist yet.
 
     On the usual day, or else as soon as papers can still be sent in time. A cell that has
     never convened here has met elsewhere, so it begins with the next usual day.
     """
-    model, usual = last_regular(sessions), rules.number("session.regular_day")
+    model = last_regular(sessions)
     today = now.astimezone(VIETNAM).date()
     earliest = today + timedelta(days=rules.number("materials.lead_days") + 1)
     month = month_number(earliest)
     is_new = all(s.stage == "draft" for s in sessions)
-    if is_new and day_of(month, usual) < today:
+    if is_new and due_day(month, rules) < today:
         month += 1
     while monthly_session(sessions, month):
         month += 1
     model = broken_off(sessions, month) or model
     hour = model.starts_at.astimezone(VIETNAM).time() if model else USUAL_HOUR
-    return datetime.combine(max(day_of(month, usual), earliest), hour, VIETNAM)
+    return datetime.combine(
+        max(due_day(month, rules), earliest), time(hour.hour, hour.minute), VIETNAM
+    )
 
 
 def shift_months(title: str, months: int) -> str:

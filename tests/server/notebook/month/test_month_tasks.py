@@ -31,18 +31,19 @@ def session(stage: str, month: int, day: int = 3, kind: Any = "monthly") -> Sess
     )  # fmt: skip
 
 
+JANUARY = at(13, 4)  # the 3rd is a Sunday
 NOVEMBER, DECEMBER = session("closed", 11), session("closed", 12)
 
 
 @pytest.mark.parametrize(
     ("now", "sessions", "at_hand", "next_start"),
     [
-        pytest.param(at(12, 14), [], None, at(13) + timedelta(minutes=30), id="new cell"),
+        pytest.param(at(12, 14), [], None, JANUARY + timedelta(minutes=30), id="new cell"),
         pytest.param(at(11, 20), [NOVEMBER], "closed 3/11", at(12), id="month done"),
         pytest.param(at(11, 30, 23), [NOVEMBER], "closed 3/11", at(12, 3), id="last evening"),
         pytest.param(at(12, 1, 0), [NOVEMBER], None, at(12), id="month's turn in Vietnam"),
         pytest.param(at(12, 14), [NOVEMBER], None, at(12, 16), id="late"),
-        pytest.param(at(12, 30), [NOVEMBER], None, at(13), id="too late for this month"),
+        pytest.param(at(12, 30), [NOVEMBER], None, JANUARY, id="too late for this month"),
         pytest.param(
             at(12, 20), [DECEMBER, session("convened", 13)], "convened 3/13", at(14), id="next"
         ),
@@ -59,14 +60,14 @@ NOVEMBER, DECEMBER = session("closed", 11), session("closed", 12)
             at(12, 4),
             [session("cancelled", 12), session("convened", 12, 9)],
             "convened 9/12",
-            at(13),
+            JANUARY,
             id="convened again",
         ),
         pytest.param(
             at(12, 9),
             [DECEMBER, session("convened", 12, 20, "extraordinary")],
             "convened 20/12",
-            at(13),
+            JANUARY,
             id="two in a month",
         ),
         pytest.param(
@@ -77,7 +78,11 @@ NOVEMBER, DECEMBER = session("closed", 11), session("closed", 12)
             id="a theme is not the month's session",
         ),
         pytest.param(
-            at(12, 9), [DECEMBER, session("draft", 12, 10)], "closed 3/12", at(13), id="spare draft"
+            at(12, 9),
+            [DECEMBER, session("draft", 12, 10)],
+            "closed 3/12",
+            JANUARY,
+            id="spare draft",
         ),
         pytest.param(
             at(12, 9), [NOVEMBER, session("draft", 11, 20)], None, at(12, 11), id="stale draft"
@@ -96,7 +101,7 @@ NOVEMBER, DECEMBER = session("closed", 11), session("closed", 12)
             at(12),
             [session("convened", 12, 2, "committee"), session("items", 12)],
             "items 3/12",
-            at(13),
+            JANUARY,
             id="running",
         ),
     ],

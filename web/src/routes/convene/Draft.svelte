@@ -36,6 +36,7 @@
   $effect(() => {
     if (session) onload(session);
   });
+  const cellId = $derived(session?.cell_id);
   const convening = new Action();
   let asking = $state(false);
   let deleting = $state(false);
@@ -46,6 +47,13 @@
   const summoned = $derived(session?.stage === 'convened' || session?.stage === 'waiting');
   detail.poll(() => summoned && 10_000);
   const joining = $derived(!!session && memberStep(session, null, false, Date.now()) === 'join');
+
+  const month = resource(() => (asking && cellId ? get(`/api/cells/${cellId}/month`) : null));
+  /** The month's list wants the draft resolution rewritten before it goes out. */
+  const carried = $derived(
+    month.value?.session?.id === id &&
+      month.value.tasks.some((task) => task.key === 'papers' && task.state === 'open'),
+  );
 
   const save = async (body: SessionBody) => (detail.value = await put(`/api/sessions/${id}`, body));
   const reload = async () => (detail.value = await get(`/api/sessions/${id}`));
@@ -172,7 +180,7 @@
       {/snippet}
     </NextStepBar>
   {:else if !isOver(session)}
-    <NextStepBar title={t('draft.convened')} detail={t('draft.convened.line')}>
+    <NextStepBar title={t('draft.convened')} detail={t('draft.convened.line')} brief>
       {#snippet others()}
         {#if summoned}<ShareSummons session={session!} kind={joining ? 'second' : 'primary'} />{/if}
       {/snippet}
@@ -204,6 +212,7 @@
       onsubmit={conveneNow}
     >
       <p>{t('draft.convene.line')}</p>
+      {#if carried}<p><b>{t('draft.convene.carried')}</b></p>{/if}
       <ErrorText text={convening.error} />
       {#snippet foot()}
         <Button onclick={() => (asking = false)}>{t('cancel')}</Button>

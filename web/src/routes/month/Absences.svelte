@@ -32,6 +32,8 @@
     const requests = to.map(({ member_id, reason }) => ({ member_id, reason }));
     void send(() => post(`/api/sessions/${id}/absences/answer`, { requests, accepted }));
   }
+  /** The second half of a double press would land on the button that undoes the answer. */
+  const once = (act: () => unknown) => (event: MouseEvent) => event.detail > 1 || act();
   const withdraw = ({ member_id }: AbsenceRequest) =>
     send(() => post(`/api/sessions/${id}/absences/enter`, { member_id, coming: true, reason: '' }));
 </script>
@@ -73,21 +75,21 @@
                       <Button
                         small
                         kind="quiet"
-                        onclick={() => answer([one], one.answer === 'refused')}
+                        onclick={once(() => answer([one], one.answer === 'refused'))}
                       >
                         {t(`change.${one.answer}`)}{@render about(one)}
                       </Button>
                     {/if}
                   {:else if open}
-                    <Button small onclick={() => answer([one], true)}>
+                    <Button small onclick={once(() => answer([one], true))}>
                       {t('accept')}{@render about(one)}
                     </Button>
-                    <Button small onclick={() => answer([one], false)}>
+                    <Button small onclick={once(() => answer([one], false))}>
                       {t('refuse')}{@render about(one)}
                     </Button>
                   {/if}
                   {#if open && one.entered_by}
-                    <Button small kind="quiet" onclick={() => withdraw(one)}>
+                    <Button small kind="quiet" onclick={once(() => withdraw(one))}>
                       {t('withdraw')}{@render about(one)}
                     </Button>
                   {/if}

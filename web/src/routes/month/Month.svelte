@@ -70,9 +70,11 @@
         />
       {/if}
       <div class="columns">
-        <TaskList {view} onact={act} />
+        {#if view.session}
+          <div class="session"><SessionCard session={view.session} onchange={loaded.reload} /></div>
+        {/if}
+        <div class="tasks"><TaskList {view} onact={act} /></div>
         <div class="aside">
-          {#if view.session}<SessionCard session={view.session} onchange={loaded.reload} />{/if}
           {#if view.attention.length}<Attention notes={view.attention} />{/if}
           <OwnAction />
           <Running />
@@ -146,6 +148,14 @@
   @media (min-width: 60em) {
     .columns {
       grid-template-columns: minmax(0, 2.4fr) minmax(0, 1fr);
+      grid-template-rows: auto 1fr;
+      row-gap: 0;
+    }
+    .tasks {
+      grid-area: 1 / 1 / span 2;
+    }
+    .session {
+      margin-bottom: 16px;
     }
   }
 </style>

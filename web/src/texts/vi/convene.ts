@@ -303,6 +303,8 @@ export const convene = {
   'draft.convene.title': 'Triệu tập buổi họp',
   'draft.convene.line':
     'Gửi thông báo triệu tập đến từng đồng chí. Sau đó không sửa được chương trình; đổi giờ họp hoặc tài liệu thì phải ghi lý do.',
+  'draft.convene.carried':
+    'Dự thảo nghị quyết còn nguyên lời của buổi trước. Đảng viên sẽ đọc được ngay; đồng chí vẫn sửa được đến lúc khai mạc.',
   'draft.convene.sure': 'Triệu tập {time}, {day}?',
   'draft.blocked': 'Chưa triệu tập được: còn {n} việc phải làm',
   'draft.blocked.one': 'Chưa triệu tập được',
