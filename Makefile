@@ -172,7 +172,8 @@ build/debian: tests/install/make-debian
 
 build/libraries: requirements.txt | .venv/bin/python
 	rm -rf $@ $@.new
-	$(PIP) download --python-version 3.11 --only-binary :all: --require-hashes -r $< -d $@.new
+	$(PIP) download --python-version 3.11 --no-deps --only-binary :all: --no-binary http-ece \
+		--require-hashes -r $< -d $@.new
 	mv $@.new $@
 
 # Speech into text where there is no network at all, also with sherpa-onnx and a real language model.

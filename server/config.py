@@ -11,6 +11,7 @@ from urllib.parse import quote, unquote, urlsplit
 
 from server.base.settings.messages import BadGateway, BadMailServer, Gateway, MailServer
 from server.base.settings.operations import OperationsSettings
+from server.base.settings.push import PushSettings
 from server.base.settings.reader import NOT_A_NUMBER, NOT_A_PORT, settings_reader
 from server.base.settings.signatures import SigningSettings
 from server.base.settings.transcription import TranscriptionSettings
@@ -92,6 +93,7 @@ class Config:
     helper_phone: str
     mail: MailServer | None  # where e-mail is handed in; None: none is sent
     sms: Gateway | None
+    push: PushSettings | None
     upkeep: OperationsSettings
     signing: SigningSettings
     words: TranscriptionSettings
@@ -172,6 +174,7 @@ class Config:
             web_dist=read.path("CHIBO_WEB_DIST", Path(__file__).parent.parent / "web" / "dist"),
             mail=_mail_server(read),
             sms=_gateway(read),
+            push=PushSettings.read(read),
             upkeep=OperationsSettings.read(read),
             signing=SigningSettings.read(read, data),
             words=TranscriptionSettings.read(read),

@@ -80,6 +80,8 @@ from server.meeting.followup.models import Calendars, CellCalendar
 from server.meeting.live import api as session
 from server.meeting.live import ballots, projector
 from server.notebook import home, library
+from server.notebook.app import api as installed_app
+from server.notebook.app import models as app_models
 from server.notebook.month import absences, preparing
 from server.notebook.month import api as month
 from server.notebook.month import models as month_models
@@ -527,6 +529,11 @@ ROUTES: list[Route] = [
     Route("GET", "/api/cells/{cell_id}/rehearsal", None, LatestRehearsal, Who.CELL_MEMBER, rehearsal.show_rehearsal),
     Route("POST", "/api/cells/{cell_id}/rehearsal", None, LatestRehearsal, Who.CELL_LEADER, rehearsal.start_rehearsal, rate=HEAVY_RATE),
     Route("POST", "/api/cells/{cell_id}/rehearsal/end", None, LatestRehearsal, Who.CELL_LEADER, rehearsal.end_rehearsal),
+    # the installed app
+    Route("GET", "/api/me/app", None, app_models.AppOffer, Who.SIGNED_IN, installed_app.show_offer),
+    Route("POST", "/api/me/app", app_models.AppChoiceBody, Done, Who.SIGNED_IN, installed_app.choose),
+    Route("GET", "/api/me/offline", None, app_models.OfflineSummonses, Who.SIGNED_IN, installed_app.list_offline),
+    Route("POST", "/api/app/check", app_models.AppDeviceBody, app_models.AppDeviceState, Who.ANYONE, installed_app.check_device),
     # operations
     Route("GET", "/healthz", None, None, Who.ANYONE, ops.healthz),
     Route("GET", "/readyz", None, None, Who.ANYONE, ops.readyz),

@@ -106,6 +106,7 @@ class Worker:
             Job("witness", self.witness.send_due, ["session", "peer"], 60, 0.5),
             Job("email", partial(send_due, services, "email"), ["message"]),
             Job("sms", partial(send_due, services, "sms"), ["message"]),
+            Job("push", partial(send_due, services, "push"), ["message"]),
             Job("signing_reminders", partial(send_due_reminders, services)),
             Job("probation_reminders", partial(remind_of_probations, services), ["member"], 3600, 5),
             Job("document_checks", partial(recheck_next_document, services), ["issued_document"]),

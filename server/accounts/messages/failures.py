@@ -4,7 +4,7 @@ from server.base.texts import catalogue, say
 
 # Failures that no change of the mail server, the gateway or their settings would cure, and
 # channels that the administrator has chosen not to use.
-_NOT_A_FAULT = ("mail_address", "mail_later", "email_unset", "sms_unset")
+_NOT_A_FAULT = ("mail_address", "mail_later", "email_unset", "sms_unset", "push_ended")
 
 
 class NotSent(Exception):

@@ -1,10 +1,11 @@
-"""Remembers repeated failures of the mail server and the SMS gateway, for the alarms."""
+"""Remembers repeated failures of mail server, SMS gateway and push services, for the alarms."""
 
 from datetime import datetime, timedelta
 
 from server.accounts.messages.failures import NotSent
 from server.accounts.messages.queue import CHANNELS
 from server.store import key_values
+from server.store.accounts.app_devices import PUSH
 from server.store.database import Connection
 
 FAILURES_FOR_ALARM = 3  # in a row; fewer may be a restart, or one wrong number
@@ -24,7 +25,7 @@ def note_success(conn: Connection, way: str) -> None:
 def failing_channels(conn: Connection, now: datetime) -> dict[str, str]:
     """The last failure and its remedy, by channel."""
     found = {}
-    for way in CHANNELS:
+    for way in (*CHANNELS, PUSH):
         known = key_values.get(conn, _key(way))
         if known and known[0]["failures"] >= FAILURES_FOR_ALARM and now - known[1] < REMEMBERED:
             found[way] = known[0]["problem"]

@@ -1,4 +1,4 @@
-"""Outbox delivery in the worker: sends e-mail and SMS and records the outcome.
+"""Outbox delivery in the worker: sends e-mail, SMS and push, and records the outcome.
 
 A message is claimed before it is sent. It is retried only if it certainly did not go out.
 If the answer is missing or unclear, or the worker is killed before it records the answer,
@@ -6,7 +6,7 @@ the state becomes `unknown`, and the secretary decides whether to send it again.
 """
 
 import asyncio
-from contextlib import nullcontext
+from contextlib import AsyncExitStack
 from datetime import datetime, timedelta
 
 import structlog
@@ -15,11 +15,13 @@ from server.accounts.messages import direct, health, sms, wording
 from server.accounts.messages.calendar import Appointment, calendar
 from server.accounts.messages.failures import NotSent, Unconfirmed
 from server.accounts.messages.mail import Mail, SmtpConnection
+from server.accounts.messages.push import PAGES, PushConnections
 from server.accounts.messages.timing import defer_past_quiet_hours, is_too_late, retry_backoff
 from server.base.names import is_generated_number
 from server.base.texts import say
 from server.config import Config
 from server.store.accounts import messages as store
+from server.store.accounts.app_devices import PUSH
 from server.store.accounts.rows import AddressedMessage, MessageRow
 from server.store.core import CoreServices
 from server.store.database import Connection
@@ -37,13 +39,19 @@ async def send_due(services: CoreServices, way: str) -> datetime | None:
     """Sends the due messages until the server cannot be used. Returns when the next is due."""
     config, database, clock = services.config, services.database, services.clock
     due = await database.read(store.due, way, clock(), BATCH_SIZE)
-    with SmtpConnection(config.mail) if due and config.mail else nullcontext() as connection:
+    async with AsyncExitStack() as stack:
+        mails = config.mail if due and way == "email" else None
+        connection = stack.enter_context(SmtpConnection(mails)) if mails else None
+        pushes = await stack.enter_async_context(PushConnections(services))
         for message_id in due:
             message = await database.write(claim, message_id, clock())
             if message is None:
                 continue
             try:
-                await _deliver(services, connection, message)
+                if way == PUSH:
+                    await pushes.send(message, _page_of(message))
+                else:
+                    await _deliver(services, connection, message)
             except NotSent as error:
                 if str(error) != message.error:
                     log.warning("message_not_sent", way=way, kind=message.kind, why=error.code)
@@ -108,6 +116,11 @@ def link_to(url: str, message: MessageRow) -> str:
     """The link in a message: the session's page, its entrance or its documents to sign."""
     page = {"soon": "/vao", "sign": "/ky"}.get(message.kind, "")
     return f"{url}/phien/{message.session_id}{page}"
+
+
+def _page_of(message: MessageRow) -> str:
+    """What a push opens."""
+    return link_to("", message) if message.session_id else PAGES.get(message.kind, "/")
 
 
 def claim(conn: Connection, message_id: str, now: datetime) -> MessageRow | None:
@@ -177,7 +190,7 @@ def _is_idle(conn: Connection, message: AddressedMessage) -> bool:
 
 def address(message: MessageRow) -> str:
     """Empty when they have none."""
-    if not isinstance(message, AddressedMessage):
+    if message.way == PUSH or not isinstance(message, AddressedMessage):
         return message.recipient
     if message.way == "email":
         return str(message.email)

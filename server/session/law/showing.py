@@ -1,5 +1,6 @@
 """Session law for showing an attachment to everybody."""
 
+from collections.abc import Sequence
 from itertools import islice
 
 from pydantic import Field
@@ -65,6 +66,10 @@ def opening_paper(state: State, item: e.AgendaLine) -> Events:
 def is_general(state: State, paper: e.DocumentLine) -> bool:
     """Whether neither the attachment nor its item is declared to concern individuals."""
     item = state.items.get(paper.item_id or "")
-    usual = (None, DecisionKind.ORDINARY, DecisionKind.RESOLUTION)
-    personal = item is not None and (bool(item.line.contents) or item.line.decision not in usual)
+    personal = item is not None and concerns_people(item.line.contents, item.line.decision)
     return not paper.contents and not personal
+
+
+def concerns_people(contents: Sequence[str], decision: str | None) -> bool:
+    """Whether an agenda item with these declared contents and this decision is about people."""
+    return bool(contents) or decision not in (None, DecisionKind.ORDINARY, DecisionKind.RESOLUTION)

@@ -7,6 +7,7 @@ from typing import Any
 from sqlalchemy import Connection, delete, func, insert, select, update
 
 from server.base.keys import new_id
+from server.store.accounts.app_devices import push_notice
 from server.store.accounts.rows import (
     AccountRow,
     InstallationRow,
@@ -175,6 +176,7 @@ def notify(conn: Connection, notices: list[dict[str, Any]]) -> None:
     """`notices`: id, account_id, code, params, created_at."""
     if notices:
         conn.execute(insert(notice), notices)
+        push_notice(conn, [one["account_id"] for one in notices], notices[0]["created_at"])
 
 
 def replace_notices(

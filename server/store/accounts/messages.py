@@ -1,4 +1,4 @@
-"""Queries for the outbox of e-mail and SMS."""
+"""Queries for the outbox of e-mail, SMS and push."""
 
 from collections.abc import Collection, Mapping, Sequence
 from datetime import datetime
@@ -7,6 +7,7 @@ from typing import Any
 from sqlalchemy import Connection, delete, func, insert, select, update
 
 from server.session.log.stages import GATHERING
+from server.store.accounts.app_devices import PUSH, push_copies
 from server.store.accounts.rows import AddressedMessage, MemberMessage, MessageRow
 from server.store.rows import fetch_all, fetch_first
 from server.store.tables.main import agenda_item, member, message, session, summons
@@ -27,8 +28,10 @@ def summoned_member_ids(conn: Connection, session_id: str) -> Sequence[str]:
 
 
 def put(conn: Connection, rows: Sequence[Mapping[str, Any]]) -> None:
+    """Also queues a push to each subscribed device of the members among the recipients."""
     if rows:
         conn.execute(insert(message), [dict(row) for row in rows])
+        push_copies(conn, rows)
 
 
 def change(conn: Connection, message_id: str, values: Mapping[str, Any]) -> None:
@@ -164,8 +167,11 @@ def requeue_unknown(
 
 
 def latest_notifications(conn: Connection, session_id: str) -> Sequence[MemberMessage]:
-    """Each member's latest notification about the session, per channel."""
-    news = message.c.session_id == session_id, message.c.kind.in_(NEWS)
+    """Each member's latest notification about the session, by e-mail and by SMS.
+
+    A push does not count: its service accepts it even for a phone that will never show it.
+    """
+    news = message.c.session_id == session_id, message.c.kind.in_(NEWS), message.c.way != PUSH
     rows = fetch_all(conn, MemberMessage, select(message).where(*news).order_by(message.c.due_at))
     return list({(row.member_id, row.way): row for row in rows}.values())
 
@@ -175,7 +181,7 @@ def sent_lately(conn: Connection, phone: str) -> Sequence[MessageRow]:
     query = (
         select(message)
         .join(member, member.c.id == message.c.member_id)
-        .where(member.c.phone == phone, message.c.state == "sent")
+        .where(member.c.phone == phone, message.c.state == "sent", message.c.way != PUSH)
         .order_by(message.c.sent_at.desc())
     )
     newest = {row.way: row for row in reversed(fetch_all(conn, MessageRow, query))}

@@ -6,8 +6,10 @@ from typing import Any
 
 from sqlalchemy import Connection, insert, select, update
 
+from server.store.accounts.app_devices import UNUSED, forget_revoked
 from server.store.accounts.rows import SignInRow
 from server.store.rows import fetch_all
+from server.store.tables.app_devices import app_device
 from server.store.tables.main import sign_in
 
 IDLE = timedelta(hours=12)
@@ -77,12 +79,14 @@ def consume_challenge(conn: Connection, sign_in_id: str, now: datetime) -> str |
 
 
 def list_active(conn: Connection, account_id: str, now: datetime) -> Sequence[SignInRow]:
+    """With the expired ones whose device still gets push messages or keeps papers."""
+    with_app = select(app_device.c.sign_in_id).where(app_device.c.seen_at > now - UNUSED)
     query = (
         select(sign_in)
         .where(
             sign_in.c.account_id == account_id,
             sign_in.c.revoked_at.is_(None),
-            sign_in.c.expires_at > now,
+            (sign_in.c.expires_at > now) | sign_in.c.id.in_(with_app),
             sign_in.c.factor_at.is_not(None),
         )
         .order_by(sign_in.c.last_seen_at.desc())
@@ -101,6 +105,7 @@ def revoke(conn: Connection, account_id: str, sign_in_id: str, now: datetime) ->
         )
         .values(revoked_at=now)
     )
+    forget_revoked(conn)
     return done.rowcount == 1
 
 
@@ -111,6 +116,7 @@ def end(conn: Connection, sign_in_id: str, now: datetime) -> None:
         .where(sign_in.c.id == sign_in_id, sign_in.c.revoked_at.is_(None))
         .values(revoked_at=now)
     )
+    forget_revoked(conn)
 
 
 def revoke_all(conn: Connection, account_id: str, now: datetime, but: str | None = None) -> int:
@@ -124,4 +130,5 @@ def revoke_all(conn: Connection, account_id: str, now: datetime, but: str | None
         )
         .values(revoked_at=now)
     )
+    forget_revoked(conn)
     return done.rowcount

@@ -19,6 +19,7 @@ from sqlalchemy import (
     UniqueConstraint,
 )
 
+from server.store.tables import app_devices as app_devices
 from server.store.tables import approvals as approvals
 from server.store.tables import archive as archive
 from server.store.tables import assignments

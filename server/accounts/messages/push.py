@@ -1,0 +1,123 @@
+"""Web push (RFC 8030, 8291 and 8292): a general sentence and a link, encrypted for one device."""
+
+import asyncio
+import json
+import ssl
+from typing import TYPE_CHECKING, Self
+
+from cryptography.hazmat.primitives.asymmetric import ec
+from cryptography.hazmat.primitives.serialization import Encoding, PublicFormat
+
+from server.accounts.messages.failures import NotSent
+from server.base.keys import Keyring
+from server.base.texts import catalogue, say
+from server.store.accounts import app_devices
+from server.store.accounts.app_devices import AppDevice
+from server.store.accounts.rows import MessageRow
+from server.store.core import CoreServices
+from voting.signing import to_base64url
+
+if TYPE_CHECKING:
+    import httpx
+
+SECONDS = 10.0  # for one message
+PADDED = 256  # bytes, so that the length does not tell the kind
+# Seconds for which the service keeps a message for a phone that is off.
+TTL = {"soon": 30 * 60, "day": 12 * 3600}
+USUAL_TTL = 3 * 24 * 3600
+TOKEN_SECONDS = 12 * 3600  # RFC 8292 allows 24 hours
+PAGES = {"notice": "/thong-bao", "answer": "/y-kien"}  # of messages without a session
+
+
+def _private_key(keys: Keyring) -> ec.EllipticCurvePrivateKey:
+    """Derived from the master key, so that it is backed up and restored with it."""
+    curve = ec.SECP256R1()
+    number = int(keys.mac("vapid", b""), 16) % (curve.group_order - 1) + 1
+    return ec.derive_private_key(number, curve)
+
+
+def public_key(keys: Keyring) -> str:
+    """What a browser subscribes with: its push service then accepts only our messages."""
+    key = _private_key(keys).public_key()
+    return to_base64url(key.public_bytes(Encoding.X962, PublicFormat.UncompressedPoint))
+
+
+def payload(kind: str, page: str) -> bytes:
+    code = f"push.line.{kind}"
+    text = say(code if code in catalogue() else "push.line.account")
+    words = {"title": say("push.title"), "text": text, "page": page}
+    return json.dumps(words, ensure_ascii=False).encode().ljust(PADDED)
+
+
+class PushConnections:
+    """Sends a batch. A service that is down is tried once in it, and holds up no other."""
+
+    def __init__(self, services: CoreServices) -> None:
+        self._services = services
+        self._client: httpx.AsyncClient | None = None
+        self._down: dict[str, NotSent] = {}
+
+    async def __aenter__(self) -> Self:
+        return self
+
+    async def __aexit__(self, *_: object) -> None:
+        if self._client:
+            await self._client.aclose()
+
+    async def send(self, message: MessageRow, page: str) -> None:
+        """Raises NotSent. An unclear outcome is retried: a second push costs nothing."""
+        services, settings = self._services, self._services.config.push
+        device = await services.database.read(
+            app_devices.by_id, message.recipient, services.clock()
+        )
+        service = settings and device and settings.service_of(device.endpoint or "")
+        if not service or device is None:
+            raise NotSent("push_ended", personal=True, final=True)
+        if service in self._down:
+            raise self._down[service]
+        status = await self._post(service, device, message.kind, page)
+        if status in (404, 410):
+            await services.database.write(app_devices.unsubscribe, device.id)
+            raise NotSent("push_ended", personal=True, final=True)
+        if status is None or status == 429 or status >= 500:
+            self._down[service] = NotSent("push_away", personal=True, at=service)
+            raise self._down[service]
+        if status >= 300:
+            raise NotSent("push_refused", personal=True, final=True, at=service, said=str(status))
+
+    async def _post(self, service: str, device: AppDevice, kind: str, page: str) -> int | None:
+        """The status, or None without an answer. A redirect is not followed."""
+        import httpx  # both are slow to import, and most installations send no push
+        from pywebpush import WebPusher
+
+        keys = {"p256dh": device.p256dh, "auth": device.auth}
+        pusher = WebPusher({"endpoint": device.endpoint, "keys": keys})
+        body = pusher.encode(payload(kind, page), "aes128gcm")["body"]
+        headers = {
+            "Content-Encoding": "aes128gcm",
+            "Content-Type": "application/octet-stream",
+            "TTL": str(TTL.get(kind, USUAL_TTL)),
+            "Urgency": "high",  # or a sleeping Android phone gets it hours later
+            **self._authorisation(service),
+        }
+        self._client = self._client or httpx.AsyncClient(
+            trust_env=False, verify=ssl.create_default_context(), timeout=SECONDS
+        )
+        request = self._client.stream("POST", str(device.endpoint), headers=headers, content=body)
+        try:
+            async with asyncio.timeout(SECONDS), request as response:
+                return response.status_code
+        except (httpx.HTTPError, httpx.InvalidURL, TimeoutError):
+            return None
+
+    def _authorisation(self, service: str) -> dict[str, str]:
+        from py_vapid import Vapid02
+
+        services = self._services
+        claims = {
+            "aud": service,
+            "sub": services.config.public_url,
+            "exp": int(services.clock().timestamp()) + TOKEN_SECONDS,
+        }
+        # Its strict check refuses an address with a port.
+        return dict(Vapid02(_private_key(services.keys), {"no-strict": True}).sign(claims))

@@ -1,0 +1,48 @@
+"""Settings of web push, and which addresses it may send to."""
+
+import re
+from dataclasses import dataclass
+from typing import Self
+
+from server.base.texts import say
+from signaling.shared.settings import SettingsReader
+
+# Those of Chrome, Firefox, Safari and Edge.
+KNOWN_HOSTS = (
+    "fcm.googleapis.com",
+    "updates.push.services.mozilla.com",
+    "*.push.apple.com",
+    "*.notify.windows.com",
+)
+_HOST = r"[a-z0-9-]+(?:\.[a-z0-9-]+)*(?::\d{1,5})?"
+_SETTING = re.compile(rf"(\*\.)?{_HOST}|http://(127\.0\.0\.1|localhost):\d{{1,5}}")
+# Stricter than a URL, so that no two parsers can disagree about the host.
+_ENDPOINT = re.compile(rf"(https?)://({_HOST})/[\w.~%/:=&?+-]*", re.ASCII)
+
+
+@dataclass(frozen=True, slots=True)
+class PushSettings:
+    hosts: tuple[str, ...]
+
+    @classmethod
+    def read(cls, read: SettingsReader) -> Self | None:
+        """None when push is off."""
+        switch = read.text("CHIBO_PUSH", "off")
+        if switch not in ("on", "off"):
+            read.problems.append(say("push.setting.switch"))
+        more = [host.lower() for host in read.items("CHIBO_PUSH_HOSTS")]
+        read.problems.extend(
+            say("push.setting.host", host=host) for host in more if not _SETTING.fullmatch(host)
+        )
+        return cls((*KNOWN_HOSTS, *more)) if switch == "on" else None
+
+    def service_of(self, endpoint: str) -> str | None:
+        """The origin of a subscription's address, or None if nothing may be sent there."""
+        if not (parts := _ENDPOINT.fullmatch(endpoint)):
+            return None
+        scheme, host = parts.groups()
+        origin = f"{scheme}://{host}"
+        if scheme == "http":
+            return origin if origin in self.hosts else None
+        below = (known[1:] for known in self.hosts if known.startswith("*."))
+        return origin if host in self.hosts or host.endswith(tuple(below)) else None

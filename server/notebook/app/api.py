@@ -1,0 +1,83 @@
+"""Handlers for a device's choice of push messages and offline reading.
+
+A sign-in expires within hours, and both must work for weeks. So the device has a key of its own,
+which gives no access to content and ends when its latest sign-in is ended or revoked.
+"""
+
+import base64
+
+from cryptography.hazmat.primitives.asymmetric import ec
+
+from server.accounts.identity.factor_steps import account_of
+from server.accounts.messages import push
+from server.base.errors import BadInput, Conflict
+from server.base.keys import token_hash
+from server.base.model import Done
+from server.config import Config
+from server.http.call import Call
+from server.notebook.app import models as m
+from server.notebook.app.offline import keepable
+from server.store.accounts import app_devices
+from server.store.database import Connection
+
+
+async def show_offer(call: Call) -> m.AppOffer:
+    services = call.services
+    return m.AppOffer(push_key=push.public_key(services.keys) if services.config.push else None)
+
+
+async def choose(call: Call[m.AppChoiceBody]) -> Done:
+    body, account_id, sign_in_id = call.body, account_of(call), call.principal.sign_in_id or ""
+    device_id = token_hash(body.key)
+    if body.push:
+        _require_usable(call.services.config, body.push)
+
+    def write(conn: Connection) -> None:
+        app_devices.forget(conn, device_id)
+        if body.push or body.offline:
+            app_devices.create(conn, device_id, account_id, sign_in_id, call.now)
+        if new := body.push:
+            app_devices.subscribe(conn, device_id, new.endpoint, new.p256dh, new.auth)
+            app_devices.push_planned(conn, device_id, account_id, call.now)
+
+    await call.services.database.write(write)
+    return Done()
+
+
+def _require_usable(config: Config, subscription: m.PushSubscription) -> None:
+    if config.push is None:
+        raise Conflict("push_off")
+    if config.push.service_of(subscription.endpoint) is None:
+        raise BadInput("push_service_unknown")
+    try:
+        point = base64.urlsafe_b64decode(subscription.p256dh + "=")
+        ec.EllipticCurvePublicKey.from_encoded_point(ec.SECP256R1(), point)
+    except ValueError:
+        raise BadInput("push_key_unusable") from None
+
+
+async def check_device(call: Call[m.AppDeviceBody]) -> m.AppDeviceState:
+    """What a device may still keep. It follows its owner's new sign-in, and ends at another's."""
+    database, caller = call.services.database, call.principal
+    device = await database.read(app_devices.by_id, token_hash(call.body.key), call.now)
+    if device is None:
+        return m.AppDeviceState(known=False)
+    if caller.complete and caller.sign_in_id:
+        if caller.account_id != device.account_id:
+            await database.write(app_devices.forget, device.id)
+            return m.AppDeviceState(known=False)
+        await database.write(app_devices.touch, device.id, caller.sign_in_id, call.now)
+    summonses = await database.read(keepable, device.account_id, call.now)
+    return m.AppDeviceState(
+        known=True,
+        push=device.endpoint is not None,
+        valid=[
+            m.StillValid.from_row(one, papers=[paper.id for paper in one.papers])
+            for one in summonses
+        ],
+    )
+
+
+async def list_offline(call: Call) -> m.OfflineSummonses:
+    summonses = await call.services.database.read(keepable, account_of(call), call.now)
+    return m.OfflineSummonses(summonses=summonses)

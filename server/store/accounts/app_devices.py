@@ -1,0 +1,141 @@
+"""Queries for devices with push messages or offline reading, and their part of the outbox."""
+
+from collections.abc import Collection, Mapping, Sequence
+from dataclasses import dataclass
+from datetime import datetime, timedelta
+from typing import Any
+
+from sqlalchemy import ColumnElement, Connection, delete, insert, select, update
+
+from server.base.keys import new_id
+from server.store.rows import fetch_first
+from server.store.tables.app_devices import app_device
+from server.store.tables.main import account, member, message, sign_in
+
+PUSH = "push"  # the channel; the recipient of its messages is a device's id
+UNUSED = timedelta(days=120)  # then a device is forgotten
+MOST = 10  # devices of one account
+_NO_SUBSCRIPTION = {"endpoint": None, "p256dh": None, "auth": None}
+_WITH_ACCOUNT = app_device.join(sign_in, sign_in.c.id == app_device.c.sign_in_id).join(
+    account, (account.c.id == sign_in.c.account_id) & account.c.disabled.is_(False)
+)
+
+
+@dataclass(frozen=True, slots=True)
+class AppDevice:
+    id: str
+    sign_in_id: str
+    endpoint: str | None
+    p256dh: str | None
+    auth: str | None
+    seen_at: datetime
+    account_id: str
+
+
+def by_id(conn: Connection, device_id: str, now: datetime) -> AppDevice | None:
+    """None if it is unknown, revoked, long unused, or of a disabled account."""
+    query = (
+        select(app_device, sign_in.c.account_id)
+        .select_from(_WITH_ACCOUNT)
+        .where(app_device.c.id == device_id, app_device.c.seen_at > now - UNUSED)
+    )
+    return fetch_first(conn, AppDevice, query)
+
+
+def create(
+    conn: Connection, device_id: str, account_id: str, sign_in_id: str, now: datetime
+) -> None:
+    """Makes room by forgetting the account's devices that were used least recently."""
+    theirs = select(app_device.c.id).select_from(_WITH_ACCOUNT).where(account.c.id == account_id)
+    surplus = conn.execute(theirs.order_by(app_device.c.seen_at.desc())).scalars().all()[MOST - 1 :]
+    _forget(conn, app_device.c.id.in_(surplus) | (app_device.c.seen_at <= now - UNUSED))
+    conn.execute(insert(app_device).values(id=device_id, sign_in_id=sign_in_id, seen_at=now))
+
+
+def touch(conn: Connection, device_id: str, sign_in_id: str, now: datetime) -> None:
+    conn.execute(
+        update(app_device).filter_by(id=device_id).values(sign_in_id=sign_in_id, seen_at=now)
+    )
+
+
+def subscribe(conn: Connection, device_id: str, endpoint: str, p256dh: str, auth: str) -> None:
+    """One browser has one subscription, so an earlier holder loses it."""
+    conn.execute(update(app_device).filter_by(endpoint=endpoint).values(**_NO_SUBSCRIPTION))
+    values = {"endpoint": endpoint, "p256dh": p256dh, "auth": auth}
+    conn.execute(update(app_device).filter_by(id=device_id).values(**values))
+
+
+def unsubscribe(conn: Connection, device_id: str) -> None:
+    conn.execute(update(app_device).filter_by(id=device_id).values(**_NO_SUBSCRIPTION))
+    conn.execute(delete(message).filter_by(way=PUSH, recipient=device_id))
+
+
+def forget(conn: Connection, device_id: str) -> None:
+    _forget(conn, app_device.c.id == device_id)
+
+
+def forget_revoked(conn: Connection) -> None:
+    """Call after ending sign-ins."""
+    ended = select(sign_in.c.id).where(
+        sign_in.c.id == app_device.c.sign_in_id, sign_in.c.revoked_at.is_not(None)
+    )
+    _forget(conn, ended.exists())
+
+
+def _forget(conn: Connection, which: ColumnElement[bool]) -> None:
+    if ids := conn.execute(select(app_device.c.id).where(which)).scalars().all():
+        conn.execute(delete(message).where(message.c.way == PUSH, message.c.recipient.in_(ids)))
+        conn.execute(delete(app_device).where(app_device.c.id.in_(ids)))
+
+
+def push_copies(conn: Connection, rows: Sequence[Mapping[str, Any]]) -> None:
+    """Queues each of these messages to members once for each of their subscribed devices."""
+    named = {row["member_id"] for row in rows if row.get("member_id")}
+    devices = conn.execute(
+        select(member.c.id, app_device.c.id)
+        .select_from(_WITH_ACCOUNT.join(member, member.c.account_id == account.c.id))
+        .where(member.c.id.in_(named), app_device.c.endpoint.is_not(None))
+    ).all()
+    for member_id, device_id in devices:
+        _queue(conn, device_id, [row for row in rows if row.get("member_id") == member_id])
+
+
+def push_notice(conn: Connection, account_ids: Collection[str], now: datetime) -> None:
+    """Queues word that a notice waits on the home page."""
+    query = (
+        select(app_device.c.id)
+        .select_from(_WITH_ACCOUNT)
+        .where(account.c.id.in_(account_ids), app_device.c.endpoint.is_not(None))
+    )
+    for device_id in conn.execute(query).scalars().all():
+        _queue(conn, device_id, [{"kind": "account", "starts_at": now, "due_at": now}])
+
+
+def _queue(conn: Connection, device_id: str, rows: Sequence[Mapping[str, Any]]) -> None:
+    for row in rows:
+        session_id = row.get("session_id")
+        same = {"way": PUSH, "recipient": device_id, "session_id": session_id, "kind": row["kind"]}
+        # All of one kind read the same, so the newest replaces the others.
+        conn.execute(delete(message).filter_by(**same))
+        conn.execute(
+            insert(message).values(
+                **same,
+                id=new_id(),
+                member_id=row["member_id"] if session_id else None,
+                starts_at=row["starts_at"],
+                state="waiting",
+                due_at=row["due_at"],
+                next_try_at=row["due_at"],
+            )
+        )
+
+
+def push_planned(conn: Connection, device_id: str, account_id: str, now: datetime) -> None:
+    """Queues for a new subscriber the reminders that were planned before it subscribed."""
+    planned = (
+        select(message)
+        .join(member, member.c.id == message.c.member_id)
+        .where(member.c.account_id == account_id, message.c.way != PUSH)
+        .where(message.c.state == "waiting", message.c.due_at > now)
+    )
+    _queue(conn, device_id, [dict(row) for row in conn.execute(planned).mappings()])

@@ -1,0 +1,300 @@
+"""Push messages, to a push service on loopback, and what a device may keep for offline reading."""
+
+import base64
+from collections.abc import AsyncIterator
+from dataclasses import dataclass, replace
+from datetime import datetime, timedelta
+from typing import Any
+
+import jwt
+import pytest
+from cryptography.hazmat.primitives.asymmetric import ec
+
+from server.accounts.messages import push
+from server.accounts.messages.health import failing_channels
+from server.accounts.messages.sender import send_due
+from server.base.errors import BadInput, Conflict
+from server.base.keys import Keyring, new_id, token_hash
+from server.base.settings.push import KNOWN_HOSTS, PushSettings
+from server.base.settings.reader import settings_reader
+from server.session.log.events import Declared
+from server.store.accounts import accounts, sign_ins
+from server.store.caller import Principal
+from server.store.meeting.convening import create_document
+from server.store.meeting.rows import DocumentRow
+from tests.server.accounts.messages.push_service import PushService, Subscriber
+from tests.server.conftest import NOW
+from tests.server.meeting.convening.conftest import SESSION, STARTS, Cell, cell, draft_body
+from tests.server.meeting.convening.test_outgoing import Sent, sent
+
+__all__ = ["cell", "sent"]
+KEY = "a" * 64
+
+
+async def sign_in(cell: Cell, n: int) -> str:
+    """The desk's next calls come from a new sign-in of member n."""
+    desk, principal, sign_in_id = cell.desk, cell.become(n), new_id()
+    values = {"id": sign_in_id, "token_hash": sign_in_id, "account_id": principal.account_id}
+    await desk.services.database.write(sign_ins.create, values, desk.now)
+    await desk.services.database.write(sign_ins.complete, sign_in_id, sign_in_id, desk.now)
+    desk.principal = replace(principal, sign_in_id=sign_in_id, complete=True)
+    return sign_in_id
+
+
+async def convene(cell: Cell) -> str:
+    cell.become(0)
+    await cell.authorise()
+    draft = await cell.draft()
+    await cell.desk("POST", SESSION + "/convene", session_id=draft.id)
+    return str(draft.id)
+
+
+async def check(cell: Cell, key: str = KEY) -> Any:
+    """As a device asks whose sign-in has expired."""
+    cell.desk.principal = Principal("anonymous")
+    return await cell.desk("POST", "/api/app/check", {"key": key})
+
+
+@dataclass
+class Pushes:
+    cell: Cell
+    service: PushService
+
+    async def subscribe(self, n: int) -> Subscriber:
+        await sign_in(self.cell, n)
+        phone = Subscriber(self.service)
+        await self.cell.desk("POST", "/api/me/app", phone.choice())
+        return phone
+
+    async def at(self, now: datetime) -> None:
+        await send_due(replace(self.cell.desk.services, clock=lambda: now), "push")
+
+
+@pytest.fixture
+async def pushes(cell: Cell) -> AsyncIterator[Pushes]:
+    async with PushService().open() as service:
+        config = replace(cell.desk.services.config, push=PushSettings((service.origin,)))
+        cell.desk.services = replace(cell.desk.services, config=config)
+        yield Pushes(cell, service)
+
+
+async def test_each_device_gets_summons_and_reminders_without_content(pushes: Pushes) -> None:
+    phone, tablet = await pushes.subscribe(2), await pushes.subscribe(2)
+    page = f"/phien/{await convene(pushes.cell)}"
+    late = await pushes.subscribe(3)
+    for now in (NOW, NOW, STARTS - timedelta(days=1), STARTS - timedelta(minutes=10)):
+        await pushes.at(now)  # the sign-ins expire meanwhile
+    expected = [
+        {"title": "Họp chi bộ", "text": "Có giấy mời họp.", "page": page},
+        {"title": "Họp chi bộ", "text": "Nhắc: sắp có buổi họp.", "page": page},
+        {"title": "Họp chi bộ", "text": "Sắp đến giờ họp.", "page": f"{page}/vao"},
+    ]
+    assert phone.received() == tablet.received() == expected
+    assert late.received() == expected[1:]
+    assert len({len(one.body) for one in pushes.service.posted}) == 1
+    assert {one.headers["ttl"] for one in pushes.service.posted} == {"259200", "43200", "1800"}
+
+
+async def test_the_request_is_signed_by_a_key_that_the_key_files_restore(pushes: Pushes) -> None:
+    desk = pushes.cell.desk
+    await pushes.subscribe(2)
+    offered = (await desk("GET", "/api/me/app")).push_key
+    assert offered == push.public_key(Keyring.open(desk.services.config.keys_dir))
+    await convene(pushes.cell)
+    await pushes.at(NOW)
+    token, named = pushes.service.posted[0].headers["authorization"].split(",k=")
+    point = base64.urlsafe_b64decode(offered + "=")
+    key = ec.EllipticCurvePublicKey.from_encoded_point(ec.SECP256R1(), point)
+    claims = jwt.decode(
+        token.removeprefix("vapid t="),
+        key,
+        ["ES256"],
+        {"verify_exp": False},
+        audience=pushes.service.origin,
+    )
+    assert named == offered
+    assert 0 < claims["exp"] - NOW.timestamp() <= 24 * 3600
+
+
+async def test_a_push_replaces_neither_mail_nor_the_warning_that_none_went(
+    pushes: Pushes, sent: Sent
+) -> None:
+    phone = await pushes.subscribe(2)
+    session_id = await convene(pushes.cell)
+    await pushes.at(NOW)
+    assert len(phone.received()) == 1
+    assert not any(one.reached_at for one in await sent.summons(session_id))
+    assert "nguoi2@example.vn" in [mail["To"] for mail in await sent.at(NOW)]
+
+
+async def test_a_notice_on_the_home_page_is_announced(pushes: Pushes) -> None:
+    phone, other = await pushes.subscribe(2), await pushes.subscribe(3)
+    told = [pushes.cell.members[2].account_id]
+    database = pushes.cell.desk.services.database
+    await database.write(accounts.replace_notices, "session_cancelled", told, {"title": "X"}, NOW)
+    await pushes.at(NOW)
+    assert phone.received() == [{"title": "Họp chi bộ", "text": "Có thông báo mới.", "page": "/"}]
+    assert other.received() == []
+
+
+@pytest.mark.parametrize("ending", ["sign-out", "revocation", "reset", "another person", "choice"])
+async def test_nothing_is_sent_or_kept_after(ending: str, pushes: Pushes) -> None:
+    cell, desk = pushes.cell, pushes.cell.desk
+    phone = await pushes.subscribe(2)
+    first = desk.principal
+    await convene(cell)
+    desk.now = NOW + timedelta(days=1)
+    assert (await check(cell, phone.key)).push
+    await sign_in(cell, 3 if ending == "another person" else 2)
+    match ending:
+        case "sign-out":
+            await desk("POST", "/api/app/check", {"key": phone.key})  # follows the new sign-in
+            await desk.services.database.write(sign_ins.end, desk.principal.sign_in_id, desk.now)
+        case "revocation":
+            listed = (await desk("GET", "/api/me/sign-ins")).sign_ins
+            [lost] = [one.id for one in listed if not one.current]  # although it has expired
+            await desk("DELETE", "/api/me/sign-ins/{sign_in_id}", sign_in_id=lost)
+        case "reset":
+            await desk.services.database.write(sign_ins.revoke_all, first.account_id, desk.now)
+        case "another person":
+            await desk("POST", "/api/app/check", {"key": phone.key})
+        case "choice":
+            await desk("POST", "/api/me/app", phone.choice() | {"push": None})
+    await pushes.at(desk.now)
+    assert pushes.service.posted == []
+    assert not (await check(cell, phone.key)).known
+
+
+@pytest.mark.parametrize(("status", "stays"), [(410, False), (404, False), (307, True)])
+async def test_a_dead_subscription_is_removed_and_no_redirect_followed(
+    status: int, stays: bool, pushes: Pushes
+) -> None:
+    phone = await pushes.subscribe(2)
+    await convene(pushes.cell)
+    pushes.service.status = status
+    await pushes.at(NOW)
+    await pushes.at(NOW + timedelta(hours=2))
+    assert len(pushes.service.posted) == 1
+    assert (await check(pushes.cell, phone.key)).push is stays
+
+
+async def test_a_silent_service_is_tried_once_per_batch_and_again_later(
+    pushes: Pushes, monkeypatch: pytest.MonkeyPatch
+) -> None:
+    phones = [await pushes.subscribe(n) for n in (2, 3, 4)]
+    await convene(pushes.cell)
+    pushes.service.status = None
+    with monkeypatch.context() as patch:
+        patch.setattr(push, "SECONDS", 0.3)
+        await pushes.at(NOW)
+    assert len(pushes.service.posted) <= 1
+    failing = await pushes.cell.desk.services.database.read(failing_channels, NOW)
+    assert pushes.service.origin in failing["push"]
+    pushes.service.status = 201
+    pushes.service.posted.clear()
+    await pushes.at(NOW + timedelta(minutes=1))
+    assert [len(phone.received()) for phone in phones] == [1, 1, 1]
+
+
+async def test_an_unusable_subscription_is_refused(pushes: Pushes) -> None:
+    desk, phone = pushes.cell.desk, Subscriber(pushes.service)
+    await sign_in(pushes.cell, 2)
+    async with PushService().open() as unlisted:
+        with pytest.raises(BadInput, match="push_service_unknown"):
+            await desk("POST", "/api/me/app", Subscriber(unlisted).choice())
+    with pytest.raises(BadInput, match="push_key_unusable"):
+        await desk("POST", "/api/me/app", phone.choice(p256dh="B" * 87))
+    desk.services = replace(desk.services, config=replace(desk.services.config, push=None))
+    assert (await desk("GET", "/api/me/app")).push_key is None
+    with pytest.raises(Conflict, match="push_off"):
+        await desk("POST", "/api/me/app", phone.choice())
+    assert not (await check(pushes.cell, phone.key)).known
+
+
+def test_only_listed_hosts_are_services() -> None:
+    assert PushSettings.read(settings_reader({})) is None
+    read = settings_reader({"CHIBO_PUSH": "on", "CHIBO_PUSH_HOSTS": "a.invalid, *.b.invalid"})
+    settings = PushSettings.read(read)
+    assert settings == PushSettings((*KNOWN_HOSTS, "a.invalid", "*.b.invalid"))
+    assert settings.service_of("https://a.invalid/x/y:z?t=%2b") == "https://a.invalid"
+    assert settings.service_of("https://c.b.invalid/x") == "https://c.b.invalid"
+    for other in (
+        "http://a.invalid/x",
+        "https://a.invalid:8443/x",
+        "https://a.invalid.c.invalid/x",
+        "https://a.invalid@c.invalid/x",
+        "https://cb.invalid/x",
+        "https://a.invalid/x\n",
+    ):
+        assert settings.service_of(other) is None
+    wrong = settings_reader({"CHIBO_PUSH": "yes", "CHIBO_PUSH_HOSTS": "http://a.invalid"})
+    PushSettings.read(wrong)
+    assert len(wrong.problems) == 2
+
+
+async def list_paper(
+    cell: Cell, session_id: str, name: str, item_id: str | None, *contents: Declared
+) -> None:
+    """Without its file, which takes seconds to draw and decides nothing here."""
+    row = DocumentRow(
+        id=new_id(),
+        session_id=session_id,
+        item_id=item_id,
+        name=name,
+        pages=1,
+        size=1,
+        sha256=token_hash(name),
+        uploaded_at=NOW,
+        uploaded_by=cell.members[0].account_id,
+        late_reason=None,
+        contents=list(contents),
+        stays=False,
+    )
+    await cell.desk.services.database.write(create_document, row)
+
+
+async def test_a_device_keeps_nothing_about_people_and_nothing_for_long(cell: Cell) -> None:
+    desk = cell.desk
+    await cell.authorise()
+    about = {"kind": "discussion", "title": "Về đồng chí Lò Văn C", "minutes": 5}
+    items = [*draft_body()["items"], about | {"contents": ["personnel"]}]
+    draft = await cell.draft(items=items, mode="in_room")
+    general, _, personal = (item.id for item in draft.items)
+    await list_paper(cell, draft.id, "Báo cáo", general)
+    await list_paper(cell, draft.id, "Lý lịch", personal)
+    await list_paper(cell, draft.id, "Kiểm điểm", general, "discipline")
+    await list_paper(cell, draft.id, "Không rõ mục", None)
+    assert (await desk("GET", "/api/me/offline")).summonses == []
+    await desk("POST", SESSION + "/convene", session_id=draft.id)
+
+    await sign_in(cell, 2)
+    await desk("POST", "/api/me/app", {"key": KEY, "push": None, "offline": True})
+    [summons] = (await desk("GET", "/api/me/offline")).summonses
+    assert ([one.name for one in summons.papers], summons.withheld) == (["Báo cáo"], 3)
+    assert summons.items[0] == "Báo cáo tháng 10"
+    assert "Lò Văn" not in summons.model_dump_json()
+    state = await check(cell)
+    assert state.valid[0].papers == [summons.papers[0].id]
+    assert "Báo cáo" not in state.model_dump_json()
+
+    cell.become(0)
+    where = {"session_id": draft.id, "document_id": summons.papers[0].id}
+    await desk("POST", SESSION + "/documents/{document_id}/withdraw", {"reason": "Nhầm"}, **where)
+    desk.now = STARTS + timedelta(days=7, seconds=-1)
+    assert [one.papers for one in (await check(cell)).valid] == [[]]
+    desk.now = STARTS + timedelta(days=7)
+    assert (await check(cell)).valid == []
+
+
+@pytest.mark.parametrize("why", ["cancelled", "left"])
+async def test_a_summons_that_no_longer_holds_is_not_kept(why: str, cell: Cell) -> None:
+    session_id = await convene(cell)
+    await sign_in(cell, 2)
+    await cell.desk("POST", "/api/me/app", {"key": KEY, "push": None, "offline": True})
+    assert [one.id for one in (await check(cell)).valid] == [session_id]
+    cell.become(0)
+    if why == "cancelled":
+        await cell.desk("POST", SESSION + "/cancel", {"reason": "Bão"}, session_id=session_id)
+    else:
+        await cell.change(2, left_at=NOW.date().isoformat(), left_reason="transferred")
+    assert (await check(cell)).valid == []
