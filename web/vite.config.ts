@@ -4,6 +4,7 @@ import { defineConfig } from 'vitest/config';
 import { guidePages } from './scripts/guide.js';
 import { plainIcons } from './scripts/icons.js';
 import { neverHydrated } from './scripts/never-hydrated.js';
+import { offlinePage } from './scripts/offline.js';
 import { themeScript } from './scripts/theme.js';
 
 const server = process.env.CHIBO_SERVER ?? 'http://127.0.0.1:8000';
@@ -34,7 +35,7 @@ const firstNeeded = [
     'src/lib/(lazy-load|text-guard)\\.ts',
     'src/(app|fonts/first)\\.css',
     'vite/preload-helper',
-    'src/lib/clock',
+    'src/lib/(clock|app/open-sessions)',
     'src/lib/ui/(Banner|Button|CodeInput|Field|Header|Lazy|Reload)\\.svelte',
     'src/routes/sign-in/(CodeStep|EntryPage|Helper|PasswordStep|SignIn)\\.svelte',
     'src/texts/vi/(errors|sign-in|ui)\\.ts',
@@ -46,7 +47,7 @@ const firstNeeded = [
     'src/routes/member/room/(Foot|RoomHead|moment)',
     'src/routes/member/vote/(Receipt|VoteSheet)\\.',
     // What checks signatures may come while the first picture of the room is drawn.
-    'src/lib/session/(?!chain|draft|fault|key-|log-verifier|NewKey|persistence|pins|verifier)',
+    'src/lib/session/(?!chain|chat-draft|draft|fault|key-|log-verifier|NewKey|persistence|pins|verifier)',
     'src/lib/wake-lock',
     'src/lib/media/join-options',
     'src/lib/ui/(Chip|Digits|RecordingChip|Sheet|digits)',
@@ -55,8 +56,15 @@ const firstNeeded = [
   ),
 ];
 
+const pages = (configFile: string) => [
+  plainIcons(),
+  neverHydrated(),
+  themeScript(),
+  svelte({ configFile }),
+];
+
 export default defineConfig({
-  plugins: [plainIcons(), neverHydrated(), themeScript(), guidePages(), svelte()],
+  plugins: [guidePages(), pages(at('./svelte.config.js')), offlinePage(pages)],
   resolve: {
     alias: { $lib: at('./src/lib'), $texts: at('./src/texts') },
     ...(process.env.VITEST ? { conditions: ['browser'] } : {}),

@@ -46,6 +46,9 @@ class FirefoxPage:
             "browsingContext.navigate", context=self._context, url=url, wait="complete"
         )
 
+    async def close(self) -> None:
+        await self._send("browsingContext.close", context=self._context)
+
     async def evaluate(self, expression: str, arg: Any = None) -> Any:
         """Raises AssertionError with the page's error. `arg` calls a function expression."""
         called = f"({expression})({json.dumps(arg)})" if arg is not None else expression

@@ -177,6 +177,7 @@ const plain: Record<string, () => unknown> = {
   '/api/demo/people': demo,
   '/api/me/notices': notices,
   '/api/me/documents': library,
+  '/api/me/app': () => ({ push_key: 'mock' }),
   '/api/me/sign-ins': signIns,
   ...notebook.answers,
   '/api/officer/calendars': calendars,

@@ -26,6 +26,7 @@ guardPageText(page, () => {
 
 // The other weights of the typeface wait until the page is of use; the browser thickens 400.
 addEventListener('load', () => {
+  void loadWithRetry(() => import('$lib/app/start'));
   const line = (navigator as { connection?: { saveData?: boolean } }).connection;
   if (!line?.saveData) setTimeout(() => void import('./fonts/more.css'), 0);
 });

@@ -31,6 +31,8 @@ class Self {
   }
 
   async signOut() {
+    // First, so that what is kept for offline reading goes even without a connection.
+    dispatchEvent(new Event('signed-out'));
     await post('/api/sign-out');
     this.take(null);
   }

@@ -6380,6 +6380,128 @@ export interface paths {
         patch?: never;
         trace?: never;
     };
+    "/api/me/documents": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        /** list signed */
+        get: operations["get_me_documents"];
+        put?: never;
+        post?: never;
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/api/cells/{cell_id}/self-assessment": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        /** show own */
+        get: operations["get_cells_cell_id_self_assessment"];
+        /** save own */
+        put: operations["put_cells_cell_id_self_assessment"];
+        post?: never;
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/api/cells/{cell_id}/reviews/{year}": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        /** show review */
+        get: operations["get_cells_cell_id_reviews_year"];
+        /** set deadline */
+        put: operations["put_cells_cell_id_reviews_year"];
+        post?: never;
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/api/cells/{cell_id}/reviews/{year}/papers": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        get?: never;
+        put?: never;
+        /** note paper */
+        post: operations["post_cells_cell_id_reviews_year_papers"];
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/api/cells/{cell_id}/reviews/{year}/assessments/{member_id}": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        /** read assessment */
+        get: operations["get_cells_cell_id_reviews_year_assessments_member_id"];
+        put?: never;
+        post?: never;
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/api/cells/{cell_id}/reviews/{year}/summary": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        /** show summary */
+        get: operations["get_cells_cell_id_reviews_year_summary"];
+        /** save summary */
+        put: operations["put_cells_cell_id_reviews_year_summary"];
+        post?: never;
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/api/cells/{cell_id}/reviews/{year}/files/{form}": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        /** download summary */
+        get: operations["get_cells_cell_id_reviews_year_files_form"];
+        put?: never;
+        post?: never;
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
     "/api/cells/{cell_id}/rehearsal": {
         parameters: {
             query?: never;
@@ -6409,6 +6531,58 @@ export interface paths {
         put?: never;
         /** end rehearsal */
         post: operations["post_cells_cell_id_rehearsal_end"];
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/api/me/app": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        /** show offer */
+        get: operations["get_me_app"];
+        put?: never;
+        /** choose */
+        post: operations["post_me_app"];
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/api/me/offline": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        /** list offline */
+        get: operations["get_me_offline"];
+        put?: never;
+        post?: never;
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/api/app/check": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        get?: never;
+        put?: never;
+        /** check device */
+        post: operations["post_app_check"];
         delete?: never;
         options?: never;
         head?: never;
@@ -6654,7 +6828,7 @@ export interface components {
              * Kind
              * @enum {string}
              */
-            kind?: "opinion" | "reserved" | "task" | "conclusion" | "question" | "reply" | "self_criticism" | "criticism";
+            kind?: "opinion" | "reserved" | "task" | "conclusion" | "question" | "reply" | "self_criticism" | "criticism" | "information";
         };
         /**
          * AddressBody
@@ -6966,6 +7140,36 @@ export interface components {
             /** Votes */
             votes: components["schemas"]["VoteWitnesses"][];
         };
+        /** AppChoiceBody */
+        AppChoiceBody: {
+            /** Key */
+            key: string;
+            push: components["schemas"]["PushSubscription"] | null;
+            /** Offline */
+            offline: boolean;
+        };
+        /** AppDeviceBody */
+        AppDeviceBody: {
+            /** Key */
+            key: string;
+        };
+        /** AppDeviceState */
+        AppDeviceState: {
+            /** Known */
+            known: boolean;
+            /**
+             * Push
+             * @default false
+             */
+            push: boolean;
+            /** Valid */
+            valid?: components["schemas"]["StillValid"][];
+        };
+        /** AppOffer */
+        AppOffer: {
+            /** Push Key */
+            push_key: string | null;
+        };
         /** Approval */
         Approval: {
             /** Id */
@@ -7024,6 +7228,54 @@ export interface components {
             peer_id?: string;
             /** Cell Id */
             cell_id?: string;
+        };
+        /** Assessed */
+        Assessed: {
+            /** Member Id */
+            member_id: string;
+            /** Name */
+            name: string;
+            /** On Paper */
+            on_paper: boolean;
+            /** Handed At */
+            handed_at: string | null;
+        };
+        /** AssessmentBody */
+        AssessmentBody: {
+            /** Revision */
+            revision?: string | null;
+            text: components["schemas"]["AssessmentText"];
+            /** Hand In */
+            hand_in?: boolean;
+        };
+        /** AssessmentText */
+        AssessmentText: {
+            /**
+             * Strengths
+             * @default
+             */
+            strengths: string;
+            /**
+             * Shortcomings
+             * @default
+             */
+            shortcomings: string;
+            /**
+             * Corrected
+             * @default
+             */
+            corrected: string;
+            /**
+             * Plans
+             * @default
+             */
+            plans: string;
+            /**
+             * Level
+             * @default
+             * @enum {string}
+             */
+            level: "" | "excellent" | "good" | "fulfilled" | "unfulfilled";
         };
         /** Audit */
         Audit: {
@@ -9410,6 +9662,17 @@ export interface components {
             /** Choice */
             choice: ("approve" | "disapprove" | "abstain") | null;
         };
+        /** HandedAssessment */
+        HandedAssessment: {
+            /** Name */
+            name: string;
+            /**
+             * Handed At
+             * Format: date-time
+             */
+            handed_at: string;
+            text: components["schemas"]["AssessmentText"];
+        };
         /**
          * HandedRecording
          * @description At the upper committee; `elsewhere`: of whom some pictures were not handed over and cannot be
@@ -9707,6 +9970,11 @@ export interface components {
              * @default 0
              */
             revision: number;
+            /**
+             * Draft Sha256
+             * @default
+             */
+            draft_sha256: string;
             /** @default null */
             impeded: components["schemas"]["ImpededSigner"] | null;
             /** Versions */
@@ -9770,6 +10038,11 @@ export interface components {
             waits_for: string;
             /** Mine */
             mine: boolean;
+            /**
+             * Mine Later
+             * @default false
+             */
+            mine_later: boolean;
             /** Findings */
             findings: components["schemas"]["IssuedFinding"][];
             /** Received At */
@@ -10549,6 +10822,10 @@ export interface components {
              */
             source: "microphone" | "camera" | "screen";
         };
+        /** MyReview */
+        MyReview: {
+            assessment: components["schemas"]["OwnAssessment"] | null;
+        };
         /** MyTasks */
         MyTasks: {
             /** Tasks */
@@ -10622,7 +10899,7 @@ export interface components {
              * Kind
              * @enum {string}
              */
-            kind: "opinion" | "reserved" | "task" | "conclusion" | "question" | "reply" | "self_criticism" | "criticism";
+            kind: "opinion" | "reserved" | "task" | "conclusion" | "question" | "reply" | "self_criticism" | "criticism" | "information";
             /** Revision */
             revision: string;
             /**
@@ -10730,6 +11007,47 @@ export interface components {
                 [key: string]: string;
             };
         };
+        /** OfflinePaper */
+        OfflinePaper: {
+            /** Id */
+            id: string;
+            /** Name */
+            name: string;
+            /** Pages */
+            pages: number;
+        };
+        /** OfflineSummons */
+        OfflineSummons: {
+            /** Id */
+            id: string;
+            /** Cell Name */
+            cell_name: string;
+            /** Title */
+            title: string;
+            /**
+             * Starts At
+             * Format: date-time
+             */
+            starts_at: string;
+            /** Place */
+            place: string;
+            /** Items */
+            items: string[];
+            /** Papers */
+            papers: components["schemas"]["OfflinePaper"][];
+            /** Withheld */
+            withheld: number;
+            /**
+             * Expires At
+             * Format: date-time
+             */
+            expires_at: string;
+        };
+        /** OfflineSummonses */
+        OfflineSummonses: {
+            /** Summonses */
+            summonses: components["schemas"]["OfflineSummons"][];
+        };
         /**
          * OneTimeLinkBody
          * @description First administrator, or a person whose reset two people approved.
@@ -10785,6 +11103,33 @@ export interface components {
             why_ordinary?: string | null;
             /** Why Unheard */
             why_unheard?: string | null;
+        };
+        /** OwnAssessment */
+        OwnAssessment: {
+            /** Year */
+            year: number;
+            /**
+             * Due On
+             * Format: date
+             */
+            due_on: string;
+            /** Due */
+            due: boolean;
+            /** Expected */
+            expected: boolean;
+            /** Barred */
+            barred: boolean;
+            /** Closed */
+            closed: boolean;
+            /** On Paper */
+            on_paper: boolean;
+            /** Handed At */
+            handed_at: string | null;
+            /** Changed */
+            changed: boolean;
+            text: components["schemas"]["AssessmentText"];
+            /** Revision */
+            revision: string;
         };
         /** OwnRecords */
         OwnRecords: {
@@ -10844,6 +11189,13 @@ export interface components {
         PairedRooms: {
             /** Devices */
             devices: components["schemas"]["PairedRoom"][];
+        };
+        /** PaperReceivedBody */
+        PaperReceivedBody: {
+            /** Member Id */
+            member_id: string;
+            /** Received */
+            received: boolean;
         };
         /** PaperRow */
         PaperRow: {
@@ -11509,6 +11861,15 @@ export interface components {
         PurposeBody: {
             /** Purpose */
             purpose: string;
+        };
+        /** PushSubscription */
+        PushSubscription: {
+            /** Endpoint */
+            endpoint: string;
+            /** P256Dh */
+            p256dh: string;
+            /** Auth */
+            auth: string;
         };
         /** PutAmendment */
         PutAmendment: {
@@ -12440,6 +12801,16 @@ export interface components {
             /** Open Disputes */
             open_disputes?: number;
         };
+        /** ReviewDeadlineBody */
+        ReviewDeadlineBody: {
+            /** Revision */
+            revision?: string | null;
+            /**
+             * Due On
+             * Format: date
+             */
+            due_on: string;
+        };
         /**
          * ReviewFacts
          * @description An earlier task that was brought back; no `outcome` when nothing was said of it.
@@ -12461,6 +12832,20 @@ export interface components {
             result: string;
             /** New Due */
             new_due: string | null;
+        };
+        /** ReviewSession */
+        ReviewSession: {
+            /** Id */
+            id: string;
+            /**
+             * Starts At
+             * Format: date-time
+             */
+            starts_at: string;
+            /** Stage */
+            stage: string;
+            /** Closed */
+            closed: boolean;
         };
         /** ReviewTask */
         ReviewTask: {
@@ -13596,6 +13981,31 @@ export interface components {
             /** Sign Ins */
             sign_ins: components["schemas"]["SignInListed"][];
         };
+        /** SignedDocument */
+        SignedDocument: {
+            /** Session Id */
+            session_id: string;
+            /** Session Title */
+            session_title: string;
+            /** Cell Id */
+            cell_id: string;
+            /**
+             * Held At
+             * Format: date-time
+             */
+            held_at: string;
+            /** Name */
+            name: string;
+            /** Title */
+            title: string;
+            /** Number */
+            number: string;
+        };
+        /** SignedDocuments */
+        SignedDocuments: {
+            /** Documents */
+            documents: components["schemas"]["SignedDocument"][];
+        };
         /** SignedRestore */
         SignedRestore: {
             /** Backup */
@@ -13731,6 +14141,26 @@ export interface components {
             /** Base */
             base: number | null;
         };
+        /**
+         * StillValid
+         * @description A kept summons without its content, which only a sign-in may read.
+         */
+        StillValid: {
+            /** Id */
+            id: string;
+            /**
+             * Starts At
+             * Format: date-time
+             */
+            starts_at: string;
+            /**
+             * Expires At
+             * Format: date-time
+             */
+            expires_at: string;
+            /** Papers */
+            papers: string[];
+        };
         /** StoreChecked */
         StoreChecked: {
             /** Every Days */
@@ -13786,6 +14216,20 @@ export interface components {
             cites: number[];
             /** Topic */
             topic: string;
+        };
+        /** SummarySection */
+        SummarySection: {
+            /**
+             * Key
+             * @enum {string}
+             */
+            key: "sessions" | "decisions" | "roster" | "dues" | "assessment" | "direction";
+            /** Heading */
+            heading: string;
+            /** Text */
+            text: string;
+            /** Drafted */
+            drafted: string;
         };
         /** Summoned */
         Summoned: {
@@ -14656,6 +15100,36 @@ export interface components {
              * @default false
              */
             later: boolean;
+        };
+        /** YearReview */
+        YearReview: {
+            /** Year */
+            year: number;
+            /** Due On */
+            due_on: string | null;
+            /** Barred */
+            barred: boolean;
+            /** People */
+            people: components["schemas"]["Assessed"][];
+            session: components["schemas"]["ReviewSession"] | null;
+            /** Revision */
+            revision: string;
+        };
+        /** YearSummary */
+        YearSummary: {
+            /** Sections */
+            sections: components["schemas"]["SummarySection"][];
+            /** Revision */
+            revision: string;
+        };
+        /** YearSummaryBody */
+        YearSummaryBody: {
+            /** Revision */
+            revision?: string | null;
+            /** Sections */
+            sections: {
+                [key: string]: string;
+            };
         };
         /** HeldSession */
         server__federation__protocol__recovery_models__HeldSession: {
@@ -28004,6 +28478,337 @@ export interface operations {
             };
         };
     };
+    get_me_documents: {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            /** @description OK */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["SignedDocuments"];
+                };
+            };
+            /** @description Refused */
+            default: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["Problem"];
+                };
+            };
+        };
+    };
+    get_cells_cell_id_self_assessment: {
+        parameters: {
+            query?: never;
+            header?: never;
+            path: {
+                cell_id: string;
+            };
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            /** @description OK */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["MyReview"];
+                };
+            };
+            /** @description Refused */
+            default: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["Problem"];
+                };
+            };
+        };
+    };
+    put_cells_cell_id_self_assessment: {
+        parameters: {
+            query?: never;
+            header?: never;
+            path: {
+                cell_id: string;
+            };
+            cookie?: never;
+        };
+        requestBody: {
+            content: {
+                "application/json": components["schemas"]["AssessmentBody"];
+            };
+        };
+        responses: {
+            /** @description OK */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["MyReview"];
+                };
+            };
+            /** @description Refused */
+            default: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["Problem"];
+                };
+            };
+        };
+    };
+    get_cells_cell_id_reviews_year: {
+        parameters: {
+            query?: never;
+            header?: never;
+            path: {
+                cell_id: string;
+                year: string;
+            };
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            /** @description OK */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["YearReview"];
+                };
+            };
+            /** @description Refused */
+            default: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["Problem"];
+                };
+            };
+        };
+    };
+    put_cells_cell_id_reviews_year: {
+        parameters: {
+            query?: never;
+            header?: never;
+            path: {
+                cell_id: string;
+                year: string;
+            };
+            cookie?: never;
+        };
+        requestBody: {
+            content: {
+                "application/json": components["schemas"]["ReviewDeadlineBody"];
+            };
+        };
+        responses: {
+            /** @description OK */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["YearReview"];
+                };
+            };
+            /** @description Refused */
+            default: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["Problem"];
+                };
+            };
+        };
+    };
+    post_cells_cell_id_reviews_year_papers: {
+        parameters: {
+            query?: never;
+            header?: never;
+            path: {
+                cell_id: string;
+                year: string;
+            };
+            cookie?: never;
+        };
+        requestBody: {
+            content: {
+                "application/json": components["schemas"]["PaperReceivedBody"];
+            };
+        };
+        responses: {
+            /** @description OK */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["YearReview"];
+                };
+            };
+            /** @description Refused */
+            default: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["Problem"];
+                };
+            };
+        };
+    };
+    get_cells_cell_id_reviews_year_assessments_member_id: {
+        parameters: {
+            query?: never;
+            header?: never;
+            path: {
+                cell_id: string;
+                year: string;
+                member_id: string;
+            };
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            /** @description OK */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["HandedAssessment"];
+                };
+            };
+            /** @description Refused */
+            default: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["Problem"];
+                };
+            };
+        };
+    };
+    get_cells_cell_id_reviews_year_summary: {
+        parameters: {
+            query?: never;
+            header?: never;
+            path: {
+                cell_id: string;
+                year: string;
+            };
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            /** @description OK */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["YearSummary"];
+                };
+            };
+            /** @description Refused */
+            default: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["Problem"];
+                };
+            };
+        };
+    };
+    put_cells_cell_id_reviews_year_summary: {
+        parameters: {
+            query?: never;
+            header?: never;
+            path: {
+                cell_id: string;
+                year: string;
+            };
+            cookie?: never;
+        };
+        requestBody: {
+            content: {
+                "application/json": components["schemas"]["YearSummaryBody"];
+            };
+        };
+        responses: {
+            /** @description OK */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["YearSummary"];
+                };
+            };
+            /** @description Refused */
+            default: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["Problem"];
+                };
+            };
+        };
+    };
+    get_cells_cell_id_reviews_year_files_form: {
+        parameters: {
+            query?: never;
+            header?: never;
+            path: {
+                cell_id: string;
+                year: string;
+                form: string;
+            };
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            /** @description OK */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content?: never;
+            };
+            /** @description Refused */
+            default: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["Problem"];
+                };
+            };
+        };
+    };
     get_cells_cell_id_rehearsal: {
         parameters: {
             query?: never;
@@ -28084,6 +28889,130 @@ export interface operations {
                 };
                 content: {
                     "application/json": components["schemas"]["LatestRehearsal"];
+                };
+            };
+            /** @description Refused */
+            default: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["Problem"];
+                };
+            };
+        };
+    };
+    get_me_app: {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            /** @description OK */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["AppOffer"];
+                };
+            };
+            /** @description Refused */
+            default: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["Problem"];
+                };
+            };
+        };
+    };
+    post_me_app: {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        requestBody: {
+            content: {
+                "application/json": components["schemas"]["AppChoiceBody"];
+            };
+        };
+        responses: {
+            /** @description OK */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["Done"];
+                };
+            };
+            /** @description Refused */
+            default: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["Problem"];
+                };
+            };
+        };
+    };
+    get_me_offline: {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            /** @description OK */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["OfflineSummonses"];
+                };
+            };
+            /** @description Refused */
+            default: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["Problem"];
+                };
+            };
+        };
+    };
+    post_app_check: {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        requestBody: {
+            content: {
+                "application/json": components["schemas"]["AppDeviceBody"];
+            };
+        };
+        responses: {
+            /** @description OK */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["AppDeviceState"];
                 };
             };
             /** @description Refused */

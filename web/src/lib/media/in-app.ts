@@ -6,7 +6,7 @@ export interface InApp {
 }
 
 const APPS: readonly [RegExp, string][] = [
-  [/\bZalo\b/i, 'Zalo'],
+  [/\bZalo/i, 'Zalo'],
   [/FBAN|FBAV|FB_IAB/, 'Facebook'],
   [/Messenger/i, 'Messenger'],
   [/Instagram/, 'Instagram'],
@@ -16,8 +16,11 @@ const APPS: readonly [RegExp, string][] = [
   [/\bLine\//, 'LINE'],
 ];
 
+export const systemOf = (agent: string): InApp['system'] =>
+  /Android/.test(agent) ? 'android' : /iPhone|iPad/.test(agent) ? 'ios' : 'other';
+
 export function inApp(agent: string): InApp | null {
-  const system = /Android/.test(agent) ? 'android' : /iPhone|iPad/.test(agent) ? 'ios' : 'other';
+  const system = systemOf(agent);
   for (const [sign, app] of APPS) if (sign.test(agent)) return { app, system };
   // Android's bare web view says so itself.
   if (/; wv\)/.test(agent)) return { app: 'một ứng dụng khác', system };
@@ -30,3 +33,6 @@ export function chromeIntent(address: string): string {
   const scheme = url.protocol.replace(':', '');
   return `intent://${url.host}${url.pathname}${url.search}${url.hash}#Intent;scheme=${scheme};package=com.android.chrome;end`;
 }
+
+/** An address that iOS 17 and later hand to Safari. Earlier ones ignore it. */
+export const safariAddress = (address: string) => `x-safari-${address}`;

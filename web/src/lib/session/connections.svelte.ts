@@ -1,4 +1,5 @@
 /** One shared live connection per session, kept while pages of that session follow each other. */
+import { openSessions } from '$lib/app/open-sessions';
 import { LiveSession } from './live.svelte';
 import { settle } from './receipts';
 
@@ -22,6 +23,7 @@ export function acquireSession(
   if (!room) {
     room = { live: new LiveSession(session, account, settle), users: 0, closing: 0 };
     open.set(key, room);
+    openSessions.add(room.live);
     void room.live.start();
   }
   const mine = room;
@@ -39,6 +41,7 @@ export function acquireSession(
       mine.closing = window.setTimeout(() => {
         mine.live.stop();
         open.delete(key);
+        openSessions.delete(mine.live);
       }, LINGER_MS);
     },
   };

@@ -2,7 +2,7 @@
 <script lang="ts">
   import TriangleAlert from '@lucide/svelte/icons/triangle-alert';
   import { texts } from '$lib/i18n';
-  import { chromeIntent, inApp } from '$lib/media/in-app';
+  import { chromeIntent, inApp, safariAddress } from '$lib/media/in-app';
   import { inAppTexts } from '$texts/vi/in-app';
   import Banner from './Banner.svelte';
   import Button from './Button.svelte';
@@ -33,8 +33,12 @@
     {/if}
     {#snippet action()}
       {#if inside.system === 'android'}
-        <Button small href={chromeIntent(location.href)}>{t('android')}</Button>
-      {:else if copied !== 'by hand'}
+        <Button small href={chromeIntent(location.href)}>{browser}</Button>
+      {:else if inside.system === 'ios'}
+        <Button small href={safariAddress(location.href)}>{browser}</Button>
+      {/if}
+      <!-- An app may block those links, and a phone may have no Chrome. -->
+      {#if copied !== 'by hand'}
         <Button small onclick={copy}>{copied === 'yes' ? t('copied') : t('copy')}</Button>
       {/if}
     {/snippet}

@@ -1,4 +1,4 @@
-<!-- The account page: signed-in devices, password, second factors. -->
+<!-- The account page: this device, signed-in devices, password, second factors. -->
 <script lang="ts">
   import Check from '@lucide/svelte/icons/check';
   import Smartphone from '@lucide/svelte/icons/smartphone';
@@ -18,6 +18,7 @@
   import { go } from '$lib/router.svelte';
   import { member } from '$texts/vi/member';
   import { entry } from '$texts/vi/entry';
+  import ThisDevice from './app/ThisDevice.svelte';
   import Factors from './Factors.svelte';
   import ThemeChoice from './ThemeChoice.svelte';
 
@@ -75,6 +76,7 @@
     {/each}
   </div>
 
+  <ThisDevice />
   <ThemeChoice />
 
   <section>

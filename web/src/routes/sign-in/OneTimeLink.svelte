@@ -5,6 +5,8 @@
   import Field from '$lib/ui/Field.svelte';
   import { post } from '$lib/api/client';
   import { texts } from '$lib/i18n';
+  import { inApp } from '$lib/media/in-app';
+  import InApp from '$lib/ui/InApp.svelte';
   import { entry } from '$texts/vi/entry';
   import { signIn } from '$texts/vi/sign-in';
   import EntryPage from './EntryPage.svelte';
@@ -16,7 +18,8 @@
   const token = location.hash.slice(1);
   /** Whoever sets the installation up says who they are; all others are known already. */
   const first = location.search === '?dau-tien';
-  if (token) history.replaceState(null, '', location.pathname);
+  // Not inside Zalo and its kind, whose way out to a browser takes the address along.
+  if (token && !inApp(navigator.userAgent)) history.replaceState(null, '', location.pathname);
 
   let name = $state('');
   let phone = $state('');
@@ -39,6 +42,7 @@
         new_password: password,
         ...(first ? { name: name.trim(), phone: phone.trim() } : {}),
       });
+      history.replaceState(null, '', location.pathname);
       done = true;
     });
   }
@@ -54,6 +58,7 @@
     <p class="second">{e('linkNoneLead')}</p>
     <Helper />
   {:else}
+    <InApp />
     <h1>{e('linkTitle')}</h1>
     <p class="second">{first ? e('linkFirst') : e('linkLead')}</p>
     <form onsubmit={save} novalidate>

@@ -1,0 +1,3 @@
+import type { Plugin, PluginOption } from 'vite';
+
+export function offlinePage(plugins: (svelteConfig: string) => PluginOption[]): Plugin;

@@ -1,0 +1,20 @@
+/** The page that opens without a connection. */
+import { texts } from '$lib/i18n';
+
+export const offline = {
+  title: 'Chưa kết nối được',
+  nothing: 'Máy này không lưu giấy mời nào. Có mạng lại, trang sẽ tự mở.',
+  saved: 'Đây là bản lưu lúc {when}. Có mạng lại, trang sẽ tự mở.',
+  retry: 'Thử lại',
+  summons: 'Giấy mời họp, {cell}',
+  agenda: 'Chương trình',
+  papers: 'Tài liệu',
+  withheld: '{count} tài liệu khác chỉ đọc được khi có mạng.',
+  missing: 'Phần này chưa lưu trên máy. Mời đồng chí mở lại khi có mạng.',
+  back: 'Quay lại',
+  connected: 'Đã có mạng lại.',
+  open: 'Mở trang',
+  forget: 'Xóa bản đã lưu',
+} as const;
+
+export const t = texts(offline);
