@@ -5,7 +5,7 @@ export const home = {
   title: 'Tháng này',
   now: 'Việc cần làm',
   nothing: 'Chưa có buổi họp nào sắp tới',
-  nothingWhy: 'Khi chi bộ triệu tập họp, giấy mời sẽ hiện ở đây.',
+  nothingWhy: 'Thông báo triệu tập sẽ hiện ở đây.',
   former: 'Đồng chí hiện không sinh hoạt ở chi bộ nào trên máy chủ này.',
   sign: 'Mời đồng chí ký {documents}',
   signAct: 'Đọc và ký',

@@ -25,7 +25,7 @@ export const record = {
   'left.transferred': 'Chuyển sinh hoạt',
   'left.died': 'Từ trần',
   'left.expelled': 'Ra khỏi Đảng',
-  'left.unknown': 'Rời chi bộ',
+  'left.unknown': 'Thôi sinh hoạt',
   destination: 'Nơi đến',
   phone: 'Điện thoại',
   email: 'Thư điện tử',
