@@ -83,4 +83,6 @@ def _calendar_session(row: CalendarEntry) -> CalendarSession:
     stored_roll = (row.figures or {}).get("roll")
     roll = Roll.model_validate(stored_roll) if stored_roll else None
     kind = roll.kind if roll else row.kind
-    return CalendarSession(row.title, kind, row.starts_at, row.stage, row.received, roll)
+    return CalendarSession(
+        row.title, kind, row.starts_at, row.stage, row.received, roll, row.session_id
+    )

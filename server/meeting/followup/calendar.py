@@ -32,6 +32,7 @@ class CalendarSession:
     stage: str
     received: bool  # its report, by the upper committee
     roll: Roll | None  # once it has ended and its log was read
+    id: str | None = None
 
     @property
     def day(self) -> date:
@@ -80,8 +81,11 @@ def _month(day: date) -> int:
     return day.year * 12 + day.month - 1
 
 
-def _duty(topic: Topic, urgency: Urgency, key: str, **params: object) -> Duty:
-    return Duty(topic=topic, urgency=urgency, sentence=say(f"course.duty.{key}", **params))
+def _duty(
+    topic: Topic, urgency: Urgency, key: str, of: CalendarSession | None = None, /, **params: object
+) -> Duty:
+    sentence = say(f"course.duty.{key}", **params)
+    return Duty(topic=topic, urgency=urgency, sentence=sentence, session_id=of.id if of else None)
 
 
 def _monthly(
@@ -106,15 +110,17 @@ def _monthly(
             what = say(f"course.duty.{'held' if done else 'convened'}", day=f"{found.day:%d/%m}")
             what += say("course.duty.by_groups") if found.kind == "group" else ""
             if found.day.day > last:
-                yield _duty("month", "missed", "late_day", **params, what=what)
+                yield _duty("month", "missed", "late_day", found, **params, what=what)
             elif not over:
                 key = "usual_day" if found.day == due else "moved" if off else "other_day"
-                yield _duty("month", "met" if done else "due", key, **params, what=what)
+                yield _duty("month", "met" if done else "due", key, found, **params, what=what)
         elif unknown := next((one for one in within if not one.kind), None):
             yield _duty("month", "due", "unreported", **params, day=f"{unknown.day:%d/%m}")
         elif begun:
             day = f"{begun[-1].day:%d/%m}"
-            yield _duty("month", "missed" if late else "due", "broken_off", **params, day=day)
+            yield _duty(
+                "month", "missed" if late else "due", "broken_off", begun[-1], **params, day=day
+            )
         elif late:
             yield _duty("month", "missed", "not_held", **params)
         else:
@@ -172,6 +178,6 @@ def _reports(sittings: Sequence[CalendarSession], rules: RuleSet, now: datetime)
         due = ended + timedelta(days=rules.number("report.deadline_days"))
         params = {"title": one.title, "due": stamp_vi(due)}
         if not one.received:
-            yield _duty("report", "missed" if now > due else "due", "unreceived", **params)
+            yield _duty("report", "missed" if now > due else "due", "unreceived", one, **params)
         elif now <= due:
-            yield _duty("report", "due", "to_post", **params)
+            yield _duty("report", "due", "to_post", one, **params)

@@ -13,6 +13,7 @@ class Duty(Model):
     topic: Topic
     urgency: Urgency
     sentence: str
+    session_id: str | None = None  # the session that it speaks of
 
 
 class PetitionListed(Model):

@@ -63,6 +63,7 @@ def own_sessions(conn: Connection, cell_id: str, since: datetime) -> Sequence[Ca
     query = (
         select(*session.c["cell_id", "title", "kind", "starts_at", "stage"], summary.c.figures)
         .add_columns(literal("").label("peer_id"), received.label("received"))
+        .add_columns(session.c.id.label("session_id"))
         .outerjoin(summary, summary.c.session_id == session.c.id)
         .where(
             session.c.cell_id == cell_id,
@@ -83,6 +84,7 @@ def followed_sessions(
     query = (
         select(*followed.c["peer_id", "cell_id", "title", "starts_at", "stage"], summary.c.figures)
         .add_columns(literal("").label("kind"), exists().where(reported).label("received"))
+        .add_columns(followed.c.session_id)
         .outerjoin(summary, summed)
         .where(followed.c.starts_at >= since, scope_filter(sight, followed))
     )

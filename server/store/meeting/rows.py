@@ -50,6 +50,7 @@ class ListedSession(CellSession):
 class CalendarEntry:
     """A session of ours (`peer_id` is empty) or of a followed cell (`kind` is empty)."""
 
+    session_id: str
     peer_id: str
     cell_id: str
     title: str

@@ -8990,6 +8990,11 @@ export interface components {
             urgency: "missed" | "due" | "met";
             /** Sentence */
             sentence: string;
+            /**
+             * Session Id
+             * @default null
+             */
+            session_id: string | null;
         };
         /**
          * EditDraft

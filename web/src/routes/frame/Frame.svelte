@@ -161,6 +161,9 @@
     background: var(--surface);
   }
   .skip:not(:focus) {
+    width: 1px;
+    padding: 0;
+    overflow: hidden;
     clip-path: inset(50%);
   }
   .framed {

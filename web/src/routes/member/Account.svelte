@@ -8,7 +8,6 @@
   import Button from '$lib/ui/Button.svelte';
   import Card from '$lib/ui/Card.svelte';
   import Field from '$lib/ui/Field.svelte';
-  import Header from '$lib/ui/Header.svelte';
   import { del, get, post } from '$lib/api/client';
   import type { SignInListed } from '$lib/api/types';
   import { texts } from '$lib/i18n';
@@ -67,7 +66,6 @@
   <Banner kind="ok" title={done}>{#snippet icon()}<Check size={22} />{/snippet}</Banner>
 {/if}
 <main class="page">
-  <Header back="/" />
   <div>
     <h1>{t('accountTitle')}</h1>
     <p class="second">{self.me?.name}, {phone(self.me?.phone ?? '')}</p>
