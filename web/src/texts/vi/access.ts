@@ -13,7 +13,6 @@ export const access = {
   members: 'Ai đã xem hồ sơ, bản ghi',
   'members.help':
     'Mỗi lần lãnh đạo chi bộ và cán bộ cấp trên xem hồ sơ, mở bản ghi của buổi họp đều được ghi lại ở đây.',
-  back: 'Về buổi họp',
 
   'ask.why': 'Đồng chí mở bản ghi để làm gì?',
   'ask.why.help': 'Mục đích được ghi vào nhật ký truy cập; đảng viên dự họp đọc được.',

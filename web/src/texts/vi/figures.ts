@@ -1,6 +1,5 @@
 /** The desk beyond this month: figures of sessions, and what stands out. */
 export const figures = {
-  ways: 'Việc khác của cán bộ',
   title: 'Số liệu các chi bộ',
   history: 'Các buổi họp đã báo cáo',
   'history.short': 'Lịch sử',

@@ -55,8 +55,6 @@ export const member = {
   receiptWaiting: '{choice}, đang gửi, đã giữ trên máy này',
   waitsForConvening: 'Buổi họp này chưa được triệu tập.',
   ended: 'Buổi họp này đã kết thúc.',
-  issued: 'Văn bản và chữ ký',
-  readers: 'Ai đã xem hồ sơ, bản ghi',
   documentWithdrawn: 'Đã thu hồi “{name}” {time}, {day} ({by}). Lý do: {reason}.',
   documentReplaced: 'Đã thay “{name}” {time}, {day} ({by}). Lý do: {reason}.',
   moved: 'Giờ họp đã dời.',
