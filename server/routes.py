@@ -82,6 +82,8 @@ from server.meeting.live import ballots, projector
 from server.notebook import home, library
 from server.notebook.app import api as installed_app
 from server.notebook.app import models as app_models
+from server.notebook.dues import api as dues
+from server.notebook.dues.models import DuesBody, DuesReading, DuesYear
 from server.notebook.month import absences, preparing
 from server.notebook.month import api as month
 from server.notebook.month import models as month_models
@@ -96,6 +98,7 @@ from server.notebook.roster import changes as roster_changes
 from server.notebook.roster import groups as party_groups
 from server.notebook.roster import handover
 from server.notebook.roster import models as roster_models
+from server.notebook.score import api as score
 from server.notebook.tasks import api as tasks
 from server.notebook.tasks import models as task_models
 from server.ops import api as ops
@@ -358,6 +361,12 @@ ROUTES: list[Route] = [
     Route("GET", "/api/sessions/{session_id}/reports/{kind}.{form}", None, None, Who.SESSION_LEADER, reports.read_report, rate=HEAVY_RATE),
     Route("GET", "/api/sessions/{session_id}/export", None, None, Who.SESSION_LEADER, reports.export_session, rate=HEAVY_RATE),
     Route("POST", "/api/worker/notes", f.WorkerNote, Done, Who.WORKER, peers.receive_worker_event),
+    # dues, and the prepared score
+    Route("GET", "/api/cells/{cell_id}/dues/{year}", None, DuesYear, Who.CELL_LEADER, dues.show_year),
+    Route("POST", "/api/cells/{cell_id}/dues/{year}", DuesBody, DuesYear, Who.CELL_LEADER, dues.record, max_body=768 * 1024, rate=HEAVY_RATE),
+    Route("GET", "/api/sessions/{session_id}/dues", None, DuesReading, Who.PARTICIPANT, dues.show_reading),
+    Route("GET", "/api/sessions/{session_id}/score", None, score.PreparedScore, Who.PARTICIPANT, score.show),
+    Route("PUT", "/api/sessions/{session_id}/score", score.PreparedScoreBody, score.PreparedScore, Who.SESSION_LEADER, score.prepare),
     # issued and signed documents
     Route("GET", "/api/sessions/{session_id}/issued", None, v.IssuedDocuments, Who.SIGNER, issuing.list_issued, rate=HEAVY_RATE),
     Route("GET", "/api/sessions/{session_id}/issued/{name}", None, None, Who.PARTICIPANT, issuing.show_draft, rate=HEAVY_RATE),
@@ -367,6 +376,7 @@ ROUTES: list[Route] = [
     Route("POST", "/api/sessions/{session_id}/issued/{name}/{version}/signature", v.SignBody, v.IssuedDocuments, Who.SIGNER_STEPPED_UP, issuing.sign_here, rate=PREVIEW_RATE),
     Route("POST", "/api/sessions/{session_id}/issued/{name}/{version}/signed", None, v.IssuedDocuments, Who.SIGNER_STEPPED_UP, issuing.take_signed, max_body=MAX_SIGNED_BYTES, rate=PREVIEW_RATE),
     Route("POST", "/api/sessions/{session_id}/issued/{name}/{version}/pass", v.PassBody, v.IssuedDocuments, Who.SESSION_LEADER_STEPPED_UP, issuing.pass_on, rate=HEAVY_RATE),
+    Route("POST", "/api/sessions/{session_id}/signatures", v.SignAllBody, v.SignedAll, Who.SIGNER_STEPPED_UP, issuing.sign_all, rate=PREVIEW_RATE),
     Route("POST", "/api/peer/issued", None, Done, Who.PEER, documents.take_issued, max_body=2 * MAX_SIGNED_BYTES, rate=HEAVY_RATE),
     Route("GET", "/api/officer/sessions/{session_id}/resolutions", None, resolutions.ReceivedResolutions, Who.READER, resolutions.list_resolutions, rate=HEAVY_RATE),
     Route("GET", "/api/officer/sessions/{session_id}/issued", None, v.IssuedDocuments, Who.READER, documents.list_received, rate=HEAVY_RATE),

@@ -40,6 +40,8 @@ NOT_EDITS = """
 OTHERWISE_GUARDED = {
     "CommentBody",  # only its author writes a comment
     "VerifiedContactBody",  # typed in whole each time, so no form holds an older value
+    "DuesBody",  # each change gives the state that was read, `before`
+    "SignAllBody",  # gives the hash of each document that was shown
     "MendBody",  # the revision of a transcript's line is its text, `before`
     "EnterCount",  # a new count voids the confirmations, and the board signs its figures
     # The revision of a draft resolution is its `version`, which these must give.
