@@ -31,6 +31,7 @@ SCREENS = {
     "dang-nhap": ("/dang-nhap",),
     "trang-dau": ("/",),
     "ho-so-cua-toi": ("/ho-so-cua-toi",),
+    "tong-ket": ("/tong-ket?nam=2026",),
     "cong-viec": ("/cong-viec",),
     "xin-vang": ("/phien/da-trieu-tap/xin-vang",),
     "xac-nhan": ("/xac-nhan/ma",),

@@ -30,6 +30,7 @@ import { brokenVerdict, disputedVerdict, openVerdict, verdict } from './verdicts
 import { disputedWitnesses, linkedStatement, witnesses } from './witnesses.ts';
 import { recording } from './recording.ts';
 import { listedPaper, paperText, showing, showings } from './papers.ts';
+import * as review from './review.ts';
 import { crowdedView, resultView } from './room.ts';
 import { baseView } from './session.ts';
 import {
@@ -180,6 +181,7 @@ const plain: Record<string, () => unknown> = {
   '/api/me/app': () => ({ push_key: 'mock' }),
   '/api/me/sign-ins': signIns,
   ...notebook.answers,
+  ...review.answers,
   '/api/officer/calendars': calendars,
   '/api/sessions': listed,
   '/api/search/speech': () => ({ sessions: [], next: null }),
