@@ -25,7 +25,7 @@ NOT_EDITS = """
     ReasonBody RemarkBody ReminderBody RemovalBody ReplyBody ResendBody ResetBody ReviewBody
     MemberChange PastedDraftBody PaperReceivedBody
     AbsenceAnswerBody PhonedReplyBody PrepareMonthBody
-    RecordAnswerBody RecordEntryBody RecordRequestBody TaskReportBody
+    RecordAnswerBody RecordEntryBody TaskReportBody
     CallAnswerBody ReleaseDisputeBody SettleDisputeBody InviteBody RevocationBody RevokeDeviceBody
     ConfirmChangeBody DismissChangeBody SuccessorBody
     PassBody RulingBody SeenKeyBody SendBody SignBody SpeechSearch VisitBody WithdrawalBody
