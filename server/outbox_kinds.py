@@ -13,6 +13,7 @@ from server.federation.cell.dispatches import DispatchSync
 from server.federation.cell.documents import document_kind
 from server.federation.cell.formats import formats_kind
 from server.federation.cell.offices import OfficesSender
+from server.federation.cell.member_notices import readers_kind
 from server.federation.cell.register import RosterSender
 from server.federation.cell.report_delivery import report_kinds
 from server.federation.cell.resync import ReportReconciler
@@ -33,6 +34,7 @@ def lanes(services: CoreServices, client: PeerClient, app: AppClient) -> dict[st
         "polls": [
             key_rotation_kind(services, client),
             *DispatchSync(services, client).kinds(),
+            readers_kind(services, client),
             review_kind(services, client, app),
         ],
         "register": [

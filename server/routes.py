@@ -40,6 +40,8 @@ from server.federation.protocol import recovery_models as rm
 from server.federation.protocol.chunked_upload import CHUNK_BYTES
 from server.federation.protocol.formats import Formats
 from server.federation.protocol.offices import CellOffices, OfficesHeld
+from server.federation.protocol.notices import MAX_REPORT_BYTES as MAX_READERS_BYTES
+from server.federation.protocol.notices import NoticeReport
 from server.federation.protocol.register import (
     MAX_ROSTER_BYTES,
     RosterBody,
@@ -87,6 +89,14 @@ from server.notebook.dues.models import DuesBody, DuesReading, DuesYear
 from server.notebook.month import absences, preparing
 from server.notebook.month import api as month
 from server.notebook.month import models as month_models
+from server.notebook.notices import cell_api as cell_notices
+from server.notebook.notices import committee_api as committee_notices
+from server.notebook.notices import models as nt
+from server.notebook.notices import own_api as own_notices
+from server.notebook.opinions import cell_api as cell_opinions
+from server.notebook.opinions import member_api as writing
+from server.notebook.opinions import models as op
+from server.notebook.opinions import officer_api as committee_opinions
 from server.notebook.record import api as record
 from server.notebook.record import models as record_models
 from server.notebook.rehearsal import api as rehearsal
@@ -181,8 +191,6 @@ ROUTES: list[Route] = [
     Route("POST", "/api/sign-in/new-passkey", i.PasskeyAnswer, i.Me, Who.PASSWORD_GIVEN, passkeys.register_passkey),
     Route("POST", "/api/sign-out", None, Done, Who.PASSWORD_GIVEN, identity.sign_out),
     Route("GET", "/api/me", None, i.Me, Who.SIGNED_IN, identity.me),
-    Route("GET", "/api/me/notices", None, i.Notices, Who.SIGNED_IN, identity.list_notices),
-    Route("POST", "/api/me/notices/seen", i.SeenBody, Done, Who.SIGNED_IN, identity.see_notices),
     Route("GET", "/api/me/approvals", None, approvals.Approvals, Who.SIGNED_IN, approvals.list_approvals),
     Route("POST", "/api/me/approvals/{approval_id}", approvals.ApprovalBody, approvals.Approvals, Who.SIGNED_IN, approvals.decide),
     Route("POST", "/api/me/factor", i.CodeBody, i.Me, Who.SIGNED_IN, identity.prove_factor),
@@ -416,6 +424,32 @@ ROUTES: list[Route] = [
     Route("GET", "/api/peer/sessions/{session_id}/recording/{file}", None, None, Who.PEER, peers.peer_recording_file, rate=PEER_RATE),
     Route("GET", "/api/peer/sessions/{session_id}/evidence/{file}", None, None, Who.PEER, peers.peer_evidence, rate=PEER_RATE),
     Route("GET", "/api/peer/sessions/{session_id}/answers", None, leaders.FirstAnswers, Who.PEER, leaders.answer_peer, rate=PEER_RATE),
+    # notices
+    Route("GET", "/api/me/notices", None, nt.Notices, Who.SIGNED_IN, own_notices.list_unread),
+    Route("GET", "/api/me/notices/all", None, nt.Notices, Who.SIGNED_IN, own_notices.list_all),
+    Route("POST", "/api/me/notices/seen", nt.SeenBody, Done, Who.SIGNED_IN, own_notices.mark_seen),
+    Route("POST", "/api/me/notices/{notice_id}/open", None, nt.NoticeText, Who.SIGNED_IN, own_notices.open_notice),
+    Route("GET", "/api/cells/{cell_id}/notices", None, nt.SentNotices, Who.CELL_LEADER, cell_notices.list_sent),
+    Route("POST", "/api/cells/{cell_id}/notices", nt.NoticeBody, nt.SentNotices, Who.CELL_LEADER, cell_notices.send, rate=HEAVY_RATE),
+    Route("POST", "/api/cells/{cell_id}/notices/{notice_id}/remind", None, nt.SentNotices, Who.CELL_LEADER, cell_notices.remind),
+    Route("POST", "/api/cells/{cell_id}/notices/{notice_id}/withdraw", None, nt.SentNotices, Who.CELL_LEADER, cell_notices.withdraw),
+    Route("GET", "/api/officer/notices", None, nt.CommitteeNotices, Who.OFFICER, committee_notices.list_sent),
+    Route("POST", "/api/officer/notices", nt.CommitteeNoticeBody, nt.CommitteeNotices, Who.OFFICER, committee_notices.send, max_body=1024 * 1024, rate=HEAVY_RATE),
+    Route("GET", "/api/officer/notices/{notice_id}/readers", None, nt.NoticeAtCells, Who.OFFICER, committee_notices.list_readers),
+    Route("POST", "/api/officer/notices/{notice_id}/remind", None, Done, Who.OFFICER, committee_notices.remind, rate=HEAVY_RATE),
+    Route("POST", "/api/officer/notices/{notice_id}/withdraw", None, nt.CommitteeNotices, Who.OFFICER, committee_notices.withdraw, rate=HEAVY_RATE),
+    Route("POST", "/api/peer/notice-readers", NoticeReport, Done, Who.PEER, committee_notices.receive_report, max_body=MAX_READERS_BYTES, rate=PEER_RATE),
+    # questions and opinions; at the committee a link's token or a device's signature is in the body
+    Route("GET", "/api/cells/{cell_id}/opinions/own", None, op.OwnOpinions, Who.CELL_MEMBER, cell_opinions.list_own),
+    Route("POST", "/api/cells/{cell_id}/opinions", op.OpinionBody, op.OwnOpinions, Who.CELL_MEMBER, cell_opinions.send),
+    Route("GET", "/api/cells/{cell_id}/opinions", None, op.Opinions, Who.CELL_LEADER, cell_opinions.list_received),
+    Route("POST", "/api/cells/{cell_id}/opinions/{opinion_id}/answer", op.OpinionAnswerBody, op.Opinions, Who.CELL_LEADER, cell_opinions.answer),
+    Route("POST", "/api/opinions/link", op.OpinionLinkBody, Done, Who.ANYONE, writing.ask_for_link),
+    Route("POST", "/api/opinions/own", op.OpinionCaller, op.CommitteeOpinions, Who.ANYONE, writing.list_own),
+    Route("POST", "/api/opinions", op.CommitteeOpinionBody, op.CommitteeOpinions, Who.ANYONE, writing.send),
+    Route("GET", "/api/officer/opinions", None, op.OpinionTasks, Who.OFFICER, committee_opinions.list_tasks),
+    Route("POST", "/api/officer/cells/{peer_id}/{cell_id}/opinions/{opinion_id}/open", None, op.OpenedOpinion, Who.ASSIGNED_STEPPED_UP, committee_opinions.open_opinion),
+    Route("POST", "/api/officer/cells/{peer_id}/{cell_id}/opinions/{opinion_id}/answer", op.OpinionAnswerBody, op.OpenedOpinion, Who.ASSIGNED_STEPPED_UP, committee_opinions.answer),
     # enrolment
     Route("POST", "/api/enrolment/offer", en.MemberCode, en.EnrolmentOffer, Who.ANYONE, enrolling.show_offer),
     Route("POST", "/api/enrolment", en.EnrolDeviceBody, Done, Who.ANYONE, enrolling.enrol),

@@ -30,6 +30,7 @@ from server.federation.protocol.client import PeerClient
 from server.jobs.leadership import Leadership
 from server.jobs.scheduler import Job, Scheduler
 from server.meeting.convening.previews import drop_stale_previews
+from server.notebook.opinions.exchange import erase_old_opinions
 from server.notebook.rehearsal.lifetime import end_and_remove_rehearsals
 from server.notebook.roster.reminders import remind_of_probations
 from server.ops.backup.restored_copy import require_original
@@ -123,9 +124,10 @@ class Worker:
             Job("backup", partial(back_up_when_due, services), [], 60),
             Job("rehearsals", partial(end_and_remove_rehearsals, services), ["session"], 300, 5),
             Job("stale_chunks", partial(drop_stale_chunks, services), [], 3600),
+            Job("old_opinions", partial(erase_old_opinions, services), [], 3600),
             Job("stale_previews", partial(drop_stale_previews, services), [], 600),
             Job("outbox_reports", self.outbox["reports"], PEERS, 300, 0.1),
-            Job("outbox_polls", self.outbox["polls"], [*PEERS, "dispatch"]),
+            Job("outbox_polls", self.outbox["polls"], [*PEERS, "dispatch", "notice_recipient"]),
             Job("outbox_register", self.outbox["register"], [*PEERS, "cell", "member", "role"], 300, 1),
             Job("outbox_documents", self.outbox["documents"], [*PEERS, "session", "issued_document"], 300, 2),
             Job("outbox_recordings", self.outbox["recordings"], [*PEERS, "session", "handover", "transcript"], 300, 1),

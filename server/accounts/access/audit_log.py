@@ -63,9 +63,9 @@ async def log_access(
 
 
 async def log_cross_session_access(
-    call: Call, act: Literal["searched", "tabled"], about: str, shown: Iterable[str] = ()
+    call: Call, act: Literal["searched", "tabled", "opinion"], about: str, shown: Iterable[str] = ()
 ) -> None:
-    """Log a search or a spreadsheet export that spans sessions.
+    """Log a search, a spreadsheet export that spans sessions, or the reading of an opinion.
 
     It goes into the reader's own chain and into that of each session in `shown`. Raises
     Unavailable if it cannot be written.

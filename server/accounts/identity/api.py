@@ -19,7 +19,6 @@ from server.base.keys import new_id, token_hash
 from server.base.model import Done
 from server.base.names import sign_in_number
 from server.base.qr_codes import qr_svg
-from server.base.texts import say
 from server.http.call import Call
 from server.http.client_addresses import client_address
 from server.store.accounts import accounts, factors, people, sign_ins
@@ -164,28 +163,6 @@ async def revoke_sign_in(call: Call) -> Done:
         raise NotFound
     ended = {"sign_in_id": call.path["sign_in_id"]}
     await revoke_device_keys(call.services, account_of(call), "member", call.now, **ended)
-    return Done()
-
-
-async def list_notices(call: Call) -> models.Notices:
-    rows = await call.services.database.read(accounts.unseen_notices, account_of(call))
-    return models.Notices(
-        notices=[
-            models.Notice(
-                id=row.id,
-                text=say(f"notice.{row.code}", **row.params),
-                at=row.created_at,
-                link=row.params.get("link", ""),
-            )
-            for row in rows
-        ]
-    )
-
-
-async def see_notices(call: Call[models.SeenBody]) -> Done:
-    await call.services.database.write(
-        accounts.mark_notices_seen, account_of(call), call.body.ids, call.now
-    )
     return Done()
 
 

@@ -207,25 +207,6 @@ class Invitation(Model):
     awaits_approval: bool = False  # it works once a second person has agreed
 
 
-class Notice(Model):
-    """Something done to this account by others, as a sentence."""
-
-    id: str
-    text: str
-    at: datetime
-    link: str = ""  # the page where it can be dealt with
-
-
-class Notices(Model):
-    notices: list[Notice]
-
-
-class SeenBody(Model):
-    """The notices that were on the screen: one that came meanwhile is still to be read."""
-
-    ids: list[str] = Field(max_length=100)
-
-
 class ResetBody(Model):
     reason: str
 

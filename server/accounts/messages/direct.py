@@ -1,6 +1,7 @@
 """The committee's messages to members, who have no account here: a link, and no content."""
 
 from datetime import datetime
+from typing import Literal
 
 from server.accounts.messages.mail import Mail
 from server.accounts.messages.timing import LINK_LIFETIME, defer_past_quiet_hours
@@ -15,6 +16,7 @@ from server.store.core import CoreServices
 from server.store.database import Connection
 
 TOKEN_LENGTH = 32  # hex digits: 128 bits
+Kind = Literal["confirm", "write", "answered"]  # the last two lead to the page for opinions
 
 
 def channels(config: Config) -> list[str]:
@@ -28,15 +30,22 @@ def token_of(keys: Keyring, message_id: str) -> str:
     return keys.mac("message-link", message_id.encode())[:TOKEN_LENGTH]
 
 
-def link_of(services: CoreServices, message_id: str) -> str:
-    return f"{services.config.public_url}/xac-nhan/{token_of(services.keys, message_id)}"
+def link_of(services: CoreServices, message_id: str, kind: str = "confirm") -> str:
+    page = "/xac-nhan/" if kind == "confirm" else "/gop-y#"
+    return f"{services.config.public_url}{page}{token_of(services.keys, message_id)}"
 
 
 def enqueue(
-    conn: Connection, message_id: str, way: str, to: str, held_at: datetime, now: datetime
+    conn: Connection,
+    message_id: str,
+    way: str,
+    to: str,
+    held_at: datetime,
+    now: datetime,
+    kind: Kind = "confirm",
 ) -> None:
-    """Queues a request to confirm the session that was held then."""
-    named = {"id": message_id, "kind": "confirm", "way": way, "recipient": to}
+    """Queues a link; by default to confirm the session that was held then."""
+    named = {"id": message_id, "kind": kind, "way": way, "recipient": to}
     times = {"starts_at": held_at, "due_at": now, "next_try_at": now}
     store.put(conn, [{**named, **times, "state": "waiting"}])
 
@@ -45,6 +54,8 @@ def skip_or_postpone(message: MessageRow, now: datetime) -> dict[str, object] | 
     expires_at = message.due_at + LINK_LIFETIME
     if now >= expires_at:
         return {"state": "failed", "error": message.error or say("outgoing.error.expired")}
+    if message.kind == "write":  # the member has just asked for it
+        return None
     if (later := defer_past_quiet_hours(now, expires_at)) > now:
         return {"next_try_at": later, "error": say("outgoing.error.night")}
     return None
@@ -67,9 +78,9 @@ def sms_text(services: CoreServices, message: MessageRow) -> str:
 
 def _say(part: str, services: CoreServices, message: MessageRow) -> str:
     return say(
-        f"outgoing.confirm.{part}",
+        f"outgoing.{message.kind}.{part}",
         committee=services.config.name,
         day=date_vi(message.starts_at),
         days=LINK_LIFETIME.days,
-        link=link_of(services, message.id),
+        link=link_of(services, message.id, message.kind),
     )

@@ -1,10 +1,11 @@
 """Adds notifications to the outbox, in the same transaction as the change they report."""
 
-from collections.abc import Iterable
+from collections.abc import Collection, Iterable
 from datetime import datetime
 from typing import Literal
 
-from server.accounts.messages.timing import reminders
+from server.accounts.messages.timing import NEWS_LIFETIME, reminders
+from server.base.keys import new_id
 from server.store.accounts import messages as store
 from server.store.caller import Actor
 from server.store.database import Connection
@@ -51,6 +52,30 @@ def resend_to_new_address(conn: Connection, actor: Actor, member_id: str, way: s
     for session_id, starts_at in store.coming_sessions_of(conn, member_id, actor.now).items():
         store.drop_for_members(conn, session_id, [member_id], [way])
         _enqueue(conn, actor, session_id, starts_at, "summons", [member_id], [way])
+
+
+def enqueue_news(
+    conn: Connection,
+    kind: Literal["notice", "answer"],
+    member_ids: Collection[str],
+    at: datetime,
+    now: datetime,
+) -> None:
+    """Queues a message that something of time `at` waits to be read, in place of unsent ones.
+
+    Nothing is queued for old news, such as what a restored cell fetches again.
+    """
+    if now - at >= NEWS_LIFETIME:
+        return
+    store.drop_news(conn, kind, member_ids)
+    same = {"session_id": None, "kind": kind, "state": "waiting"}
+    times = {"starts_at": at, "due_at": now, "next_try_at": now}
+    rows = [
+        {"id": new_id(), "member_id": member_id, "way": way, **same, **times}
+        for member_id in member_ids
+        for way in CHANNELS
+    ]
+    store.put(conn, rows)
 
 
 def _enqueue(

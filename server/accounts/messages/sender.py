@@ -11,7 +11,7 @@ from datetime import datetime, timedelta
 
 import structlog
 
-from server.accounts.messages import direct, health, sms, wording
+from server.accounts.messages import direct, health, news, sms, wording
 from server.accounts.messages.calendar import Appointment, calendar
 from server.accounts.messages.failures import NotSent, Unconfirmed
 from server.accounts.messages.mail import Mail, SmtpConnection
@@ -22,7 +22,7 @@ from server.base.texts import say
 from server.config import Config
 from server.store.accounts import messages as store
 from server.store.accounts.app_devices import PUSH
-from server.store.accounts.rows import AddressedMessage, MessageRow
+from server.store.accounts.rows import AddressedMessage, MessageRow, NewsMessage
 from server.store.core import CoreServices
 from server.store.database import Connection
 from server.store.meeting import presence
@@ -77,11 +77,15 @@ async def _deliver(
         raise NotSent("email_unset")
     elif isinstance(message, AddressedMessage):
         await asyncio.to_thread(line.send, _member_mail(config, message))
+    elif isinstance(message, NewsMessage):
+        await asyncio.to_thread(line.send, news.mail(config, message))
     else:
         await asyncio.to_thread(line.send, direct.mail(services, message))
 
 
 def _sms_text(services: CoreServices, message: MessageRow) -> str:
+    if isinstance(message, NewsMessage):
+        return news.sms_text(services.config, message)
     if not isinstance(message, AddressedMessage):
         return direct.sms_text(services, message)
     link = link_to(services.config.public_url, message)
@@ -125,11 +129,17 @@ def _page_of(message: MessageRow) -> str:
 
 def claim(conn: Connection, message_id: str, now: datetime) -> MessageRow | None:
     """Claims the message for sending. None if it is not to be sent, or not yet."""
-    message = store.get_message(conn, message_id) or store.get_direct(conn, message_id)
+    message = (
+        store.get_message(conn, message_id)
+        or store.get_direct(conn, message_id)
+        or store.get_news(conn, message_id)
+    )
     pending = message is not None and message.state in ("waiting", "sending")
     if message is None or not pending or message.next_try_at > now:
         return None  # dropped, settled, or another worker's
-    if isinstance(message, AddressedMessage) and _is_idle(conn, message):
+    if (isinstance(message, AddressedMessage) and _is_idle(conn, message)) or (
+        isinstance(message, NewsMessage) and news.is_idle(message, now)
+    ):
         store.drop(conn, message_id)
         return None
     if message.state == "sending":  # its worker never recorded the outcome
@@ -147,6 +157,8 @@ def _skip_or_postpone(
     conn: Connection, message: MessageRow, now: datetime
 ) -> dict[str, object] | None:
     """What becomes of a message that is not sent now."""
+    if isinstance(message, NewsMessage):
+        return news.skip_or_postpone(message, address(message), now)
     if not isinstance(message, AddressedMessage):
         return direct.skip_or_postpone(message, now)
     starts_at, to = message.starts_at, address(message)
@@ -190,7 +202,7 @@ def _is_idle(conn: Connection, message: AddressedMessage) -> bool:
 
 def address(message: MessageRow) -> str:
     """Empty when they have none."""
-    if message.way == PUSH or not isinstance(message, AddressedMessage):
+    if message.way == PUSH or not isinstance(message, AddressedMessage | NewsMessage):
         return message.recipient
     if message.way == "email":
         return str(message.email)

@@ -12,6 +12,7 @@ from server.base.keys import Keyring
 from server.base.model import Done
 from server.base.texts import say
 from server.base.times import VIETNAM
+from server.federation.cell.member_notices import apply_to_members
 from server.federation.outbox import Kind, Message, Peer, RetryLater, address, poll
 from server.federation.protocol.client import PeerAddress, PeerClient
 from server.store.accounts import accounts, people
@@ -97,7 +98,8 @@ class DispatchSync:
         """In one transaction, store a dispatch, sign its receipt, apply it and notify leaders."""
         now = self.services.clock()
         is_new = accept_dispatch(conn, self.services.keys, envelope, now)
-        if is_new and one.kind != "visit":  # the chair learns of a visit during the session
+        # The chair learns of a visit during the session; leaders get a notice as members.
+        if is_new and one.kind != "visit" and not one.is_for_members():
             self._notify_leaders(conn, one, now)
 
     def _notify_leaders(self, conn: Connection, one: Dispatch, now: datetime) -> None:
@@ -122,4 +124,6 @@ def accept_dispatch(conn: Connection, keys: Keyring, envelope: Envelope, now: da
         day = one.at.astimezone(VIETNAM).date()
         permit = AuthorisationRow(one.id, one.cell_id, one.issuer, one.number, day, one.until, now)
         people.create_authorisation(conn, permit)
+    if one.is_for_members():
+        apply_to_members(conn, one, now)
     return True

@@ -10,7 +10,7 @@ from server.accounts.access import audit_log
 from server.base.errors import BadInput, NotFound, Unavailable
 from server.base.model import Done
 from server.federation.peers.formats import has_announced
-from server.federation.protocol.formats import REVOCATION
+from server.federation.protocol.formats import MEMBER_NOTICES, REVOCATION
 from server.federation.protocol.replies import require_reply_quota
 from server.http.call import Call
 from server.http.files import file_response
@@ -27,6 +27,12 @@ from server.store.federation.dispatch_models import (
 )
 from server.store.oversight import verdicts
 
+LATER_KINDS = {
+    "revocation": REVOCATION,
+    "notice_reminder": MEMBER_NOTICES,
+    "notice_withdrawal": MEMBER_NOTICES,
+}
+
 
 async def compare_dispatches(call: Call[DispatchesHere]) -> DispatchesThere:
     """List the dispatches and replies we hold for the caller, if its digest differs.
@@ -36,11 +42,7 @@ async def compare_dispatches(call: Call[DispatchesHere]) -> DispatchesThere:
     database, peer_id = call.services.database, call.principal.peer_id or ""
     if await database.read(store.reported_cells, peer_id) != call.body.cells:
         await database.write(store.put_cells, peer_id, call.body.cells)
-    kinds = await database.read(store.kinds, peer_id)
-    if "revocation" in kinds.values() and not await database.read(
-        has_announced, peer_id, REVOCATION
-    ):
-        kinds = {name: kind for name, kind in kinds.items() if kind != "revocation"}
+    kinds = await database.read(_known_kinds, peer_id)
     if dispatch_envelopes.digest(kinds) == call.body.digest:
         return DispatchesThere(same=True)
     return DispatchesThere(
@@ -48,6 +50,14 @@ async def compare_dispatches(call: Call[DispatchesHere]) -> DispatchesThere:
         sent=[one for one in kinds if kinds[one] not in REPLIES],
         replies=[one for one in kinds if kinds[one] in REPLIES],
     )
+
+
+def _known_kinds(conn: Connection, peer_id: str) -> dict[str, str]:
+    """Without the dispatches that the peer's release would refuse."""
+    kinds = store.kinds(conn, peer_id)
+    later = LATER_KINDS.keys() & set(kinds.values())
+    unknown = {kind for kind in later if not has_announced(conn, peer_id, LATER_KINDS[kind])}
+    return {name: kind for name, kind in kinds.items() if kind not in unknown}
 
 
 async def download(call: Call) -> Response:

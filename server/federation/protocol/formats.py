@@ -44,6 +44,8 @@ REGISTER = Formats(release=VERSION, versions={"register": 1}, entry_types=[])
 REVOCATION = Formats(release=VERSION, versions={"revocation": 1}, entry_types=[])
 # What it takes to register who leads a cell.
 OFFICES = Formats(release=VERSION, versions={"offices": 1}, entry_types=[])
+# What it takes to pass a notice on to members, and to receive its reminder and withdrawal.
+MEMBER_NOTICES = Formats(release=VERSION, versions={"member_notices": 1}, entry_types=[])
 
 
 def own_formats() -> Formats:
@@ -56,6 +58,7 @@ def own_formats() -> Formats:
         **REVOCATION.versions,
         **OFFICES.versions,
         **EXPLANATIONS.versions,
+        **MEMBER_NOTICES.versions,
     }
     return Formats(release=VERSION, versions=versions, entry_types=sorted(e.BY_TYPE))
 

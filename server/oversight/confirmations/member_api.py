@@ -27,6 +27,12 @@ def _challenge(call: Call, periods_ago: int = 0) -> str:
     return call.services.keys.mac("witness-challenge", str(period).encode())
 
 
+def require_challenge(call: Call, challenge: str) -> None:
+    given = challenge.encode(errors="replace")
+    if not any(hmac.compare_digest(given, _challenge(call, ago).encode()) for ago in (0, 1)):
+        raise Forbidden("confirmation_page_old")
+
+
 async def show_challenge(call: Call) -> m.DeviceChallenge:
     return m.DeviceChallenge(committee=call.services.config.name, challenge=_challenge(call))
 
@@ -74,9 +80,7 @@ async def answer_by_link(call: Call[m.LinkAnswerBody]) -> Done:
 async def list_own(call: Call[m.OwnStatementsBody]) -> m.OwnStatements:
     """All that the member can still answer, with their choices. It needs no link."""
     body = call.body
-    given = body.challenge.encode(errors="replace")
-    if not any(hmac.compare_digest(given, _challenge(call, ago).encode()) for ago in (0, 1)):
-        raise Forbidden("confirmation_page_old")
+    require_challenge(call, body.challenge)
     device = await verify_proof(call, body.member_id, "read", body.challenge, body.proof)
 
     def read(conn: Connection) -> m.OwnStatements:

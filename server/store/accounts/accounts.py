@@ -197,6 +197,12 @@ def unseen_notices(conn: Connection, account_id: str) -> Sequence[NoticeRow]:
     return fetch_all(conn, NoticeRow, query)
 
 
+def seen_notices(conn: Connection, account_id: str, most: int) -> Sequence[NoticeRow]:
+    """The newest first."""
+    query = select(notice).filter_by(account_id=account_id).where(notice.c.seen_at.is_not(None))
+    return fetch_all(conn, NoticeRow, query.order_by(notice.c.created_at.desc()).limit(most))
+
+
 def mark_notices_seen(
     conn: Connection, account_id: str, notice_ids: Sequence[str], now: datetime
 ) -> None:

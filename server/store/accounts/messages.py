@@ -8,9 +8,10 @@ from sqlalchemy import Connection, delete, func, insert, select, update
 
 from server.session.log.stages import GATHERING
 from server.store.accounts.app_devices import PUSH, push_copies
-from server.store.accounts.rows import AddressedMessage, MemberMessage, MessageRow
+from server.store.accounts.rows import AddressedMessage, MemberMessage, MessageRow, NewsMessage
 from server.store.rows import fetch_all, fetch_first
 from server.store.tables.main import agenda_item, member, message, session, summons
+from server.store.tables.notices import cell_notice, notice_recipient
 
 AHEAD = tuple(map(str, GATHERING))  # stages in which somebody can still be called
 NEWS = ("summons", "moved", "relocated", "moved_both", "cancelled")  # the others are reminders
@@ -75,6 +76,25 @@ def get_direct(conn: Connection, message_id: str) -> MessageRow | None:
     """A message that carries its own address. Locks it until the transaction ends."""
     query = select(message).filter_by(id=message_id, member_id=None).with_for_update()
     return fetch_first(conn, MessageRow, query)
+
+
+def get_news(conn: Connection, message_id: str) -> NewsMessage | None:
+    """A message to a member that is about no session. Locks it until the transaction ends."""
+    theirs = select(notice_recipient).filter_by(member_id=message.c.member_id, read_at=None)
+    unread = theirs.join(cell_notice).filter_by(withdrawn_at=None).exists()
+    query = (
+        select(message, *member.c["phone", "email", "left_at"], unread.label("has_unread"))
+        .join(member, member.c.id == message.c.member_id)
+        .where(message.c.id == message_id, message.c.session_id.is_(None))
+        .with_for_update(of=message)
+    )
+    return fetch_first(conn, NewsMessage, query)
+
+
+def drop_news(conn: Connection, kind: str, member_ids: Collection[str]) -> None:
+    """These members' earlier messages of that kind, except one that is being sent."""
+    theirs = message.c.kind == kind, message.c.member_id.in_(member_ids)
+    conn.execute(delete(message).where(*theirs, message.c.state != "sending"))
 
 
 def get_message(conn: Connection, message_id: str) -> AddressedMessage | None:
@@ -182,6 +202,7 @@ def sent_lately(conn: Connection, phone: str) -> Sequence[MessageRow]:
         select(message)
         .join(member, member.c.id == message.c.member_id)
         .where(member.c.phone == phone, message.c.state == "sent", message.c.way != PUSH)
+        .where(message.c.session_id.is_not(None))
         .order_by(message.c.sent_at.desc())
     )
     newest = {row.way: row for row in reversed(fetch_all(conn, MessageRow, query))}

@@ -262,6 +262,16 @@ class MessageRow:
 
 
 @dataclass(frozen=True, slots=True)
+class NewsMessage(MessageRow):
+    """To a member, that a notice or an answer waits. It is about no session."""
+
+    phone: str
+    email: str
+    left_at: dt.date | None
+    has_unread: bool  # a notice that is not withdrawn
+
+
+@dataclass(frozen=True, slots=True)
 class MemberMessage(MessageRow):
     """To a member of a cell of this installation, about one of its sessions."""
 

@@ -1,7 +1,7 @@
 """API models of a dispatch: the signed body, its envelope, and the forms and views."""
 
 from datetime import date, datetime
-from typing import Annotated, Any, Literal
+from typing import Annotated, Any, Literal, get_args
 
 from pydantic import AwareDatetime, Field
 
@@ -10,6 +10,7 @@ from server.base.user_text import OneLine, Paragraphs
 
 OnDossier = Literal["finding", "conclusion", "petition_answer"]
 ToCells = Literal["reminder", "permit", "paper", "notice"]
+OnNotice = Literal["notice_reminder", "notice_withdrawal"]  # about a notice to members
 Reply = Literal["receipt", "answer", "explanation"]  # an explanation is about its session
 Ident = Annotated[str, Field(max_length=40)]
 DispatchId = Annotated[str, Field(pattern=r"^[0-9a-f]{32}$")]
@@ -30,7 +31,7 @@ class Dispatch(Model):
     """What is signed. `sender` and `receiver` are installations."""
 
     id: DispatchId
-    kind: Literal[OnDossier, ToCells, Reply, "visit", "revocation"]
+    kind: Literal[OnDossier, ToCells, OnNotice, Reply, "visit", "revocation"]
     sender: str
     receiver: str
     cell_id: Ident
@@ -38,7 +39,9 @@ class Dispatch(Model):
     by: OneLine  # the person; nobody writes a receipt
     at: AwareDatetime
     session_id: Ident = ""
-    about: Ident = ""  # the dispatch replied to, the petition, the guest, or the revoked permit
+    # The dispatch replied to, the petition, the guest, or the revoked permit. In a notice to
+    # members, and in no other notice: its id, which is the same for all cells.
+    about: Ident = ""
     title: OneLine = ""
     text: Paragraphs = ""
     moment: AwareDatetime | None = None  # in the session
@@ -50,6 +53,9 @@ class Dispatch(Model):
         default={}
     )  # other dispatches, with the SHA-256 of their bodies
     personal: PersonalSignature | None = None  # earlier releases ignore it
+
+    def is_for_members(self) -> bool:
+        return self.kind in get_args(OnNotice) or (self.kind == "notice" and bool(self.about))
 
 
 class Envelope(Model):

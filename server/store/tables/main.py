@@ -29,6 +29,8 @@ from server.store.tables import dues as dues
 from server.store.tables import enrolment as enrolment
 from server.store.tables import films as films
 from server.store.tables import member_records as member_records
+from server.store.tables import notices as notices
+from server.store.tables import opinions as opinions
 from server.store.tables import recordings as recordings
 from server.store.tables import recovery as recovery
 from server.store.tables import register as register

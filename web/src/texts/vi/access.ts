@@ -2,6 +2,7 @@
 export const access = {
   searches: 'Các lần tìm kiếm và tải số liệu trong tháng qua',
   'act.searched': 'tìm kiếm',
+  'act.opinion': 'đọc một ý kiến của đảng viên',
   'act.tabled': 'tải bảng số liệu',
   'act.looked': 'xem hồ sơ',
   'act.filmed': 'yêu cầu dựng phim',

@@ -5,6 +5,8 @@ export const dispatches = {
   'kind.petition_answer': 'Trả lời kiến nghị',
   'kind.reminder': 'Nhắc việc',
   'kind.permit': 'Đồng ý cho sinh hoạt trực tuyến',
+  'kind.notice_reminder': 'Nhắc đọc thông báo',
+  'kind.notice_withdrawal': 'Thu hồi thông báo',
   'kind.revocation': 'Thu hồi',
   'kind.paper': 'Văn bản',
   'kind.notice': 'Thông báo',

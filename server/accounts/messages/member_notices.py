@@ -1,0 +1,29 @@
+"""Sends a notice to members, reminds them and withdraws it, for the secretary and the committee."""
+
+from collections.abc import Collection
+from datetime import datetime, timedelta
+
+from server.accounts.messages.queue import enqueue_news
+from server.store.database import Connection
+from server.store.notebook import notices as store
+from server.store.notebook.notices import CellNoticeRow
+
+REMINDER_INTERVAL = timedelta(hours=24)
+
+
+def publish(
+    conn: Connection, row: CellNoticeRow, member_ids: Collection[str], now: datetime
+) -> None:
+    store.create(conn, row, member_ids)
+    enqueue_news(conn, "notice", member_ids, row.sent_at, now)
+
+
+def remind(conn: Connection, row: CellNoticeRow, at: datetime, now: datetime) -> None:
+    """Tells those again who have not read it. `at` is when the sender asked for that."""
+    unread = [one.member_id for one in store.recipients(conn, [row.id]) if one.read_at is None]
+    store.change(conn, row.id, {"reminded_at": at})
+    enqueue_news(conn, "notice", unread, at, now)
+
+
+def withdraw(conn: Connection, row: CellNoticeRow, now: datetime) -> None:
+    store.change(conn, row.id, {"withdrawn_at": row.withdrawn_at or now})

@@ -1,0 +1,46 @@
+"""Messages that tell a member that a notice or an answer waits: a link, and no content."""
+
+from datetime import datetime
+
+from server.accounts.messages.mail import Mail
+from server.accounts.messages.timing import NEWS_LIFETIME, defer_past_quiet_hours
+from server.accounts.messages.wording import without_diacritics
+from server.base.texts import say
+from server.config import Config
+from server.store.accounts.rows import NewsMessage
+
+PAGES = {"notice": "/thong-bao", "answer": "/y-kien"}
+
+
+def is_idle(message: NewsMessage, now: datetime) -> bool:
+    """Whether nobody needs it any more."""
+    read = message.kind == "notice" and not message.has_unread
+    return read or message.left_at is not None or now >= message.due_at + NEWS_LIFETIME
+
+
+def skip_or_postpone(message: NewsMessage, to: str, now: datetime) -> dict[str, object] | None:
+    if not to:
+        return {"state": "failed", "error": say(f"outgoing.error.no_{message.way}")}
+    if (later := defer_past_quiet_hours(now, now + NEWS_LIFETIME)) > now:
+        return {"next_try_at": later, "error": say("outgoing.error.night")}
+    return None
+
+
+def mail(config: Config, message: NewsMessage) -> Mail:
+    assert config.mail is not None
+    return Mail(
+        to=message.email,
+        subject=say(f"outgoing.news.{message.kind}"),
+        text=_say("letter", config, message),
+        message_id=f"<{message.id}@{config.mail.domain}>",
+        calendar=None,
+    )
+
+
+def sms_text(config: Config, message: NewsMessage) -> str:
+    return without_diacritics(_say("short", config, message))
+
+
+def _say(part: str, config: Config, message: NewsMessage) -> str:
+    line, link = say(f"outgoing.news.{message.kind}"), config.public_url + PAGES[message.kind]
+    return say(f"outgoing.news.{part}", line=line, link=link)

@@ -1,0 +1,119 @@
+"""HTTP handlers with which a cell's leaders send notices and see who has read them."""
+
+from collections import defaultdict
+from datetime import timedelta
+
+from server.accounts.messages import member_notices
+from server.base.errors import BadInput, Conflict, Forbidden, NotFound
+from server.base.names import name_order
+from server.federation.protocol.notices import NoticeReader
+from server.http.call import Call
+from server.notebook.notices import models as m
+from server.store.accounts import audit_log, people
+from server.store.database import Connection
+from server.store.notebook import notices as store
+
+MAX_LISTED = 100
+MAX_PER_DAY = 20
+RETRY_PERIOD = timedelta(minutes=10)  # the same notice within it is a repeated request
+
+
+async def list_sent(call: Call) -> m.SentNotices:
+    return await call.services.database.read(_sent, call.path["cell_id"])
+
+
+def _sent(conn: Connection, cell_id: str) -> m.SentNotices:
+    """With the committee's notices, so that the leaders can tell those who cannot read them."""
+    rows = [
+        row
+        for row in store.of_cell(conn, cell_id, MAX_LISTED)
+        if not (row.peer_id and row.withdrawn_at)
+    ]
+    readers = defaultdict[str, list[NoticeReader]](list)
+    everybody = store.recipients(conn, [row.id for row in rows])
+    order = {name: name_order(name) for name in {one.name for one in everybody}}
+    for one in sorted(everybody, key=lambda one: order[one.name]):
+        readers[one.notice_id].append(NoticeReader.from_row(one))
+    return m.SentNotices(
+        notices=[
+            m.SentNotice.from_row(row, from_committee=bool(row.peer_id), recipients=readers[row.id])
+            for row in rows
+        ]
+    )
+
+
+async def send(call: Call[m.NoticeBody]) -> m.SentNotices:
+    body, cell_id = call.body, call.path["cell_id"]
+    if not body.title:
+        raise BadInput("notice_untitled")
+
+    def write(conn: Connection) -> m.SentNotices:
+        people.lock_cell(conn, cell_id)
+        chosen = _recipients(conn, call)
+        own = [row for row in store.of_cell(conn, cell_id, MAX_LISTED) if not row.peer_id]
+        if any(_is_repeated(conn, call, row, chosen) for row in own):
+            return _sent(conn, cell_id)
+        if sum(call.now - row.sent_at < timedelta(days=1) for row in own) >= MAX_PER_DAY:
+            raise Conflict("notices_too_many", most=MAX_PER_DAY)
+        cell = people.cell_by_id(conn, cell_id)
+        assert cell is not None
+        author = audit_log.name_of(conn, call.principal.account_id or "")
+        said = cell.name, author, body.title, body.text, call.now
+        row = store.CellNoticeRow(call.services.new_id(), cell_id, "", *said)
+        member_notices.publish(conn, row, chosen, call.now)
+        return _sent(conn, cell_id)
+
+    return await call.services.database.write(write)
+
+
+def _recipients(conn: Connection, call: Call[m.NoticeBody]) -> set[str]:
+    """Never the author."""
+    present = {one.id for one in people.current_members(conn, call.path["cell_id"])}
+    chosen = present if call.body.members is None else set(call.body.members)
+    if chosen - present:
+        raise BadInput("notice_stranger")
+    if not (others := chosen - {call.principal.member_id or ""}):
+        raise BadInput("notice_to_nobody")
+    return others
+
+
+def _is_repeated(
+    conn: Connection, call: Call[m.NoticeBody], row: store.CellNoticeRow, chosen: set[str]
+) -> bool:
+    return (
+        call.now - row.sent_at < RETRY_PERIOD
+        and (row.title, row.text, row.withdrawn_at) == (call.body.title, call.body.text, None)
+        and {one.member_id for one in store.recipients(conn, [row.id])} == chosen
+    )
+
+
+async def remind(call: Call) -> m.SentNotices:
+    def write(conn: Connection) -> m.SentNotices:
+        row = _locked(conn, call)
+        if row.withdrawn_at:
+            raise Conflict("notice_withdrawn")
+        if row.reminded_at and call.now - row.reminded_at < member_notices.REMINDER_INTERVAL:
+            raise Conflict("notice_reminded")
+        member_notices.remind(conn, row, call.now, call.now)
+        return _sent(conn, row.cell_id)
+
+    return await call.services.database.write(write)
+
+
+async def withdraw(call: Call) -> m.SentNotices:
+    def write(conn: Connection) -> m.SentNotices:
+        row = _locked(conn, call)
+        if row.peer_id:
+            raise Forbidden("notice_of_committee")
+        member_notices.withdraw(conn, row, call.now)
+        return _sent(conn, row.cell_id)
+
+    return await call.services.database.write(write)
+
+
+def _locked(conn: Connection, call: Call) -> store.CellNoticeRow:
+    people.lock_cell(conn, call.path["cell_id"])
+    row = store.get(conn, call.path["notice_id"])
+    if row is None or row.cell_id != call.path["cell_id"]:
+        raise NotFound
+    return row

@@ -1,0 +1,86 @@
+"""API models of notices."""
+
+from datetime import datetime
+
+from pydantic import Field
+
+from server.base.model import Model
+from server.base.user_text import OneLine, Paragraphs
+from server.federation.protocol.notices import NoticeReader
+from server.store.federation.dispatch_models import MAX_DISPATCH_TEXT, Addressee, Ident
+
+
+class Notice(Model):
+    """A row of one's own list: the title of a sender's notice, or a sentence of the system."""
+
+    id: str
+    text: str
+    at: datetime
+    link: str = ""  # the page where it is read or can be dealt with
+    sender: str = ""  # empty: the system
+    read: bool = False
+
+
+class Notices(Model):
+    notices: list[Notice]
+
+
+class SeenBody(Model):
+    """The notices that were on the screen: one that came meanwhile is still to be read."""
+
+    ids: list[str] = Field(max_length=100)
+
+
+class NoticeText(Model):
+    id: str
+    issuer: str
+    author: str
+    title: str
+    text: str
+    sent_at: datetime
+
+
+class NoticeWords(Model):
+    title: OneLine = Field(max_length=200)
+    text: Paragraphs = Field(default="", max_length=MAX_DISPATCH_TEXT)
+
+
+class NoticeBody(NoticeWords):
+    members: list[Ident] | None = Field(default=None, max_length=2000)  # null: all
+
+
+class SentNotice(NoticeText):
+    from_committee: bool
+    reminded_at: datetime | None
+    withdrawn_at: datetime | None
+    recipients: list[NoticeReader]
+
+
+class SentNotices(Model):
+    notices: list[SentNotice]  # the newest first
+
+
+class CommitteeNoticeBody(NoticeWords):
+    cells: list[Addressee] = Field(min_length=1, max_length=5000)
+
+
+class CommitteeNotice(NoticeText):
+    withdrawn: bool
+
+
+class CommitteeNotices(Model):
+    notices: list[CommitteeNotice]  # the newest first
+
+
+class NoticeAtCell(Model):
+    """`recipients` is the cell's own word, as of `reported_at`."""
+
+    name: str
+    received: bool
+    older: bool  # its release shows the notice to its leaders only
+    reported_at: datetime | None
+    recipients: list[NoticeReader]
+
+
+class NoticeAtCells(Model):
+    cells: list[NoticeAtCell]

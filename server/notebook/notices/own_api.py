@@ -1,0 +1,80 @@
+"""HTTP handlers for one's own notices: those of the system and of senders, as one list."""
+
+from server.base.errors import NotFound
+from server.base.model import Done
+from server.base.texts import say
+from server.http.call import Call
+from server.notebook.notices import models as m
+from server.store.accounts import accounts, permissions
+from server.store.database import Connection
+from server.store.notebook import notices as store
+
+MAX_LISTED = 200
+
+
+async def list_unread(call: Call) -> m.Notices:
+    """The oldest first."""
+    return m.Notices(notices=await call.services.database.read(_merged, call, True))
+
+
+async def list_all(call: Call) -> m.Notices:
+    """The newest first."""
+    found = await call.services.database.read(_merged, call, False)
+    return m.Notices(notices=found[::-1])
+
+
+def _merged(conn: Connection, call: Call, unread: bool) -> list[m.Notice]:
+    account_id = call.principal.account_id or ""
+    rows = list(accounts.unseen_notices(conn, account_id))
+    rows += [] if unread else accounts.seen_notices(conn, account_id, MAX_LISTED)
+    of_system = [
+        m.Notice(
+            id=row.id,
+            text=say(f"notice.{row.code}", **row.params),
+            at=row.created_at,
+            link=row.params.get("link", ""),
+            read=row.seen_at is not None,
+        )
+        for row in rows
+    ]
+    of_senders = [
+        m.Notice(
+            id=row.id,
+            text=row.title,
+            at=row.sent_at,
+            link=f"/thong-bao/{row.id}",
+            sender=row.issuer,
+            read=row.read_at is not None,
+        )
+        for row in store.received(conn, account_id, MAX_LISTED, unread)
+    ]
+    return sorted(of_system + of_senders, key=lambda one: one.at)
+
+
+async def mark_seen(call: Call[m.SeenBody]) -> Done:
+    """Only the system's notices: a sender's counts as read when it is opened."""
+    account_id = call.principal.account_id or ""
+    await call.services.database.write(
+        accounts.mark_notices_seen, account_id, call.body.ids, call.now
+    )
+    return Done()
+
+
+async def open_notice(call: Call) -> m.NoticeText:
+    """Returns the text to a recipient, and records the reading."""
+
+    def write(conn: Connection) -> m.NoticeText:
+        row = store.get(conn, call.path["notice_id"])
+        if row is None:
+            raise NotFound
+        member_id = permissions.member_in(conn, call.principal.account_id or "", row.cell_id)
+        if member_id is None or all(
+            one.member_id != member_id for one in store.recipients(conn, [row.id])
+        ):
+            raise NotFound
+        if row.withdrawn_at:
+            raise NotFound("notice_withdrawn")
+        store.mark_read(conn, row.id, member_id, call.now)
+        return m.NoticeText.from_row(row)
+
+    return await call.services.database.write(write)

@@ -1,0 +1,65 @@
+"""HTTP handlers with which a member writes to the secretary, and the leaders answer."""
+
+from server.accounts.messages.queue import enqueue_news
+from server.base.errors import NotFound
+from server.http.call import Call
+from server.notebook.opinions import exchange
+from server.notebook.opinions import models as m
+from server.store.accounts import accounts, people
+from server.store.database import Connection
+from server.store.federation import peers
+from server.store.notebook import opinions as store
+
+LINK = {"link": "/y-kien"}
+
+
+async def list_own(call: Call) -> m.OwnOpinions:
+    return await call.services.database.read(_own, call)
+
+
+def _own(conn: Connection, call: Call) -> m.OwnOpinions:
+    rows = store.at_cell(conn, call.path["cell_id"], member_id=call.principal.member_id or "")
+    committee = peers.committee(conn)
+    return m.OwnOpinions(
+        opinions=[m.Opinion.from_row(row) for row in rows],
+        committee_page=f"{committee.url}/gop-y" if committee and committee.url else "",
+    )
+
+
+async def send(call: Call[m.OpinionBody]) -> m.OwnOpinions:
+    cell_id, member_id = call.path["cell_id"], call.principal.member_id or ""
+
+    def write(conn: Connection) -> m.OwnOpinions:
+        people.lock_cell(conn, cell_id)
+        row = store.CellOpinionRow(call.services.new_id(), member_id, call.body.text, call.now)
+        exchange.submit(conn, row, store.at_cell(conn, cell_id, member_id=member_id))
+        return _own(conn, call)
+
+    return await call.services.database.write(write)
+
+
+async def list_received(call: Call) -> m.Opinions:
+    return await call.services.database.read(_received, call.path["cell_id"])
+
+
+def _received(conn: Connection, cell_id: str) -> m.Opinions:
+    return m.Opinions(opinions=[m.Opinion.from_row(row) for row in store.at_cell(conn, cell_id)])
+
+
+async def answer(call: Call[m.OpinionAnswerBody]) -> m.Opinions:
+    cell_id = call.path["cell_id"]
+
+    def write(conn: Connection) -> m.Opinions:
+        found = store.at_cell(conn, cell_id, id=call.path["opinion_id"])
+        if not found:
+            raise NotFound
+        if exchange.record_answer(conn, call, found[0]):
+            member = people.member_by_id(conn, found[0].member_id)
+            if member and member.account_id and member.left_at is None:
+                accounts.replace_notices(
+                    conn, "opinion_answered", [member.account_id], LINK, call.now
+                )
+                enqueue_news(conn, "answer", [member.id], call.now, call.now)
+        return _received(conn, cell_id)
+
+    return await call.services.database.write(write)

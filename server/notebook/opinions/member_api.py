@@ -1,0 +1,109 @@
+"""HTTP handlers of the committee's page on which a member writes. Nobody is signed in.
+
+Nothing here reaches the cell: no dispatch, no verdict, and no message to a contact that it gave.
+"""
+
+from dataclasses import dataclass
+from datetime import timedelta
+
+from server.accounts.messages import direct
+from server.base.errors import BadInput, Conflict
+from server.base.model import Done
+from server.base.names import normalise_phone, pasted_mail_address
+from server.base.settings.messages import mail_address
+from server.base.user_text import paragraphs
+from server.http.call import Call
+from server.notebook.opinions import exchange, links
+from server.notebook.opinions import models as m
+from server.oversight.confirmations.member_api import require_challenge
+from server.oversight.enrolment.devices import independent_devices, verify_proof
+from server.store.database import Connection
+from server.store.notebook import opinions as store
+from server.store.oversight import register
+
+MAX_LINKS_PER_DAY = 3
+
+
+@dataclass(frozen=True, slots=True)
+class Writer:
+    member: register.RegisteredMember
+    device_id: str | None  # None: came by a link
+
+
+async def _writer(call: Call[m.OpinionCaller], purpose: str, **signed: str) -> Writer:
+    body, database, device_id = call.body, call.services.database, None
+    if body.token:
+        member_id = await database.read(links.linked_member, body.token, call.now)
+    else:
+        require_challenge(call, body.challenge)
+        statement = {"challenge": body.challenge, **signed}
+        device = await verify_proof(call, body.member_id, purpose, statement, body.proof)
+        member_id, device_id = device.member_id, device.id
+    member = await database.read(register.member, member_id)
+    assert member is not None
+    return Writer(member, device_id)
+
+
+def _visible(conn: Connection, writer: Writer) -> list[store.CommitteeOpinionRow]:
+    """What this device sent. Unless it is in doubt, also all since the member's id got its name.
+
+    So a cell that gives the id to somebody else does not get at what was written before.
+    """
+    member, device_id = writer.member, writer.device_id
+    trusted = not device_id or device_id in independent_devices(
+        conn, member.peer_id, member.cell_id
+    )
+    return [
+        row
+        for row in store.at_committee(conn, member_id=member.id)
+        if (device_id and row.device_id == device_id)
+        or (trusted and row.sent_at >= member.identity_since)
+    ]
+
+
+def _own(conn: Connection, writer: Writer) -> m.CommitteeOpinions:
+    opinions = [m.Opinion.from_row(row) for row in _visible(conn, writer)]
+    return m.CommitteeOpinions(member_name=writer.member.name, opinions=opinions)
+
+
+async def list_own(call: Call[m.OpinionCaller]) -> m.CommitteeOpinions:
+    return await call.services.database.read(_own, await _writer(call, "opinions"))
+
+
+async def send(call: Call[m.CommitteeOpinionBody]) -> m.CommitteeOpinions:
+    """Also for a member whom the cell has struck from its roster."""
+    writer = await _writer(call, "opinion", text=call.body.text)
+    row = store.CommitteeOpinionRow(
+        call.services.new_id(),
+        writer.member.id,
+        paragraphs(call.body.text),
+        call.now,
+        member_name=writer.member.name,
+        device_id=writer.device_id,
+    )
+
+    def write(conn: Connection) -> m.CommitteeOpinions:
+        store.lock_registered_member(conn, row.member_id)
+        exchange.submit(conn, row, _visible(conn, writer))
+        return _own(conn, writer)
+
+    return await call.services.database.write(write)
+
+
+async def ask_for_link(call: Call[m.OpinionLinkBody]) -> Done:
+    """Answers alike whether or not the contact is a verified one, and past the limit."""
+    typed = call.body.contact.strip()
+    email, phone = mail_address(pasted_mail_address(typed)) or "", normalise_phone(typed) or ""
+    if not email and not phone:
+        raise BadInput("opinion_contact")
+    if ("email" if email else "sms") not in direct.channels(call.services.config):
+        raise Conflict("opinion_no_channel")
+
+    def write(conn: Connection) -> None:
+        for member_id in store.members_with_contact(conn, email, phone):
+            store.lock_registered_member(conn, member_id)
+            if store.links_since(conn, member_id, call.now - timedelta(days=1)) < MAX_LINKS_PER_DAY:
+                links.send_link(conn, call.services, member_id, "write", call.now)
+
+    await call.services.database.write(write)
+    return Done()

@@ -1,0 +1,66 @@
+"""HTTP handlers with which the officers assigned to a cell read and answer its members."""
+
+from server.accounts.access.audit_log import log_cross_session_access
+from server.base.errors import NotFound
+from server.http.call import Call
+from server.notebook.opinions import exchange, links
+from server.notebook.opinions import models as m
+from server.oversight.enrolment.devices import independent_devices
+from server.store.accounts import assignments
+from server.store.database import Connection
+from server.store.notebook import opinions as store
+from server.store.oversight import register
+
+
+async def list_tasks(call: Call) -> m.OpinionTasks:
+    """An access grant does not extend to opinions."""
+
+    def read(conn: Connection) -> m.OpinionTasks:
+        scope = assignments.access_scope(conn, call.principal.account_id or "", call.actor.today)
+        names = {(one.peer_id, one.cell_id): one.name for one in register.cells(conn)}
+        return m.OpinionTasks(
+            opinions=[
+                m.OpinionTask.from_row(row, cell_name=names.get(cell, ""))
+                for row in store.of_cells(conn)
+                if scope.assigned_to(cell := (row.peer_id, row.cell_id))
+            ]
+        )
+
+    return await call.services.database.read(read)
+
+
+def _find(conn: Connection, call: Call) -> store.CommitteeOpinionRow:
+    for row in store.at_committee(conn, id=call.path["opinion_id"]):
+        member = register.member(conn, row.member_id)
+        if member and (member.peer_id, member.cell_id) == _cell(call):
+            return row
+    raise NotFound
+
+
+def _cell(call: Call) -> tuple[str, str]:
+    return call.path["peer_id"], call.path["cell_id"]
+
+
+async def open_opinion(call: Call) -> m.OpenedOpinion:
+    """The reading goes into the officer's own access log, of which no cell is told."""
+
+    def read(conn: Connection) -> m.OpenedOpinion:
+        row = _find(conn, call)
+        if row.device_id is None:
+            return m.OpenedOpinion.from_row(row, way="verified_contact")
+        own = row.device_id in independent_devices(conn, *_cell(call))
+        return m.OpenedOpinion.from_row(row, way="device" if own else "doubted_device")
+
+    opened = await call.services.database.read(read)
+    await log_cross_session_access(call, "opinion", opened.id)
+    return opened
+
+
+async def answer(call: Call[m.OpinionAnswerBody]) -> m.OpenedOpinion:
+    def write(conn: Connection) -> None:
+        row = _find(conn, call)
+        if exchange.record_answer(conn, call, row):
+            links.send_link(conn, call.services, row.member_id, "answered", call.now)
+
+    await call.services.database.write(write)
+    return await open_opinion(call)
