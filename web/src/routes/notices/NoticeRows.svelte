@@ -20,24 +20,27 @@
 
 {#snippet subject(notice: Notice)}
   <span class="subject">
-    <span class="meta">{day(notice.at)}</span>
-    <b>{notice.text}</b>
+    <span class="meta">
+      {#if !notice.read}<strong>{t('unread')}</strong> ·{/if}
+      {t('from', { issuer: notice.sender || t('title'), day: day(notice.at) })}
+    </span>
+    <span class={{ fresh: !notice.read }}>{notice.text}</span>
   </span>
 {/snippet}
 
 <ErrorText text={action.error} />
-<Card rows label={t('title')}>
+<Card rows>
   <ul>
     {#each notices as notice (notice.id)}
       <li>
         {#if notice.link}
-          <a href={notice.link} onclick={() => seen(notice)}>
+          <a href={notice.link} onclick={() => notice.sender || notice.read || seen(notice)}>
             {@render subject(notice)}<ChevronRight size={20} />
           </a>
         {:else}
           <div>
             {@render subject(notice)}
-            <Button small onclick={() => seen(notice)}>{t('seen')}</Button>
+            {#if !notice.read}<Button small onclick={() => seen(notice)}>{t('seen')}</Button>{/if}
           </div>
         {/if}
       </li>
@@ -67,5 +70,11 @@
     flex-direction: column;
     min-width: 0;
     overflow-wrap: anywhere;
+  }
+  .fresh {
+    font-weight: 600;
+  }
+  strong {
+    color: var(--red-ink);
   }
 </style>

@@ -3,11 +3,16 @@
   import { get } from '$lib/api/client';
   import { resource } from '$lib/resource.svelte';
   import ErrorText from '$lib/ui/ErrorText.svelte';
+  import { texts } from '$lib/i18n';
+  import Button from '$lib/ui/Button.svelte';
+  import { notices as words } from '$texts/vi/notices';
   import NoticeRows from './NoticeRows.svelte';
 
+  const SHOWN = 3;
   const unread = resource(() => get('/api/me/notices')).poll(60_000);
-  const notices = $derived(unread.value?.notices ?? []);
+  const notices = $derived([...(unread.value?.notices ?? [])].reverse());
 </script>
 
 {#if unread.outage}<ErrorText text={unread.outage} />{/if}
-{#if notices.length}<NoticeRows notices={notices.slice(0, 3)} onseen={unread.reload} />{/if}
+{#if notices.length}<NoticeRows notices={notices.slice(0, SHOWN)} onseen={unread.reload} />{/if}
+{#if notices.length > SHOWN}<Button small kind="quiet" href="/thong-bao">{texts(words)('more', { n: notices.length - SHOWN })}</Button>{/if}

@@ -1,0 +1,125 @@
+"""Notices from the secretary and from the committee, and who has read them."""
+
+from datetime import UTC, datetime
+from typing import Any
+
+from server.federation.peers.formats import remember_formats
+from server.federation.protocol.formats import RELEASE_0_2_0, own_formats
+from server.federation.protocol.notices import NoticeReport
+from server.store.accounts import accounts, people
+from server.store.federation import dispatches
+from tests.server.accounts.messages.post_office import PostOffice
+from tests.server.federation.conftest import cell_side, committee, pair
+from tests.server.federation.installations import ok, send_once, signed_post
+from tests.server.notebook.villagers import MARKUP, Village, new_mail, office, village
+from tests.server.oversight.desk.conftest import Pair, of_cell
+from tests.server.oversight.portal.test_need_to_know import standing
+
+__all__ = ["cell_side", "committee", "office", "pair", "village"]
+SENT, MINE, ABOVE = "/api/cells/a/notices", "/api/me/notices", "/api/officer/notices"
+
+
+def readers(notice: Any) -> dict[str, bool]:
+    return {one["name"]: bool(one["read_at"]) for one in notice["recipients"]}
+
+
+async def test_opening_is_reading_and_only_the_unread_are_reminded(village: Village, office: PostOffice) -> None:
+    secretary, sen = village.who["secretary"], village.who["sen"]
+    for _ in range(2):  # the first response was lost
+        body = {"title": MARKUP, "text": "Dọn mương.\nMang cuốc."}
+        (sent,) = (await secretary.ok("POST", SENT, body))["notices"]
+    mails = await new_mail(village, office)
+    assert len(mails) == 3
+    assert all("/thong-bao" in one.get_content() for one in mails)
+    assert not any(word in one["Subject"] + one.get_content() for one in mails for word in ("img", "mương"))
+
+    village.clock.forward(seconds=1)
+    account = (await sen.ok("GET", "/api/me"))["account_id"]
+    await village.services.database.write(accounts.replace_notices, "opinion_answered", [account], {}, village.clock())
+    first, second = (await sen.ok("GET", MINE))["notices"]
+    assert (first["text"], first["sender"], second["sender"]) == (MARKUP, "Chi bộ a", "")
+    await sen.ok("POST", f"{MINE}/seen", {"ids": [first["id"], second["id"]]})
+    assert (await sen.ok("GET", MINE))["notices"] == [first]
+    assert (await sen.ok("POST", f"{MINE}/{sent['id']}/open"))["text"] == body["text"]
+    assert (await sen.ok("GET", MINE))["notices"] == []
+    assert [one["read"] for one in (await sen.ok("GET", f"{MINE}/all"))["notices"]] == [True, True]
+
+    await village.leaves("thinh")
+    assert (await village.who["thinh"].ok("GET", f"{MINE}/all"))["notices"] == []
+    assert (await village.who["thinh"]("POST", f"{MINE}/{sent['id']}/open")).status_code == 404
+    (sent,) = (await secretary.ok("POST", f"{SENT}/{sent['id']}/remind"))["notices"]
+    assert readers(sent) == {"minh": False, "sen": True}
+    assert [one["To"] for one in await new_mail(village, office)] == ["minh@example.vn"]
+    assert (await secretary("POST", f"{SENT}/{sent['id']}/remind")).json()["code"] == "notice_reminded"
+
+
+async def test_a_notice_reaches_only_those_chosen_until_it_is_withdrawn(village: Village, office: PostOffice) -> None:
+    secretary, sen = village.who["secretary"], village.who["sen"]
+    for wrong, code in (
+        ({"members": []}, "notice_to_nobody"),
+        ({"members": ["sen", "stranger"]}, "notice_stranger"),
+        ({"title": " "}, "notice_untitled"),
+    ):
+        assert (await secretary("POST", SENT, {"title": "Họp"} | wrong)).json()["code"] == code
+    (sent,) = (await secretary.ok("POST", SENT, {"title": "Họp", "members": ["sen"]}))["notices"]
+    opening = f"{MINE}/{sent['id']}/open"
+    for name in ("minh", "stranger"):
+        assert (await village.who[name]("POST", opening)).status_code == 404
+    elsewhere = await village.who["stranger"]("POST", f"/api/cells/b/notices/{sent['id']}/withdraw")
+    assert elsewhere.status_code == 404
+    await secretary.ok("POST", f"{SENT}/{sent['id']}/withdraw")
+    assert (await sen.ok("GET", f"{MINE}/all"))["notices"] == []
+    assert (await sen("POST", opening)).json()["code"] == "notice_withdrawn"
+    assert await new_mail(village, office) == []
+    for n in range(19):
+        await secretary.ok("POST", SENT, {"title": f"Số {n}"})
+    assert (await secretary("POST", SENT, {"title": "Nữa"})).json()["code"] == "notices_too_many"
+    assert len(await new_mail(village, office)) == 3  # one each, however many wait
+
+
+async def test_the_committees_notice_reaches_members_and_their_reading_comes_back(pair: Pair) -> None:
+    below, above = (side.services for side in pair)
+
+    async def exchange() -> None:
+        await send_once(below, "dispatch_list", "dispatch", "reply", "notice_readers")
+        await send_once(below, "dispatch_list", "reply")
+
+    async def announce(formats: Any) -> None:
+        await above.database.write(remember_formats, "installation1", formats, datetime.now(UTC))
+
+    cell = {"id": "cell1", "name": "Chi bộ mới", "created_at": datetime.now(UTC)}
+    await below.database.write(people.create_cell, cell)
+    await exchange()
+    async with await pair[1].officer() as officer, await of_cell(pair[0], "deputy") as member:
+        body = {"title": MARKUP, "cells": [{"peer_id": "installation1", "cell_id": "cell1"}]}
+        (sent,) = ok(await officer.post(ABOVE, json=body))["notices"]
+        url = f"{ABOVE}/{sent['id']}"
+        await announce(RELEASE_0_2_0)
+        (at,) = ok(await officer.get(f"{url}/readers"))["cells"]
+        assert (at["received"], at["older"], at["reported_at"]) == (False, True, None)
+        await exchange()
+        (came,) = ok(await member.get(MINE))["notices"]
+        assert (came["text"], came["sender"]) == (MARKUP, "Đảng ủy xã Thử")
+        assert readers(ok(await officer.get(f"{url}/readers"))["cells"][0]) == {"": False}
+        ok(await member.post(f"{MINE}/{came['id']}/open"))
+        await exchange()
+        assert readers(ok(await officer.get(f"{url}/readers"))["cells"][0]) == {"": True}
+        refused = await member.post(f"/api/cells/cell1/notices/{came['id']}/withdraw")
+        assert refused.json()["code"] == "notice_of_committee"
+        unknown = NoticeReport(dispatch_id="0" * 32, recipients=[]).model_dump_json().encode()
+        ok(await signed_post(*pair, "/api/peer/notice-readers", unknown))
+
+        ok(await officer.post(f"{url}/remind"))
+        assert (await officer.post(f"{url}/remind")).json()["code"] == "notice_reminded"
+        assert ok(await officer.post(f"{url}/withdraw"))["notices"][0]["withdrawn"]
+        await exchange()  # an older release is offered nothing that it would refuse
+        held = await below.database.read(dispatches.kinds, above.keys.installation_id)
+        assert set(held.values()) == {"notice", "receipt"}
+        await announce(own_formats())
+        await exchange()
+        assert ok(await member.get(f"{MINE}/all"))["notices"] == []
+
+        await standing(pair[1], "another", "cell")
+        assert ok(await officer.get(ABOVE))["notices"] == []
+        assert (await officer.get(f"{url}/readers")).status_code == 404
+        assert (await officer.post(ABOVE, json=body)).json()["code"] == "dispatch_cell"

@@ -1,0 +1,141 @@
+"""Questions and opinions to the secretary, and to the committee without the cell learning of it."""
+
+import re
+from datetime import timedelta
+from typing import Any
+
+import httpx
+import pytest
+
+from server.notebook.month.sources import needs_attention
+from server.notebook.opinions.exchange import erase_old_opinions
+from server.oversight.enrolment.devices import signed_statement
+from server.store.accounts import assignments, audit_log
+from server.store.database import Connection
+from server.store.notebook import opinions as store
+from server.store.tables.federation import metadata, peer
+from tests.server.accounts.messages.post_office import PostOffice
+from tests.server.notebook.villagers import MARKUP, Village, mail_settings, new_mail, office, village
+from tests.server.oversight.enrolment.conftest import CELL, Committee, MemberPhone, above
+
+__all__ = ["above", "office", "village"]
+OURS = "/api/cells/a/opinions"
+
+
+@pytest.fixture
+def settings(office: PostOffice) -> dict[str, str]:
+    return mail_settings(office)
+
+
+async def test_the_secretary_answers_once_and_only_the_writer_sees_it(village: Village, office: PostOffice) -> None:
+    secretary, sen, database = village.who["secretary"], village.who["sen"], village.services.database
+
+    async def waiting() -> list[str]:
+        lines = await database.read(needs_attention, "a", village.clock().date())
+        return [one.title for one in lines if one.link == "/y-kien"]
+
+    for _ in range(2):  # the first response was lost
+        (sent,) = (await sen.ok("POST", OURS, {"text": MARKUP}))["opinions"]
+    assert await waiting() == ["1 ý kiến của đảng viên chờ trả lời"]
+    assert (await village.who["minh"].ok("GET", f"{OURS}/own"))["opinions"] == []
+    assert (await secretary.ok("GET", OURS))["opinions"] == [sent]
+    answering = f"opinions/{sent['id']}/answer"
+    foreign = await village.who["stranger"]("POST", f"/api/cells/b/{answering}", {"text": "Không"})
+    assert foreign.status_code == 404
+    for _ in range(2):
+        await secretary.ok("POST", f"/api/cells/a/{answering}", {"text": "Sẽ sửa mương."})
+    second = await secretary("POST", f"/api/cells/a/{answering}", {"text": "Khác"})
+    assert second.json()["code"] == "opinion_answered"
+    (seen,) = (await sen.ok("GET", f"{OURS}/own"))["opinions"]
+    assert (seen["text"], seen["answer"]) == (MARKUP, "Sẽ sửa mương.")
+    assert [one["link"] for one in (await sen.ok("GET", "/api/me/notices"))["notices"]] == ["/y-kien"]
+    (mail,) = await new_mail(village, office)
+    assert mail["To"] == "sen@example.vn"
+    assert "mương" not in mail.get_content()
+    assert await waiting() == []
+
+    assert (await sen("POST", OURS, {"text": " \n"})).json()["code"] == "opinion_empty"
+    assert (await sen("POST", OURS, {"text": "a" * 2001})).is_client_error
+    for n in range(5):
+        await sen.ok("POST", OURS, {"text": f"Ý {n}"})
+    assert (await sen("POST", OURS, {"text": "Nữa"})).json()["code"] == "opinions_too_many"
+    for days, kept in ((364, 6), (2, 5)):  # what waits for an answer stays
+        village.clock.forward(days=days)
+        await erase_old_opinions(village.services)
+        assert len(await database.read(store.at_cell, "a")) == kept
+
+
+async def call(phone: MemberPhone, n: int, text: str | None = None, **forged: str) -> httpx.Response:
+    """Sends `text` in the name of member `n`, or else reads."""
+    challenge = (await phone.browser.ok("GET", "/api/confirmations/challenge"))["challenge"]
+    said = {"challenge": challenge} | ({} if text is None else {"text": text})
+    purpose, path = ("opinions", "/own") if text is None else ("opinion", "")
+    proof = {"signature": phone.key.sign(signed_statement(f"m{n}", purpose, said))}
+    body = said | {"member_id": f"m{n}", "proof": proof} | forged
+    return await phone.browser("POST", f"/api/opinions{path}", body)
+
+
+def row_counts(conn: Connection) -> dict[str, int]:
+    return {name: len(conn.execute(one.select()).all()) for name, one in metadata.tables.items()}
+
+
+async def test_a_device_writes_to_the_committee_and_nothing_is_left_for_the_cell(above: Committee) -> None:
+    phone, other, database = MemberPhone(above), MemberPhone(above), above.services.database
+    await phone.enrol(0, await above.invite(0, "officer"))
+    await other.enrol(1, await above.invite(1, "officer"))
+    before = await database.read(row_counts)
+    assert (await call(other, 0, "Giả")).json()["code"] == "device_unknown"
+    assert (await call(phone, 0, "Thật", challenge="old")).status_code == 403
+    (sent,) = (await call(phone, 0, f"{MARKUP}\r\n")).json()["opinions"]
+    assert (await call(other, 1)).json()["opinions"] == []
+
+    (task,) = (await above.officer.ok("GET", "/api/officer/opinions"))["opinions"]
+    assert "Sen" not in str(task)
+    url = f"{CELL}/opinions/{task['id']}"
+    elsewhere = await above.officer("POST", f"{url}/open".replace("cell1", "cell2"))
+    assert elsewhere.status_code == 404
+    opened = await above.officer.ok("POST", f"{url}/open")
+    assert (opened["member_name"], opened["text"], opened["way"]) == ("Lường Thị Sen", MARKUP, "device")
+    await above.officer.ok("POST", f"{url}/answer", {"text": "Sẽ kiểm tra."})
+    assert (await call(phone, 0)).json()["opinions"][0]["answer"] == "Sẽ kiểm tra."
+
+    after = await database.read(row_counts)  # no dispatch, and no mail to the cell's contact
+    assert {name for name in after if after[name] != before[name]} == {"committee_opinion", "access_line"}
+    me = (await above.officer.ok("GET", "/api/me"))["account_id"]
+    lines = await database.read(audit_log.entries_since, above.clock() - timedelta(days=1))
+    assert [(one.session_id, sent["id"] in one.body) for one in lines] == [(f"by-{me}", True)] * 2
+
+    colleague = await above.person("0900000141", "Cán bộ khác", "officer")
+    await above.rename(0)  # the cell gives the id to somebody else, who enrols
+    await other.enrol(0, await above.invite(0, "officer"))
+    assert (await call(other, 0)).json()["opinions"] == []
+    assert (await above.officer.ok("POST", f"{url}/open"))["member_name"] == "Lường Thị Sen"
+    await database.write(assign_to, colleague, above.clock())
+    assert (await above.officer.ok("GET", "/api/officer/opinions"))["opinions"] == []
+    assert (await above.officer("POST", f"{url}/open")).status_code == 403
+
+
+def assign_to(conn: Connection, account_id: str, now: Any) -> None:
+    conn.execute(peer.insert().values(id="peer1", kind="cell", spki="", key_id="", enrolled_at=now))
+    assignments.assign(conn, ("peer1", "cell1"), [account_id], now)
+
+
+async def test_a_link_goes_only_to_a_verified_contact_and_ends_with_it(above: Committee, office: PostOffice) -> None:
+    visitor, contact = above.browser(), f"{CELL}/members/m0/contact"
+    await above.officer.ok("POST", contact, {"contact": "sen@example.vn"})
+    for typed in ("cell0@example.vn", *["Sen@example.vn"] * 4):
+        assert await visitor.ok("POST", "/api/opinions/link", {"contact": typed}) == {"done": True}
+    for typed, code in (("?", "opinion_contact"), ("0912345678", "opinion_no_channel")):
+        assert (await visitor("POST", "/api/opinions/link", {"contact": typed})).json()["code"] == code
+    mails = await new_mail(above, office)
+    assert [one["To"] for one in mails] == ["sen@example.vn"] * 3
+    (token,) = re.findall(r"/gop-y#(\w+)", mails[0].get_content())
+    (sent,) = (await visitor.ok("POST", "/api/opinions", {"token": token, "text": "Hỏi"}))["opinions"]
+    await above.officer.ok("POST", f"{CELL}/opinions/{sent['id']}/answer", {"text": "Đã rõ."})
+    (mail,) = await new_mail(above, office)
+    assert "Đã rõ" not in mail.get_content()
+    caller = {"token": re.findall(r"/gop-y#(\w+)", mail.get_content())[0]}
+    assert (await visitor.ok("POST", "/api/opinions/own", caller))["opinions"][0]["answer"] == "Đã rõ."
+    above.clock.forward(seconds=1)
+    await above.officer.ok("POST", contact, {"contact": "moi@example.vn"})
+    assert (await visitor("POST", "/api/opinions/own", caller)).json()["code"] == "opinion_link_unknown"

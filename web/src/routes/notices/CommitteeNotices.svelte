@@ -1,0 +1,53 @@
+<!-- For an officer: notices to the members of the cells that they follow. -->
+<script lang="ts">
+  import { get, post } from '$lib/api/client';
+  import { texts } from '$lib/i18n';
+  import { resource } from '$lib/resource.svelte';
+  import Loaded from '$lib/ui/Loaded.svelte';
+  import { notices as words } from '$texts/vi/notices';
+  import { cellPath } from '../officer/measures';
+  import CellReports from './CellReports.svelte';
+  import SentNotice from './SentNotice.svelte';
+  import WriteNotice from './WriteNotice.svelte';
+
+  const t = texts(words);
+  const sent = resource(() => get('/api/officer/notices'));
+  const reminded = $state<string[]>([]);
+  const followed = async () => (await get('/api/officer/cells')).cells;
+  const choices = async () =>
+    (await followed()).map((one) => ({ value: cellPath(one), label: one.name ?? '' }));
+
+  async function send(said: { title: string; text: string }, chosen: string[] | null) {
+    const cells = (await followed()).filter((one) => !chosen || chosen.includes(cellPath(one)));
+    sent.value = await post('/api/officer/notices', { ...said, cells });
+  }
+
+  async function remind(id: string) {
+    await post(`/api/officer/notices/${id}/remind`);
+    reminded.push(id);
+  }
+
+  const withdraw = async (id: string) =>
+    (sent.value = await post(`/api/officer/notices/${id}/withdraw`));
+</script>
+
+<WriteNotice title={t('committee.title')} to="cells" {choices} onsend={send} />
+<Loaded of={sent}>
+  {#snippet children({ notices })}
+    {#each notices as notice (notice.id)}
+      {@const { id, withdrawn } = notice}
+      <SentNotice
+        {notice}
+        sender={notice.author}
+        status={withdrawn ? t('withdrawn') : ''}
+        onremind={withdrawn ? null : () => remind(id)}
+        onwithdraw={withdrawn ? null : () => withdraw(id)}
+      >
+        <CellReports {id} />
+        {#if reminded.includes(id)}<p role="status">{t('committee.reminded')}</p>{/if}
+      </SentNotice>
+    {:else}
+      <p class="second">{t('none')}</p>
+    {/each}
+  {/snippet}
+</Loaded>

@@ -1,0 +1,44 @@
+<!-- A member writes to the secretary; the leaders answer. Both find the committee's page here. -->
+<script lang="ts">
+  import { get, post } from '$lib/api/client';
+  import { cell } from '$lib/cell.svelte';
+  import { texts } from '$lib/i18n';
+  import { resource } from '$lib/resource.svelte';
+  import Lazy from '$lib/ui/Lazy.svelte';
+  import Loaded from '$lib/ui/Loaded.svelte';
+  import { opinions as words } from '$texts/vi/opinions';
+  import Write from './Write.svelte';
+
+  const t = texts(words);
+  const own = resource(() => get(`/api/cells/${cell.id}/opinions/own`));
+  const title = $derived(t(cell.leads ? 'leader.title' : 'title'));
+  const send = async (text: string) =>
+    (own.value = await post(`/api/cells/${cell.id}/opinions`, { text }));
+</script>
+
+<svelte:head><title>{title}</title></svelte:head>
+
+<main class="page">
+  <h1>{title}</h1>
+  {#if cell.leads}<Lazy of={() => import('./Received.svelte')} given={{}} />{/if}
+  <Loaded of={own}>
+    {#snippet children({ opinions, committee_page })}
+      {#if !cell.leads}<Write to="" {opinions} onsend={send} />{/if}
+      {#if committee_page}
+        <hr class="rule" />
+        <p>
+          <a href={committee_page} target="_blank" rel="noreferrer">{t('above')}</a>
+          <span class="meta">{t('above.how')}</span>
+        </p>
+      {/if}
+    {/snippet}
+  </Loaded>
+</main>
+
+<style>
+  a {
+    display: block;
+    padding: 12px 0;
+    font-weight: 600;
+  }
+</style>
