@@ -34,6 +34,7 @@ SCREENS = {
     "tong-ket": ("/tong-ket?nam=2026",),
     "cong-viec": ("/cong-viec",),
     "xin-vang": ("/phien/da-trieu-tap/xin-vang",),
+    "thong-bao": ("/thong-bao/gui", "Viết thông báo"),
     "xac-nhan": ("/xac-nhan/ma",),
     "tai-khoan": ("/tai-khoan",),
     "phien": ("/phien/dang-vien-hop",),

@@ -14,6 +14,7 @@ import {
 import { cells, detail, eligibility, listed, members, permits } from './convene.ts';
 import { absences, month } from './month.ts';
 import { draftSources, preparedDrafts } from './drafts-before.ts';
+import * as told from './notices.ts';
 import { demo, installation, me, notices, signIns } from './me.ts';
 import { amendingView, draft, draftVoteView, preparedDrafts as draftsInSession } from './draft.ts';
 import { duesReading, duesYear, preparedScore } from './dues.ts';
@@ -195,6 +196,7 @@ const plain: Record<string, () => unknown> = {
   '/api/admin/peers': peers,
   '/api/admin/resets': resets,
   ...desk.answers,
+  ...told.answers,
   ...register.answers,
   '/api/officer/board': board,
   '/api/officer/grants': grants,
@@ -255,6 +257,7 @@ const bySession: Record<string, (id: string) => unknown> = {
   access: () => ({ cell: dossier().access, committee: dossier().access, handover: null }),
 };
 const byCell: Record<string, () => unknown> = {
+  ...told.ofCell,
   members: () => ({ members: members() }),
   ...rosterAnswers,
   'members/effects': () => ({ sessions: [] }),

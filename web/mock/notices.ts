@@ -45,8 +45,22 @@ const atCell = { peer_id: 'peer1', cell_id: 'c1', cell_name: 'Chi bộ bản Nà
 export const answers: Record<string, () => unknown> = {
   '/api/me/notices/all': (): S['Notices'] => ({
     notices: [
-      { id: 'n1', text: notice().title, at: daysAgo(1), link: '/thong-bao/n1', sender: notice().issuer, read: false },
-      { id: 'n2', text: 'Chi ủy đã trả lời ý kiến của đồng chí.', at: daysAgo(28), link: '/y-kien', sender: '', read: true },
+      {
+        id: 'n1',
+        text: notice().title,
+        at: daysAgo(1),
+        link: '/thong-bao/n1',
+        sender: notice().issuer,
+        read: false,
+      },
+      {
+        id: 'n2',
+        text: 'Chi ủy đã trả lời ý kiến của đồng chí.',
+        at: daysAgo(28),
+        link: '/y-kien',
+        sender: '',
+        read: true,
+      },
     ],
   }),
   '/api/me/notices/n1/open': notice,
@@ -55,18 +69,43 @@ export const answers: Record<string, () => unknown> = {
   }),
   '/api/officer/notices/n1/readers': (): S['NoticeAtCells'] => ({
     cells: [
-      { name: atCell.cell_name, received: true, older: false, reported_at: daysAgo(0), recipients: recipients() },
-      { name: 'Chi bộ bản Pá Khôm', received: true, older: true, reported_at: null, recipients: [] },
+      {
+        name: atCell.cell_name,
+        received: true,
+        older: false,
+        reported_at: daysAgo(0),
+        recipients: recipients(),
+      },
+      {
+        name: 'Chi bộ bản Pá Khôm',
+        received: true,
+        older: true,
+        reported_at: null,
+        recipients: [],
+      },
     ],
   }),
   '/api/officer/opinions': (): S['OpinionTasks'] => ({
-    opinions: opinions().map(({ id, sent_at, answered_at }) => ({ id, sent_at, answered_at, ...atCell })),
+    opinions: opinions().map(({ id, sent_at, answered_at }) => ({
+      id,
+      sent_at,
+      answered_at,
+      ...atCell,
+    })),
   }),
 };
 
 export const ofCell: Record<string, () => unknown> = {
   notices: (): S['SentNotices'] => ({
-    notices: [{ ...notice(), from_committee: false, reminded_at: null, withdrawn_at: null, recipients: recipients() }],
+    notices: [
+      {
+        ...notice(),
+        from_committee: false,
+        reminded_at: null,
+        withdrawn_at: null,
+        recipients: recipients(),
+      },
+    ],
   }),
   opinions: (): S['Opinions'] => ({ opinions: opinions() }),
   'opinions/own': (): S['OwnOpinions'] => ({ opinions: opinions(), committee_page: '/gop-y' }),

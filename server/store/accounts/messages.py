@@ -81,7 +81,7 @@ def get_direct(conn: Connection, message_id: str) -> MessageRow | None:
 def get_news(conn: Connection, message_id: str) -> NewsMessage | None:
     """A message to a member that is about no session. Locks it until the transaction ends."""
     theirs = select(notice_recipient).filter_by(member_id=message.c.member_id, read_at=None)
-    unread = theirs.join(cell_notice).filter_by(withdrawn_at=None).exists()
+    unread = theirs.join(cell_notice).where(cell_notice.c.withdrawn_at.is_(None)).exists()
     query = (
         select(message, *member.c["phone", "email", "left_at"], unread.label("has_unread"))
         .join(member, member.c.id == message.c.member_id)

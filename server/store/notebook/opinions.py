@@ -69,9 +69,8 @@ def put_answer(conn: Connection, row: CellOpinionRow, text: str, by: str, now: d
 
 def at_cell(conn: Connection, cell_id: str, /, **having: str | None) -> list[NamedOpinion]:
     """The newest first."""
-    query = (
-        select(cell_opinion, member.c.name.label("member_name")).filter_by(**having).join(member)
-    )
+    query = select(cell_opinion).filter_by(**having).join(member)
+    query = query.add_columns(member.c.name.label("member_name"))
     query = query.where(member.c.cell_id == cell_id).order_by(cell_opinion.c.sent_at.desc())
     return fetch_all(conn, NamedOpinion, query)
 

@@ -23,7 +23,9 @@ def readers(notice: Any) -> dict[str, bool]:
     return {one["name"]: bool(one["read_at"]) for one in notice["recipients"]}
 
 
-async def test_opening_is_reading_and_only_the_unread_are_reminded(village: Village, office: PostOffice) -> None:
+async def test_opening_is_reading_and_only_the_unread_are_reminded(
+    village: Village, office: PostOffice
+) -> None:
     secretary, sen = village.who["secretary"], village.who["sen"]
     for _ in range(2):  # the first response was lost
         body = {"title": MARKUP, "text": "Dọn mương.\nMang cuốc."}
@@ -31,11 +33,15 @@ async def test_opening_is_reading_and_only_the_unread_are_reminded(village: Vill
     mails = await new_mail(village, office)
     assert len(mails) == 3
     assert all("/thong-bao" in one.get_content() for one in mails)
-    assert not any(word in one["Subject"] + one.get_content() for one in mails for word in ("img", "mương"))
+    assert not any(
+        word in one["Subject"] + one.get_content() for one in mails for word in ("img", "mương")
+    )
 
     village.clock.forward(seconds=1)
     account = (await sen.ok("GET", "/api/me"))["account_id"]
-    await village.services.database.write(accounts.replace_notices, "opinion_answered", [account], {}, village.clock())
+    await village.services.database.write(
+        accounts.replace_notices, "opinion_answered", [account], {}, village.clock()
+    )
     first, second = (await sen.ok("GET", MINE))["notices"]
     assert (first["text"], first["sender"], second["sender"]) == (MARKUP, "Chi bộ a", "")
     await sen.ok("POST", f"{MINE}/seen", {"ids": [first["id"], second["id"]]})
@@ -50,10 +56,14 @@ async def test_opening_is_reading_and_only_the_unread_are_reminded(village: Vill
     (sent,) = (await secretary.ok("POST", f"{SENT}/{sent['id']}/remind"))["notices"]
     assert readers(sent) == {"minh": False, "sen": True}
     assert [one["To"] for one in await new_mail(village, office)] == ["minh@example.vn"]
-    assert (await secretary("POST", f"{SENT}/{sent['id']}/remind")).json()["code"] == "notice_reminded"
+    assert (await secretary("POST", f"{SENT}/{sent['id']}/remind")).json()[
+        "code"
+    ] == "notice_reminded"
 
 
-async def test_a_notice_reaches_only_those_chosen_until_it_is_withdrawn(village: Village, office: PostOffice) -> None:
+async def test_a_notice_reaches_only_those_chosen_until_it_is_withdrawn(
+    village: Village, office: PostOffice
+) -> None:
     secretary, sen = village.who["secretary"], village.who["sen"]
     for wrong, code in (
         ({"members": []}, "notice_to_nobody"),
@@ -77,7 +87,9 @@ async def test_a_notice_reaches_only_those_chosen_until_it_is_withdrawn(village:
     assert len(await new_mail(village, office)) == 3  # one each, however many wait
 
 
-async def test_the_committees_notice_reaches_members_and_their_reading_comes_back(pair: Pair) -> None:
+async def test_the_committees_notice_reaches_members_and_their_reading_comes_back(
+    pair: Pair,
+) -> None:
     below, above = (side.services for side in pair)
 
     async def exchange() -> None:

@@ -15,7 +15,14 @@ from server.store.database import Connection
 from server.store.notebook import opinions as store
 from server.store.tables.federation import metadata, peer
 from tests.server.accounts.messages.post_office import PostOffice
-from tests.server.notebook.villagers import MARKUP, Village, mail_settings, new_mail, office, village
+from tests.server.notebook.villagers import (
+    MARKUP,
+    Village,
+    mail_settings,
+    new_mail,
+    office,
+    village,
+)
 from tests.server.oversight.enrolment.conftest import CELL, Committee, MemberPhone, above
 
 __all__ = ["above", "office", "village"]
@@ -27,8 +34,14 @@ def settings(office: PostOffice) -> dict[str, str]:
     return mail_settings(office)
 
 
-async def test_the_secretary_answers_once_and_only_the_writer_sees_it(village: Village, office: PostOffice) -> None:
-    secretary, sen, database = village.who["secretary"], village.who["sen"], village.services.database
+async def test_the_secretary_answers_once_and_only_the_writer_sees_it(
+    village: Village, office: PostOffice
+) -> None:
+    secretary, sen, database = (
+        village.who["secretary"],
+        village.who["sen"],
+        village.services.database,
+    )
 
     async def waiting() -> list[str]:
         lines = await database.read(needs_attention, "a", village.clock().date())
@@ -48,7 +61,9 @@ async def test_the_secretary_answers_once_and_only_the_writer_sees_it(village: V
     assert second.json()["code"] == "opinion_answered"
     (seen,) = (await sen.ok("GET", f"{OURS}/own"))["opinions"]
     assert (seen["text"], seen["answer"]) == (MARKUP, "Sẽ sửa mương.")
-    assert [one["link"] for one in (await sen.ok("GET", "/api/me/notices"))["notices"]] == ["/y-kien"]
+    assert [one["link"] for one in (await sen.ok("GET", "/api/me/notices"))["notices"]] == [
+        "/y-kien"
+    ]
     (mail,) = await new_mail(village, office)
     assert mail["To"] == "sen@example.vn"
     assert "mương" not in mail.get_content()
@@ -65,7 +80,9 @@ async def test_the_secretary_answers_once_and_only_the_writer_sees_it(village: V
         assert len(await database.read(store.at_cell, "a")) == kept
 
 
-async def call(phone: MemberPhone, n: int, text: str | None = None, **forged: str) -> httpx.Response:
+async def call(
+    phone: MemberPhone, n: int, text: str | None = None, **forged: str
+) -> httpx.Response:
     """Sends `text` in the name of member `n`, or else reads."""
     challenge = (await phone.browser.ok("GET", "/api/confirmations/challenge"))["challenge"]
     said = {"challenge": challenge} | ({} if text is None else {"text": text})
@@ -79,7 +96,9 @@ def row_counts(conn: Connection) -> dict[str, int]:
     return {name: len(conn.execute(one.select()).all()) for name, one in metadata.tables.items()}
 
 
-async def test_a_device_writes_to_the_committee_and_nothing_is_left_for_the_cell(above: Committee) -> None:
+async def test_a_device_writes_to_the_committee_and_nothing_is_left_for_the_cell(
+    above: Committee,
+) -> None:
     phone, other, database = MemberPhone(above), MemberPhone(above), above.services.database
     await phone.enrol(0, await above.invite(0, "officer"))
     await other.enrol(1, await above.invite(1, "officer"))
@@ -95,12 +114,20 @@ async def test_a_device_writes_to_the_committee_and_nothing_is_left_for_the_cell
     elsewhere = await above.officer("POST", f"{url}/open".replace("cell1", "cell2"))
     assert elsewhere.status_code == 404
     opened = await above.officer.ok("POST", f"{url}/open")
-    assert (opened["member_name"], opened["text"], opened["way"]) == ("Lường Thị Sen", MARKUP, "device")
+    assert (opened["member_name"], opened["text"], opened["way"]) == (
+        "Lường Thị Sen",
+        MARKUP,
+        "device",
+    )
     await above.officer.ok("POST", f"{url}/answer", {"text": "Sẽ kiểm tra."})
     assert (await call(phone, 0)).json()["opinions"][0]["answer"] == "Sẽ kiểm tra."
 
     after = await database.read(row_counts)  # no dispatch, and no mail to the cell's contact
-    assert {name for name in after if after[name] != before[name]} == {"committee_opinion", "access_line"}
+    assert {name for name in after if after[name] != before[name]} == {
+        "committee_opinion",
+        "access_line",
+        "access_head",
+    }
     me = (await above.officer.ok("GET", "/api/me"))["account_id"]
     lines = await database.read(audit_log.entries_since, above.clock() - timedelta(days=1))
     assert [(one.session_id, sent["id"] in one.body) for one in lines] == [(f"by-{me}", True)] * 2
@@ -120,22 +147,32 @@ def assign_to(conn: Connection, account_id: str, now: Any) -> None:
     assignments.assign(conn, ("peer1", "cell1"), [account_id], now)
 
 
-async def test_a_link_goes_only_to_a_verified_contact_and_ends_with_it(above: Committee, office: PostOffice) -> None:
+async def test_a_link_goes_only_to_a_verified_contact_and_ends_with_it(
+    above: Committee, office: PostOffice
+) -> None:
     visitor, contact = above.browser(), f"{CELL}/members/m0/contact"
     await above.officer.ok("POST", contact, {"contact": "sen@example.vn"})
     for typed in ("cell0@example.vn", *["Sen@example.vn"] * 4):
         assert await visitor.ok("POST", "/api/opinions/link", {"contact": typed}) == {"done": True}
     for typed, code in (("?", "opinion_contact"), ("0912345678", "opinion_no_channel")):
-        assert (await visitor("POST", "/api/opinions/link", {"contact": typed})).json()["code"] == code
+        assert (await visitor("POST", "/api/opinions/link", {"contact": typed})).json()[
+            "code"
+        ] == code
     mails = await new_mail(above, office)
     assert [one["To"] for one in mails] == ["sen@example.vn"] * 3
     (token,) = re.findall(r"/gop-y#(\w+)", mails[0].get_content())
-    (sent,) = (await visitor.ok("POST", "/api/opinions", {"token": token, "text": "Hỏi"}))["opinions"]
+    (sent,) = (await visitor.ok("POST", "/api/opinions", {"token": token, "text": "Hỏi"}))[
+        "opinions"
+    ]
     await above.officer.ok("POST", f"{CELL}/opinions/{sent['id']}/answer", {"text": "Đã rõ."})
     (mail,) = await new_mail(above, office)
     assert "Đã rõ" not in mail.get_content()
     caller = {"token": re.findall(r"/gop-y#(\w+)", mail.get_content())[0]}
-    assert (await visitor.ok("POST", "/api/opinions/own", caller))["opinions"][0]["answer"] == "Đã rõ."
+    assert (await visitor.ok("POST", "/api/opinions/own", caller))["opinions"][0][
+        "answer"
+    ] == "Đã rõ."
     above.clock.forward(seconds=1)
     await above.officer.ok("POST", contact, {"contact": "moi@example.vn"})
-    assert (await visitor("POST", "/api/opinions/own", caller)).json()["code"] == "opinion_link_unknown"
+    assert (await visitor("POST", "/api/opinions/own", caller)).json()[
+        "code"
+    ] == "opinion_link_unknown"

@@ -47,7 +47,9 @@ class Village(Site):
             account = await self.person(phone, name, *roles, cell_id=cell)
             row = {"id": name, "cell_id": cell, "account_id": account, "name": name, "phone": phone}
             more = {"kind": "official", "email": f"{name}@example.vn", "created_at": self.clock()}
-            await self.services.database.write(Connection.execute, t.member.insert().values(row | more))
+            await self.services.database.write(
+                Connection.execute, t.member.insert().values(row | more)
+            )
             self.who[name] = await self.signed_in(phone)
 
     async def leaves(self, name: str) -> None:

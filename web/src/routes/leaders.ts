@@ -10,6 +10,7 @@ const roster = () => import('./cell/Roster.svelte');
 const importing = () => import('./convene/Import.svelte');
 const admin = () => import('./admin/Admin.svelte');
 const moved = () => import('./cell/Moved.svelte');
+const notices = () => import('./notices/Notices.svelte');
 
 export const leaderPages: readonly Page[] = [
   { path: '/mot-lan', load: () => import('./sign-in/OneTimeLink.svelte'), open: true },
@@ -83,6 +84,17 @@ export const leaderPages: readonly Page[] = [
   { path: '/quan-tri/nhat-ky', load: admin, place: 'audit' },
   { path: '/quan-tri/may-chu', load: admin, place: 'server' },
   { path: '/de-nghi', load: () => import('./admin/Approvals.svelte') },
+  { path: '/thong-bao', load: notices, place: 'month' },
+  { path: '/thong-bao/gui', load: notices, place: 'month' },
+  { path: '/thong-bao/cap-tren', load: notices, place: 'month' },
+  { path: '/thong-bao/:notice', load: () => import('./notices/Notice.svelte'), place: 'month' },
+  { path: '/y-kien', load: () => import('./opinions/Opinions.svelte'), place: 'month' },
+  {
+    path: '/cap-tren/y-kien',
+    load: () => import('./opinions/OfficerOpinions.svelte'),
+    place: 'opinions',
+  },
+  { path: '/gop-y', load: () => import('./opinions/ToCommittee.svelte'), open: true },
   { path: '/dang-ky', load: () => import('./witness/Enrol.svelte'), open: true },
   { path: '/xac-nhan', load: () => import('./witness/Confirm.svelte'), open: true },
   { path: '/xac-nhan/:token', load: () => import('./witness/Confirm.svelte'), open: true },

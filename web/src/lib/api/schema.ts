@@ -208,40 +208,6 @@ export interface paths {
         patch?: never;
         trace?: never;
     };
-    "/api/me/notices": {
-        parameters: {
-            query?: never;
-            header?: never;
-            path?: never;
-            cookie?: never;
-        };
-        /** list notices */
-        get: operations["get_me_notices"];
-        put?: never;
-        post?: never;
-        delete?: never;
-        options?: never;
-        head?: never;
-        patch?: never;
-        trace?: never;
-    };
-    "/api/me/notices/seen": {
-        parameters: {
-            query?: never;
-            header?: never;
-            path?: never;
-            cookie?: never;
-        };
-        get?: never;
-        put?: never;
-        /** see notices */
-        post: operations["post_me_notices_seen"];
-        delete?: never;
-        options?: never;
-        head?: never;
-        patch?: never;
-        trace?: never;
-    };
     "/api/me/approvals": {
         parameters: {
             query?: never;
@@ -4888,6 +4854,384 @@ export interface paths {
         patch?: never;
         trace?: never;
     };
+    "/api/me/notices": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        /** list unread */
+        get: operations["get_me_notices"];
+        put?: never;
+        post?: never;
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/api/me/notices/all": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        /** list all */
+        get: operations["get_me_notices_all"];
+        put?: never;
+        post?: never;
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/api/me/notices/seen": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        get?: never;
+        put?: never;
+        /** mark seen */
+        post: operations["post_me_notices_seen"];
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/api/me/notices/{notice_id}/open": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        get?: never;
+        put?: never;
+        /** open notice */
+        post: operations["post_me_notices_notice_id_open"];
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/api/cells/{cell_id}/notices": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        /** list sent */
+        get: operations["get_cells_cell_id_notices"];
+        put?: never;
+        /** send */
+        post: operations["post_cells_cell_id_notices"];
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/api/cells/{cell_id}/notices/{notice_id}/remind": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        get?: never;
+        put?: never;
+        /** remind */
+        post: operations["post_cells_cell_id_notices_notice_id_remind"];
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/api/cells/{cell_id}/notices/{notice_id}/withdraw": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        get?: never;
+        put?: never;
+        /** withdraw */
+        post: operations["post_cells_cell_id_notices_notice_id_withdraw"];
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/api/officer/notices": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        /** list sent */
+        get: operations["get_officer_notices"];
+        put?: never;
+        /** send */
+        post: operations["post_officer_notices"];
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/api/officer/notices/{notice_id}/readers": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        /** list readers */
+        get: operations["get_officer_notices_notice_id_readers"];
+        put?: never;
+        post?: never;
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/api/officer/notices/{notice_id}/remind": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        get?: never;
+        put?: never;
+        /** remind */
+        post: operations["post_officer_notices_notice_id_remind"];
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/api/officer/notices/{notice_id}/withdraw": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        get?: never;
+        put?: never;
+        /** withdraw */
+        post: operations["post_officer_notices_notice_id_withdraw"];
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/api/peer/notice-readers": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        get?: never;
+        put?: never;
+        /** receive report */
+        post: operations["post_peer_notice_readers"];
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/api/cells/{cell_id}/opinions/own": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        /** list own */
+        get: operations["get_cells_cell_id_opinions_own"];
+        put?: never;
+        post?: never;
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/api/cells/{cell_id}/opinions": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        /** list received */
+        get: operations["get_cells_cell_id_opinions"];
+        put?: never;
+        /** send */
+        post: operations["post_cells_cell_id_opinions"];
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/api/cells/{cell_id}/opinions/{opinion_id}/answer": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        get?: never;
+        put?: never;
+        /** answer */
+        post: operations["post_cells_cell_id_opinions_opinion_id_answer"];
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/api/opinions/link": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        get?: never;
+        put?: never;
+        /** ask for link */
+        post: operations["post_opinions_link"];
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/api/opinions/own": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        get?: never;
+        put?: never;
+        /** list own */
+        post: operations["post_opinions_own"];
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/api/opinions": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        get?: never;
+        put?: never;
+        /** send */
+        post: operations["post_opinions"];
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/api/officer/opinions": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        /** list tasks */
+        get: operations["get_officer_opinions"];
+        put?: never;
+        post?: never;
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/api/officer/cells/{peer_id}/{cell_id}/opinions/{opinion_id}/open": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        get?: never;
+        put?: never;
+        /** open opinion */
+        post: operations["post_officer_cells_peer_id_cell_id_opinions_opinion_id_open"];
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/api/peer/offices": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        /** list offices */
+        get: operations["get_peer_offices"];
+        put?: never;
+        /** receive offices */
+        post: operations["post_peer_offices"];
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/api/peer/register": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        get?: never;
+        put?: never;
+        /** answer */
+        post: operations["post_officer_cells_peer_id_cell_id_opinions_opinion_id_answer"];
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
     "/api/enrolment/offer": {
         parameters: {
             query?: never;
@@ -5225,24 +5569,6 @@ export interface paths {
         put?: never;
         /** revoke permit */
         post: operations["post_officer_cells_peer_id_cell_id_permits_dispatch_id_revocation"];
-        delete?: never;
-        options?: never;
-        head?: never;
-        patch?: never;
-        trace?: never;
-    };
-    "/api/peer/offices": {
-        parameters: {
-            query?: never;
-            header?: never;
-            path?: never;
-            cookie?: never;
-        };
-        /** list offices */
-        get: operations["get_peer_offices"];
-        put?: never;
-        /** receive offices */
-        post: operations["post_peer_offices"];
         delete?: never;
         options?: never;
         head?: never;
@@ -5726,367 +6052,6 @@ export interface paths {
         patch?: never;
         trace?: never;
     };
-    "/api/officer/sessions/{session_id}/witnesses/outcome": {
-        parameters: {
-            query?: never;
-            header?: never;
-            path?: never;
-            cookie?: never;
-        };
-        get?: never;
-        put?: never;
-        /** settle dispute */
-        post: operations["post_officer_sessions_session_id_witnesses_outcome"];
-        delete?: never;
-        options?: never;
-        head?: never;
-        patch?: never;
-        trace?: never;
-    };
-    "/api/officer/sessions/{session_id}/witnesses/release": {
-        parameters: {
-            query?: never;
-            header?: never;
-            path?: never;
-            cookie?: never;
-        };
-        get?: never;
-        put?: never;
-        /** release dispute */
-        post: operations["post_officer_sessions_session_id_witnesses_release"];
-        delete?: never;
-        options?: never;
-        head?: never;
-        patch?: never;
-        trace?: never;
-    };
-    "/api/officer/board": {
-        parameters: {
-            query?: never;
-            header?: never;
-            path?: never;
-            cookie?: never;
-        };
-        /** show board */
-        get: operations["get_officer_board"];
-        put?: never;
-        post?: never;
-        delete?: never;
-        options?: never;
-        head?: never;
-        patch?: never;
-        trace?: never;
-    };
-    "/api/officer/live": {
-        parameters: {
-            query?: never;
-            header?: never;
-            path?: never;
-            cookie?: never;
-        };
-        /** board socket */
-        get: operations["ws_officer_live"];
-        put?: never;
-        post?: never;
-        delete?: never;
-        options?: never;
-        head?: never;
-        patch?: never;
-        trace?: never;
-    };
-    "/api/officer/sessions/{session_id}": {
-        parameters: {
-            query?: never;
-            header?: never;
-            path?: never;
-            cookie?: never;
-        };
-        /** show dossier */
-        get: operations["get_officer_sessions_session_id"];
-        put?: never;
-        post?: never;
-        delete?: never;
-        options?: never;
-        head?: never;
-        patch?: never;
-        trace?: never;
-    };
-    "/api/officer/sessions/{session_id}/documents/{name}": {
-        parameters: {
-            query?: never;
-            header?: never;
-            path?: never;
-            cookie?: never;
-        };
-        /** read document */
-        get: operations["get_officer_sessions_session_id_documents_name"];
-        put?: never;
-        post?: never;
-        delete?: never;
-        options?: never;
-        head?: never;
-        patch?: never;
-        trace?: never;
-    };
-    "/api/officer/sessions/{session_id}/tally-sheets": {
-        parameters: {
-            query?: never;
-            header?: never;
-            path?: never;
-            cookie?: never;
-        };
-        /** list sheets */
-        get: operations["get_officer_sessions_session_id_tally_sheets"];
-        put?: never;
-        post?: never;
-        delete?: never;
-        options?: never;
-        head?: never;
-        patch?: never;
-        trace?: never;
-    };
-    "/api/officer/sessions/{session_id}/versions/{version}/{name}": {
-        parameters: {
-            query?: never;
-            header?: never;
-            path?: never;
-            cookie?: never;
-        };
-        /** read version */
-        get: operations["get_officer_sessions_session_id_versions_version_name"];
-        put?: never;
-        post?: never;
-        delete?: never;
-        options?: never;
-        head?: never;
-        patch?: never;
-        trace?: never;
-    };
-    "/api/officer/sessions/{session_id}/review": {
-        parameters: {
-            query?: never;
-            header?: never;
-            path?: never;
-            cookie?: never;
-        };
-        get?: never;
-        put?: never;
-        /** review */
-        post: operations["post_officer_sessions_session_id_review"];
-        delete?: never;
-        options?: never;
-        head?: never;
-        patch?: never;
-        trace?: never;
-    };
-    "/api/officer/sessions/{session_id}/verdict": {
-        parameters: {
-            query?: never;
-            header?: never;
-            path?: never;
-            cookie?: never;
-        };
-        /** show verdict */
-        get: operations["get_officer_sessions_session_id_verdict"];
-        put?: never;
-        /** continue verification */
-        post: operations["post_officer_sessions_session_id_verdict"];
-        delete?: never;
-        options?: never;
-        head?: never;
-        patch?: never;
-        trace?: never;
-    };
-    "/api/officer/sessions/{session_id}/recording": {
-        parameters: {
-            query?: never;
-            header?: never;
-            path?: never;
-            cookie?: never;
-        };
-        /** show recording */
-        get: operations["get_officer_sessions_session_id_recording"];
-        put?: never;
-        post?: never;
-        delete?: never;
-        options?: never;
-        head?: never;
-        patch?: never;
-        trace?: never;
-    };
-    "/api/officer/sessions/{session_id}/recording/{file}": {
-        parameters: {
-            query?: never;
-            header?: never;
-            path?: never;
-            cookie?: never;
-        };
-        /** read recording file */
-        get: operations["get_officer_sessions_session_id_recording_file"];
-        put?: never;
-        post?: never;
-        delete?: never;
-        options?: never;
-        head?: never;
-        patch?: never;
-        trace?: never;
-    };
-    "/api/officer/sessions/{session_id}/export": {
-        parameters: {
-            query?: never;
-            header?: never;
-            path?: never;
-            cookie?: never;
-        };
-        /** export dossier */
-        get: operations["get_officer_sessions_session_id_export"];
-        put?: never;
-        post?: never;
-        delete?: never;
-        options?: never;
-        head?: never;
-        patch?: never;
-        trace?: never;
-    };
-    "/api/officer/sessions/{session_id}/copy": {
-        parameters: {
-            query?: never;
-            header?: never;
-            path?: never;
-            cookie?: never;
-        };
-        /** show replica status */
-        get: operations["get_officer_sessions_session_id_copy"];
-        put?: never;
-        /** request full recording */
-        post: operations["post_officer_sessions_session_id_copy"];
-        delete?: never;
-        options?: never;
-        head?: never;
-        patch?: never;
-        trace?: never;
-    };
-    "/api/officer/sessions/{session_id}/purpose": {
-        parameters: {
-            query?: never;
-            header?: never;
-            path?: never;
-            cookie?: never;
-        };
-        get?: never;
-        put?: never;
-        /** state purpose */
-        post: operations["post_officer_sessions_session_id_purpose"];
-        delete?: never;
-        options?: never;
-        head?: never;
-        patch?: never;
-        trace?: never;
-    };
-    "/api/officer/grants": {
-        parameters: {
-            query?: never;
-            header?: never;
-            path?: never;
-            cookie?: never;
-        };
-        /** list grants */
-        get: operations["get_officer_grants"];
-        put?: never;
-        /** request grant */
-        post: operations["post_officer_grants"];
-        delete?: never;
-        options?: never;
-        head?: never;
-        patch?: never;
-        trace?: never;
-    };
-    "/api/grants/{grant_id}/decision": {
-        parameters: {
-            query?: never;
-            header?: never;
-            path?: never;
-            cookie?: never;
-        };
-        get?: never;
-        put?: never;
-        /** decide grant */
-        post: operations["post_grants_grant_id_decision"];
-        delete?: never;
-        options?: never;
-        head?: never;
-        patch?: never;
-        trace?: never;
-    };
-    "/api/grants/{grant_id}/end": {
-        parameters: {
-            query?: never;
-            header?: never;
-            path?: never;
-            cookie?: never;
-        };
-        get?: never;
-        put?: never;
-        /** revoke grant */
-        post: operations["post_grants_grant_id_end"];
-        delete?: never;
-        options?: never;
-        head?: never;
-        patch?: never;
-        trace?: never;
-    };
-    "/api/admin/grants": {
-        parameters: {
-            query?: never;
-            header?: never;
-            path?: never;
-            cookie?: never;
-        };
-        /** list grants */
-        get: operations["get_admin_grants"];
-        put?: never;
-        post?: never;
-        delete?: never;
-        options?: never;
-        head?: never;
-        patch?: never;
-        trace?: never;
-    };
-    "/api/admin/followers": {
-        parameters: {
-            query?: never;
-            header?: never;
-            path?: never;
-            cookie?: never;
-        };
-        /** list followers */
-        get: operations["get_admin_followers"];
-        /** assign followers */
-        put: operations["put_admin_followers"];
-        post?: never;
-        delete?: never;
-        options?: never;
-        head?: never;
-        patch?: never;
-        trace?: never;
-    };
-    "/api/admin/readings": {
-        parameters: {
-            query?: never;
-            header?: never;
-            path?: never;
-            cookie?: never;
-        };
-        /** list unusual access */
-        get: operations["get_admin_readings"];
-        put?: never;
-        post?: never;
-        delete?: never;
-        options?: never;
-        head?: never;
-        patch?: never;
-        trace?: never;
-    };
     "/api/me/home": {
         parameters: {
             query?: never;
@@ -6097,7 +6062,8 @@ export interface paths {
         /** show home */
         get: operations["get_me_home"];
         put?: never;
-        post?: never;
+        /** settle dispute */
+        post: operations["post_officer_sessions_session_id_witnesses_outcome"];
         delete?: never;
         options?: never;
         head?: never;
@@ -7987,7 +7953,12 @@ export interface components {
          */
         CopyBody: {
             /**
-             * Starts At
+             * Disputes
+             * @default []
+             */
+            disputes: components["schemas"]["DisputeTask"][];
+            /**
+             * Updated At
              * Format: date-time
              */
             starts_at: string;
@@ -8050,8 +8021,8 @@ export interface components {
             /** By */
             by: string;
             /**
-             * At
-             * Format: date-time
+             * Corrected
+             * @default false
              */
             at: string;
         };
@@ -8274,15 +8245,67 @@ export interface components {
             kind: "answered" | "petition";
             /** Session Id */
             session_id: string;
-            /** Cell Name */
-            cell_name: string;
+            /** Seq */
+            seq: number;
+            /** Head */
+            head: string;
+            /** Tracks */
+            tracks: components["schemas"]["TrackStatus"][];
+            /** Gaps */
+            gaps: components["schemas"]["ToldGap"][];
+            /** Segments */
+            segments: number;
+            /** Bytes */
+            bytes: number;
+            /** Disk Free */
+            disk_free: number;
+            /** State */
+            state: string;
+            /** Problem */
+            problem: string;
+            /** Checkpoint Nonce */
+            checkpoint_nonce: string;
+            /** Time Ms */
+            time_ms: number;
+        };
+        /**
+         * Circumstance
+         * @description Why a member cannot come to one place. Which of them count is a rule, not this list.
+         * @enum {string}
+         */
+        Circumstance: "none" | "abroad" | "offices_in_several_provinces" | "work_far_from_home" | "student_summer_break" | "armed_forces_duty" | "health_duty" | "forest_ranger_duty" | "ship_sea_or_island" | "epidemic" | "disaster" | "emergency";
+        /**
+         * ClaimScore
+         * @description Points by the key of each criterion that is not measured.
+         */
+        ClaimScore: {
+            /** Revision */
+            revision?: string | null;
+            /** Command Id */
+            command_id: string;
+            /** Points */
+            points: {
+                [key: string]: number;
+            };
+        };
+        /** CloseVote */
+        CloseVote: {
+            /** Command Id */
+            command_id: string;
+            /** Motion */
+            motion: string;
+            /** Despite Disconnected */
+            despite_disconnected?: boolean;
+        };
+        /** CodeBody */
+        CodeBody: {
             /**
-             * Starts At
-             * Format: date-time
+             * Kind
+             * @enum {string}
              */
-            starts_at: string;
-            /** Count */
-            count: number;
+            kind: "totp" | "card" | "recovery";
+            /** Code */
+            code: string;
         };
         /** DeskTasks */
         DeskTasks: {
@@ -8587,7 +8610,7 @@ export interface components {
             /** Entered By */
             entered_by: string;
             /**
-             * At
+             * Starts At
              * Format: date-time
              */
             at: string;
@@ -9750,8 +9773,8 @@ export interface components {
             /** Bytes Left */
             bytes_left: number;
             /**
-             * At
-             * Format: date-time
+             * Title
+             * @default
              */
             at: string;
             /** Why */
@@ -9907,7 +9930,7 @@ export interface components {
             /** Link */
             link: string;
             /**
-             * Expires At
+             * Time
              * Format: date-time
              */
             expires_at: string;
@@ -10158,6 +10181,8 @@ export interface components {
             key_id: string;
             /** Signature */
             signature: string;
+            /** Proof */
+            proof: string;
         };
         /**
          * KeyPayload
@@ -10680,7 +10705,7 @@ export interface components {
              */
             key: "prepare" | "papers" | "summons" | "absences" | "dues" | "score" | "meet" | "sign" | "next";
             /**
-             * State
+             * Kind
              * @enum {string}
              */
             state: "done" | "open" | "optional" | "waiting" | "locked";
@@ -10896,8 +10921,8 @@ export interface components {
             /** Text */
             text: string;
             /**
-             * At
-             * Format: date-time
+             * Key
+             * @enum {string}
              */
             at: string;
             /**
@@ -12056,8 +12081,10 @@ export interface components {
         RecordAttendance: {
             /** Title */
             title: string;
+            /** Cell Name */
+            cell_name: string;
             /**
-             * Starts At
+             * Started At
              * Format: date-time
              */
             starts_at: string;
@@ -12079,6 +12106,12 @@ export interface components {
             kind: "commendation" | "discipline" | "classification";
             /** Title */
             title: string;
+            /** Honour */
+            honour: string;
+            /** Official */
+            official: boolean;
+            /** Votes */
+            votes: boolean;
             /**
              * Date
              * Format: date
@@ -16050,7 +16083,9 @@ export interface operations {
         parameters: {
             query?: never;
             header?: never;
-            path?: never;
+            path: {
+                cell_id: string;
+            };
             cookie?: never;
         };
         requestBody?: never;
@@ -16348,7 +16383,9 @@ export interface operations {
             content: {
                 "application/json": components["schemas"]["MemberBody"];
             };
+            cookie?: never;
         };
+        requestBody?: never;
         responses: {
             /** @description OK */
             200: {
@@ -16379,7 +16416,11 @@ export interface operations {
             };
             cookie?: never;
         };
-        requestBody?: never;
+        requestBody: {
+            content: {
+                "application/json": components["schemas"]["SessionBody"];
+            };
+        };
         responses: {
             /** @description OK */
             200: {
@@ -16414,7 +16455,9 @@ export interface operations {
             content: {
                 "application/json": components["schemas"]["RolesBody"];
             };
+            cookie?: never;
         };
+        requestBody?: never;
         responses: {
             /** @description OK */
             200: {
@@ -16636,7 +16679,9 @@ export interface operations {
         parameters: {
             query?: never;
             header?: never;
-            path?: never;
+            path: {
+                preview_id: string;
+            };
             cookie?: never;
         };
         requestBody: {
@@ -16930,7 +16975,11 @@ export interface operations {
             };
             cookie?: never;
         };
-        requestBody?: never;
+        requestBody: {
+            content: {
+                "application/json": components["schemas"]["ResendBody"];
+            };
+        };
         responses: {
             /** @description OK */
             200: {
@@ -16993,7 +17042,11 @@ export interface operations {
             };
             cookie?: never;
         };
-        requestBody?: never;
+        requestBody: {
+            content: {
+                "application/json": components["schemas"]["ReasonBody"];
+            };
+        };
         responses: {
             /** @description OK */
             200: {
@@ -17022,7 +17075,11 @@ export interface operations {
             };
             cookie?: never;
         };
-        requestBody?: never;
+        requestBody: {
+            content: {
+                "application/json": components["schemas"]["ReasonBody"];
+            };
+        };
         responses: {
             /** @description OK */
             200: {
@@ -17085,7 +17142,11 @@ export interface operations {
             };
             cookie?: never;
         };
-        requestBody?: never;
+        requestBody: {
+            content: {
+                "application/json": components["schemas"]["ReasonBody"];
+            };
+        };
         responses: {
             /** @description OK */
             200: {
@@ -17118,7 +17179,11 @@ export interface operations {
             };
             cookie?: never;
         };
-        requestBody?: never;
+        requestBody: {
+            content: {
+                "application/json": components["schemas"]["ReplyBody"];
+            };
+        };
         responses: {
             /** @description OK */
             200: {
@@ -17285,7 +17350,7 @@ export interface operations {
                     [name: string]: unknown;
                 };
                 content: {
-                    "application/json": components["schemas"]["Done"];
+                    "application/json": components["schemas"]["Absences"];
                 };
             };
             /** @description Refused */
@@ -17308,7 +17373,11 @@ export interface operations {
             };
             cookie?: never;
         };
-        requestBody?: never;
+        requestBody: {
+            content: {
+                "application/json": components["schemas"]["PhonedReplyBody"];
+            };
+        };
         responses: {
             /** @description OK */
             200: {
@@ -17581,11 +17650,15 @@ export interface operations {
             query?: never;
             header?: never;
             path: {
-                cell_id: string;
+                session_id: string;
             };
             cookie?: never;
         };
-        requestBody?: never;
+        requestBody: {
+            content: {
+                "application/json": components["schemas"]["PastedDraftBody"];
+            };
+        };
         responses: {
             /** @description OK */
             200: {
@@ -17612,7 +17685,7 @@ export interface operations {
             query?: never;
             header?: never;
             path: {
-                cell_id: string;
+                session_id: string;
             };
             cookie?: never;
         };
@@ -17721,7 +17794,9 @@ export interface operations {
             content: {
                 "application/json": components["schemas"]["PhonedReplyBody"];
             };
+            cookie?: never;
         };
+        requestBody?: never;
         responses: {
             /** @description OK */
             200: {
@@ -17783,7 +17858,11 @@ export interface operations {
             };
             cookie?: never;
         };
-        requestBody?: never;
+        requestBody: {
+            content: {
+                "application/json": components["schemas"]["DeviceKeyBody"];
+            };
+        };
         responses: {
             /** @description OK */
             200: {
@@ -17951,7 +18030,11 @@ export interface operations {
             };
             cookie?: never;
         };
-        requestBody?: never;
+        requestBody: {
+            content: {
+                "application/json": components["schemas"]["ReminderBody"];
+            };
+        };
         responses: {
             /** @description OK */
             200: {
@@ -18014,6 +18097,7 @@ export interface operations {
             header?: never;
             path: {
                 session_id: string;
+                file: string;
             };
             cookie?: never;
         };
@@ -18043,12 +18127,14 @@ export interface operations {
         parameters: {
             query?: never;
             header?: never;
-            path: {
-                session_id: string;
-            };
+            path?: never;
             cookie?: never;
         };
-        requestBody?: never;
+        requestBody: {
+            content: {
+                "application/json": components["schemas"]["MotionWords"];
+            };
+        };
         responses: {
             /** @description OK */
             200: {
@@ -18074,12 +18160,14 @@ export interface operations {
         parameters: {
             query?: never;
             header?: never;
-            path: {
-                session_id: string;
-            };
+            path?: never;
             cookie?: never;
         };
-        requestBody?: never;
+        requestBody: {
+            content: {
+                "application/json": components["schemas"]["PairBody"];
+            };
+        };
         responses: {
             /** @description OK */
             200: {
@@ -18108,7 +18196,11 @@ export interface operations {
             };
             cookie?: never;
         };
-        requestBody?: never;
+        requestBody: {
+            content: {
+                "application/json": components["schemas"]["RoomKeyBody"];
+            };
+        };
         responses: {
             /** @description OK */
             200: {
@@ -18141,7 +18233,11 @@ export interface operations {
             };
             cookie?: never;
         };
-        requestBody?: never;
+        requestBody: {
+            content: {
+                "application/json": components["schemas"]["HallProjectionBody"];
+            };
+        };
         responses: {
             /** @description OK */
             200: {
@@ -18207,7 +18303,11 @@ export interface operations {
             };
             cookie?: never;
         };
-        requestBody?: never;
+        requestBody: {
+            content: {
+                "application/json": components["schemas"]["HallPaperBody"];
+            };
+        };
         responses: {
             /** @description OK */
             200: {
@@ -18269,7 +18369,11 @@ export interface operations {
             };
             cookie?: never;
         };
-        requestBody?: never;
+        requestBody: {
+            content: {
+                "application/json": components["schemas"]["Command"];
+            };
+        };
         responses: {
             /** @description OK */
             200: {
@@ -18301,7 +18405,11 @@ export interface operations {
             };
             cookie?: never;
         };
-        requestBody?: never;
+        requestBody: {
+            content: {
+                "application/json": components["schemas"]["NameSecretary"];
+            };
+        };
         responses: {
             /** @description OK */
             200: {
@@ -18367,7 +18475,11 @@ export interface operations {
             };
             cookie?: never;
         };
-        requestBody?: never;
+        requestBody: {
+            content: {
+                "application/json": components["schemas"]["CheckIn"];
+            };
+        };
         responses: {
             /** @description OK */
             200: {
@@ -19639,7 +19751,7 @@ export interface operations {
         };
         requestBody: {
             content: {
-                "application/json": components["schemas"]["Command"];
+                "application/json": components["schemas"]["ProposeMotion"];
             };
         };
         responses: {
@@ -21102,9 +21214,7 @@ export interface operations {
         parameters: {
             query?: never;
             header?: never;
-            path: {
-                session_id: string;
-            };
+            path?: never;
             cookie?: never;
         };
         requestBody: {
@@ -21119,7 +21229,7 @@ export interface operations {
                     [name: string]: unknown;
                 };
                 content: {
-                    "application/json": components["schemas"]["Ack"];
+                    "application/json": components["schemas"]["ScribeJobs"];
                 };
             };
             /** @description Refused */
@@ -21153,9 +21263,7 @@ export interface operations {
                 headers: {
                     [name: string]: unknown;
                 };
-                content: {
-                    "application/json": components["schemas"]["Ack"];
-                };
+                content?: never;
             };
             /** @description Refused */
             default: {
@@ -21189,7 +21297,7 @@ export interface operations {
                     [name: string]: unknown;
                 };
                 content: {
-                    "application/json": components["schemas"]["Ack"];
+                    "application/json": components["schemas"]["Done"];
                 };
             };
             /** @description Refused */
@@ -21224,7 +21332,7 @@ export interface operations {
                     [name: string]: unknown;
                 };
                 content: {
-                    "application/json": components["schemas"]["Ack"];
+                    "application/json": components["schemas"]["Done"];
                 };
             };
             /** @description Refused */
@@ -21259,7 +21367,7 @@ export interface operations {
                     [name: string]: unknown;
                 };
                 content: {
-                    "application/json": components["schemas"]["Ack"];
+                    "application/json": components["schemas"]["Done"];
                 };
             };
             /** @description Refused */
@@ -21294,7 +21402,7 @@ export interface operations {
                     [name: string]: unknown;
                 };
                 content: {
-                    "application/json": components["schemas"]["Ack"];
+                    "application/json": components["schemas"]["WordsOffered"];
                 };
             };
             /** @description Refused */
@@ -21328,9 +21436,7 @@ export interface operations {
                 headers: {
                     [name: string]: unknown;
                 };
-                content: {
-                    "application/json": components["schemas"]["Ack"];
-                };
+                content?: never;
             };
             /** @description Refused */
             default: {
@@ -21364,7 +21470,7 @@ export interface operations {
                     [name: string]: unknown;
                 };
                 content: {
-                    "application/json": components["schemas"]["Ack"];
+                    "application/json": components["schemas"]["MissedWords"];
                 };
             };
             /** @description Refused */
@@ -21399,7 +21505,7 @@ export interface operations {
                     [name: string]: unknown;
                 };
                 content: {
-                    "application/json": components["schemas"]["Ack"];
+                    "application/json": components["schemas"]["SessionWords"];
                 };
             };
             /** @description Refused */
@@ -21434,7 +21540,7 @@ export interface operations {
                     [name: string]: unknown;
                 };
                 content: {
-                    "application/json": components["schemas"]["Ack"];
+                    "application/json": components["schemas"]["SessionWords"];
                 };
             };
             /** @description Refused */
@@ -21454,6 +21560,7 @@ export interface operations {
             header?: never;
             path: {
                 session_id: string;
+                line: string;
             };
             cookie?: never;
         };
@@ -21469,7 +21576,7 @@ export interface operations {
                     [name: string]: unknown;
                 };
                 content: {
-                    "application/json": components["schemas"]["Ack"];
+                    "application/json": components["schemas"]["SessionWords"];
                 };
             };
             /** @description Refused */
@@ -21489,6 +21596,7 @@ export interface operations {
             header?: never;
             path: {
                 session_id: string;
+                line: string;
             };
             cookie?: never;
         };
@@ -21503,9 +21611,7 @@ export interface operations {
                 headers: {
                     [name: string]: unknown;
                 };
-                content: {
-                    "application/json": components["schemas"]["Ack"];
-                };
+                content?: never;
             };
             /** @description Refused */
             default: {
@@ -21590,6 +21696,7 @@ export interface operations {
             header?: never;
             path: {
                 session_id: string;
+                line: string;
             };
             cookie?: never;
         };
@@ -21623,9 +21730,7 @@ export interface operations {
         parameters: {
             query?: never;
             header?: never;
-            path: {
-                session_id: string;
-            };
+            path?: never;
             cookie?: never;
         };
         requestBody: {
@@ -21720,9 +21825,7 @@ export interface operations {
         parameters: {
             query?: never;
             header?: never;
-            path: {
-                session_id: string;
-            };
+            path?: never;
             cookie?: never;
         };
         requestBody?: never;
@@ -21749,9 +21852,7 @@ export interface operations {
         parameters: {
             query?: never;
             header?: never;
-            path: {
-                session_id: string;
-            };
+            path?: never;
             cookie?: never;
         };
         requestBody?: never;
@@ -21780,9 +21881,7 @@ export interface operations {
         parameters: {
             query?: never;
             header?: never;
-            path: {
-                session_id: string;
-            };
+            path?: never;
             cookie?: never;
         };
         requestBody?: never;
@@ -22047,9 +22146,7 @@ export interface operations {
         parameters: {
             query?: never;
             header?: never;
-            path: {
-                session_id: string;
-            };
+            path?: never;
             cookie?: never;
         };
         requestBody: {
@@ -22209,7 +22306,7 @@ export interface operations {
             query?: never;
             header?: never;
             path: {
-                session_id: string;
+                cell_id: string;
             };
             cookie?: never;
         };
@@ -22331,9 +22428,7 @@ export interface operations {
         parameters: {
             query?: never;
             header?: never;
-            path: {
-                session_id: string;
-            };
+            path?: never;
             cookie?: never;
         };
         requestBody?: never;
@@ -22457,6 +22552,7 @@ export interface operations {
             header?: never;
             path: {
                 session_id: string;
+                name: string;
             };
             cookie?: never;
         };
@@ -22467,7 +22563,9 @@ export interface operations {
                 headers: {
                     [name: string]: unknown;
                 };
-                content?: never;
+                content: {
+                    "application/json": components["schemas"]["PaperText"];
+                };
             };
             /** @description Refused */
             default: {
@@ -22486,6 +22584,8 @@ export interface operations {
             header?: never;
             path: {
                 session_id: string;
+                name: string;
+                page: string;
             };
             cookie?: never;
         };
@@ -22515,9 +22615,7 @@ export interface operations {
         parameters: {
             query?: never;
             header?: never;
-            path: {
-                session_id: string;
-            };
+            path?: never;
             cookie?: never;
         };
         requestBody: {
@@ -22555,7 +22653,11 @@ export interface operations {
             };
             cookie?: never;
         };
-        requestBody?: never;
+        requestBody: {
+            content: {
+                "application/json": components["schemas"]["DisposalBody"];
+            };
+        };
         responses: {
             /** @description OK */
             200: {
@@ -22584,7 +22686,11 @@ export interface operations {
             };
             cookie?: never;
         };
-        requestBody?: never;
+        requestBody: {
+            content: {
+                "application/json": components["schemas"]["DisposalBody"];
+            };
+        };
         responses: {
             /** @description OK */
             200: {
@@ -22613,14 +22719,20 @@ export interface operations {
             };
             cookie?: never;
         };
-        requestBody?: never;
+        requestBody: {
+            content: {
+                "application/json": components["schemas"]["DisposalBody"];
+            };
+        };
         responses: {
             /** @description OK */
             200: {
                 headers: {
                     [name: string]: unknown;
                 };
-                content?: never;
+                content: {
+                    "application/json": components["schemas"]["Disposal"];
+                };
             };
             /** @description Refused */
             default: {
@@ -22637,9 +22749,7 @@ export interface operations {
         parameters: {
             query?: never;
             header?: never;
-            path: {
-                session_id: string;
-            };
+            path?: never;
             cookie?: never;
         };
         requestBody?: never;
@@ -22668,9 +22778,7 @@ export interface operations {
         parameters: {
             query?: never;
             header?: never;
-            path: {
-                session_id: string;
-            };
+            path?: never;
             cookie?: never;
         };
         requestBody: {
@@ -22916,6 +23024,7 @@ export interface operations {
             header?: never;
             path: {
                 session_id: string;
+                kind: string;
             };
             cookie?: never;
         };
@@ -22951,6 +23060,7 @@ export interface operations {
             header?: never;
             path: {
                 session_id: string;
+                kind: string;
             };
             cookie?: never;
         };
@@ -22993,7 +23103,9 @@ export interface operations {
             content: {
                 "application/json": components["schemas"]["DisposalBody"];
             };
+            cookie?: never;
         };
+        requestBody?: never;
         responses: {
             /** @description OK */
             200: {
@@ -23051,7 +23163,6 @@ export interface operations {
             path?: never;
             cookie?: never;
         };
-        requestBody?: never;
         responses: {
             /** @description OK */
             200: {
@@ -23114,7 +23225,11 @@ export interface operations {
             };
             cookie?: never;
         };
-        requestBody?: never;
+        requestBody: {
+            content: {
+                "application/json": components["schemas"]["KeepingBody"];
+            };
+        };
         responses: {
             /** @description OK */
             200: {
@@ -23176,7 +23291,11 @@ export interface operations {
             };
             cookie?: never;
         };
-        requestBody?: never;
+        requestBody: {
+            content: {
+                "application/json": components["schemas"]["KeepingBody"];
+            };
+        };
         responses: {
             /** @description OK */
             200: {
@@ -23269,14 +23388,20 @@ export interface operations {
             };
             cookie?: never;
         };
-        requestBody?: never;
+        requestBody: {
+            content: {
+                "application/json": components["schemas"]["DestructionCertificate"];
+            };
+        };
         responses: {
             /** @description OK */
             200: {
                 headers: {
                     [name: string]: unknown;
                 };
-                content?: never;
+                content: {
+                    "application/json": components["schemas"]["DestructionCertificate"];
+                };
             };
             /** @description Refused */
             default: {
@@ -23451,6 +23576,7 @@ export interface operations {
             header?: never;
             path: {
                 session_id: string;
+                name: string;
             };
             cookie?: never;
         };
@@ -23486,10 +23612,15 @@ export interface operations {
             header?: never;
             path: {
                 session_id: string;
+                name: string;
             };
             cookie?: never;
         };
-        requestBody?: never;
+        requestBody: {
+            content: {
+                "application/json": components["schemas"]["WritingBody"];
+            };
+        };
         responses: {
             /** @description OK */
             200: {
@@ -23517,6 +23648,7 @@ export interface operations {
             header?: never;
             path: {
                 session_id: string;
+                name: string;
             };
             cookie?: never;
         };
@@ -23550,7 +23682,12 @@ export interface operations {
         parameters: {
             query?: never;
             header?: never;
-            path?: never;
+            path: {
+                session_id: string;
+                name: string;
+                version: string;
+                form: string;
+            };
             cookie?: never;
         };
         requestBody?: never;
@@ -23581,6 +23718,8 @@ export interface operations {
             header?: never;
             path: {
                 session_id: string;
+                name: string;
+                version: string;
             };
             cookie?: never;
         };
@@ -23727,7 +23866,9 @@ export interface operations {
                 headers: {
                     [name: string]: unknown;
                 };
-                content?: never;
+                content: {
+                    "application/json": components["schemas"]["ReceivedResolutions"];
+                };
             };
             /** @description Refused */
             default: {
@@ -23756,7 +23897,9 @@ export interface operations {
                 headers: {
                     [name: string]: unknown;
                 };
-                content?: never;
+                content: {
+                    "application/json": components["schemas"]["IssuedDocuments"];
+                };
             };
             /** @description Refused */
             default: {
@@ -23808,6 +23951,8 @@ export interface operations {
             header?: never;
             path: {
                 session_id: string;
+                name: string;
+                version: string;
             };
             cookie?: never;
         };
@@ -24015,7 +24160,11 @@ export interface operations {
             };
             cookie?: never;
         };
-        requestBody?: never;
+        requestBody: {
+            content: {
+                "application/json": components["schemas"]["AddressBody"];
+            };
+        };
         responses: {
             /** @description OK */
             200: {
@@ -24081,7 +24230,11 @@ export interface operations {
             path?: never;
             cookie?: never;
         };
-        requestBody?: never;
+        requestBody: {
+            content: {
+                "application/json": components["schemas"]["ContactBody"];
+            };
+        };
         responses: {
             /** @description OK */
             200: {
@@ -24112,7 +24265,11 @@ export interface operations {
             };
             cookie?: never;
         };
-        requestBody?: never;
+        requestBody: {
+            content: {
+                "application/json": components["schemas"]["NewKeyBody"];
+            };
+        };
         responses: {
             /** @description OK */
             200: {
@@ -24139,7 +24296,7 @@ export interface operations {
             query?: never;
             header?: never;
             path: {
-                session_id: string;
+                peer_id: string;
             };
             cookie?: never;
         };
@@ -24176,14 +24333,20 @@ export interface operations {
             };
             cookie?: never;
         };
-        requestBody?: never;
+        requestBody: {
+            content: {
+                "application/json": components["schemas"]["KeyRotations"];
+            };
+        };
         responses: {
             /** @description OK */
             200: {
                 headers: {
                     [name: string]: unknown;
                 };
-                content?: never;
+                content: {
+                    "application/json": components["schemas"]["Done"];
+                };
             };
             /** @description Refused */
             default: {
@@ -24207,7 +24370,11 @@ export interface operations {
             };
             cookie?: never;
         };
-        requestBody?: never;
+        requestBody: {
+            content: {
+                "application/json": components["schemas"]["PeerHello"];
+            };
+        };
         responses: {
             /** @description OK */
             200: {
@@ -24236,7 +24403,11 @@ export interface operations {
             path?: never;
             cookie?: never;
         };
-        requestBody?: never;
+        requestBody: {
+            content: {
+                "application/json": components["schemas"]["Formats"];
+            };
+        };
         responses: {
             /** @description OK */
             200: {
@@ -24298,7 +24469,11 @@ export interface operations {
             path?: never;
             cookie?: never;
         };
-        requestBody?: never;
+        requestBody: {
+            content: {
+                "application/json": components["schemas"]["RunningBody"];
+            };
+        };
         responses: {
             /** @description OK */
             200: {
@@ -25007,12 +25182,14 @@ export interface operations {
         parameters: {
             query?: never;
             header?: never;
-            path: {
-                session_id: string;
-            };
+            path?: never;
             cookie?: never;
         };
-        requestBody?: never;
+        requestBody: {
+            content: {
+                "application/json": components["schemas"]["SeenBody"];
+            };
+        };
         responses: {
             /** @description OK */
             200: {
@@ -25101,7 +25278,11 @@ export interface operations {
             };
             cookie?: never;
         };
-        requestBody?: never;
+        requestBody: {
+            content: {
+                "application/json": components["schemas"]["NoticeBody"];
+            };
+        };
         responses: {
             /** @description OK */
             200: {
@@ -25557,7 +25738,11 @@ export interface operations {
             };
             cookie?: never;
         };
-        requestBody?: never;
+        requestBody: {
+            content: {
+                "application/json": components["schemas"]["OpinionCaller"];
+            };
+        };
         responses: {
             /** @description OK */
             200: {
@@ -25591,7 +25776,11 @@ export interface operations {
             };
             cookie?: never;
         };
-        requestBody?: never;
+        requestBody: {
+            content: {
+                "application/json": components["schemas"]["CommitteeOpinionBody"];
+            };
+        };
         responses: {
             /** @description OK */
             200: {
@@ -25684,7 +25873,11 @@ export interface operations {
         parameters: {
             query?: never;
             header?: never;
-            path?: never;
+            path: {
+                peer_id: string;
+                cell_id: string;
+                opinion_id: string;
+            };
             cookie?: never;
         };
         requestBody?: never;
@@ -25775,7 +25968,10 @@ export interface operations {
         parameters: {
             query?: never;
             header?: never;
-            path?: never;
+            path: {
+                peer_id: string;
+                cell_id: string;
+            };
             cookie?: never;
         };
         requestBody?: never;
@@ -25869,11 +26065,17 @@ export interface operations {
             query?: never;
             header?: never;
             path: {
-                session_id: string;
+                peer_id: string;
+                cell_id: string;
+                member_id: string;
             };
             cookie?: never;
         };
-        requestBody?: never;
+        requestBody: {
+            content: {
+                "application/json": components["schemas"]["InviteBody"];
+            };
+        };
         responses: {
             /** @description OK */
             200: {
@@ -25934,10 +26136,18 @@ export interface operations {
         parameters: {
             query?: never;
             header?: never;
-            path?: never;
+            path: {
+                peer_id: string;
+                cell_id: string;
+                member_id: string;
+            };
             cookie?: never;
         };
-        requestBody?: never;
+        requestBody: {
+            content: {
+                "application/json": components["schemas"]["VerifiedContactBody"];
+            };
+        };
         responses: {
             /** @description OK */
             200: {
@@ -26035,7 +26245,11 @@ export interface operations {
             path?: never;
             cookie?: never;
         };
-        requestBody?: never;
+        requestBody: {
+            content: {
+                "application/json": components["schemas"]["RevokeDeviceBody"];
+            };
+        };
         responses: {
             /** @description OK */
             200: {
@@ -26523,7 +26737,11 @@ export interface operations {
             };
             cookie?: never;
         };
-        requestBody?: never;
+        requestBody: {
+            content: {
+                "application/json": components["schemas"]["RemarkBody"];
+            };
+        };
         responses: {
             /** @description OK */
             200: {
@@ -26556,7 +26774,11 @@ export interface operations {
             };
             cookie?: never;
         };
-        requestBody?: never;
+        requestBody: {
+            content: {
+                "application/json": components["schemas"]["DispatchesHere"];
+            };
+        };
         responses: {
             /** @description OK */
             200: {
@@ -26614,7 +26836,11 @@ export interface operations {
             };
             cookie?: never;
         };
-        requestBody?: never;
+        requestBody: {
+            content: {
+                "application/json": components["schemas"]["Envelope"];
+            };
+        };
         responses: {
             /** @description OK */
             200: {
@@ -26737,7 +26963,11 @@ export interface operations {
             path?: never;
             cookie?: never;
         };
-        requestBody?: never;
+        requestBody: {
+            content: {
+                "application/json": components["schemas"]["VisitBody"];
+            };
+        };
         responses: {
             /** @description OK */
             200: {
@@ -26891,7 +27121,11 @@ export interface operations {
         parameters: {
             query?: never;
             header?: never;
-            path?: never;
+            path: {
+                peer_id: string;
+                cell_id: string;
+                form: string;
+            };
             cookie?: never;
         };
         requestBody: {
@@ -26956,7 +27190,7 @@ export interface operations {
             query?: never;
             header?: never;
             path: {
-                session_id: string;
+                period: string;
             };
             cookie?: never;
         };
@@ -26995,7 +27229,9 @@ export interface operations {
             content: {
                 "application/json": components["schemas"]["CallAnswerBody"];
             };
+            cookie?: never;
         };
+        requestBody?: never;
         responses: {
             /** @description OK */
             200: {
@@ -27130,7 +27366,9 @@ export interface operations {
                 headers: {
                     [name: string]: unknown;
                 };
-                content?: never;
+                content: {
+                    "application/json": components["schemas"]["DeviceChallenge"];
+                };
             };
             /** @description Refused */
             default: {
@@ -27279,7 +27517,9 @@ export interface operations {
             content: {
                 "application/json": components["schemas"]["ReviewBody"];
             };
+            cookie?: never;
         };
+        requestBody?: never;
         responses: {
             /** @description OK */
             200: {
@@ -27341,7 +27581,11 @@ export interface operations {
             };
             cookie?: never;
         };
-        requestBody?: never;
+        requestBody: {
+            content: {
+                "application/json": components["schemas"]["SettleDisputeBody"];
+            };
+        };
         responses: {
             /** @description OK */
             200: {
@@ -27372,7 +27616,11 @@ export interface operations {
             };
             cookie?: never;
         };
-        requestBody?: never;
+        requestBody: {
+            content: {
+                "application/json": components["schemas"]["ReleaseDisputeBody"];
+            };
+        };
         responses: {
             /** @description OK */
             200: {
@@ -27402,6 +27650,13 @@ export interface operations {
                 session_id: string;
                 file: string;
             };
+        };
+    };
+    ws_officer_live: {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
             cookie?: never;
         };
         requestBody?: never;
@@ -27554,7 +27809,9 @@ export interface operations {
         parameters: {
             query?: never;
             header?: never;
-            path?: never;
+            path: {
+                session_id: string;
+            };
             cookie?: never;
         };
         requestBody?: never;
@@ -27590,7 +27847,9 @@ export interface operations {
             content: {
                 "application/json": components["schemas"]["AskBody"];
             };
+            cookie?: never;
         };
+        requestBody?: never;
         responses: {
             /** @description OK */
             200: {
@@ -27625,7 +27884,9 @@ export interface operations {
             content: {
                 "application/json": components["schemas"]["DecisionBody"];
             };
+            cookie?: never;
         };
+        requestBody?: never;
         responses: {
             /** @description OK */
             200: {
@@ -27900,7 +28161,11 @@ export interface operations {
             };
             cookie?: never;
         };
-        requestBody?: never;
+        requestBody: {
+            content: {
+                "application/json": components["schemas"]["DecisionBody"];
+            };
+        };
         responses: {
             /** @description OK */
             200: {
@@ -28158,7 +28423,11 @@ export interface operations {
             };
             cookie?: never;
         };
-        requestBody?: never;
+        requestBody: {
+            content: {
+                "application/json": components["schemas"]["TaskReportBody"];
+            };
+        };
         responses: {
             /** @description OK */
             200: {

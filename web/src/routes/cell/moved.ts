@@ -4,7 +4,7 @@ const PARTS = new Map([
   ['calendar', '/buoi-hop/lich'],
   ['permit', '/buoi-hop/truc-tuyen'],
   ['members', '/dang-vien'],
-  ['above', '/thong-bao'],
+  ['above', '/thong-bao/cap-tren'],
   ['nhap', '/dang-vien/nhap'],
   ['phien-moi', '/buoi-hop/moi'],
 ]);

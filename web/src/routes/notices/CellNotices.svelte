@@ -50,12 +50,15 @@
       >
         <Readers {recipients} />
         {#if reminded_at}
-          <p class="meta" role="status">{t('reminded', { time: clock(reminded_at), day: day(reminded_at) })}</p>
+          <p class="meta" role="status">
+            {t('reminded', { time: clock(reminded_at), day: day(reminded_at) })}
+          </p>
         {/if}
       </SentNotice>
     {:else}
       <p class="second">{t('none')}</p>
     {/each}
-    {#if notices.length > most}<Button onclick={() => (most = Infinity)}>{t('earlier')}</Button>{/if}
+    {#if notices.length > most}<Button onclick={() => (most = Infinity)}>{t('earlier')}</Button
+      >{/if}
   {/snippet}
 </Loaded>

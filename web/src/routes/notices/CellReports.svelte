@@ -21,7 +21,11 @@
       <div>
         <h3>{name}</h3>
         <p class="meta">
-          {#if at}{t('cell.reported', { time: clock(at), day: day(at), count: readCount(recipients) })}
+          {#if at}{t('cell.reported', {
+              time: clock(at),
+              day: day(at),
+              count: readCount(recipients),
+            })}
           {:else}{t(!received ? 'cell.waiting' : older ? 'cell.older' : 'cell.silent')}{/if}
         </p>
         <Readers {recipients} />

@@ -20,7 +20,9 @@
   <h1>{opened.value?.title ?? t('title')}</h1>
   <Loaded of={opened}>
     {#snippet children({ issuer, author, text, sent_at })}
-      <p class="meta">{t('from', { issuer, day: day(sent_at) })}<br />{t('by', { name: author })}</p>
+      <p class="meta">
+        {t('from', { issuer, day: day(sent_at) })}<br />{t('by', { name: author })}
+      </p>
       <Typed {text} />
       <hr class="rule" />
       <p class="meta">{t('receipt')}</p>

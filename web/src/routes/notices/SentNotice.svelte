@@ -52,7 +52,9 @@
         <div class="buttons">
           {#if onremind}
             {@const remind = onremind}
-            <Button small busy={action.busy} onclick={() => action.run(remind)}>{t('remind')}</Button>
+            <Button small busy={action.busy} onclick={() => action.run(remind)}
+              >{t('remind')}</Button
+            >
           {/if}
           {#if onwithdraw}
             <Button small kind="quiet" onclick={() => (asking = true)}>{t('withdraw')}</Button>
@@ -63,7 +65,13 @@
   </details>
 </Card>
 {#if asking}
-  <FormDialog title={t('withdraw.title')} act={t('withdraw')} cancel={t('cancel')} onact={withdraw} onclose={() => (asking = false)}>
+  <FormDialog
+    title={t('withdraw.title')}
+    act={t('withdraw')}
+    cancel={t('cancel')}
+    onact={withdraw}
+    onclose={() => (asking = false)}
+  >
     <Typed text={t('withdraw.ask', { title: notice.title })} />
   </FormDialog>
 {/if}

@@ -15,4 +15,6 @@
 
 {#if unread.outage}<ErrorText text={unread.outage} />{/if}
 {#if notices.length}<NoticeRows notices={notices.slice(0, SHOWN)} onseen={unread.reload} />{/if}
-{#if notices.length > SHOWN}<Button small kind="quiet" href="/thong-bao">{texts(words)('more', { n: notices.length - SHOWN })}</Button>{/if}
+{#if notices.length > SHOWN}<Button small kind="quiet" href="/thong-bao"
+    >{texts(words)('more', { n: notices.length - SHOWN })}</Button
+  >{/if}

@@ -40,9 +40,21 @@
 </header>
 {#if step === 'sent'}<p role="status">{t('done')}</p>{/if}
 {#if step === 'open'}
-  <FormDialog title={t('write')} act={t('send')} cancel={t('cancel')} onact={send} onclose={() => (step = 'closed')}>
+  <FormDialog
+    title={t('write')}
+    act={t('send')}
+    cancel={t('cancel')}
+    onact={send}
+    onclose={() => (step = 'closed')}
+  >
     <Field label={t('subject')} maxlength={200} required bind:value={words.title} />
-    <Field label={t('text')} hint={t('text.hint')} rows={5} maxlength={4000} bind:value={words.text} />
+    <Field
+      label={t('text')}
+      hint={t('text.hint')}
+      rows={5}
+      maxlength={4000}
+      bind:value={words.text}
+    />
     <Select
       label={t('to')}
       options={[
@@ -53,7 +65,11 @@
     />
     {#if whom === 'some'}
       <Loaded of={known}>
-        {#snippet children(options)}<Checkboxes label={t(`pick.${to}`)} {options} bind:chosen />{/snippet}
+        {#snippet children(options)}<Checkboxes
+            label={t(`pick.${to}`)}
+            {options}
+            bind:chosen
+          />{/snippet}
       </Loaded>
     {/if}
   </FormDialog>

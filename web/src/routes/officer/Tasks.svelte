@@ -12,6 +12,7 @@
   import { answers } from '$texts/vi/answers';
   import { desk } from '$texts/vi/desk';
   import { dispatches } from '$texts/vi/dispatches';
+  import { opinions } from '$texts/vi/opinions';
   import Answers from './Answers.svelte';
   import { hourOrDay, shortName } from './board';
 
@@ -24,7 +25,9 @@
   const replies = resource(() => get('/api/officer/tasks'));
   replies.poll(10_000);
   const more = $derived(replies.value?.tasks ?? []);
-  const count = $derived(board.disputes.length + tasks.length + more.length);
+  const written = resource(() => get('/api/officer/opinions')).poll(60_000);
+  const asked = $derived(written.value?.opinions.filter((one) => !one.answered_at) ?? []);
+  const count = $derived(board.disputes.length + tasks.length + more.length + asked.length);
 
   const action = new Action();
   const reminded = $state<CellTile['session_id'][]>([]);
@@ -43,7 +46,7 @@
   <h2>{t('board.tasks')}</h2>
   <span class="meta">{t('board.tasks.n', { n: count })}</span>
 </header>
-<ErrorText text={action.error || replies.error} />
+<ErrorText text={action.error || replies.error || written.error} />
 {#if count}
   <ul class="tasks">
     {#each board.disputes as dispute, i (dispute.session_id)}
@@ -117,8 +120,19 @@
         >
       </li>
     {/each}
+    {#each whole ? asked : asked.slice(0, 3) as { id, cell_name, sent_at } (id)}
+      <li>
+        <div id="opinion-{id}">
+          <b>{shortName(cell_name)}</b>
+          <span class="meta">{texts(opinions)('officer.task', { day: day(sent_at) })}</span>
+        </div>
+        <Button small kind="quiet" href="/cap-tren/y-kien?mo={id}" aria-describedby="opinion-{id}"
+          >{texts(opinions)('officer.open')}</Button
+        >
+      </li>
+    {/each}
   </ul>
-  {#if !whole && (tasks.length > 5 || more.length > 3)}
+  {#if !whole && (tasks.length > 5 || more.length > 3 || asked.length > 3)}
     <Button small kind="quiet" onclick={() => (whole = true)}>
       {t('board.more', { n: count })}
     </Button>

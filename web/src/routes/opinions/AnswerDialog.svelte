@@ -20,8 +20,21 @@
   const t = texts(opinions);
 </script>
 
-<FormDialog title={t('answer')} act={t('answer.send')} cancel={t('close')} {action} {onact} {onclose}>
+<FormDialog
+  title={t('answer')}
+  act={t('answer.send')}
+  cancel={t('close')}
+  {action}
+  {onact}
+  {onclose}
+>
   <Exchange {opinion} named />
   {#if note}<p class="meta">{note}</p>{/if}
-  <Field label={t('answer.text')} hint={t('answer.hint')} rows={4} maxlength={4000} bind:value={text} />
+  <Field
+    label={t('answer.text')}
+    hint={t('answer.hint')}
+    rows={4}
+    maxlength={4000}
+    bind:value={text}
+  />
 </FormDialog>

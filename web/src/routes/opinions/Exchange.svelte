@@ -7,7 +7,8 @@
   import Typed from '../notices/Typed.svelte';
 
   /** `named`: for the one who answers. */
-  let { opinion, named = false }: { opinion: components['schemas']['Opinion']; named?: boolean } = $props();
+  let { opinion, named = false }: { opinion: components['schemas']['Opinion']; named?: boolean } =
+    $props();
   const t = texts(opinions);
 </script>
 

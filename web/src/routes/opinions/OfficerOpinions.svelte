@@ -22,15 +22,28 @@
   const t = texts(words);
   const tasks = resource(() => get('/api/officer/opinions')).poll(60_000);
   const action = new Action({ stepUp: true });
-  let shown = $state.raw<{ task: Task; opinion: components['schemas']['OpenedOpinion'] } | null>(null);
+  let shown = $state.raw<{ task: Task; opinion: components['schemas']['OpenedOpinion'] } | null>(
+    null,
+  );
   const drafts = $state<Record<string, string>>({});
   let done = $state(false);
 
   const url = ({ peer_id, cell_id, id }: Task) =>
     `/api/officer/cells/${peer_id}/${cell_id}/opinions/${id}` as const;
   const open = (task: Task) =>
-    action.run(async () => ([shown, done] = [{ task, opinion: await post(`${url(task)}/open`) }, false]));
+    action.run(
+      async () => ([shown, done] = [{ task, opinion: await post(`${url(task)}/open`) }, false]),
+    );
   const close = () => (shown = null);
+
+  // The board's task list names the one to open.
+  let wanted = new URLSearchParams(location.search).get('mo');
+  $effect(() => {
+    const task = tasks.value?.opinions.find((one) => one.id === wanted);
+    if (!task) return;
+    wanted = null;
+    void open(task);
+  });
 
   async function answer(task: Task) {
     await post(`${url(task)}/answer`, { text: drafts[task.id] ?? '' });
@@ -49,7 +62,9 @@
           <b>{task.cell_name}</b>
           <span class="meta">{t('sent', { day: day(task.sent_at) })}</span>
         </div>
-        <Button small onclick={() => open(task)} aria-describedby="opinion-{task.id}">{t('officer.open')}</Button>
+        <Button small onclick={() => open(task)} aria-describedby="opinion-{task.id}"
+          >{t('officer.open')}</Button
+        >
       </li>
     {/each}
   </Rows>
@@ -67,7 +82,9 @@
         {#snippet children({ opinions })}
           {@const waiting = opinions.filter((one) => !one.answered_at)}
           {@const answered = opinions.filter((one) => one.answered_at).reverse()}
-          {#if waiting.length}{@render rows(waiting)}{:else}<p class="second">{t('leader.none')}</p>{/if}
+          {#if waiting.length}{@render rows(waiting)}{:else}<p class="second">
+              {t('leader.none')}
+            </p>{/if}
           {#if answered.length}<Folded>{@render rows(answered)}</Folded>{/if}
         {/snippet}
       </Loaded>

@@ -37,7 +37,12 @@
     {#each opinions.filter((one) => !one.answered_at).reverse() as opinion, i (opinion.id)}
       <Card>
         <Exchange {opinion} named />
-        <Button small kind={i ? 'second' : 'primary'} onclick={() => ([chosen, done, action.error] = [opinion, false, ''])}>{t('answer')}</Button>
+        <Button
+          small
+          kind={i ? 'second' : 'primary'}
+          onclick={() => ([chosen, done, action.error] = [opinion, false, ''])}
+          >{t('answer')}</Button
+        >
       </Card>
     {:else}
       <p class="second">{t('leader.none')}</p>

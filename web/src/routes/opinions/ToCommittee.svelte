@@ -65,7 +65,13 @@
         <LeaveApp />
         <form onsubmit={ask}>
           <h2>{t('contact.title')}</h2>
-          <Field label={t('contact')} autocapitalize="none" maxlength={254} required bind:value={contact} />
+          <Field
+            label={t('contact')}
+            autocapitalize="none"
+            maxlength={254}
+            required
+            bind:value={contact}
+          />
           <ErrorText text={asking.error} />
           <Button kind="primary" type="submit" wide busy={asking.busy}>{t('contact.send')}</Button>
           {#if asked}<p role="status">{t('contact.done')}</p>{/if}

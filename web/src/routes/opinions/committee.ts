@@ -17,7 +17,9 @@ async function credentials(caller: Caller, purpose: string, signed: Record<strin
 
 async function read(caller: Caller) {
   try {
-    return [{ caller, own: await post('/api/opinions/own', await credentials(caller, 'opinions')) }];
+    return [
+      { caller, own: await post('/api/opinions/own', await credentials(caller, 'opinions')) },
+    ];
   } catch (error) {
     if (['device_unknown', 'opinion_link_unknown'].includes(errorCode(error))) return [];
     throw error;

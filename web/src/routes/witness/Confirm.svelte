@@ -11,6 +11,7 @@
   import ErrorText from '$lib/ui/ErrorText.svelte';
   import Loaded from '$lib/ui/Loaded.svelte';
   import { confirm } from '$texts/vi/confirm';
+  import { opinions } from '$texts/vi/opinions';
   import CommitteePage from './CommitteePage.svelte';
   import ConfirmDispute from './ConfirmDispute.svelte';
   import ConfirmStatement from './ConfirmStatement.svelte';
@@ -128,6 +129,12 @@
         {/each}
       {/if}
     {/if}
+    {#if opened.value && !disputing && (!asked || answer)}<Button
+        kind="quiet"
+        small
+        wide
+        href="/gop-y">{texts(opinions)('committee.title')}</Button
+      >{/if}
   {/snippet}
 </CommitteePage>
 

@@ -13,8 +13,7 @@ export const opinions = {
   'above.how': 'Viết ở trang riêng của cấp trên; chi bộ không biết đồng chí đã gửi.',
 
   'leader.title': 'Ý kiến của đảng viên',
-  'leader.who':
-    'Chỉ người gửi, bí thư và phó bí thư đọc được. Xóa sau một năm kể từ khi trả lời.',
+  'leader.who': 'Chỉ người gửi, bí thư và phó bí thư đọc được. Xóa sau một năm kể từ khi trả lời.',
   'leader.none': 'Không có ý kiến nào chờ trả lời.',
   'leader.earlier': 'Đã trả lời',
   answer: 'Trả lời',
