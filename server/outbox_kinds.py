@@ -12,8 +12,8 @@ from server.federation.cell.attachments import AttachmentSender
 from server.federation.cell.dispatches import DispatchSync
 from server.federation.cell.documents import document_kind
 from server.federation.cell.formats import formats_kind
-from server.federation.cell.offices import OfficesSender
 from server.federation.cell.member_notices import readers_kind
+from server.federation.cell.offices import OfficesSender
 from server.federation.cell.register import RosterSender
 from server.federation.cell.report_delivery import report_kinds
 from server.federation.cell.resync import ReportReconciler

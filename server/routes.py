@@ -39,9 +39,9 @@ from server.federation.protocol import models as f
 from server.federation.protocol import recovery_models as rm
 from server.federation.protocol.chunked_upload import CHUNK_BYTES
 from server.federation.protocol.formats import Formats
-from server.federation.protocol.offices import CellOffices, OfficesHeld
 from server.federation.protocol.notices import MAX_REPORT_BYTES as MAX_READERS_BYTES
 from server.federation.protocol.notices import NoticeReport
+from server.federation.protocol.offices import CellOffices, OfficesHeld
 from server.federation.protocol.register import (
     MAX_ROSTER_BYTES,
     RosterBody,
