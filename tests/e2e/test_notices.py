@@ -4,7 +4,7 @@ import pytest
 from playwright.async_api import expect
 
 from server.store.database import Connection
-from server.store.tables.main import member
+from server.store.tables.main import member, role
 from tests.e2e.screens import DESKTOP, PHONE, Screen, chromium
 from tests.e2e.test_desk import seated
 from tests.e2e.test_enrolling import enrol, enter_cell, phone
@@ -28,6 +28,7 @@ async def test_a_member_reads_both_senders_and_is_answered_by_both(pair: Pair) -
     clients = await of_cell(below, "secretary"), await of_cell(below, "member")
     named = member.update().filter_by(name="").values(name="Lò Văn Chung")
     await below.services.database.write(Connection.execute, named)
+    await below.services.database.write(Connection.execute, role.delete().filter_by(role="member"))
     await synchronise(below)
     await exchange(below)
     async with chromium() as browser, await above.officer() as client:
