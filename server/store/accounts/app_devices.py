@@ -121,7 +121,7 @@ def _queue(conn: Connection, device_id: str, rows: Sequence[Mapping[str, Any]]) 
             insert(message).values(
                 **same,
                 id=new_id(),
-                member_id=row["member_id"] if session_id else None,
+                member_id=row.get("member_id"),
                 starts_at=row["starts_at"],
                 state="waiting",
                 due_at=row["due_at"],
