@@ -4136,6 +4136,59 @@ export interface paths {
         patch?: never;
         trace?: never;
     };
+    "/api/cells/{cell_id}/dues/{year}": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        /** show year */
+        get: operations["get_cells_cell_id_dues_year"];
+        put?: never;
+        /** record */
+        post: operations["post_cells_cell_id_dues_year"];
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/api/sessions/{session_id}/dues": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        /** show reading */
+        get: operations["get_sessions_session_id_dues"];
+        put?: never;
+        post?: never;
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/api/sessions/{session_id}/score": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        /** show */
+        get: operations["get_sessions_session_id_score"];
+        /** prepare */
+        put: operations["put_sessions_session_id_score"];
+        post?: never;
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
     "/api/sessions/{session_id}/issued": {
         parameters: {
             query?: never;
@@ -4234,6 +4287,23 @@ export interface paths {
         put?: never;
         /** pass on */
         post: operations["post_sessions_session_id_issued_name_version_pass"];
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/api/sessions/{session_id}/signatures": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        get?: never;
+        put?: never;
+        /** sign all */
+        post: operations["post_sessions_session_id_signatures"];
         delete?: never;
         options?: never;
         head?: never;
@@ -5197,25 +5267,7 @@ export interface paths {
         patch?: never;
         trace?: never;
     };
-    "/api/peer/offices": {
-        parameters: {
-            query?: never;
-            header?: never;
-            path?: never;
-            cookie?: never;
-        };
-        /** list offices */
-        get: operations["get_peer_offices"];
-        put?: never;
-        /** receive offices */
-        post: operations["post_peer_offices"];
-        delete?: never;
-        options?: never;
-        head?: never;
-        patch?: never;
-        trace?: never;
-    };
-    "/api/peer/register": {
+    "/api/officer/cells/{peer_id}/{cell_id}/opinions/{opinion_id}/answer": {
         parameters: {
             query?: never;
             header?: never;
@@ -5569,6 +5621,24 @@ export interface paths {
         put?: never;
         /** revoke permit */
         post: operations["post_officer_cells_peer_id_cell_id_permits_dispatch_id_revocation"];
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/api/peer/offices": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        /** list offices */
+        get: operations["get_peer_offices"];
+        put?: never;
+        /** receive offices */
+        post: operations["post_peer_offices"];
         delete?: never;
         options?: never;
         head?: never;
@@ -6052,6 +6122,367 @@ export interface paths {
         patch?: never;
         trace?: never;
     };
+    "/api/officer/sessions/{session_id}/witnesses/outcome": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        get?: never;
+        put?: never;
+        /** settle dispute */
+        post: operations["post_officer_sessions_session_id_witnesses_outcome"];
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/api/officer/sessions/{session_id}/witnesses/release": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        get?: never;
+        put?: never;
+        /** release dispute */
+        post: operations["post_officer_sessions_session_id_witnesses_release"];
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/api/officer/board": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        /** show board */
+        get: operations["get_officer_board"];
+        put?: never;
+        post?: never;
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/api/officer/live": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        /** board socket */
+        get: operations["ws_officer_live"];
+        put?: never;
+        post?: never;
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/api/officer/sessions/{session_id}": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        /** show dossier */
+        get: operations["get_officer_sessions_session_id"];
+        put?: never;
+        post?: never;
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/api/officer/sessions/{session_id}/documents/{name}": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        /** read document */
+        get: operations["get_officer_sessions_session_id_documents_name"];
+        put?: never;
+        post?: never;
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/api/officer/sessions/{session_id}/tally-sheets": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        /** list sheets */
+        get: operations["get_officer_sessions_session_id_tally_sheets"];
+        put?: never;
+        post?: never;
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/api/officer/sessions/{session_id}/versions/{version}/{name}": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        /** read version */
+        get: operations["get_officer_sessions_session_id_versions_version_name"];
+        put?: never;
+        post?: never;
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/api/officer/sessions/{session_id}/review": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        get?: never;
+        put?: never;
+        /** review */
+        post: operations["post_officer_sessions_session_id_review"];
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/api/officer/sessions/{session_id}/verdict": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        /** show verdict */
+        get: operations["get_officer_sessions_session_id_verdict"];
+        put?: never;
+        /** continue verification */
+        post: operations["post_officer_sessions_session_id_verdict"];
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/api/officer/sessions/{session_id}/recording": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        /** show recording */
+        get: operations["get_officer_sessions_session_id_recording"];
+        put?: never;
+        post?: never;
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/api/officer/sessions/{session_id}/recording/{file}": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        /** read recording file */
+        get: operations["get_officer_sessions_session_id_recording_file"];
+        put?: never;
+        post?: never;
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/api/officer/sessions/{session_id}/export": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        /** export dossier */
+        get: operations["get_officer_sessions_session_id_export"];
+        put?: never;
+        post?: never;
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/api/officer/sessions/{session_id}/copy": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        /** show replica status */
+        get: operations["get_officer_sessions_session_id_copy"];
+        put?: never;
+        /** request full recording */
+        post: operations["post_officer_sessions_session_id_copy"];
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/api/officer/sessions/{session_id}/purpose": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        get?: never;
+        put?: never;
+        /** state purpose */
+        post: operations["post_officer_sessions_session_id_purpose"];
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/api/officer/grants": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        /** list grants */
+        get: operations["get_officer_grants"];
+        put?: never;
+        /** request grant */
+        post: operations["post_officer_grants"];
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/api/grants/{grant_id}/decision": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        get?: never;
+        put?: never;
+        /** decide grant */
+        post: operations["post_grants_grant_id_decision"];
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/api/grants/{grant_id}/end": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        get?: never;
+        put?: never;
+        /** revoke grant */
+        post: operations["post_grants_grant_id_end"];
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/api/admin/grants": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        /** list grants */
+        get: operations["get_admin_grants"];
+        put?: never;
+        post?: never;
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/api/admin/followers": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        /** list followers */
+        get: operations["get_admin_followers"];
+        /** assign followers */
+        put: operations["put_admin_followers"];
+        post?: never;
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/api/admin/readings": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        /** list unusual access */
+        get: operations["get_admin_readings"];
+        put?: never;
+        post?: never;
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
     "/api/me/home": {
         parameters: {
             query?: never;
@@ -6062,8 +6493,7 @@ export interface paths {
         /** show home */
         get: operations["get_me_home"];
         put?: never;
-        /** settle dispute */
-        post: operations["post_officer_sessions_session_id_witnesses_outcome"];
+        post?: never;
         delete?: never;
         options?: never;
         head?: never;
@@ -7873,6 +8303,59 @@ export interface components {
             /** Version */
             version?: number | null;
         };
+        /** CommitteeNotice */
+        CommitteeNotice: {
+            /** Id */
+            id: string;
+            /** Issuer */
+            issuer: string;
+            /** Author */
+            author: string;
+            /** Title */
+            title: string;
+            /** Text */
+            text: string;
+            /**
+             * Sent At
+             * Format: date-time
+             */
+            sent_at: string;
+            /** Withdrawn */
+            withdrawn: boolean;
+        };
+        /** CommitteeNoticeBody */
+        CommitteeNoticeBody: {
+            /** Title */
+            title: string;
+            /** Text */
+            text?: string;
+            /** Cells */
+            cells: components["schemas"]["Addressee"][];
+        };
+        /** CommitteeNotices */
+        CommitteeNotices: {
+            /** Notices */
+            notices: components["schemas"]["CommitteeNotice"][];
+        };
+        /** CommitteeOpinionBody */
+        CommitteeOpinionBody: {
+            /** Token */
+            token?: string;
+            /** Member Id */
+            member_id?: string;
+            /** Challenge */
+            challenge?: string;
+            proof?: components["schemas"]["DeviceProof"];
+            /** Text */
+            text: string;
+        };
+        /** CommitteeOpinions */
+        CommitteeOpinions: {
+            /** Opinions */
+            opinions: components["schemas"]["Opinion"][];
+            /** Member Name */
+            member_name: string;
+        };
         /** Conclude */
         Conclude: {
             /** Command Id */
@@ -7953,12 +8436,7 @@ export interface components {
          */
         CopyBody: {
             /**
-             * Disputes
-             * @default []
-             */
-            disputes: components["schemas"]["DisputeTask"][];
-            /**
-             * Updated At
+             * Starts At
              * Format: date-time
              */
             starts_at: string;
@@ -8021,8 +8499,8 @@ export interface components {
             /** By */
             by: string;
             /**
-             * Corrected
-             * @default false
+             * At
+             * Format: date-time
              */
             at: string;
         };
@@ -8245,67 +8723,15 @@ export interface components {
             kind: "answered" | "petition";
             /** Session Id */
             session_id: string;
-            /** Seq */
-            seq: number;
-            /** Head */
-            head: string;
-            /** Tracks */
-            tracks: components["schemas"]["TrackStatus"][];
-            /** Gaps */
-            gaps: components["schemas"]["ToldGap"][];
-            /** Segments */
-            segments: number;
-            /** Bytes */
-            bytes: number;
-            /** Disk Free */
-            disk_free: number;
-            /** State */
-            state: string;
-            /** Problem */
-            problem: string;
-            /** Checkpoint Nonce */
-            checkpoint_nonce: string;
-            /** Time Ms */
-            time_ms: number;
-        };
-        /**
-         * Circumstance
-         * @description Why a member cannot come to one place. Which of them count is a rule, not this list.
-         * @enum {string}
-         */
-        Circumstance: "none" | "abroad" | "offices_in_several_provinces" | "work_far_from_home" | "student_summer_break" | "armed_forces_duty" | "health_duty" | "forest_ranger_duty" | "ship_sea_or_island" | "epidemic" | "disaster" | "emergency";
-        /**
-         * ClaimScore
-         * @description Points by the key of each criterion that is not measured.
-         */
-        ClaimScore: {
-            /** Revision */
-            revision?: string | null;
-            /** Command Id */
-            command_id: string;
-            /** Points */
-            points: {
-                [key: string]: number;
-            };
-        };
-        /** CloseVote */
-        CloseVote: {
-            /** Command Id */
-            command_id: string;
-            /** Motion */
-            motion: string;
-            /** Despite Disconnected */
-            despite_disconnected?: boolean;
-        };
-        /** CodeBody */
-        CodeBody: {
+            /** Cell Name */
+            cell_name: string;
             /**
-             * Kind
-             * @enum {string}
+             * Starts At
+             * Format: date-time
              */
-            kind: "totp" | "card" | "recovery";
-            /** Code */
-            code: string;
+            starts_at: string;
+            /** Count */
+            count: number;
         };
         /** DeskTasks */
         DeskTasks: {
@@ -8437,7 +8863,7 @@ export interface components {
              * Kind
              * @enum {string}
              */
-            kind: "finding" | "conclusion" | "petition_answer" | "reminder" | "permit" | "paper" | "notice" | "receipt" | "answer" | "explanation" | "visit" | "revocation";
+            kind: "finding" | "conclusion" | "petition_answer" | "reminder" | "permit" | "paper" | "notice" | "notice_reminder" | "notice_withdrawal" | "receipt" | "answer" | "explanation" | "visit" | "revocation";
             /** Sender */
             sender: string;
             /** Receiver */
@@ -8610,7 +9036,7 @@ export interface components {
             /** Entered By */
             entered_by: string;
             /**
-             * Starts At
+             * At
              * Format: date-time
              */
             at: string;
@@ -8998,6 +9424,59 @@ export interface components {
             reason: string;
             /** Amendment */
             amendment: string | null;
+        };
+        /** DuesBody */
+        DuesBody: {
+            /** Changes */
+            changes: components["schemas"]["DuesChange"][];
+        };
+        /** DuesChange */
+        DuesChange: {
+            /** Member Id */
+            member_id: string;
+            /** Month */
+            month: number;
+            /**
+             * Before
+             * @enum {string}
+             */
+            before: "paid" | "exempt" | "unpaid";
+            /**
+             * State
+             * @enum {string}
+             */
+            state: "paid" | "exempt" | "unpaid";
+        };
+        /** DuesLine */
+        DuesLine: {
+            /** Id */
+            id: string;
+            /** Name */
+            name: string;
+            /** Months */
+            months: ("paid" | "exempt" | "unpaid")[];
+            /** Owed */
+            owed: boolean[];
+            /** Last Month */
+            last_month: number;
+            /** Exempt Before */
+            exempt_before: boolean;
+        };
+        /** DuesReading */
+        DuesReading: {
+            /** Sentence */
+            sentence: string;
+        };
+        /** DuesYear */
+        DuesYear: {
+            /** Year */
+            year: number;
+            /** This Year */
+            this_year: number;
+            /** This Month */
+            this_month: number;
+            /** Members */
+            members: components["schemas"]["DuesLine"][];
         };
         /** Duty */
         Duty: {
@@ -9773,8 +10252,8 @@ export interface components {
             /** Bytes Left */
             bytes_left: number;
             /**
-             * Title
-             * @default
+             * At
+             * Format: date-time
              */
             at: string;
             /** Why */
@@ -9930,7 +10409,7 @@ export interface components {
             /** Link */
             link: string;
             /**
-             * Time
+             * Expires At
              * Format: date-time
              */
             expires_at: string;
@@ -10181,8 +10660,6 @@ export interface components {
             key_id: string;
             /** Signature */
             signature: string;
-            /** Proof */
-            proof: string;
         };
         /**
          * KeyPayload
@@ -10705,7 +11182,7 @@ export interface components {
              */
             key: "prepare" | "papers" | "summons" | "absences" | "dues" | "score" | "meet" | "sign" | "next";
             /**
-             * Kind
+             * State
              * @enum {string}
              */
             state: "done" | "open" | "optional" | "waiting" | "locked";
@@ -10921,8 +11398,8 @@ export interface components {
             /** Text */
             text: string;
             /**
-             * Key
-             * @enum {string}
+             * At
+             * Format: date-time
              */
             at: string;
             /**
@@ -10969,7 +11446,7 @@ export interface components {
         };
         /**
          * Notice
-         * @description Something done to this account by others, as a sentence.
+         * @description A row of one's own list: the title of a sender's notice, or a sentence of the system.
          */
         Notice: {
             /** Id */
@@ -10986,6 +11463,78 @@ export interface components {
              * @default
              */
             link: string;
+            /**
+             * Sender
+             * @default
+             */
+            sender: string;
+            /**
+             * Read
+             * @default false
+             */
+            read: boolean;
+        };
+        /**
+         * NoticeAtCell
+         * @description `recipients` is the cell's own word, as of `reported_at`.
+         */
+        NoticeAtCell: {
+            /** Name */
+            name: string;
+            /** Received */
+            received: boolean;
+            /** Older */
+            older: boolean;
+            /** Reported At */
+            reported_at: string | null;
+            /** Recipients */
+            recipients: components["schemas"]["NoticeReader"][];
+        };
+        /** NoticeAtCells */
+        NoticeAtCells: {
+            /** Cells */
+            cells: components["schemas"]["NoticeAtCell"][];
+        };
+        /** NoticeBody */
+        NoticeBody: {
+            /** Title */
+            title: string;
+            /** Text */
+            text?: string;
+            /** Members */
+            members?: string[] | null;
+        };
+        /** NoticeReader */
+        NoticeReader: {
+            /** Name */
+            name: string;
+            /** Read At */
+            read_at: string | null;
+        };
+        /** NoticeReport */
+        NoticeReport: {
+            /** Dispatch Id */
+            dispatch_id: string;
+            /** Recipients */
+            recipients: components["schemas"]["NoticeReader"][];
+        };
+        /** NoticeText */
+        NoticeText: {
+            /** Id */
+            id: string;
+            /** Issuer */
+            issuer: string;
+            /** Author */
+            author: string;
+            /** Title */
+            title: string;
+            /** Text */
+            text: string;
+            /**
+             * Sent At
+             * Format: date-time
+             */
+            sent_at: string;
         };
         /** Notices */
         Notices: {
@@ -11134,6 +11683,110 @@ export interface components {
             /** Why Unheard */
             why_unheard?: string | null;
         };
+        /** OpenedOpinion */
+        OpenedOpinion: {
+            /** Id */
+            id: string;
+            /** Member Name */
+            member_name: string;
+            /** Text */
+            text: string;
+            /**
+             * Sent At
+             * Format: date-time
+             */
+            sent_at: string;
+            /** Answer */
+            answer: string;
+            /** Answered By */
+            answered_by: string;
+            /** Answered At */
+            answered_at: string | null;
+            /**
+             * Way
+             * @enum {string}
+             */
+            way: "device" | "doubted_device" | "verified_contact";
+        };
+        /** Opinion */
+        Opinion: {
+            /** Id */
+            id: string;
+            /** Member Name */
+            member_name: string;
+            /** Text */
+            text: string;
+            /**
+             * Sent At
+             * Format: date-time
+             */
+            sent_at: string;
+            /** Answer */
+            answer: string;
+            /** Answered By */
+            answered_by: string;
+            /** Answered At */
+            answered_at: string | null;
+        };
+        /** OpinionAnswerBody */
+        OpinionAnswerBody: {
+            /** Text */
+            text: string;
+        };
+        /** OpinionBody */
+        OpinionBody: {
+            /** Text */
+            text: string;
+        };
+        /**
+         * OpinionCaller
+         * @description A link's token, or else a device's signature over the challenge.
+         */
+        OpinionCaller: {
+            /** Token */
+            token?: string;
+            /** Member Id */
+            member_id?: string;
+            /** Challenge */
+            challenge?: string;
+            proof?: components["schemas"]["DeviceProof"];
+        };
+        /** OpinionLinkBody */
+        OpinionLinkBody: {
+            /** Contact */
+            contact: string;
+        };
+        /**
+         * OpinionTask
+         * @description It names neither the member nor the subject: reading those is logged.
+         */
+        OpinionTask: {
+            /** Id */
+            id: string;
+            /** Peer Id */
+            peer_id: string;
+            /** Cell Id */
+            cell_id: string;
+            /** Cell Name */
+            cell_name: string;
+            /**
+             * Sent At
+             * Format: date-time
+             */
+            sent_at: string;
+            /** Answered At */
+            answered_at: string | null;
+        };
+        /** OpinionTasks */
+        OpinionTasks: {
+            /** Opinions */
+            opinions: components["schemas"]["OpinionTask"][];
+        };
+        /** Opinions */
+        Opinions: {
+            /** Opinions */
+            opinions: components["schemas"]["Opinion"][];
+        };
         /** OwnAssessment */
         OwnAssessment: {
             /** Year */
@@ -11160,6 +11813,13 @@ export interface components {
             text: components["schemas"]["AssessmentText"];
             /** Revision */
             revision: string;
+        };
+        /** OwnOpinions */
+        OwnOpinions: {
+            /** Opinions */
+            opinions: components["schemas"]["Opinion"][];
+            /** Committee Page */
+            committee_page: string;
         };
         /** OwnRecords */
         OwnRecords: {
@@ -11774,6 +12434,47 @@ export interface components {
             /** May Comment */
             may_comment: boolean;
         };
+        /** PreparedLine */
+        PreparedLine: {
+            /** Key */
+            key: string;
+            /** Label */
+            label: string;
+            /** Most */
+            most: number;
+            /**
+             * How
+             * @enum {string}
+             */
+            how: "judged" | "measured" | "measured_if_any";
+            /** Points */
+            points: number | null;
+        };
+        /** PreparedScore */
+        PreparedScore: {
+            /** Title */
+            title: string;
+            /**
+             * Source
+             * @enum {string}
+             */
+            source: "prepared" | "last_session" | "none";
+            /** Ended */
+            ended: boolean;
+            /** Lines */
+            lines: components["schemas"]["PreparedLine"][];
+            /** Revision */
+            revision: string;
+        };
+        /** PreparedScoreBody */
+        PreparedScoreBody: {
+            /** Revision */
+            revision?: string | null;
+            /** Points */
+            points: {
+                [key: string]: number;
+            };
+        };
         /** Preview */
         Preview: {
             /** Id */
@@ -12081,10 +12782,8 @@ export interface components {
         RecordAttendance: {
             /** Title */
             title: string;
-            /** Cell Name */
-            cell_name: string;
             /**
-             * Started At
+             * Starts At
              * Format: date-time
              */
             starts_at: string;
@@ -12106,12 +12805,6 @@ export interface components {
             kind: "commendation" | "discipline" | "classification";
             /** Title */
             title: string;
-            /** Honour */
-            honour: string;
-            /** Official */
-            official: boolean;
-            /** Votes */
-            votes: boolean;
             /**
              * Date
              * Format: date
@@ -13493,6 +14186,37 @@ export interface components {
             /** File */
             file?: string;
         };
+        /** SentNotice */
+        SentNotice: {
+            /** Id */
+            id: string;
+            /** Issuer */
+            issuer: string;
+            /** Author */
+            author: string;
+            /** Title */
+            title: string;
+            /** Text */
+            text: string;
+            /**
+             * Sent At
+             * Format: date-time
+             */
+            sent_at: string;
+            /** From Committee */
+            from_committee: boolean;
+            /** Reminded At */
+            reminded_at: string | null;
+            /** Withdrawn At */
+            withdrawn_at: string | null;
+            /** Recipients */
+            recipients: components["schemas"]["NoticeReader"][];
+        };
+        /** SentNotices */
+        SentNotices: {
+            /** Notices */
+            notices: components["schemas"]["SentNotice"][];
+        };
         /**
          * SessionAccess
          * @description Of one recording: by the cell's leaders, and by the upper committee's officers as that
@@ -13969,6 +14693,13 @@ export interface components {
             /** Mark */
             mark?: string;
         };
+        /** ShownDocument */
+        ShownDocument: {
+            /** Name */
+            name: string;
+            /** Sha256 */
+            sha256: string;
+        };
         /**
          * ShownPlace
          * @description Where an attachment is shown to everybody: the fields of the log's `paper-shown`.
@@ -13982,6 +14713,18 @@ export interface components {
             block: number | null;
             /** Mark */
             mark: string;
+        };
+        /** SignAllBody */
+        SignAllBody: {
+            /** Documents */
+            documents: components["schemas"]["ShownDocument"][];
+            /**
+             * Way
+             * @enum {string}
+             */
+            way: "server" | "token";
+            /** Secret */
+            secret: string;
         };
         /** SignBody */
         SignBody: {
@@ -14018,6 +14761,14 @@ export interface components {
         SignIns: {
             /** Sign Ins */
             sign_ins: components["schemas"]["SignInListed"][];
+        };
+        /** SignedAll */
+        SignedAll: {
+            /** Signed */
+            signed: string[];
+            /** Failure */
+            failure: string;
+            listing: components["schemas"]["IssuedDocuments"];
         };
         /** SignedDocument */
         SignedDocument: {
@@ -15569,68 +16320,6 @@ export interface operations {
             };
         };
     };
-    get_me_notices: {
-        parameters: {
-            query?: never;
-            header?: never;
-            path?: never;
-            cookie?: never;
-        };
-        requestBody?: never;
-        responses: {
-            /** @description OK */
-            200: {
-                headers: {
-                    [name: string]: unknown;
-                };
-                content: {
-                    "application/json": components["schemas"]["Notices"];
-                };
-            };
-            /** @description Refused */
-            default: {
-                headers: {
-                    [name: string]: unknown;
-                };
-                content: {
-                    "application/json": components["schemas"]["Problem"];
-                };
-            };
-        };
-    };
-    post_me_notices_seen: {
-        parameters: {
-            query?: never;
-            header?: never;
-            path?: never;
-            cookie?: never;
-        };
-        requestBody: {
-            content: {
-                "application/json": components["schemas"]["SeenBody"];
-            };
-        };
-        responses: {
-            /** @description OK */
-            200: {
-                headers: {
-                    [name: string]: unknown;
-                };
-                content: {
-                    "application/json": components["schemas"]["Done"];
-                };
-            };
-            /** @description Refused */
-            default: {
-                headers: {
-                    [name: string]: unknown;
-                };
-                content: {
-                    "application/json": components["schemas"]["Problem"];
-                };
-            };
-        };
-    };
     get_me_approvals: {
         parameters: {
             query?: never;
@@ -16083,9 +16772,7 @@ export interface operations {
         parameters: {
             query?: never;
             header?: never;
-            path: {
-                cell_id: string;
-            };
+            path?: never;
             cookie?: never;
         };
         requestBody?: never;
@@ -16383,9 +17070,7 @@ export interface operations {
             content: {
                 "application/json": components["schemas"]["MemberBody"];
             };
-            cookie?: never;
         };
-        requestBody?: never;
         responses: {
             /** @description OK */
             200: {
@@ -16416,11 +17101,7 @@ export interface operations {
             };
             cookie?: never;
         };
-        requestBody: {
-            content: {
-                "application/json": components["schemas"]["SessionBody"];
-            };
-        };
+        requestBody?: never;
         responses: {
             /** @description OK */
             200: {
@@ -16455,9 +17136,7 @@ export interface operations {
             content: {
                 "application/json": components["schemas"]["RolesBody"];
             };
-            cookie?: never;
         };
-        requestBody?: never;
         responses: {
             /** @description OK */
             200: {
@@ -16679,9 +17358,7 @@ export interface operations {
         parameters: {
             query?: never;
             header?: never;
-            path: {
-                preview_id: string;
-            };
+            path?: never;
             cookie?: never;
         };
         requestBody: {
@@ -16975,11 +17652,7 @@ export interface operations {
             };
             cookie?: never;
         };
-        requestBody: {
-            content: {
-                "application/json": components["schemas"]["ResendBody"];
-            };
-        };
+        requestBody?: never;
         responses: {
             /** @description OK */
             200: {
@@ -17042,11 +17715,7 @@ export interface operations {
             };
             cookie?: never;
         };
-        requestBody: {
-            content: {
-                "application/json": components["schemas"]["ReasonBody"];
-            };
-        };
+        requestBody?: never;
         responses: {
             /** @description OK */
             200: {
@@ -17075,11 +17744,7 @@ export interface operations {
             };
             cookie?: never;
         };
-        requestBody: {
-            content: {
-                "application/json": components["schemas"]["ReasonBody"];
-            };
-        };
+        requestBody?: never;
         responses: {
             /** @description OK */
             200: {
@@ -17142,11 +17807,7 @@ export interface operations {
             };
             cookie?: never;
         };
-        requestBody: {
-            content: {
-                "application/json": components["schemas"]["ReasonBody"];
-            };
-        };
+        requestBody?: never;
         responses: {
             /** @description OK */
             200: {
@@ -17179,11 +17840,7 @@ export interface operations {
             };
             cookie?: never;
         };
-        requestBody: {
-            content: {
-                "application/json": components["schemas"]["ReplyBody"];
-            };
-        };
+        requestBody?: never;
         responses: {
             /** @description OK */
             200: {
@@ -17350,7 +18007,7 @@ export interface operations {
                     [name: string]: unknown;
                 };
                 content: {
-                    "application/json": components["schemas"]["Absences"];
+                    "application/json": components["schemas"]["Done"];
                 };
             };
             /** @description Refused */
@@ -17373,11 +18030,7 @@ export interface operations {
             };
             cookie?: never;
         };
-        requestBody: {
-            content: {
-                "application/json": components["schemas"]["PhonedReplyBody"];
-            };
-        };
+        requestBody?: never;
         responses: {
             /** @description OK */
             200: {
@@ -17650,15 +18303,11 @@ export interface operations {
             query?: never;
             header?: never;
             path: {
-                session_id: string;
+                cell_id: string;
             };
             cookie?: never;
         };
-        requestBody: {
-            content: {
-                "application/json": components["schemas"]["PastedDraftBody"];
-            };
-        };
+        requestBody?: never;
         responses: {
             /** @description OK */
             200: {
@@ -17685,7 +18334,7 @@ export interface operations {
             query?: never;
             header?: never;
             path: {
-                session_id: string;
+                cell_id: string;
             };
             cookie?: never;
         };
@@ -17794,9 +18443,7 @@ export interface operations {
             content: {
                 "application/json": components["schemas"]["PhonedReplyBody"];
             };
-            cookie?: never;
         };
-        requestBody?: never;
         responses: {
             /** @description OK */
             200: {
@@ -17858,11 +18505,7 @@ export interface operations {
             };
             cookie?: never;
         };
-        requestBody: {
-            content: {
-                "application/json": components["schemas"]["DeviceKeyBody"];
-            };
-        };
+        requestBody?: never;
         responses: {
             /** @description OK */
             200: {
@@ -18030,11 +18673,7 @@ export interface operations {
             };
             cookie?: never;
         };
-        requestBody: {
-            content: {
-                "application/json": components["schemas"]["ReminderBody"];
-            };
-        };
+        requestBody?: never;
         responses: {
             /** @description OK */
             200: {
@@ -18097,7 +18736,6 @@ export interface operations {
             header?: never;
             path: {
                 session_id: string;
-                file: string;
             };
             cookie?: never;
         };
@@ -18127,14 +18765,12 @@ export interface operations {
         parameters: {
             query?: never;
             header?: never;
-            path?: never;
+            path: {
+                session_id: string;
+            };
             cookie?: never;
         };
-        requestBody: {
-            content: {
-                "application/json": components["schemas"]["MotionWords"];
-            };
-        };
+        requestBody?: never;
         responses: {
             /** @description OK */
             200: {
@@ -18160,14 +18796,12 @@ export interface operations {
         parameters: {
             query?: never;
             header?: never;
-            path?: never;
+            path: {
+                session_id: string;
+            };
             cookie?: never;
         };
-        requestBody: {
-            content: {
-                "application/json": components["schemas"]["PairBody"];
-            };
-        };
+        requestBody?: never;
         responses: {
             /** @description OK */
             200: {
@@ -18196,11 +18830,7 @@ export interface operations {
             };
             cookie?: never;
         };
-        requestBody: {
-            content: {
-                "application/json": components["schemas"]["RoomKeyBody"];
-            };
-        };
+        requestBody?: never;
         responses: {
             /** @description OK */
             200: {
@@ -18233,11 +18863,7 @@ export interface operations {
             };
             cookie?: never;
         };
-        requestBody: {
-            content: {
-                "application/json": components["schemas"]["HallProjectionBody"];
-            };
-        };
+        requestBody?: never;
         responses: {
             /** @description OK */
             200: {
@@ -18303,11 +18929,7 @@ export interface operations {
             };
             cookie?: never;
         };
-        requestBody: {
-            content: {
-                "application/json": components["schemas"]["HallPaperBody"];
-            };
-        };
+        requestBody?: never;
         responses: {
             /** @description OK */
             200: {
@@ -18369,11 +18991,7 @@ export interface operations {
             };
             cookie?: never;
         };
-        requestBody: {
-            content: {
-                "application/json": components["schemas"]["Command"];
-            };
-        };
+        requestBody?: never;
         responses: {
             /** @description OK */
             200: {
@@ -18405,11 +19023,7 @@ export interface operations {
             };
             cookie?: never;
         };
-        requestBody: {
-            content: {
-                "application/json": components["schemas"]["NameSecretary"];
-            };
-        };
+        requestBody?: never;
         responses: {
             /** @description OK */
             200: {
@@ -18475,11 +19089,7 @@ export interface operations {
             };
             cookie?: never;
         };
-        requestBody: {
-            content: {
-                "application/json": components["schemas"]["CheckIn"];
-            };
-        };
+        requestBody?: never;
         responses: {
             /** @description OK */
             200: {
@@ -19751,7 +20361,7 @@ export interface operations {
         };
         requestBody: {
             content: {
-                "application/json": components["schemas"]["ProposeMotion"];
+                "application/json": components["schemas"]["Command"];
             };
         };
         responses: {
@@ -21214,7 +21824,9 @@ export interface operations {
         parameters: {
             query?: never;
             header?: never;
-            path?: never;
+            path: {
+                session_id: string;
+            };
             cookie?: never;
         };
         requestBody: {
@@ -21229,7 +21841,7 @@ export interface operations {
                     [name: string]: unknown;
                 };
                 content: {
-                    "application/json": components["schemas"]["ScribeJobs"];
+                    "application/json": components["schemas"]["Ack"];
                 };
             };
             /** @description Refused */
@@ -21263,7 +21875,9 @@ export interface operations {
                 headers: {
                     [name: string]: unknown;
                 };
-                content?: never;
+                content: {
+                    "application/json": components["schemas"]["Ack"];
+                };
             };
             /** @description Refused */
             default: {
@@ -21297,7 +21911,7 @@ export interface operations {
                     [name: string]: unknown;
                 };
                 content: {
-                    "application/json": components["schemas"]["Done"];
+                    "application/json": components["schemas"]["Ack"];
                 };
             };
             /** @description Refused */
@@ -21332,7 +21946,7 @@ export interface operations {
                     [name: string]: unknown;
                 };
                 content: {
-                    "application/json": components["schemas"]["Done"];
+                    "application/json": components["schemas"]["Ack"];
                 };
             };
             /** @description Refused */
@@ -21367,7 +21981,7 @@ export interface operations {
                     [name: string]: unknown;
                 };
                 content: {
-                    "application/json": components["schemas"]["Done"];
+                    "application/json": components["schemas"]["Ack"];
                 };
             };
             /** @description Refused */
@@ -21402,7 +22016,7 @@ export interface operations {
                     [name: string]: unknown;
                 };
                 content: {
-                    "application/json": components["schemas"]["WordsOffered"];
+                    "application/json": components["schemas"]["Ack"];
                 };
             };
             /** @description Refused */
@@ -21436,7 +22050,9 @@ export interface operations {
                 headers: {
                     [name: string]: unknown;
                 };
-                content?: never;
+                content: {
+                    "application/json": components["schemas"]["Ack"];
+                };
             };
             /** @description Refused */
             default: {
@@ -21470,7 +22086,7 @@ export interface operations {
                     [name: string]: unknown;
                 };
                 content: {
-                    "application/json": components["schemas"]["MissedWords"];
+                    "application/json": components["schemas"]["Ack"];
                 };
             };
             /** @description Refused */
@@ -21505,7 +22121,7 @@ export interface operations {
                     [name: string]: unknown;
                 };
                 content: {
-                    "application/json": components["schemas"]["SessionWords"];
+                    "application/json": components["schemas"]["Ack"];
                 };
             };
             /** @description Refused */
@@ -21540,7 +22156,7 @@ export interface operations {
                     [name: string]: unknown;
                 };
                 content: {
-                    "application/json": components["schemas"]["SessionWords"];
+                    "application/json": components["schemas"]["Ack"];
                 };
             };
             /** @description Refused */
@@ -21560,7 +22176,6 @@ export interface operations {
             header?: never;
             path: {
                 session_id: string;
-                line: string;
             };
             cookie?: never;
         };
@@ -21576,7 +22191,7 @@ export interface operations {
                     [name: string]: unknown;
                 };
                 content: {
-                    "application/json": components["schemas"]["SessionWords"];
+                    "application/json": components["schemas"]["Ack"];
                 };
             };
             /** @description Refused */
@@ -21596,7 +22211,6 @@ export interface operations {
             header?: never;
             path: {
                 session_id: string;
-                line: string;
             };
             cookie?: never;
         };
@@ -21611,7 +22225,9 @@ export interface operations {
                 headers: {
                     [name: string]: unknown;
                 };
-                content?: never;
+                content: {
+                    "application/json": components["schemas"]["Ack"];
+                };
             };
             /** @description Refused */
             default: {
@@ -21696,7 +22312,6 @@ export interface operations {
             header?: never;
             path: {
                 session_id: string;
-                line: string;
             };
             cookie?: never;
         };
@@ -21730,7 +22345,9 @@ export interface operations {
         parameters: {
             query?: never;
             header?: never;
-            path?: never;
+            path: {
+                session_id: string;
+            };
             cookie?: never;
         };
         requestBody: {
@@ -21825,7 +22442,9 @@ export interface operations {
         parameters: {
             query?: never;
             header?: never;
-            path?: never;
+            path: {
+                session_id: string;
+            };
             cookie?: never;
         };
         requestBody?: never;
@@ -21852,7 +22471,9 @@ export interface operations {
         parameters: {
             query?: never;
             header?: never;
-            path?: never;
+            path: {
+                session_id: string;
+            };
             cookie?: never;
         };
         requestBody?: never;
@@ -21881,7 +22502,9 @@ export interface operations {
         parameters: {
             query?: never;
             header?: never;
-            path?: never;
+            path: {
+                session_id: string;
+            };
             cookie?: never;
         };
         requestBody?: never;
@@ -22146,7 +22769,9 @@ export interface operations {
         parameters: {
             query?: never;
             header?: never;
-            path?: never;
+            path: {
+                session_id: string;
+            };
             cookie?: never;
         };
         requestBody: {
@@ -22306,7 +22931,7 @@ export interface operations {
             query?: never;
             header?: never;
             path: {
-                cell_id: string;
+                session_id: string;
             };
             cookie?: never;
         };
@@ -22428,7 +23053,9 @@ export interface operations {
         parameters: {
             query?: never;
             header?: never;
-            path?: never;
+            path: {
+                session_id: string;
+            };
             cookie?: never;
         };
         requestBody?: never;
@@ -22552,7 +23179,6 @@ export interface operations {
             header?: never;
             path: {
                 session_id: string;
-                name: string;
             };
             cookie?: never;
         };
@@ -22563,9 +23189,7 @@ export interface operations {
                 headers: {
                     [name: string]: unknown;
                 };
-                content: {
-                    "application/json": components["schemas"]["PaperText"];
-                };
+                content?: never;
             };
             /** @description Refused */
             default: {
@@ -22584,8 +23208,6 @@ export interface operations {
             header?: never;
             path: {
                 session_id: string;
-                name: string;
-                page: string;
             };
             cookie?: never;
         };
@@ -22615,7 +23237,9 @@ export interface operations {
         parameters: {
             query?: never;
             header?: never;
-            path?: never;
+            path: {
+                session_id: string;
+            };
             cookie?: never;
         };
         requestBody: {
@@ -22653,11 +23277,7 @@ export interface operations {
             };
             cookie?: never;
         };
-        requestBody: {
-            content: {
-                "application/json": components["schemas"]["DisposalBody"];
-            };
-        };
+        requestBody?: never;
         responses: {
             /** @description OK */
             200: {
@@ -22686,11 +23306,7 @@ export interface operations {
             };
             cookie?: never;
         };
-        requestBody: {
-            content: {
-                "application/json": components["schemas"]["DisposalBody"];
-            };
-        };
+        requestBody?: never;
         responses: {
             /** @description OK */
             200: {
@@ -22719,20 +23335,14 @@ export interface operations {
             };
             cookie?: never;
         };
-        requestBody: {
-            content: {
-                "application/json": components["schemas"]["DisposalBody"];
-            };
-        };
+        requestBody?: never;
         responses: {
             /** @description OK */
             200: {
                 headers: {
                     [name: string]: unknown;
                 };
-                content: {
-                    "application/json": components["schemas"]["Disposal"];
-                };
+                content?: never;
             };
             /** @description Refused */
             default: {
@@ -22749,7 +23359,9 @@ export interface operations {
         parameters: {
             query?: never;
             header?: never;
-            path?: never;
+            path: {
+                session_id: string;
+            };
             cookie?: never;
         };
         requestBody?: never;
@@ -22778,7 +23390,9 @@ export interface operations {
         parameters: {
             query?: never;
             header?: never;
-            path?: never;
+            path: {
+                session_id: string;
+            };
             cookie?: never;
         };
         requestBody: {
@@ -23024,7 +23638,6 @@ export interface operations {
             header?: never;
             path: {
                 session_id: string;
-                kind: string;
             };
             cookie?: never;
         };
@@ -23060,7 +23673,6 @@ export interface operations {
             header?: never;
             path: {
                 session_id: string;
-                kind: string;
             };
             cookie?: never;
         };
@@ -23103,9 +23715,7 @@ export interface operations {
             content: {
                 "application/json": components["schemas"]["DisposalBody"];
             };
-            cookie?: never;
         };
-        requestBody?: never;
         responses: {
             /** @description OK */
             200: {
@@ -23163,6 +23773,7 @@ export interface operations {
             path?: never;
             cookie?: never;
         };
+        requestBody?: never;
         responses: {
             /** @description OK */
             200: {
@@ -23225,11 +23836,7 @@ export interface operations {
             };
             cookie?: never;
         };
-        requestBody: {
-            content: {
-                "application/json": components["schemas"]["KeepingBody"];
-            };
-        };
+        requestBody?: never;
         responses: {
             /** @description OK */
             200: {
@@ -23291,11 +23898,7 @@ export interface operations {
             };
             cookie?: never;
         };
-        requestBody: {
-            content: {
-                "application/json": components["schemas"]["KeepingBody"];
-            };
-        };
+        requestBody?: never;
         responses: {
             /** @description OK */
             200: {
@@ -23388,20 +23991,14 @@ export interface operations {
             };
             cookie?: never;
         };
-        requestBody: {
-            content: {
-                "application/json": components["schemas"]["DestructionCertificate"];
-            };
-        };
+        requestBody?: never;
         responses: {
             /** @description OK */
             200: {
                 headers: {
                     [name: string]: unknown;
                 };
-                content: {
-                    "application/json": components["schemas"]["DestructionCertificate"];
-                };
+                content?: never;
             };
             /** @description Refused */
             default: {
@@ -23576,7 +24173,6 @@ export interface operations {
             header?: never;
             path: {
                 session_id: string;
-                name: string;
             };
             cookie?: never;
         };
@@ -23612,15 +24208,10 @@ export interface operations {
             header?: never;
             path: {
                 session_id: string;
-                name: string;
             };
             cookie?: never;
         };
-        requestBody: {
-            content: {
-                "application/json": components["schemas"]["WritingBody"];
-            };
-        };
+        requestBody?: never;
         responses: {
             /** @description OK */
             200: {
@@ -23648,7 +24239,6 @@ export interface operations {
             header?: never;
             path: {
                 session_id: string;
-                name: string;
             };
             cookie?: never;
         };
@@ -23682,12 +24272,7 @@ export interface operations {
         parameters: {
             query?: never;
             header?: never;
-            path: {
-                session_id: string;
-                name: string;
-                version: string;
-                form: string;
-            };
+            path?: never;
             cookie?: never;
         };
         requestBody?: never;
@@ -23718,8 +24303,6 @@ export interface operations {
             header?: never;
             path: {
                 session_id: string;
-                name: string;
-                version: string;
             };
             cookie?: never;
         };
@@ -23866,9 +24449,7 @@ export interface operations {
                 headers: {
                     [name: string]: unknown;
                 };
-                content: {
-                    "application/json": components["schemas"]["ReceivedResolutions"];
-                };
+                content?: never;
             };
             /** @description Refused */
             default: {
@@ -23897,9 +24478,7 @@ export interface operations {
                 headers: {
                     [name: string]: unknown;
                 };
-                content: {
-                    "application/json": components["schemas"]["IssuedDocuments"];
-                };
+                content?: never;
             };
             /** @description Refused */
             default: {
@@ -23945,14 +24524,177 @@ export interface operations {
             };
         };
     };
+    get_cells_cell_id_dues_year: {
+        parameters: {
+            query?: never;
+            header?: never;
+            path: {
+                cell_id: string;
+                year: string;
+            };
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            /** @description OK */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["DuesYear"];
+                };
+            };
+            /** @description Refused */
+            default: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["Problem"];
+                };
+            };
+        };
+    };
+    post_cells_cell_id_dues_year: {
+        parameters: {
+            query?: never;
+            header?: never;
+            path: {
+                cell_id: string;
+                year: string;
+            };
+            cookie?: never;
+        };
+        requestBody: {
+            content: {
+                "application/json": components["schemas"]["DuesBody"];
+            };
+        };
+        responses: {
+            /** @description OK */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["DuesYear"];
+                };
+            };
+            /** @description Refused */
+            default: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["Problem"];
+                };
+            };
+        };
+    };
+    get_sessions_session_id_dues: {
+        parameters: {
+            query?: never;
+            header?: never;
+            path: {
+                session_id: string;
+            };
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            /** @description OK */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["DuesReading"];
+                };
+            };
+            /** @description Refused */
+            default: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["Problem"];
+                };
+            };
+        };
+    };
+    get_sessions_session_id_score: {
+        parameters: {
+            query?: never;
+            header?: never;
+            path: {
+                session_id: string;
+            };
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            /** @description OK */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["PreparedScore"];
+                };
+            };
+            /** @description Refused */
+            default: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["Problem"];
+                };
+            };
+        };
+    };
+    put_sessions_session_id_score: {
+        parameters: {
+            query?: never;
+            header?: never;
+            path: {
+                session_id: string;
+            };
+            cookie?: never;
+        };
+        requestBody: {
+            content: {
+                "application/json": components["schemas"]["PreparedScoreBody"];
+            };
+        };
+        responses: {
+            /** @description OK */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["PreparedScore"];
+                };
+            };
+            /** @description Refused */
+            default: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["Problem"];
+                };
+            };
+        };
+    };
     get_sessions_session_id_issued: {
         parameters: {
             query?: never;
             header?: never;
             path: {
                 session_id: string;
-                name: string;
-                version: string;
             };
             cookie?: never;
         };
@@ -24160,11 +24902,7 @@ export interface operations {
             };
             cookie?: never;
         };
-        requestBody: {
-            content: {
-                "application/json": components["schemas"]["AddressBody"];
-            };
-        };
+        requestBody?: never;
         responses: {
             /** @description OK */
             200: {
@@ -24223,6 +24961,41 @@ export interface operations {
             };
         };
     };
+    post_sessions_session_id_signatures: {
+        parameters: {
+            query?: never;
+            header?: never;
+            path: {
+                session_id: string;
+            };
+            cookie?: never;
+        };
+        requestBody: {
+            content: {
+                "application/json": components["schemas"]["SignAllBody"];
+            };
+        };
+        responses: {
+            /** @description OK */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["SignedAll"];
+                };
+            };
+            /** @description Refused */
+            default: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["Problem"];
+                };
+            };
+        };
+    };
     post_peer_issued: {
         parameters: {
             query?: never;
@@ -24230,11 +25003,7 @@ export interface operations {
             path?: never;
             cookie?: never;
         };
-        requestBody: {
-            content: {
-                "application/json": components["schemas"]["ContactBody"];
-            };
-        };
+        requestBody?: never;
         responses: {
             /** @description OK */
             200: {
@@ -24265,11 +25034,7 @@ export interface operations {
             };
             cookie?: never;
         };
-        requestBody: {
-            content: {
-                "application/json": components["schemas"]["NewKeyBody"];
-            };
-        };
+        requestBody?: never;
         responses: {
             /** @description OK */
             200: {
@@ -24296,7 +25061,7 @@ export interface operations {
             query?: never;
             header?: never;
             path: {
-                peer_id: string;
+                session_id: string;
             };
             cookie?: never;
         };
@@ -24333,20 +25098,14 @@ export interface operations {
             };
             cookie?: never;
         };
-        requestBody: {
-            content: {
-                "application/json": components["schemas"]["KeyRotations"];
-            };
-        };
+        requestBody?: never;
         responses: {
             /** @description OK */
             200: {
                 headers: {
                     [name: string]: unknown;
                 };
-                content: {
-                    "application/json": components["schemas"]["Done"];
-                };
+                content?: never;
             };
             /** @description Refused */
             default: {
@@ -24370,11 +25129,7 @@ export interface operations {
             };
             cookie?: never;
         };
-        requestBody: {
-            content: {
-                "application/json": components["schemas"]["PeerHello"];
-            };
-        };
+        requestBody?: never;
         responses: {
             /** @description OK */
             200: {
@@ -24403,11 +25158,7 @@ export interface operations {
             path?: never;
             cookie?: never;
         };
-        requestBody: {
-            content: {
-                "application/json": components["schemas"]["Formats"];
-            };
-        };
+        requestBody?: never;
         responses: {
             /** @description OK */
             200: {
@@ -24469,11 +25220,7 @@ export interface operations {
             path?: never;
             cookie?: never;
         };
-        requestBody: {
-            content: {
-                "application/json": components["schemas"]["RunningBody"];
-            };
-        };
+        requestBody?: never;
         responses: {
             /** @description OK */
             200: {
@@ -25182,14 +25929,12 @@ export interface operations {
         parameters: {
             query?: never;
             header?: never;
-            path?: never;
+            path: {
+                session_id: string;
+            };
             cookie?: never;
         };
-        requestBody: {
-            content: {
-                "application/json": components["schemas"]["SeenBody"];
-            };
-        };
+        requestBody?: never;
         responses: {
             /** @description OK */
             200: {
@@ -25278,11 +26023,7 @@ export interface operations {
             };
             cookie?: never;
         };
-        requestBody: {
-            content: {
-                "application/json": components["schemas"]["NoticeBody"];
-            };
-        };
+        requestBody?: never;
         responses: {
             /** @description OK */
             200: {
@@ -25445,6 +26186,777 @@ export interface operations {
                 };
                 content: {
                     "application/json": components["schemas"]["FirstAnswers"];
+                };
+            };
+            /** @description Refused */
+            default: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["Problem"];
+                };
+            };
+        };
+    };
+    get_me_notices: {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            /** @description OK */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["Notices"];
+                };
+            };
+            /** @description Refused */
+            default: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["Problem"];
+                };
+            };
+        };
+    };
+    get_me_notices_all: {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            /** @description OK */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["Notices"];
+                };
+            };
+            /** @description Refused */
+            default: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["Problem"];
+                };
+            };
+        };
+    };
+    post_me_notices_seen: {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        requestBody: {
+            content: {
+                "application/json": components["schemas"]["SeenBody"];
+            };
+        };
+        responses: {
+            /** @description OK */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["Done"];
+                };
+            };
+            /** @description Refused */
+            default: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["Problem"];
+                };
+            };
+        };
+    };
+    post_me_notices_notice_id_open: {
+        parameters: {
+            query?: never;
+            header?: never;
+            path: {
+                notice_id: string;
+            };
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            /** @description OK */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["NoticeText"];
+                };
+            };
+            /** @description Refused */
+            default: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["Problem"];
+                };
+            };
+        };
+    };
+    get_cells_cell_id_notices: {
+        parameters: {
+            query?: never;
+            header?: never;
+            path: {
+                cell_id: string;
+            };
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            /** @description OK */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["SentNotices"];
+                };
+            };
+            /** @description Refused */
+            default: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["Problem"];
+                };
+            };
+        };
+    };
+    post_cells_cell_id_notices: {
+        parameters: {
+            query?: never;
+            header?: never;
+            path: {
+                cell_id: string;
+            };
+            cookie?: never;
+        };
+        requestBody: {
+            content: {
+                "application/json": components["schemas"]["NoticeBody"];
+            };
+        };
+        responses: {
+            /** @description OK */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["SentNotices"];
+                };
+            };
+            /** @description Refused */
+            default: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["Problem"];
+                };
+            };
+        };
+    };
+    post_cells_cell_id_notices_notice_id_remind: {
+        parameters: {
+            query?: never;
+            header?: never;
+            path: {
+                cell_id: string;
+                notice_id: string;
+            };
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            /** @description OK */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["SentNotices"];
+                };
+            };
+            /** @description Refused */
+            default: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["Problem"];
+                };
+            };
+        };
+    };
+    post_cells_cell_id_notices_notice_id_withdraw: {
+        parameters: {
+            query?: never;
+            header?: never;
+            path: {
+                cell_id: string;
+                notice_id: string;
+            };
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            /** @description OK */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["SentNotices"];
+                };
+            };
+            /** @description Refused */
+            default: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["Problem"];
+                };
+            };
+        };
+    };
+    get_officer_notices: {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            /** @description OK */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["CommitteeNotices"];
+                };
+            };
+            /** @description Refused */
+            default: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["Problem"];
+                };
+            };
+        };
+    };
+    post_officer_notices: {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        requestBody: {
+            content: {
+                "application/json": components["schemas"]["CommitteeNoticeBody"];
+            };
+        };
+        responses: {
+            /** @description OK */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["CommitteeNotices"];
+                };
+            };
+            /** @description Refused */
+            default: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["Problem"];
+                };
+            };
+        };
+    };
+    get_officer_notices_notice_id_readers: {
+        parameters: {
+            query?: never;
+            header?: never;
+            path: {
+                notice_id: string;
+            };
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            /** @description OK */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["NoticeAtCells"];
+                };
+            };
+            /** @description Refused */
+            default: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["Problem"];
+                };
+            };
+        };
+    };
+    post_officer_notices_notice_id_remind: {
+        parameters: {
+            query?: never;
+            header?: never;
+            path: {
+                notice_id: string;
+            };
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            /** @description OK */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["Done"];
+                };
+            };
+            /** @description Refused */
+            default: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["Problem"];
+                };
+            };
+        };
+    };
+    post_officer_notices_notice_id_withdraw: {
+        parameters: {
+            query?: never;
+            header?: never;
+            path: {
+                notice_id: string;
+            };
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            /** @description OK */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["CommitteeNotices"];
+                };
+            };
+            /** @description Refused */
+            default: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["Problem"];
+                };
+            };
+        };
+    };
+    post_peer_notice_readers: {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        requestBody: {
+            content: {
+                "application/json": components["schemas"]["NoticeReport"];
+            };
+        };
+        responses: {
+            /** @description OK */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["Done"];
+                };
+            };
+            /** @description Refused */
+            default: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["Problem"];
+                };
+            };
+        };
+    };
+    get_cells_cell_id_opinions_own: {
+        parameters: {
+            query?: never;
+            header?: never;
+            path: {
+                cell_id: string;
+            };
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            /** @description OK */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["OwnOpinions"];
+                };
+            };
+            /** @description Refused */
+            default: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["Problem"];
+                };
+            };
+        };
+    };
+    get_cells_cell_id_opinions: {
+        parameters: {
+            query?: never;
+            header?: never;
+            path: {
+                cell_id: string;
+            };
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            /** @description OK */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["Opinions"];
+                };
+            };
+            /** @description Refused */
+            default: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["Problem"];
+                };
+            };
+        };
+    };
+    post_cells_cell_id_opinions: {
+        parameters: {
+            query?: never;
+            header?: never;
+            path: {
+                cell_id: string;
+            };
+            cookie?: never;
+        };
+        requestBody: {
+            content: {
+                "application/json": components["schemas"]["OpinionBody"];
+            };
+        };
+        responses: {
+            /** @description OK */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["OwnOpinions"];
+                };
+            };
+            /** @description Refused */
+            default: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["Problem"];
+                };
+            };
+        };
+    };
+    post_cells_cell_id_opinions_opinion_id_answer: {
+        parameters: {
+            query?: never;
+            header?: never;
+            path: {
+                cell_id: string;
+                opinion_id: string;
+            };
+            cookie?: never;
+        };
+        requestBody: {
+            content: {
+                "application/json": components["schemas"]["OpinionAnswerBody"];
+            };
+        };
+        responses: {
+            /** @description OK */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["Opinions"];
+                };
+            };
+            /** @description Refused */
+            default: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["Problem"];
+                };
+            };
+        };
+    };
+    post_opinions_link: {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        requestBody: {
+            content: {
+                "application/json": components["schemas"]["OpinionLinkBody"];
+            };
+        };
+        responses: {
+            /** @description OK */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["Done"];
+                };
+            };
+            /** @description Refused */
+            default: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["Problem"];
+                };
+            };
+        };
+    };
+    post_opinions_own: {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        requestBody: {
+            content: {
+                "application/json": components["schemas"]["OpinionCaller"];
+            };
+        };
+        responses: {
+            /** @description OK */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["CommitteeOpinions"];
+                };
+            };
+            /** @description Refused */
+            default: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["Problem"];
+                };
+            };
+        };
+    };
+    post_opinions: {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        requestBody: {
+            content: {
+                "application/json": components["schemas"]["CommitteeOpinionBody"];
+            };
+        };
+        responses: {
+            /** @description OK */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["CommitteeOpinions"];
+                };
+            };
+            /** @description Refused */
+            default: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["Problem"];
+                };
+            };
+        };
+    };
+    get_officer_opinions: {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            /** @description OK */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["OpinionTasks"];
+                };
+            };
+            /** @description Refused */
+            default: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["Problem"];
+                };
+            };
+        };
+    };
+    post_officer_cells_peer_id_cell_id_opinions_opinion_id_open: {
+        parameters: {
+            query?: never;
+            header?: never;
+            path: {
+                peer_id: string;
+                cell_id: string;
+                opinion_id: string;
+            };
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            /** @description OK */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["OpenedOpinion"];
+                };
+            };
+            /** @description Refused */
+            default: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["Problem"];
+                };
+            };
+        };
+    };
+    post_officer_cells_peer_id_cell_id_opinions_opinion_id_answer: {
+        parameters: {
+            query?: never;
+            header?: never;
+            path: {
+                peer_id: string;
+                cell_id: string;
+                opinion_id: string;
+            };
+            cookie?: never;
+        };
+        requestBody: {
+            content: {
+                "application/json": components["schemas"]["OpinionAnswerBody"];
+            };
+        };
+        responses: {
+            /** @description OK */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["OpenedOpinion"];
                 };
             };
             /** @description Refused */
@@ -25738,11 +27250,7 @@ export interface operations {
             };
             cookie?: never;
         };
-        requestBody: {
-            content: {
-                "application/json": components["schemas"]["OpinionCaller"];
-            };
-        };
+        requestBody?: never;
         responses: {
             /** @description OK */
             200: {
@@ -25776,11 +27284,7 @@ export interface operations {
             };
             cookie?: never;
         };
-        requestBody: {
-            content: {
-                "application/json": components["schemas"]["CommitteeOpinionBody"];
-            };
-        };
+        requestBody?: never;
         responses: {
             /** @description OK */
             200: {
@@ -25873,11 +27377,7 @@ export interface operations {
         parameters: {
             query?: never;
             header?: never;
-            path: {
-                peer_id: string;
-                cell_id: string;
-                opinion_id: string;
-            };
+            path?: never;
             cookie?: never;
         };
         requestBody?: never;
@@ -25968,10 +27468,7 @@ export interface operations {
         parameters: {
             query?: never;
             header?: never;
-            path: {
-                peer_id: string;
-                cell_id: string;
-            };
+            path?: never;
             cookie?: never;
         };
         requestBody?: never;
@@ -26065,17 +27562,11 @@ export interface operations {
             query?: never;
             header?: never;
             path: {
-                peer_id: string;
-                cell_id: string;
-                member_id: string;
+                session_id: string;
             };
             cookie?: never;
         };
-        requestBody: {
-            content: {
-                "application/json": components["schemas"]["InviteBody"];
-            };
-        };
+        requestBody?: never;
         responses: {
             /** @description OK */
             200: {
@@ -26136,18 +27627,10 @@ export interface operations {
         parameters: {
             query?: never;
             header?: never;
-            path: {
-                peer_id: string;
-                cell_id: string;
-                member_id: string;
-            };
+            path?: never;
             cookie?: never;
         };
-        requestBody: {
-            content: {
-                "application/json": components["schemas"]["VerifiedContactBody"];
-            };
-        };
+        requestBody?: never;
         responses: {
             /** @description OK */
             200: {
@@ -26245,11 +27728,7 @@ export interface operations {
             path?: never;
             cookie?: never;
         };
-        requestBody: {
-            content: {
-                "application/json": components["schemas"]["RevokeDeviceBody"];
-            };
-        };
+        requestBody?: never;
         responses: {
             /** @description OK */
             200: {
@@ -26737,11 +28216,7 @@ export interface operations {
             };
             cookie?: never;
         };
-        requestBody: {
-            content: {
-                "application/json": components["schemas"]["RemarkBody"];
-            };
-        };
+        requestBody?: never;
         responses: {
             /** @description OK */
             200: {
@@ -26774,11 +28249,7 @@ export interface operations {
             };
             cookie?: never;
         };
-        requestBody: {
-            content: {
-                "application/json": components["schemas"]["DispatchesHere"];
-            };
-        };
+        requestBody?: never;
         responses: {
             /** @description OK */
             200: {
@@ -26836,11 +28307,7 @@ export interface operations {
             };
             cookie?: never;
         };
-        requestBody: {
-            content: {
-                "application/json": components["schemas"]["Envelope"];
-            };
-        };
+        requestBody?: never;
         responses: {
             /** @description OK */
             200: {
@@ -26963,11 +28430,7 @@ export interface operations {
             path?: never;
             cookie?: never;
         };
-        requestBody: {
-            content: {
-                "application/json": components["schemas"]["VisitBody"];
-            };
-        };
+        requestBody?: never;
         responses: {
             /** @description OK */
             200: {
@@ -27121,11 +28584,7 @@ export interface operations {
         parameters: {
             query?: never;
             header?: never;
-            path: {
-                peer_id: string;
-                cell_id: string;
-                form: string;
-            };
+            path?: never;
             cookie?: never;
         };
         requestBody: {
@@ -27190,7 +28649,7 @@ export interface operations {
             query?: never;
             header?: never;
             path: {
-                period: string;
+                session_id: string;
             };
             cookie?: never;
         };
@@ -27229,9 +28688,7 @@ export interface operations {
             content: {
                 "application/json": components["schemas"]["CallAnswerBody"];
             };
-            cookie?: never;
         };
-        requestBody?: never;
         responses: {
             /** @description OK */
             200: {
@@ -27366,9 +28823,7 @@ export interface operations {
                 headers: {
                     [name: string]: unknown;
                 };
-                content: {
-                    "application/json": components["schemas"]["DeviceChallenge"];
-                };
+                content?: never;
             };
             /** @description Refused */
             default: {
@@ -27517,9 +28972,7 @@ export interface operations {
             content: {
                 "application/json": components["schemas"]["ReviewBody"];
             };
-            cookie?: never;
         };
-        requestBody?: never;
         responses: {
             /** @description OK */
             200: {
@@ -27581,11 +29034,7 @@ export interface operations {
             };
             cookie?: never;
         };
-        requestBody: {
-            content: {
-                "application/json": components["schemas"]["SettleDisputeBody"];
-            };
-        };
+        requestBody?: never;
         responses: {
             /** @description OK */
             200: {
@@ -27616,11 +29065,7 @@ export interface operations {
             };
             cookie?: never;
         };
-        requestBody: {
-            content: {
-                "application/json": components["schemas"]["ReleaseDisputeBody"];
-            };
-        };
+        requestBody?: never;
         responses: {
             /** @description OK */
             200: {
@@ -27650,13 +29095,6 @@ export interface operations {
                 session_id: string;
                 file: string;
             };
-        };
-    };
-    ws_officer_live: {
-        parameters: {
-            query?: never;
-            header?: never;
-            path?: never;
             cookie?: never;
         };
         requestBody?: never;
@@ -27809,9 +29247,7 @@ export interface operations {
         parameters: {
             query?: never;
             header?: never;
-            path: {
-                session_id: string;
-            };
+            path?: never;
             cookie?: never;
         };
         requestBody?: never;
@@ -27847,9 +29283,7 @@ export interface operations {
             content: {
                 "application/json": components["schemas"]["AskBody"];
             };
-            cookie?: never;
         };
-        requestBody?: never;
         responses: {
             /** @description OK */
             200: {
@@ -27884,9 +29318,7 @@ export interface operations {
             content: {
                 "application/json": components["schemas"]["DecisionBody"];
             };
-            cookie?: never;
         };
-        requestBody?: never;
         responses: {
             /** @description OK */
             200: {
@@ -28161,11 +29593,7 @@ export interface operations {
             };
             cookie?: never;
         };
-        requestBody: {
-            content: {
-                "application/json": components["schemas"]["DecisionBody"];
-            };
-        };
+        requestBody?: never;
         responses: {
             /** @description OK */
             200: {
@@ -28423,11 +29851,7 @@ export interface operations {
             };
             cookie?: never;
         };
-        requestBody: {
-            content: {
-                "application/json": components["schemas"]["TaskReportBody"];
-            };
-        };
+        requestBody?: never;
         responses: {
             /** @description OK */
             200: {
