@@ -21,8 +21,9 @@
 {#snippet subject(notice: Notice)}
   <span class="subject">
     <span class="meta">
-      {#if !notice.read}<strong>{t('unread')}</strong> ·{/if}
-      {t('from', { issuer: notice.sender || t('title'), day: day(notice.at) })}
+      {#if !notice.read}<strong>{t('unread')}</strong> · {notice.sender || day(notice.at)}
+      {:else if notice.sender}{t('from', { issuer: notice.sender, day: day(notice.at) })}
+      {:else}{day(notice.at)}{/if}
     </span>
     <span class={{ fresh: !notice.read }}>{notice.text}</span>
   </span>

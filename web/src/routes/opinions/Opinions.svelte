@@ -18,19 +18,22 @@
 
 <svelte:head><title>{title}</title></svelte:head>
 
+{#snippet above(href: string)}
+  {#if href}
+    <p>
+      <a {href} target="_blank" rel="noreferrer">{t('above')}</a>
+      <span class="meta">{t('above.how')}</span>
+    </p>
+  {/if}
+{/snippet}
+
 <main class="page">
   <h1>{title}</h1>
   {#if cell.leads}<Lazy of={() => import('./Received.svelte')} given={{}} />{/if}
   <Loaded of={own}>
     {#snippet children({ opinions, committee_page })}
-      {#if !cell.leads}<Write to="" {opinions} onsend={send} />{/if}
-      {#if committee_page}
-        <hr class="rule" />
-        <p>
-          <a href={committee_page} target="_blank" rel="noreferrer">{t('above')}</a>
-          <span class="meta">{t('above.how')}</span>
-        </p>
-      {/if}
+      {#if cell.leads}{@render above(committee_page)}
+      {:else}<Write to="" {opinions} onsend={send}>{@render above(committee_page)}</Write>{/if}
     {/snippet}
   </Loaded>
 </main>

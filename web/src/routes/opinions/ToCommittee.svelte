@@ -57,9 +57,12 @@
       {#if writer}
         {@const { caller, own } = writer}
         {#key chosen}
-          <Write to="committee." opinions={own.opinions} onsend={(text) => write(caller, text)} />
+          <Write to="committee." opinions={own.opinions} onsend={(text) => write(caller, text)}>
+            <p class="meta">
+              {t(typeof caller === 'string' ? 'committee.link' : 'committee.device')}
+            </p>
+          </Write>
         {/key}
-        <p class="meta">{t(typeof caller === 'string' ? 'committee.link' : 'committee.device')}</p>
       {:else if !length}
         <p>{t(token ? 'expired' : 'stranger')}</p>
         <LeaveApp />

@@ -1,5 +1,6 @@
 <!-- A member's form for an opinion, and what they have sent. -->
 <script lang="ts">
+  import type { Snippet } from 'svelte';
   import { Action } from '$lib/action.svelte';
   import type { components } from '$lib/api/schema';
   import { texts } from '$lib/i18n';
@@ -14,8 +15,10 @@
     to: '' | 'committee.';
     opinions: components['schemas']['Opinion'][];
     onsend: (text: string) => Promise<unknown>;
+    /** Stands below the form. */
+    children: Snippet;
   }
-  let { to, opinions, onsend }: Props = $props();
+  let { to, opinions, onsend, children }: Props = $props();
   const t = texts(words);
   const action = new Action();
   let text = $state('');
@@ -34,6 +37,7 @@
   <Button kind="primary" type="submit" wide busy={action.busy}>{t(`${to}send`)}</Button>
   {#if sent && !text}<p role="status">{t('done')}</p>{/if}
 </form>
+{@render children()}
 {#if opinions.length}<h2>{t('own')}</h2>{/if}
 {#each opinions as opinion (opinion.id)}<Card><Exchange {opinion} /></Card>{/each}
 

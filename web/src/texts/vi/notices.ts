@@ -12,9 +12,9 @@ export const notices = {
   receipt: 'Người gửi và chi ủy biết đồng chí đã mở thông báo này.',
 
   received: 'Đã nhận',
-  sent: 'Gửi đảng viên',
-  'sent.title': 'Đã gửi',
-  above: 'Cấp trên gửi',
+  sent: 'Đã gửi',
+  'sent.title': 'Gửi đảng viên',
+  above: 'Cấp trên',
   write: 'Viết thông báo',
   subject: 'Tiêu đề',
   text: 'Nội dung',

@@ -26,7 +26,7 @@ export const opinions = {
   'committee.title': 'Hỏi, góp ý với cấp trên',
   'committee.write': 'Câu hỏi hoặc ý kiến',
   'committee.who':
-    'Cán bộ theo dõi chi bộ đọc được, kèm tên đồng chí. Chi bộ không được báo. Xóa sau một năm kể từ khi trả lời.',
+    'Cán bộ theo dõi chi bộ đọc được, kèm tên đồng chí. Hệ thống không báo cho chi bộ. Xóa sau một năm kể từ khi trả lời.',
   'committee.send': 'Gửi cấp trên',
   'committee.device': 'Ai dùng máy này cũng mở được trang này.',
   'committee.link': 'Ai có liên kết này cũng mở được trang này.',
