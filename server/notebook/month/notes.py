@@ -7,8 +7,8 @@ from typing import Any
 from server.base.shortening import shorten
 from server.base.texts import say
 from server.base.times import VIETNAM, hour_vi
+from server.notebook.attention import Attention
 from server.notebook.month import schedule
-from server.notebook.month.attention import Attention
 from server.notebook.month.tasks import Progress, Signatures
 from server.store.database import Connection
 from server.store.federation import dispatches

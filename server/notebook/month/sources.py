@@ -2,14 +2,13 @@
 
 from datetime import date
 
-from sqlalchemy import Connection
-
-from server.notebook.month.attention import Attention, Source
+from server.notebook.attention import Attention, Source
 from server.notebook.opinions.attention import unanswered_opinions
 from server.notebook.record.reading import waiting_requests
 from server.notebook.review.assessments import assessments_missing
 from server.notebook.roster.reminders import roster_attention
 from server.notebook.tasks.listing import tasks_in_trouble
+from server.store.database import Connection
 
 SOURCES: list[Source] = [
     unanswered_opinions,

@@ -4,7 +4,7 @@ from datetime import date
 
 from server.base.texts import say
 from server.base.times import VIETNAM, date_vi
-from server.notebook.month.attention import Attention
+from server.notebook.attention import Attention
 from server.store.database import Connection
 from server.store.notebook import opinions as store
 

@@ -5,7 +5,7 @@ from datetime import date
 from server.accounts.people.party_dates import probation_ends
 from server.base.errors import NotFound
 from server.base.texts import say
-from server.notebook.month.attention import Attention
+from server.notebook.attention import Attention
 from server.notebook.record import history
 from server.notebook.record import models as m
 from server.notebook.tasks.listing import cell_tasks

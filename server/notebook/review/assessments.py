@@ -4,7 +4,7 @@ from datetime import date, timedelta
 
 from server.accounts.people.roster import in_roster_order
 from server.base.texts import say
-from server.notebook.month.attention import Attention
+from server.notebook.attention import Attention
 from server.store.accounts import people
 from server.store.accounts.rows import MemberRow
 from server.store.accounts.rulings import rules_on

@@ -6,7 +6,7 @@ from server.accounts.identity.access_grants import notify_accounts
 from server.accounts.people.party_dates import next_anniversary, probation_ends
 from server.base.texts import say
 from server.base.times import VIETNAM
-from server.notebook.month.attention import Attention
+from server.notebook.attention import Attention
 from server.notebook.roster.proposals import open_proposals
 from server.store import key_values
 from server.store.accounts import accounts, people

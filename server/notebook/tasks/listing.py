@@ -4,7 +4,7 @@ from datetime import date, datetime
 
 from server.base.texts import say
 from server.meeting.followup.open_tasks import given_tasks
-from server.notebook.month.attention import Attention
+from server.notebook.attention import Attention
 from server.notebook.tasks.models import TaskReport, TaskShown
 from server.store.database import Connection
 from server.store.meeting import followup
