@@ -72,7 +72,7 @@ def _create(conn: Connection, call: Call) -> str:
     values = {"id": session_id, "cell_id": call.path["cell_id"], "mode": "online", **words}
     times = {"starts_at": call.now, "created_at": call.now}
     convening.create_session(conn, {**values, **times, "kind": REHEARSAL, "stage": REHEARSAL})
-    agenda = [
+    agenda: list[dict[str, str | None]] = [
         {"kind": "discussion", "title": say("rehearsal.speaking"), "motion": None},
         {"kind": "vote", "title": say("rehearsal.voting"), "motion": say("rehearsal.motion")},
     ]

@@ -21,7 +21,11 @@
 
   const start = () =>
     action.run(async () => (latest.value = await post(`/api/cells/${cell.id}/rehearsal`)));
-  const end = async () => (latest.value = await post(`/api/cells/${cell.id}/rehearsal/end`));
+
+  async function end() {
+    latest.value = await post(`/api/cells/${cell.id}/rehearsal/end`);
+    ending = false;
+  }
 </script>
 
 <svelte:head><title>{t('title')}</title></svelte:head>

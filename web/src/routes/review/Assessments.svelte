@@ -32,8 +32,10 @@
   const read = resource(() => reading && get(`${url}/assessments/${reading.member_id}`));
   const count = $derived(review.people.filter((one) => one.on_paper || one.handed_at).length);
 
-  const saveDeadline = async () =>
+  async function saveDeadline() {
     onchange(await put(url, { due_on: due, revision: review.revision }));
+    moving = false;
+  }
 
   async function mark(member_id: string, box: HTMLInputElement) {
     const received = box.checked;

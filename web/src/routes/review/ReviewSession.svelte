@@ -37,6 +37,7 @@
     });
     await post(`/api/cells/${cell.id}/sessions`, body);
     await onmade();
+    form = null;
   }
 </script>
 

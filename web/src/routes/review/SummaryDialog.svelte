@@ -28,9 +28,11 @@
   );
 
   const save = () =>
-    edit.save(async (sections, { revision }) => {
-      onsaved(await put(`${url}/summary`, { sections, revision }));
-    });
+    edit
+      .save(async (sections, { revision }) => {
+        onsaved(await put(`${url}/summary`, { sections, revision }));
+      })
+      .then(onclose);
 </script>
 
 <FormDialog
