@@ -14,7 +14,7 @@ from server.documents.issuing.session_documents import (
     due_at,
     load_session_documents,
 )
-from server.store.accounts import messages
+from server.store.accounts import app_devices, messages
 from server.store.accounts.rulings import rules_on
 from server.store.core import CoreServices
 from server.store.database import Connection
@@ -90,6 +90,8 @@ def _write_to(conn: Connection, services: CoreServices, folder: SessionDocuments
                 for way in ways
             ],
         )
+        if not ways:
+            app_devices.push_copies(conn, [{"member_id": member_id, **values}])
 
 
 async def send_due_reminders(services: CoreServices) -> None:

@@ -28,6 +28,13 @@ SCHEDULE_NOTICE_CODES = (
 )
 # These leave an unread notice about the time, which still asks for an answer.
 PLACE_NOTICE_CODES = ("session_relocated", "session_relocated_rules")
+# A message goes out with these, and that is pushed.
+_ALSO_IN_MESSAGES = (
+    "session_moved",
+    "session_moved_rules",
+    "session_cancelled",
+    *PLACE_NOTICE_CODES,
+)
 
 
 @dataclass(frozen=True, slots=True)
@@ -60,6 +67,7 @@ def notify_summoned(conn: Connection, actor: Actor, session_id: str, told: Sessi
             for account_id in store.summoned_accounts(conn, session_id)
             if account_id != actor.account_id
         ],
+        push=told.code not in _ALSO_IN_MESSAGES,
     )
 
 

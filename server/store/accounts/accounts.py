@@ -172,10 +172,11 @@ def administrator_ids(conn: Connection) -> Sequence[str]:
     return conn.execute(query.distinct().order_by(role.c.account_id)).scalars().all()
 
 
-def notify(conn: Connection, notices: list[dict[str, Any]]) -> None:
+def notify(conn: Connection, notices: list[dict[str, Any]], *, push: bool = True) -> None:
     """`notices`: id, account_id, code, params, created_at."""
     if notices:
         conn.execute(insert(notice), notices)
+    if notices and push:
         push_notice(conn, [one["account_id"] for one in notices], notices[0]["created_at"])
 
 

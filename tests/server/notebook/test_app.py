@@ -131,10 +131,19 @@ async def test_a_notice_on_the_home_page_is_announced(pushes: Pushes) -> None:
     phone, other = await pushes.subscribe(2), await pushes.subscribe(3)
     told = [pushes.cell.members[2].account_id]
     database = pushes.cell.desk.services.database
-    await database.write(accounts.replace_notices, "session_cancelled", told, {"title": "X"}, NOW)
+    await database.write(accounts.replace_notices, "document_replaced", told, {"title": "X"}, NOW)
     await pushes.at(NOW)
     assert phone.received() == [{"title": "Họp chi bộ", "text": "Có thông báo mới.", "page": "/"}]
     assert other.received() == []
+
+
+async def test_a_cancellation_is_pushed_once_and_ends_the_reminders(pushes: Pushes) -> None:
+    phone = await pushes.subscribe(2)
+    session_id = await convene(pushes.cell)
+    await pushes.cell.desk("POST", SESSION + "/cancel", {"reason": "Bão"}, session_id=session_id)
+    await pushes.at(NOW)
+    await pushes.at(STARTS - timedelta(days=1))
+    assert [one["text"] for one in phone.received()] == ["Một buổi họp đã hủy."]
 
 
 @pytest.mark.parametrize("ending", ["sign-out", "revocation", "reset", "another person", "choice"])
