@@ -234,12 +234,13 @@ async def test_a_revoked_phone_deletes_its_papers_at_the_next_contact(cell: Cell
 
 
 def another_build(folder: Path) -> Path:
+    """The same pages, with one script under another name, as when its content has changed."""
     dist = Path(shutil.copytree(ROOT / "web/dist", folder / "dist", copy_function=os.symlink))
     page = (dist / "index.html").read_text()
-    [entry] = re.findall(r'type="module"[^>]* src="/(assets/[^"]+)"', page)
-    shutil.copy(dist / entry, dist / "assets/newer.js")
+    last = re.findall(r'<script[^>]* src="/(assets/[^"]+)"', page)[-1]
+    shutil.copy(dist / last, dist / "assets/newer.js")
     (dist / "index.html").unlink()
-    (dist / "index.html").write_text(page.replace(entry, "assets/newer.js"))
+    (dist / "index.html").write_text(page.replace(last, "assets/newer.js"))
     return dist
 
 

@@ -23,7 +23,7 @@ test('a session reloads in a pause, and shows nothing during a vote', () => {
   expect(inSession({ sending: true })).toBe('wait');
   expect(inSession({ speaking: true })).toBe('offer');
   expect(inSession({}, { unfinished: true })).toBe('offer');
-  expect(inSession({}, { idle: 2000 })).toBe('offer');
+  expect(inSession({}, { idle: 2000 })).toBe('wait');
 });
 
 test('a page that cannot load its ballot does not wait for the end of the vote', () => {

@@ -29,5 +29,6 @@ export function nextStep({ session, idle, unfinished, broken }: Activity) {
   if (session.sending) return 'wait';
   // The part that is missing may be the ballot itself.
   if (session.deciding && !broken) return 'wait';
-  return unfinished || session.speaking || idle < PAUSE_MS ? 'offer' : 'reload';
+  if (unfinished || session.speaking) return 'offer';
+  return idle < PAUSE_MS ? 'wait' : 'reload';
 }

@@ -11,14 +11,17 @@ const OTHERWISE_MS = 5 * 60_000;
 /** While some servers are upgraded and others not yet, the build changes back and forth. */
 const BETWEEN_RELOADS_MS = 60_000;
 
-/** Its name holds a hash over all code and styles. */
-const entryOf = (page: Document) =>
-  page.querySelector('script[type=module][src^="/assets/"]')?.getAttribute('src');
+/** The names of the first scripts and styles, whose hashes cover all that they load later. */
+function buildOf(page: Document): string {
+  const scripts = [...page.querySelectorAll('script[src^="/assets/"]')];
+  const styles = page.querySelector('link[rel=stylesheet][href^="/assets/"]');
+  return [...scripts.map((one) => one.getAttribute('src')), styles?.getAttribute('href')].join('');
+}
 
 class Upgrade {
   offered = $state(false);
 
-  #entry = entryOf(document);
+  #build = buildOf(document);
   #outdated = false;
   #broken = false;
   #asked = Date.now();
@@ -28,7 +31,7 @@ class Upgrade {
 
   /** Call in an effect root. */
   watch() {
-    if (!this.#entry) return; // the development server
+    if (!this.#build) return; // the development server
     const ask = () => void this.#ask();
     for (const type of ['click', 'keydown', 'input']) addEventListener(type, this.#note, true);
     addEventListener('online', ask);
@@ -79,8 +82,8 @@ class Upgrade {
     this.#asked = Date.now();
     const read = (response: Response) => response.text();
     const page = await request('/', { cache: 'no-cache' }, read).catch(() => '');
-    const entry = entryOf(new DOMParser().parseFromString(page, 'text/html'));
-    if (entry) this.#outdated = entry !== this.#entry;
+    const build = buildOf(new DOMParser().parseFromString(page, 'text/html'));
+    if (build) this.#outdated = build !== this.#build;
   }
 
   #activity(): Activity {
