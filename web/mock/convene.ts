@@ -168,6 +168,7 @@ export function listed(): Sessions {
     removed: false,
     reply: 'coming' as const,
     reply_reason: '',
+    reply_answer: 'none' as const,
   };
   return {
     latest_resolution: 'da-be-mac',
