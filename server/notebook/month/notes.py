@@ -64,7 +64,7 @@ def skipped_month(sessions: Sequence[SessionRow], shown: int, now: datetime) -> 
 def from_committee(conn: Connection, cell_id: str, today: date) -> list[Attention]:
     """Findings until they are answered or concluded; conclusions and answers for a month."""
     found: list[Attention] = []
-    link = "/thong-bao"
+    link = "/thong-bao/cap-tren"
     for thread in build_threads(dispatches.find(conn, cell_id=cell_id)):
         one = thread.dispatch
         is_recent = today - one.at.astimezone(VIETNAM).date() <= NEWS_LASTS

@@ -4,7 +4,7 @@ from collections.abc import Collection, Mapping, Sequence
 from datetime import datetime
 from typing import Any
 
-from sqlalchemy import Connection, delete, func, insert, select, update
+from sqlalchemy import Connection, case, delete, func, insert, select, update
 
 from server.session.log.stages import GATHERING
 from server.store.accounts.app_devices import PUSH, push_copies
@@ -109,7 +109,8 @@ def get_message(conn: Connection, message_id: str) -> AddressedMessage | None:
             member.c.email,
             member.c.left_at,
             summons.c.person,
-            summons.c.reply,
+            # Whoever was refused an absence is still expected, and is reminded.
+            case((summons.c.answer == "refused", "none"), else_=summons.c.reply).label("reply"),
             session.c.stage,
             func.coalesce(minutes.scalar_subquery(), 0).label("minutes"),
         )
