@@ -3,7 +3,7 @@
 import secrets
 from collections.abc import AsyncIterator
 from dataclasses import dataclass
-from datetime import timedelta
+from datetime import datetime, timedelta
 from pathlib import Path
 from typing import Any
 
@@ -18,6 +18,7 @@ from server.store.documents import issuing, reports
 from server.store.meeting import presence, sessions
 from server.store.recordings import retention
 from server.store.tables import main as t
+from server.store.tables.federation import peer
 from tests.server.meeting.live.town import Device, enter
 from tests.server.site import Browser, Site
 from voting.signing import to_base64url
@@ -89,6 +90,11 @@ def _rows(conn: Connection) -> dict[str, Any]:
     return {table.name: conn.execute(select(table)).all() for table in tables}
 
 
+def _pair_committee(conn: Connection, now: datetime) -> None:
+    values = {"id": "above", "kind": "committee", "url": "https://above.example", "key_id": "k"}
+    conn.execute(peer.insert().values(**values, spki="AAAA", enrolled_at=now, confirmed_at=now))
+
+
 @pytest.fixture
 async def cell(tmp_path: Path, database_url: str) -> AsyncIterator[Cell]:
     site = Site(tmp_path, database_url, CHIBO_SESSIONS_AT_ONCE="1")
@@ -96,6 +102,7 @@ async def cell(tmp_path: Path, database_url: str) -> AsyncIterator[Cell]:
     async with site.running():
         site.services.rate_limiter.enforced = False
         await site.services.database.write(enter, tokens, site.clock())
+        await site.services.database.write(_pair_committee, site.clock())
         browsers = [site.browser() for _ in tokens]
         for n, (browser, token) in enumerate(zip(browsers, tokens.values(), strict=True), 1):
             browser.http.cookies.set("chibo", token)
@@ -170,6 +177,8 @@ async def test_it_ends_by_itself_or_by_a_leader_and_tells_nobody(cell: Cell) -> 
     before = await cell.everything()
     await cell.start()
     await cell.give(0, "abandon", reason="Thử hủy")
+    rows = await cell.site.services.database.read(_rows)
+    assert rows["outbox"] == rows["message"] == rows["notice"] == []
     await cell.start()
     assert (await cell.browsers[1].ok("POST", f"{URL}/end"))["rehearsal"]["over"]
     await cell.start()

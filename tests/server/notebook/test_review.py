@@ -147,7 +147,7 @@ async def test_the_summary_has_the_records_figures_and_keeps_what_was_edited(cel
         "Chi bộ có 1 kiến nghị với cấp trên; 0 kiến nghị đã được trả lời.",
         "Đến ngày 02/11/2026, chi bộ có 6 đảng viên: 5 chính thức, 1 dự bị.",
         "Theo danh sách, trong năm có 1 đồng chí chuyển sinh hoạt đi.",
-        "Trong 1 tháng có ghi sổ, đã đóng 5/7 lượt.",
+        "Trong 1 tháng có số liệu, đã đóng 5/7 lượt.",
         "Hệ thống chưa ghi đảng phí tháng 1, 2, 4, 5, 6, 7, 8, 9, 10, 11.",
     ]
 

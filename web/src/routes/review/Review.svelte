@@ -33,11 +33,11 @@
       {#snippet children(value)}
         {#if value.year === year}
           <div class="columns">
+            <Assessments {url} review={value} onchange={(saved) => (review.value = saved)} />
             <div class="steps">
-              <Assessments {url} review={value} onchange={(saved) => (review.value = saved)} />
               <ReviewSession review={value} onmade={() => review.reload()} />
+              <Summary {url} review={value} />
             </div>
-            <Summary {url} review={value} />
           </div>
         {/if}
       {/snippet}

@@ -63,4 +63,8 @@
     padding-left: 1.4em;
     list-style: decimal;
   }
+  ul {
+    padding-left: 1em;
+    list-style: disc;
+  }
 </style>

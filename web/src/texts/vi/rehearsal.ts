@@ -8,7 +8,7 @@ export const t = texts({
   about:
     'Cả chi bộ tập vào phòng, điểm danh, phát biểu và biểu quyết trên đúng màn hình của buổi họp thật.',
   nothing: 'Không ghi âm, ghi hình, không lưu biên bản, không gửi gì lên cấp trên.',
-  needs: 'Cần ít nhất hai người. Buổi họp thử tự kết thúc sau 2 giờ.',
+  needs: 'Cần ít nhất hai người.',
   none: 'Hiện chi bộ không họp thử. Khi bí thư mở, nút vào sẽ hiện ở đây.',
   start: 'Bắt đầu họp thử',
   again: 'Họp thử lần nữa',
@@ -22,7 +22,7 @@ export const t = texts({
   'end.ask': 'Mọi người sẽ ra khỏi phòng họp thử.',
   cancel: 'Quay lại',
   over: 'Buổi họp thử đã kết thúc',
-  'over.kept': 'Kết quả thử tự xóa sau 1 giờ.',
+  'over.kept': 'Kết quả thử sẽ tự xóa.',
   results: 'Kết quả thử',
   'results.joined': '{joined}/{all} đồng chí đã vào.',
   'results.how': 'Hình và tiếng: máy báo đã gửi. Mời từng người nói để biết có nghe rõ không.',

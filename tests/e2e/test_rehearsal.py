@@ -1,0 +1,60 @@
+"""A leader and a member rehearse on the real screens, with camera, sound and a ballot."""
+
+import re
+
+import pytest
+from playwright.async_api import expect
+
+from tests.e2e.meeting import CALM, CHAIR, SEN
+from tests.e2e.screens import DESKTOP, PHONE, Screen, chromium, picture
+from tests.e2e.stack import Stack
+
+pytestmark = [pytest.mark.browser]
+
+
+async def test_a_rehearsal_is_marked_on_every_screen_and_shows_what_worked(stack: Stack) -> None:
+    account = await stack.account(CHAIR)
+    for one in (await account.get("/api/sessions"))["sessions"]:
+        if one["stage"] in ("convened", "waiting"):  # the demo's session, which has precedence
+            await account.post(f"/api/sessions/{one['id']}/cancel", reason="Để họp thử")
+    await account.close()
+    async with chromium(CALM) as browser:
+        chair = await Screen.open(stack, browser, CHAIR, DESKTOP, "/hop-thu")
+        await chair.sign_in()
+        await chair.press("Bắt đầu họp thử")
+        await chair.enter_as_chair()
+        sen = await Screen.open(stack, browser, SEN, PHONE)
+        await sen.sign_in()
+        await sen.press("Vào họp thử")
+        await sen.press("Tôi đã sẵn sàng")
+        await sen.sees_moving_pictures()
+        await sen.press(re.compile("^Tiếng"))
+        await chair.picture("rehearsal-console")
+        await sen.picture("rehearsal-room")
+
+        await chair.press_step()
+        await chair.press_step(SEN)
+        await sen.press("Có mặt")
+        await chair.press("Tôi có mặt")
+        ballot = sen.page.get_by_role("dialog")
+        while "biểu quyết" not in (await chair.press_step()).lower():
+            pass
+        await expect(ballot.get_by_text("HỌP THỬ", exact=True)).to_be_visible()
+        await sen.picture("rehearsal-ballot")
+        await sen.vote("Tán thành")
+
+        async with await chair.context.new_page() as projector:
+            await projector.goto(chair.page.url.replace("chu-tri", "may-chieu"))
+            await expect(projector.get_by_text("HỌP THỬ", exact=True).first).to_be_in_viewport()
+            await expect(projector.get_by_text("BIỂU QUYẾT THỬ").first).to_be_visible()
+            await picture(projector, "rehearsal-projector")
+
+        await chair.press("Kết quả thử")
+        row = chair.page.get_by_role("row", name=SEN)
+        await expect(row.get_by_role("cell")).to_have_text(["Được"] * 3, timeout=15_000)
+        await chair.picture("rehearsal-results")
+        await chair.press("Kết thúc họp thử")
+        for screen in (chair, sen):
+            await screen.sees("Buổi họp thử đã kết thúc")
+            assert screen.troubles == []
+        await sen.picture("rehearsal-over")
