@@ -363,10 +363,13 @@ async def test_other_cells_sessions_are_closed_to_us(
 
 
 async def test_other_cells_and_members_are_closed_to_our_leaders(world: World) -> None:
-    whos = (Who.CELL_MEMBER, Who.CELL_LEADER, Who.SECRETARY_OF_MEMBER)
-    routes = [r for r in ROUTES if r.who in whos and "{session_id}" not in r.path]
-    found = await let_in_by(world, routes, cell="c")
-    assert set(map(frozenset, found.values())) == {frozenset()}
+    for whos, may in (
+        ((Who.CELL_MEMBER,), {"stranger", "both cells"}),  # that cell's own members
+        ((Who.CELL_LEADER, Who.SECRETARY_OF_MEMBER), set()),
+    ):
+        routes = [r for r in ROUTES if r.who in whos and "{session_id}" not in r.path]
+        found = await let_in_by(world, routes, cell="c")
+        assert set(map(frozenset, found.values())) == {frozenset(may)}
 
 
 @pytest.mark.parametrize("who", [Who.CELL_LEADER, Who.CELL_KEEPER])

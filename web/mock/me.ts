@@ -45,6 +45,8 @@ export const notices = (): Notices => ({
       text: 'Thẻ mã của đồng chí vừa được cấp lại. Nếu không phải đồng chí đề nghị, mời báo ngay bí thư.',
       at: at('08:00:00'),
       link: '',
+      sender: '',
+      read: false,
     },
   ],
 });

@@ -11,11 +11,13 @@ from server.store.federation import dispatches
 from tests.server.accounts.messages.post_office import PostOffice
 from tests.server.federation.conftest import cell_side, committee, pair
 from tests.server.federation.installations import ok, send_once, signed_post
+from tests.server.meeting.convening.conftest import cell
+from tests.server.notebook.test_app import Pushes, pushes
 from tests.server.notebook.villagers import MARKUP, Village, new_mail, office, village
 from tests.server.oversight.desk.conftest import Pair, of_cell
 from tests.server.oversight.portal.test_need_to_know import standing
 
-__all__ = ["cell_side", "committee", "office", "pair", "village"]
+__all__ = ["cell", "cell_side", "committee", "office", "pair", "pushes", "village"]
 SENT, MINE, ABOVE = "/api/cells/a/notices", "/api/me/notices", "/api/officer/notices"
 
 
@@ -87,6 +89,18 @@ async def test_a_notice_reaches_only_those_chosen_until_it_is_withdrawn(
     assert len(await new_mail(village, office)) == 3  # one each, however many wait
 
 
+async def test_a_push_has_no_content_and_spares_who_has_read(pushes: Pushes) -> None:
+    desk = pushes.cell.desk
+    waiting, reading = await pushes.subscribe(2), await pushes.subscribe(3)
+    cell_id = pushes.cell.become(0).cell_id or ""
+    sent = await desk("POST", "/api/cells/{cell_id}/notices", {"title": "Mương"}, cell_id=cell_id)
+    pushes.cell.become(3)
+    await desk("POST", MINE + "/{notice_id}/open", notice_id=sent.notices[0].id)
+    await pushes.at(desk.now)
+    (pushed,) = waiting.received()
+    assert (pushed["page"], "Mương" in str(pushed), reading.received()) == ("/thong-bao", False, [])
+
+
 async def test_the_committees_notice_reaches_members_and_their_reading_comes_back(
     pair: Pair,
 ) -> None:
@@ -99,8 +113,8 @@ async def test_the_committees_notice_reaches_members_and_their_reading_comes_bac
     async def announce(formats: Any) -> None:
         await above.database.write(remember_formats, "installation1", formats, datetime.now(UTC))
 
-    cell = {"id": "cell1", "name": "Chi bộ mới", "created_at": datetime.now(UTC)}
-    await below.database.write(people.create_cell, cell)
+    new = {"id": "cell1", "name": "Chi bộ mới", "created_at": datetime.now(UTC)}
+    await below.database.write(people.create_cell, new)
     await exchange()
     async with await pair[1].officer() as officer, await of_cell(pair[0], "deputy") as member:
         body = {"title": MARKUP, "cells": [{"peer_id": "installation1", "cell_id": "cell1"}]}
