@@ -38,7 +38,7 @@ export const opinions = {
   'contact.title': 'Đã báo số điện thoại, e-mail cho cán bộ?',
   'contact.send': 'Nhận liên kết',
   'contact.done':
-    'Nếu cán bộ đã ghi số hoặc địa chỉ này, đồng chí sẽ nhận được liên kết trong vài phút (tối đa 3 lần mỗi ngày).',
+    'Nếu cán bộ đã ghi số hoặc địa chỉ này, đồng chí sẽ nhận được liên kết. Mỗi ngày chỉ gửi được vài lần.',
 
   'officer.who':
     'Chỉ cán bộ theo dõi chi bộ đọc được; mỗi lần mở đều ghi vào nhật ký truy cập. Không chuyển tên người gửi cho chi bộ.',
