@@ -1,10 +1,14 @@
 """Secretary and chair write and sign on their phones; the officer returns a part, and reads."""
 
 import re
+from datetime import UTC, datetime, timedelta
 
+import pyotp
 import pytest
 from playwright.async_api import Page, expect
 
+from server.accounts.identity.sign_in import add_factor
+from server.store.tables.main import sign_in
 from tests.e2e.eyes import barriers, flaws
 from tests.e2e.fictional import PHONE
 from tests.e2e.screens import ARTEFACTS, DESKTOP, chromium
@@ -188,6 +192,13 @@ async def test_the_voted_text_is_signed_corrected_and_read_content_first(pair):
 async def test_from_the_close_to_everything_signed_takes_at_most_six_presses(pair):
     cell = pair[0]
     scribe = (await reported(cell, adopted(meeting_of(cell))))[2]
+    secret, earlier = pyotp.random_base32(), datetime.now(UTC) - timedelta(minutes=30)
+
+    def signed_in_before_the_session(conn) -> None:
+        add_factor(conn, cell.services.keys, "p01", "app", "totp", secret, earlier, confirmed=True)
+        conn.execute(sign_in.update().filter_by(id="p01").values(stepped_up_at=earlier))
+
+    await cell.services.database.write(signed_in_before_the_session)
     async with chromium() as browser:
         chair = await opened(browser, cell, "p01", f"/phien/{SESSION}/chu-tri", DESKTOP)
         await chair.evaluate("window.presses = 0; addEventListener('click', () => presses++)")
@@ -202,9 +213,11 @@ async def test_from_the_close_to_everything_signed_takes_at_most_six_presses(pai
         await sees(chair, LABOUR, "all-last")
         await chair.get_by_label("Mật khẩu đăng nhập").fill(PASSWORD)
         await press(chair, "Ký 3 văn bản")
+        await chair.get_by_label("Mã đăng nhập, 6 số").fill(pyotp.TOTP(secret).now())
+        await press(chair, "Xác nhận")
         await expect(chair.get_by_role("button", name="Đang ký…")).to_be_visible()
         await sees(chair, "Không còn văn bản nào chờ đồng chí ký", "all-done")
-        assert await chair.evaluate("presses") == 4  # a second factor adds one
+        assert await chair.evaluate("presses") == 5
     assert ok(await scribe("GET", ISSUED))["due_at"] is None
 
 

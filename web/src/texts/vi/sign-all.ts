@@ -18,7 +18,7 @@ export const t = texts({
   unread: 'Chưa mở được văn bản. Mời đồng chí tải lại trang để xem rồi ký.',
   later: '{title}: chờ đồng chí {name} ký trước.',
   'later.why': 'Người ghi ký trước, chủ trì ký sau để xác nhận.',
-  'later.choice': 'Đồng chí có thể chờ để ký một lần, hoặc ký trước phần còn lại.',
+  'later.choice': 'Chờ thì chỉ phải ký một lần.',
   'later.wait': 'Đến lượt đồng chí, văn bản sẽ tự hiện ở đây.',
   signed: 'Đã ký: {titles}.',
   none: 'Không còn văn bản nào chờ đồng chí ký.',
