@@ -79,6 +79,7 @@ _ROUNDED = re.compile(r"\d([.,]\d+)?E\+?\d+", re.I)  # 9,00E+08: the column was 
 _BETWEEN = re.compile(r"[/;,\n]|\s[-–]\s|\s(?:và|hoặc)\s|\s{2,}")
 _DAY = re.compile(r"\b(\d{1,2})[/.\-](\d{1,2})[/.\-](\d{4})\b|\b(\d{4})-(\d\d)-(\d\d)\b")
 _YEAR = re.compile(r"\b(?:\d{1,2}[/.\-])?(19\d\d|20\d\d)\b")
+_ANY_DATE = re.compile(r"\d+(?:[/.\-]\d+){1,2}|\d{4,}")
 _COMRADE = re.compile(r"^(?:đ/c|đc\.|đồng chí)\s*", re.I)
 
 
@@ -119,9 +120,9 @@ def days(text: str) -> list[date]:
     return exact_days(text) or [date(int(year), 1, 1) for year in _YEAR.findall(text)]
 
 
-def written_years(text: str) -> int:
+def written_dates(text: str) -> int:
     """How many dates the cell seems to hold, whole or not."""
-    return len(_YEAR.findall(text))
+    return len(_ANY_DATE.findall(text))
 
 
 def exact_days(text: str) -> list[date]:

@@ -77,7 +77,8 @@ def party_dates(row: Row, today: date) -> dict[str, date] | None:
     }
     for column, names in columns.items():
         text = row.cells.get(column, "")
-        if len(days := c.exact_days(text)) < c.written_years(text):
+        days = c.exact_days(text)
+        if len(days) < c.written_dates(text):
             return None
         found |= dict(zip(names, days, strict=False))
     admitted, official = found.get("admitted_on"), found.get("official_on")

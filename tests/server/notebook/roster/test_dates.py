@@ -42,11 +42,12 @@ async def test_a_list_brings_whole_dates_and_erases_none(cell: Cell) -> None:
         "Họ và tên;Điện thoại;Ngày vào Đảng;Ngày chính thức\n"
         "Lò Văn Quý;0912000003;19/05/1998;19/05/1999\n"
         "Lò Văn Hoan;0912000004;1996;1997\n"
+        "Lò Văn Sen;0912000005;19/05/98;19/05/1999\n"
         "Lò Văn Ban;0912000010;03/02/2026;03/02/2027\n"
     )
     done = await cell("POST", "members/csv", {"text": text, "notes_shown": True})
     assert done.written == 2
-    assert any("Chưa lấy ngày" in note and "Lò Văn Hoan" in note for note in done.notes)
+    assert any("Chưa lấy ngày" in note and "Hoan, Lò Văn Sen" in note for note in done.notes)
     assert (await cell.member(3)).official_on == date(1999, 5, 19)
     assert (await cell.member(4)).admitted_on == DATES["admitted_on"]
     newcomer = await cell.member(10)
