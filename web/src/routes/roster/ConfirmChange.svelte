@@ -64,35 +64,39 @@
   act={t('confirm')}
   cancel={t('cancel')}
   {action}
+  wide
   onact={confirm}
   {onclose}
 >
-  {#if kind === 'admission'}
-    <p>{proposal.text}</p>
-    <Field label={t('name')} bind:value={person.name} autocomplete="off" />
-    <Field
-      label={t('phone')}
-      hint={t('phone.hint')}
-      type="tel"
-      bind:value={person.phone}
-      autocomplete="off"
-    />
-  {:else if kind === 'official'}
-    <p>{proposal.text}</p>
-    <Select
-      label={t('who')}
-      options={named(probationary)}
-      empty={t('choose')}
-      bind:value={memberId}
-    />
-  {:else if proposal.replaces.length}
-    <p>{t('replaces', { names: proposal.replaces.join(', ') })}</p>
-  {/if}
-  <DocumentFields bind:value={document} />
+  <p>
+    {proposal.replaces.length
+      ? t('replaces', { names: proposal.replaces.join(', ') })
+      : proposal.text}
+  </p>
+  <div class="fields">
+    {#if kind === 'admission'}
+      <Field label={t('name')} bind:value={person.name} autocomplete="off" />
+      <Field
+        label={t('phone')}
+        hint={t('phone.hint')}
+        type="tel"
+        bind:value={person.phone}
+        autocomplete="off"
+      />
+    {:else if kind === 'official'}
+      <Select
+        label={t('who')}
+        options={named(probationary)}
+        empty={t('choose')}
+        bind:value={memberId}
+      />
+    {/if}
+    <DocumentFields bind:value={document} />
+    {#if !office}<DateField label={dayLabel} bind:value={on} />{/if}
+  </div>
   {#if office}
     <p class="second">{t('second')}</p>
   {:else}
-    <DateField label={dayLabel} bind:value={on} />
     <MemberEffects
       bind:this={effects}
       {cell}
@@ -103,3 +107,12 @@
   {/if}
 </FormDialog>
 <StepUp {action} />
+
+<style>
+  .fields {
+    display: grid;
+    grid-template-columns: repeat(auto-fit, minmax(min(100%, 300px), 1fr));
+    align-items: end;
+    gap: 16px;
+  }
+</style>

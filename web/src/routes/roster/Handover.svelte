@@ -52,33 +52,6 @@
       {#snippet children({ secretary, successors, signatures, sessions, tasks, waiting })}
         <p>{secretary ? t('handover.now', { name: secretary }) : t('handover.vacant')}</p>
         <div class="columns">
-          {#if waiting}
-            <section>
-              <Banner title={t('waiting')}>
-                <p>{waiting.subject}.</p>
-                <p>{waitsFor(waiting)}</p>
-              </Banner>
-              <ErrorText text={action.error} />
-              <Button busy={action.busy} onclick={withdraw}>{t('handover.withdraw')}</Button>
-            </section>
-          {:else}
-            <form onsubmit={submit}>
-              <h2>{t('handover.decision')}</h2>
-              <Select
-                label={t('handover.successor')}
-                empty={t('choose')}
-                options={successors.map(({ id, name, can_sign_in }) => ({
-                  value: id,
-                  label: can_sign_in ? name : t('handover.no_password', { name }),
-                }))}
-                bind:value={successor}
-              />
-              <DocumentFields bind:value={document} />
-              <p class="second">{t('second')} {t('handover.effect')}</p>
-              <ErrorText text={action.error} />
-              <Button kind="primary" type="submit" busy={action.busy}>{t('handover.act')}</Button>
-            </form>
-          {/if}
           <section>
             <h2>{t('open')}</h2>
             {#if signatures.length}
@@ -127,6 +100,33 @@
               <p class="second">{t('open.none')}</p>
             {/if}
           </section>
+          {#if waiting}
+            <section>
+              <Banner title={t('waiting')}>
+                <p>{waiting.subject}.</p>
+                <p>{waitsFor(waiting)}</p>
+              </Banner>
+              <ErrorText text={action.error} />
+              <Button busy={action.busy} onclick={withdraw}>{t('handover.withdraw')}</Button>
+            </section>
+          {:else}
+            <form onsubmit={submit}>
+              <h2>{t('handover.decision')}</h2>
+              <Select
+                label={t('handover.successor')}
+                empty={t('choose')}
+                options={successors.map(({ id, name, can_sign_in }) => ({
+                  value: id,
+                  label: can_sign_in ? name : t('handover.no_password', { name }),
+                }))}
+                bind:value={successor}
+              />
+              <DocumentFields bind:value={document} />
+              <p class="second">{t('second')} {t('handover.effect')}</p>
+              <ErrorText text={action.error} />
+              <Button kind="primary" type="submit" busy={action.busy}>{t('handover.act')}</Button>
+            </form>
+          {/if}
         </div>
       {/snippet}
     </Loaded>
