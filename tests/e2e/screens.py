@@ -126,7 +126,7 @@ async def go_to(page: Page, place: str) -> None:
 
 async def from_menu(page: Page, name: str) -> None:
     """Presses an entry of the account menu."""
-    await page.get_by_role("button", name="Tài khoản và vai trò").click()
+    await page.get_by_role("button", name="Tài khoản và").click()
     await page.locator("#account-menu").get_by_role("link", name=name).click()
 
 

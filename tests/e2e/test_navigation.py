@@ -62,7 +62,7 @@ async def test_each_role_and_cell_has_its_places(page: Page) -> None:
     await page.set_viewport_size(DESKTOP)
     await from_menu(page, "Cán bộ cấp trên")
     await expect(places(page).first).to_have_text("Các chi bộ")
-    menu = page.get_by_role("button", name="Tài khoản và vai trò")
+    menu = page.get_by_role("button", name="Tài khoản và")
     await menu.press("Enter")
     await page.keyboard.press("Tab")
     await expect(page.get_by_role("link", name="Hồ sơ của tôi")).to_be_focused()

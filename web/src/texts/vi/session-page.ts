@@ -3,7 +3,7 @@ export const sessionPage = {
   title: 'Buổi họp',
   sections: 'Các phần của buổi họp',
   summons: 'Triệu tập',
-  'own.before': 'Giấy mời của tôi',
+  'own.before': 'Phần của tôi',
   'own.running': 'Dự họp',
   'own.over': 'Kết quả',
   after: 'Sau họp',
