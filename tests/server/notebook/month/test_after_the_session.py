@@ -6,6 +6,7 @@ from typing import Any
 from server.notebook.month.notes import from_committee
 from server.store.federation import dispatches
 from server.store.federation.dispatch_envelopes import sign_dispatch, sign_reply
+from server.store.meeting.convening import change_session
 from tests.server.documents.issuing.office import Person, leaves, reported
 from tests.server.documents.issuing.test_leaving import passes
 from tests.server.documents.issuing.test_sign_all import shown_to, signs
@@ -25,7 +26,11 @@ async def test_signing_is_done_only_when_all_have_signed_and_reopens_on_a_return
 ) -> None:
     cell, committee = pair
     chair, _, scribe, _ = await reported(cell)
-    assert (await signing(chair))[0] in ("Chờ ký", "Quá hạn")
+    # It began an hour ago, which on the 1st can be last month.
+    await cell.services.database.write(
+        change_session, SESSION, {"starts_at": cell.services.clock()}
+    )
+    assert (await signing(chair))[0] == "Chờ ký"
     ok(await signs(chair, await shown_to(chair)))
     status, detail = await signing(chair)
     assert (status, detail.startswith("Biên bản: chờ")) == ("Chờ người khác", True)
