@@ -37,12 +37,14 @@
     {#each opinions.filter((one) => !one.answered_at).reverse() as opinion, i (opinion.id)}
       <Card>
         <Exchange {opinion} named />
-        <Button
-          small
-          kind={i ? 'second' : 'primary'}
-          onclick={() => ([chosen, done, action.error] = [opinion, false, ''])}
-          >{t('answer')}</Button
-        >
+        <div>
+          <Button
+            small
+            kind={i ? 'second' : 'primary'}
+            onclick={() => ([chosen, done, action.error] = [opinion, false, ''])}
+            >{t('answer')}</Button
+          >
+        </div>
       </Card>
     {:else}
       <p class="second">{t('leader.none')}</p>
@@ -64,3 +66,9 @@
     onclose={() => (chosen = null)}
   />
 {/if}
+
+<style>
+  div {
+    margin-top: 12px;
+  }
+</style>
