@@ -62,10 +62,26 @@
       {@const { saved } = device.kept}
       <p class="second">{t('saved', { when: `${clock(saved)}, ${day(saved)}` })}</p>
       {#each summonses as summons (summons.id)}<Summons {summons} onopen={show} />{/each}
-      <Button kind="quiet" wide onclick={() => device.forget()}>{t('forget')}</Button>
+      <!-- Folded: without a connection, a slip cannot be undone. -->
+      <details>
+        <summary>{t('leaving')}</summary>
+        <p class="second">{t('forgetLead')}</p>
+        <Button small onclick={() => device.forget()}>{t('forget')}</Button>
+      </details>
     {:else}
       <p class="second">{t('nothing')}</p>
       <Button kind="primary" wide onclick={() => location.reload()}>{t('retry')}</Button>
     {/if}
   </main>
 {/if}
+
+<style>
+  summary {
+    padding: 12px 0;
+    color: var(--ink-2);
+    cursor: pointer;
+  }
+  details p {
+    margin-bottom: 12px;
+  }
+</style>

@@ -14,6 +14,8 @@ export const offline = {
   back: 'Quay lại',
   connected: 'Đã có mạng lại.',
   open: 'Mở trang',
+  leaving: 'Không dùng máy này nữa?',
+  forgetLead: 'Giấy mời và tài liệu sẽ bị xóa, thông báo sẽ tắt. Có mạng mới lưu lại được.',
   forget: 'Xóa bản đã lưu',
 } as const;
 
