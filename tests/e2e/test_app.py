@@ -166,19 +166,19 @@ async def test_firefox_decrypts_and_shows_a_push_while_the_page_is_closed(cell: 
         noon = (datetime.now(UTC) + timedelta(days=1)).replace(hour=5)
         await send_due(replace(cell.services, clock=lambda: noon), "push")
         assert await asyncio.wait_for(cell.push.acknowledged.get(), 60) == 100
-        assert "giấy mời".encode() not in cell.push.posted[0].body
+        assert "thông báo triệu tập".encode() not in cell.push.posted[0].body
 
         page = await browser.new_page()
         await page.goto(f"{cell.origin}/icon.svg")  # runs none of our code
         shown = """async () => (await (await navigator.serviceWorker.ready).getNotifications())
           .map((one) => [one.title, one.body, one.data])[0]"""
-        expected = ["Họp chi bộ", "Có giấy mời họp.", f"/phien/{session['id']}"]
+        expected = ["Họp chi bộ", "Có thông báo triệu tập.", f"/phien/{session['id']}"]
         assert await page.evaluate(UNTIL, shown) == expected
 
 
 async def keep_papers(page: Page) -> None:
     await page.get_by_role("button", name="Lưu trên máy này").click()
-    await expect(page.get_by_text("Đã lưu 1 giấy mời")).to_be_visible()
+    await expect(page.get_by_text("Đã lưu 1 thông báo triệu tập")).to_be_visible()
 
 
 async def test_summons_and_paper_are_read_offline_until_sign_out(cell: Cell) -> None:
@@ -218,7 +218,7 @@ async def test_summons_and_paper_are_read_offline_until_sign_out(cell: Cell) -> 
         await expect(page.get_by_label("Số điện thoại")).to_be_visible()
         cell.line.lead_to(None)
         await page.goto(f"{cell.origin}/phien/{session['id']}")
-        await expect(page.get_by_text("Máy này không lưu giấy mời nào")).to_be_visible()
+        await expect(page.get_by_text("Máy này không lưu thông báo triệu tập nào")).to_be_visible()
         assert await page.evaluate(KEPT) is False
         assert await page.evaluate(EVIDENCE, False) == ["kept", "kept"]
 

@@ -85,7 +85,7 @@ async def test_each_device_gets_summons_and_reminders_without_content(pushes: Pu
     for now in (NOW, NOW, STARTS - timedelta(days=1), STARTS - timedelta(minutes=10)):
         await pushes.at(now)  # the sign-ins expire meanwhile
     expected = [
-        {"title": "Họp chi bộ", "text": "Có giấy mời họp.", "page": page},
+        {"title": "Họp chi bộ", "text": "Có thông báo triệu tập.", "page": page},
         {"title": "Họp chi bộ", "text": "Nhắc: sắp có buổi họp.", "page": page},
         {"title": "Họp chi bộ", "text": "Sắp đến giờ họp.", "page": f"{page}/vao"},
     ]

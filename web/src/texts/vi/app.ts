@@ -16,7 +16,7 @@ export const app = {
   installIos: 'Bấm Chia sẻ, chọn “Thêm vào MH chính”. Mở biểu tượng đó rồi đăng nhập lại.',
   installMenu: 'Mở dấu ba chấm của trình duyệt, chọn “Thêm vào màn hình chính”.',
 
-  push: 'Báo khi có giấy mời, tin mới',
+  push: 'Báo khi có buổi họp, tin mới',
   pushLead: 'Lời báo không ghi nội dung. Hãng trình duyệt chuyển lời báo và biết giờ gửi.',
   pushIsOn: 'Đang bật. E-mail và tin nhắn vẫn đến như cũ.',
   pushOn: 'Bật thông báo',
@@ -29,9 +29,9 @@ export const app = {
 
   offline: 'Đọc khi không có mạng',
   offlineLead:
-    'Lưu giấy mời và tài liệu đến 7 ngày sau buổi họp, trừ tài liệu về con người. Ai mở được máy cũng đọc được, nên chỉ lưu trên máy riêng.',
-  offlineKept: 'Đã lưu {summonses} giấy mời, {papers} tài liệu. Đăng xuất thì xóa hết.',
-  offlineEmpty: 'Đang bật. Giấy mời mới được lưu khi đồng chí mở ứng dụng.',
+    'Lưu thông báo triệu tập và tài liệu đến một tuần sau buổi họp, trừ tài liệu về con người. Ai mở được máy cũng đọc được, nên chỉ lưu trên máy riêng.',
+  offlineKept: 'Đã lưu {summonses} thông báo triệu tập, {papers} tài liệu. Đăng xuất thì xóa hết.',
+  offlineEmpty: 'Đang bật. Thông báo triệu tập mới được lưu khi đồng chí mở ứng dụng.',
   offlineSaving: 'Đang lưu…',
   offlineOn: 'Lưu trên máy này',
   offlineOff: 'Xóa bản đã lưu',

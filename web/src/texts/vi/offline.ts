@@ -3,10 +3,10 @@ import { texts } from '$lib/i18n';
 
 export const offline = {
   title: 'Chưa kết nối được',
-  nothing: 'Máy này không lưu giấy mời nào. Có mạng lại, trang sẽ tự mở.',
+  nothing: 'Máy này không lưu thông báo triệu tập nào. Có mạng lại, trang sẽ tự mở.',
   saved: 'Đây là bản lưu lúc {when}. Có mạng lại, trang sẽ tự mở.',
   retry: 'Thử lại',
-  summons: 'Giấy mời họp, {cell}',
+  summons: 'Thông báo triệu tập, {cell}',
   agenda: 'Chương trình',
   papers: 'Tài liệu',
   withheld: '{count} tài liệu khác chỉ đọc được khi có mạng.',
@@ -15,7 +15,7 @@ export const offline = {
   connected: 'Đã có mạng lại.',
   open: 'Mở trang',
   leaving: 'Không dùng máy này nữa?',
-  forgetLead: 'Giấy mời và tài liệu sẽ bị xóa, thông báo sẽ tắt. Có mạng mới lưu lại được.',
+  forgetLead: 'Máy sẽ xóa mọi bản lưu và tắt thông báo. Có mạng mới lưu lại được.',
   forget: 'Xóa bản đã lưu',
 } as const;
 
