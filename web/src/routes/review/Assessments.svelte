@@ -114,6 +114,7 @@
         {/if}
       {/snippet}
     </Loaded>
+    {#snippet foot()}<Button onclick={() => (reading = null)}>{t('cancel')}</Button>{/snippet}
   </Dialog>
 {/if}
 
