@@ -74,8 +74,10 @@ async def test_last_months_task_is_brought_back_and_scored(stack: Stack) -> None
     await account.close()
     path = f"/phien/{held.view['id']}"
     async with chromium() as browser:
-        sen = await Screen.open(stack, browser, SEN, PHONE, path)
+        sen = await Screen.open(stack, browser, SEN, PHONE, "/cong-viec")
         await sen.sign_in()
+        await sen.sees(TASK)
+        await sen.page.goto(urljoin(sen.page.url, path))
         await sen.sees(TASK)
         await sen.press("Vào họp")
         chair = await Screen.open(stack, browser, CHAIR, DESKTOP, "/dang-phi")
