@@ -3,7 +3,7 @@ import { texts } from '$lib/i18n';
 
 export const t = texts({
   title: 'Đảng phí',
-  lead: 'Chỉ ghi sổ, không thu tiền ở đây.',
+  lead: 'Chỉ theo dõi, không thu tiền ở đây.',
   'tab.enter': 'Ghi theo tháng',
   'tab.year': 'Cả năm',
   year: 'Năm',
@@ -25,7 +25,7 @@ export const t = texts({
   save: 'Lưu',
   undo: 'Bỏ phần sửa',
   nobody: 'Chi bộ chưa có đảng viên nào trong năm này.',
-  leaders: 'Sổ này do bí thư, phó bí thư ghi. Đồng chí xem phần của mình ở Hồ sơ của tôi.',
+  leaders: 'Đảng phí do bí thư, phó bí thư ghi. Đồng chí xem phần của mình ở Hồ sơ của tôi.',
   name: 'Họ và tên',
   sum: 'Đã đóng',
   month: 'Tháng {month}',
