@@ -40,6 +40,8 @@ async def load_progress(call: Call, session: SessionRow, previous: SessionRow | 
     else:
         state = await call.services.session.state(session.id)
         progress, texts = await read(_of_convened, session, state), logged_texts(state)
+        chair = state.members[state.chair].line.member_id
+        progress = replace(progress, chairs=chair == call.principal.member_id)
     resolution: Literal["none", "carried", "written"] = "written" if texts else "none"
     if texts and previous and not was_held(session):
         earlier = [_words(text) for text in (await last_texts(call, previous)).values()]

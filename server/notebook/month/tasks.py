@@ -43,6 +43,7 @@ class Progress:
     resolution: Literal["none", "carried", "written"] = "none"  # carried: last month's words
     obstacles: Sequence[str] = ()  # to convening
     to_amend: Sequence[str] = ()  # members whose change keeps it from opening
+    chairs: bool = False  # the reader
     summoned: int = 0
     absent: int = 0
     waiting: Sequence[str] = ()  # names of those whose absence request has no answer
@@ -213,10 +214,12 @@ def _meet(progress: Progress, now: datetime) -> MonthTask:
     session = progress.session
     page, when = f"/phien/{session.id}", hour_vi(session.starts_at)
     door = f"{page}/vao" + ("?tap-trung" if session.mode == ONE_ROOM else "")
+    entry = {"button": say("month.meet.chair"), "link": f"{page}/chu-tri"}
+    own = entry if progress.chairs else {}
     if session.stage == "draft":
         return _task("meet", "locked", "unconvened", when=when)
     if session.stage in RUNNING:
-        return _task("meet", "open", "running", door)
+        return _task("meet", "open", "running", door).model_copy(update=own)
     if was_held(session):
         case = "closed" if session.stage == "closed" else "broken_off"
         task = _task("meet", "done", case, page, when=hour_vi(session.closed_at or now))
@@ -229,7 +232,7 @@ def _meet(progress: Progress, now: datetime) -> MonthTask:
     if now - session.starts_at > MISSED_AFTER:
         return _task("meet", "open", "missed", _page(progress), when=when)
     if session.starts_at - now <= JOINING:
-        return _task("meet", "open", "due", door, when=when)
+        return _task("meet", "open", "due", door, when=when).model_copy(update=own)
     case = "days" if days > 1 else "tomorrow" if days else "today"
     return _task("meet", "waiting", case, door, when=when, days=days)
 

@@ -179,6 +179,7 @@ BEFORE, AFTER = at(12, 1), at(12, 4)
         ("waiting", at(12), {"waiting": ["An"]}, ("meet", "Đến giờ", "~/vao")),
         ("convened", AFTER, {}, ("meet", "Quá giờ", "~")),
         ("roll_call", at(12), {"waiting": ["An"]}, ("meet", "Đang họp", "~/vao")),
+        ("roll_call", at(12), {"chairs": True}, ("meet", "Đang họp", "~/chu-tri")),
         ("closed", AFTER, {"signatures": OWED, "waiting": ["An"]}, ("sign", "Chờ ký", "~/ky")),
         ("adjourned", AFTER, {"signatures": OWED}, ("sign", "Chờ ký", "~/ky")),
         ("closed", at(12, 6), {"signatures": OWED}, ("sign", "Quá hạn", "~/ky")),
