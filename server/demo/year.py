@@ -8,6 +8,7 @@ from datetime import datetime, timedelta
 from server.base.keys import Keyring, new_id
 from server.base.times import VIETNAM
 from server.config import Config
+from server.demo.between_sessions import store_between_sessions
 from server.demo.history_signatures import sign_documents
 from server.demo.simulation import CHAIR, NOTICE, SECRETARY, SimulatedSession
 from server.http.web_bundle import Bundle
@@ -62,16 +63,15 @@ OPINIONS = (
 ELDEST = "Lường Thị Sen"  # always has a task, so that her home page shows one
 
 
-async def seed_year(config: Config, cell_id: str) -> bool:
-    """Stores the sessions and returns True, unless the cell has any already."""
+async def seed_year(config: Config, cell_id: str) -> None:
+    """Does nothing if the cell has a session already."""
     services = await asyncio.to_thread(build_core, config)
     try:
         if await services.database.read(convening.sessions_for, "", [cell_id]):
-            return False
+            return
         pages = (await asyncio.to_thread(Bundle.load, config.web_dist)).hash
         now = datetime.now(VIETNAM)
         await services.database.write(store_year, services.keys, cell_id, now, pages)
-        return True
     finally:
         services.database.close()
 
@@ -110,6 +110,7 @@ def store_year(
         _hold(one, THEMES[month], chance)
         one.store_log(conn)
         ids.append(one.id)
+    store_between_sessions(conn, cell_id, now, months)
     return ids
 
 

@@ -1,0 +1,47 @@
+"""The demo's past year is lawful, and is what the members' pages show."""
+
+from datetime import datetime
+from pathlib import Path
+
+from server.base.times import VIETNAM
+from server.demo.people import PEOPLE
+from server.demo.run import make_plans
+from server.demo.seed import CELL
+from server.demo.year import ELDEST, store_year
+from server.meeting.followup.open_tasks import open_tasks
+from server.ops.launch import prepare_database
+from server.store.accounts import people
+from server.store.composition import build_core
+from server.store.database import Connection
+from server.store.meeting import sessions
+from server.store.notebook import dues
+
+NOW = datetime(2027, 2, 10, tzinfo=VIETNAM)
+
+
+def enter_roster(conn: Connection) -> None:
+    people.create_cell(conn, {**CELL, "id": "cell", "created_at": NOW})
+    for one in (one for one in PEOPLE if one.kind != "outside"):
+        people.create_account(conn, one.slug, one.phone, one.name, NOW)
+        row = {"id": one.slug, "name": one.name, "phone": one.phone, "kind": one.kind}
+        of_cell = {"account_id": one.slug, "cell_id": "cell"}
+        people.create_member(conn, {**row, **of_cell, "created_at": NOW})
+        for role in one.roles:
+            people.grant_role(conn, {"id": role, "role": role, **of_cell, "granted_at": NOW})
+
+
+def test_each_session_closes_and_only_the_last_ones_tasks_stay_open(tmp_path: Path) -> None:
+    config = make_plans(tmp_path, {}, None)[0].config
+    prepare_database(config)
+    services = build_core(config)
+    run = services.database.write_blocking
+    try:
+        run(enter_roster)
+        held = run(store_year, services.keys, "cell", NOW, "0" * 64, 2)
+        assert [run(sessions.stage, one) for one in held] == ["closed", "closed"]
+        tasks = [task.line for task in run(open_tasks, "cell")]
+        assert {task.given_on for task in tasks} == {"2027-01-03"}
+        assert ELDEST in {task.name for task in tasks}
+        assert {"2026-12", "2027-01"} <= set(run(dues.paid_months, "sen"))
+    finally:
+        services.database.close()
