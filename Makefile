@@ -35,6 +35,7 @@ help:
 	@echo 'make postgres programs browser interop faults-short   từng phần của make test-rest, phần còn lại của make test-all'
 	@echo 'make fuzz bench faults ahead soak          dữ liệu ngẫu nhiên mới, đo, làm hỏng, đồng hồ chạy trước, chạy dài'
 	@echo 'make honest                                buổi họp trung thực gặp sự cố không bị coi là sai lệch'
+	@echo 'make guide                                 chụp lại hình của sách hướng dẫn'
 	@echo 'make wheel                                 tệp cài đặt cho máy khác, vào build/'
 	@echo 'make packages                              cài lên một Debian trống, nâng cấp, quay lại'
 	@echo 'make pdfa                                  kiểm tra PDF/A của từng loại văn bản bằng veraPDF'
@@ -121,7 +122,7 @@ interop: .venv/installed-dev build/livekit-server build/pion-client build/minio
 	tests/run --numprocesses 2 --dist loadfile --part interop
 
 # Browsers that send or play pictures need the machine; the others run two at a time.
-WITH_MEDIA := $(patsubst %,tests/e2e/test_%.py,camera in_step media_returns real_use spoken trouble whole_path)
+WITH_MEDIA := $(patsubst %,tests/e2e/test_%.py,camera in_step media_returns real_use spoken trouble two_months whole_path)
 browser: .venv/installed-dev web/dist/index.html native
 	code=0
 	tests/run --numprocesses 2 --dist loadfile --part browser $(addprefix --ignore=,$(WITH_MEDIA)) || code=1
@@ -150,6 +151,12 @@ ahead: system .venv/installed-dev native
 	for later in +40d +395d; do
 		faketime -f $$later $(PYTEST) --numprocesses 2 --dist loadfile tests/voting tests/server
 	done
+
+# The guide's pictures, from the real screens.
+.PHONY: guide
+guide: system .venv/installed-dev web/dist/index.html native
+	tests/run tests/e2e/test_two_months.py
+	cp artifacts/guide/*.webp docs/guide/images/
 
 # Honest sessions with mishaps: the verdict must wrong none.
 .PHONY: honest

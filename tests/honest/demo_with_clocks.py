@@ -12,21 +12,24 @@ from server.demo import run
 make_plans = run.make_plans
 
 
-def with_clocks(root: Path, env: Mapping[str, str], network: Any) -> list[Any]:
+def faked_clock(file: Path) -> dict[str, str]:
+    """The environment of a process whose clock is off by the seconds written in `file`."""
     library = next(Path("/usr/lib").glob("*/faketime/libfaketimeMT.so.1"), None)
     if library is None:
         raise SystemExit("libfaketime is missing: apt install faketime")
+    return {
+        "LD_PRELOAD": str(library),
+        "FAKETIME_TIMESTAMP_FILE": str(file),
+        "FAKETIME_CACHE_DURATION": "1",
+        "FAKETIME_DONT_FAKE_MONOTONIC": "1",
+        "FAKETIME_FORCE_MONOTONIC_FIX": "0",
+    }
+
+
+def with_clocks(root: Path, env: Mapping[str, str], network: Any) -> list[Any]:
     return [
         replace(
-            plan,
-            env={
-                **plan.env,
-                "LD_PRELOAD": str(library),
-                "FAKETIME_TIMESTAMP_FILE": str(root / f"clock-{plan.config.installation_kind}"),
-                "FAKETIME_CACHE_DURATION": "1",
-                "FAKETIME_DONT_FAKE_MONOTONIC": "1",
-                "FAKETIME_FORCE_MONOTONIC_FIX": "0",
-            },
+            plan, env={**plan.env, **faked_clock(root / f"clock-{plan.config.installation_kind}")}
         )
         for plan in make_plans(root, env, network)
     ]

@@ -1,0 +1,114 @@
+"""The demo on a clock of its own, with counted presses and photographed screens."""
+
+import asyncio
+import time
+from collections.abc import AsyncIterator
+from contextlib import AsyncExitStack, asynccontextmanager
+from dataclasses import dataclass, field
+from datetime import datetime
+from pathlib import Path
+from typing import Any
+
+from PIL import Image
+from playwright.async_api import Browser
+
+from server.demo.headless import HeadlessMember
+from tests.e2e.meeting import CALM
+from tests.e2e.screens import ARTEFACTS, DRAWN, STILL, Screen, chromium, picture
+from tests.e2e.stack import CODE_SECONDS, Stack
+from tests.honest.demo_with_clocks import faked_clock
+
+GUIDE_PICTURES = Path("artifacts/guide")  # `make guide` copies them to docs/guide/images
+COUNT_PRESSES = "addEventListener('pointerdown', () => notePress(), true)"
+
+
+@dataclass(slots=True)
+class Months:
+    stack: Stack
+    browser: Browser
+    at: dict[str, Screen] = field(default_factory=dict)
+    presses: dict[str, int] = field(default_factory=dict)
+    pictures: set[str] = field(default_factory=set)
+    offset: int = 0  # seconds from the machine's clock to the cell's
+
+    def __getitem__(self, name: str) -> Screen:
+        return self.at[name]
+
+    async def go_on_to(self, moment: str) -> None:
+        """Sets the clocks of both installations and of every browser."""
+        self.offset = set_clock(self.stack, moment)
+        for screen in self.at.values():
+            await screen.context.clock.set_system_time(time.time() + self.offset)
+        await asyncio.sleep(1.5)  # each process reads the clock's file once a second
+
+    async def arrive(self, name: str, size: Any) -> Screen:
+        screen = self.at[name] = await Screen.open(self.stack, self.browser, name, size)
+        self.presses[name] = 0
+
+        def note_press() -> None:
+            self.presses[name] += 1
+
+        await screen.context.expose_function("notePress", note_press)
+        await screen.context.add_init_script(COUNT_PRESSES)
+        await screen.context.clock.set_system_time(time.time() + self.offset)
+        await screen.page.reload()
+        await screen.sign_in()
+        return screen
+
+    @asynccontextmanager
+    async def counted(self, name: str, what: str, most: int) -> AsyncIterator[None]:
+        before = self.presses[name]
+        yield
+        made = self.presses[name] - before
+        print(f"{what}: {made} presses")
+        assert 0 < made <= most
+
+    @asynccontextmanager
+    async def without_screens(self, names: list[str]) -> AsyncIterator[list[HeadlessMember]]:
+        """In the room of the newest session."""
+        async with AsyncExitStack() as leaving:
+            members = []
+            for name in names:
+                account = await self.stack.account(name)
+                leaving.push_async_callback(account.close)
+                session = (await account.get("/api/sessions"))["sessions"][0]["id"]
+                members.append(HeadlessMember(account, session))
+                leaving.push_async_callback(members[-1].leave)
+                await members[-1].join()
+            yield members
+
+    async def photograph(self, person: str, name: str) -> None:
+        """For the guide."""
+        page = self[person].page
+        await page.wait_for_function(STILL)
+        await page.evaluate(DRAWN)
+        await picture(page, name)
+        Image.open(ARTEFACTS / f"{name}.png").convert("RGB").save(
+            GUIDE_PICTURES / f"{name}.webp", quality=70
+        )
+        self.pictures.add(f"{name}.webp")
+
+
+def set_clock(stack: Stack, moment: str) -> int:
+    """By whole steps of the sign-in codes, so that they change when the machine's clock says so."""
+    ahead = datetime.fromisoformat(f"{moment}+07:00").timestamp() - time.time()
+    offset = round(ahead / CODE_SECONDS) * CODE_SECONDS
+    new = stack.data / "clock.new"
+    new.write_text(f"{offset:+d}")
+    new.replace(stack.data / "clock")
+    return offset
+
+
+@asynccontextmanager
+async def months_from(data: Path, moment: str) -> AsyncIterator[Months]:
+    await asyncio.to_thread(GUIDE_PICTURES.mkdir, parents=True, exist_ok=True)
+    stack = Stack(
+        data, PYTHONPATH=str(Path(__file__).parent / "faketime"), **faked_clock(data / "clock")
+    )
+    offset = set_clock(stack, moment)
+    try:
+        await asyncio.to_thread(stack.start)
+        async with chromium(CALM) as browser:
+            yield Months(stack, browser, offset=offset)
+    finally:
+        await asyncio.to_thread(stack.stop)
