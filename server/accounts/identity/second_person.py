@@ -3,7 +3,7 @@
 An administrator may be behind their own account, and behind any account whose password link they
 have held. What would go to such an account waits until somebody else approves it. Two cases need
 nobody, so that one person can set an installation up: no other person can sign in yet, or the
-account is not the administrator's own and there are no sessions to read.
+account is not the administrator's own and there are no sessions or members' records to read.
 """
 
 from datetime import datetime, timedelta
@@ -35,7 +35,7 @@ def role_needs_approval(conn: Connection, actor: Actor, account_id: str, cell_id
     if account_id in acting:
         return bool(deciders(conn, cell_id, actor.account_id, account_id))
     may_be_same = acting & people_behind(conn, account_id)
-    return bool(may_be_same) and _opens_sessions(conn, actor, account_id, cell_id)
+    return bool(may_be_same) and _opens_content(conn, actor, account_id, cell_id)
 
 
 def people_behind(conn: Connection, account_id: str) -> set[str]:
@@ -46,11 +46,14 @@ def people_behind(conn: Connection, account_id: str) -> set[str]:
     return found
 
 
-def _opens_sessions(conn: Connection, actor: Actor, account_id: str, cell_id: str) -> bool:
-    """Whether a role there reaches sessions beyond the actor's own, and somebody could be asked."""
+def _opens_content(conn: Connection, actor: Actor, account_id: str, cell_id: str) -> bool:
+    """Whether a role there reaches content beyond the actor's own, and somebody could be asked."""
     if cell_id:
         leads = actor.account_id in accounts.leaders_of(conn, cell_id)
-        gains = not leads and store.count_sessions(conn, cell_id) > 0
+        gains = not leads and bool(
+            store.count_sessions(conn, cell_id)
+            or store.cells_with_private_entries(conn, cell_id=cell_id)
+        )
     else:  # an administrator counts, as the second person for the next request
         gains = store.has_reports(conn)
     return gains and bool(deciders(conn, cell_id, actor.account_id, account_id))
@@ -90,14 +93,18 @@ def withdraw(
 
 
 def ask_about_invitation(conn: Connection, actor: Actor, account_id: str, link_id: str) -> bool:
-    """Whether the link must wait, because its account holds a role beyond the inviter's own."""
+    """Whether the link must wait, because it opens a role or a record that the inviter lacks."""
     withdraw(conn, account_id, "invitation", actor.now)  # the earlier links have ended
+    held = sorted(permissions.roles_held(conn, account_id), key=str)
+    opened = [(held_in or "", say(f"role.{role}")) for role, held_in in held]
+    recorded = store.cells_with_private_entries(conn, account_id=account_id)
+    for cell_id in sorted(recorded - {held_in for _, held_in in held}):
+        opened.append((cell_id, say("approval.has_record")))
     waits = False
-    for role, held_in in sorted(permissions.roles_held(conn, account_id), key=str):
-        cell_id = held_in or ""
-        if _opens_sessions(conn, actor, account_id, cell_id):
+    for cell_id, role in opened:
+        if _opens_content(conn, actor, account_id, cell_id):
             name = accounts.name_of(conn, account_id)
-            subject = say("approval.invitation", name=name, role=say(f"role.{role}"))
+            subject = say("approval.invitation", name=name, role=role)
             change = {"link_id": link_id, "cell_id": cell_id}
             ask(conn, actor, "invitation", account_id, cell_id, change, subject)
             waits = True

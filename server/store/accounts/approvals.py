@@ -5,16 +5,22 @@ from dataclasses import asdict, dataclass
 from datetime import datetime
 from typing import Any, Literal
 
-from sqlalchemy import Connection, Select, exists, func, insert, select, update
+from sqlalchemy import Connection, Select, exists, func, insert, or_, select, update
 
 from server.store.rows import fetch_all
 from server.store.tables.approvals import approval
+from server.store.tables.dues import dues_mark
 from server.store.tables.federation import inbox
 from server.store.tables.main import account, member, one_time_link, role, session, summons
+from server.store.tables.member_records import record_entry, record_request
+from server.store.tables.opinions import cell_opinion
+from server.store.tables.review import self_assessment
 from voting.kinds import REHEARSAL
 
 ApprovalKind = Literal["role", "invitation", "assignment", "office"]
 ApprovalState = Literal["waiting", "approved", "refused", "replaced"]
+# What only a member and the leaders of their cell may read.
+_PRIVATE = (dues_mark, record_entry, record_request, cell_opinion, self_assessment)
 
 
 @dataclass(frozen=True, slots=True)
@@ -80,6 +86,13 @@ def count_sessions(conn: Connection, cell_id: str) -> int:
     """The cell's convened sessions."""
     convened = session.c.cell_id == cell_id, session.c.stage.not_in(("draft", REHEARSAL))
     return conn.execute(select(func.count()).where(*convened)).scalar_one()
+
+
+def cells_with_private_entries(conn: Connection, **members_having: str) -> set[str]:
+    """The cells in which such a member, also a former one, has dues, a record or an opinion."""
+    entered = or_(*(exists().where(table.c.member_id == member.c.id) for table in _PRIVATE))
+    query = select(member.c.cell_id).filter_by(**members_having).where(entered)
+    return set(conn.execute(query.distinct()).scalars())
 
 
 def has_reports(conn: Connection) -> bool:

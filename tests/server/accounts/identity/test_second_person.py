@@ -122,6 +122,24 @@ async def test_a_member_whom_the_cell_invited_is_appointed_at_once(
     assert "Quàng Văn Thịnh nhiệm vụ phó bí thư" in await told(secretary)
 
 
+async def test_dues_are_guarded_like_a_session(village: Village, secretary: Browser) -> None:
+    """The cell has held no session, and the member has never signed in."""
+    administrator = await village.signed_in(ADMINISTRATOR)
+    paid = {"member_id": village.members[MEMBER], "month": 1, "before": "unpaid", "state": "paid"}
+    await secretary.ok("POST", f"/api/cells/{village.cell_id}/dues/now", {"changes": [paid]})
+
+    inviting = f"/api/members/{village.members[MEMBER]}/invitation"
+    invitation = await administrator.ok("POST", inviting)
+    assert (await use(village, invitation)).get("code") == "link_waiting"
+    assert "Quàng Văn Thịnh, người đã có hồ sơ" in await told(secretary)
+    assert "code" not in await use(village, await secretary.ok("POST", inviting))
+
+    puppet = await enter(village, administrator, "Lò Thị Ảo", PUPPET)
+    await use(village, await administrator.ok("POST", f"{puppet}/invitation"))
+    answer = await administrator.ok("PUT", f"{puppet}/roles", {"roles": ["deputy"]})
+    assert (answer["roles"], answer["roles_waiting"]) == ([], ["deputy"])
+
+
 async def test_one_person_sets_up_alone_until_somebody_can_be_asked(village: Village) -> None:
     alone = await village.signed_in(ADMINISTRATOR)
     herself = await enter(village, alone, "Đinh Thị Vân", ADMINISTRATOR)
