@@ -32,6 +32,7 @@ from server.jobs.scheduler import Job, Scheduler
 from server.meeting.convening.previews import drop_stale_previews
 from server.notebook.opinions.exchange import erase_old_opinions
 from server.notebook.rehearsal.lifetime import end_and_remove_rehearsals
+from server.notebook.review.assessments import erase_old_assessments
 from server.notebook.roster.reminders import remind_of_probations
 from server.ops.backup.restored_copy import require_original
 from server.ops.backup.schedule import back_up_when_due
@@ -124,6 +125,7 @@ class Worker:
             Job("backup", partial(back_up_when_due, services), [], 60),
             Job("rehearsals", partial(end_and_remove_rehearsals, services), ["session"], 300, 5),
             Job("stale_chunks", partial(drop_stale_chunks, services), [], 3600),
+            Job("old_assessments", partial(erase_old_assessments, services), [], 3600),
             Job("old_opinions", partial(erase_old_opinions, services), [], 3600),
             Job("stale_previews", partial(drop_stale_previews, services), [], 600),
             Job("outbox_reports", self.outbox["reports"], PEERS, 300, 0.1),

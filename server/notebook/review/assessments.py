@@ -4,15 +4,18 @@ from datetime import date, timedelta
 
 from server.accounts.people.roster import in_roster_order
 from server.base.texts import say
+from server.base.times import VIETNAM
 from server.notebook.attention import Attention
 from server.store.accounts import people
 from server.store.accounts.rows import MemberRow
 from server.store.accounts.rulings import rules_on
+from server.store.core import CoreServices
 from server.store.database import Connection
 from server.store.notebook import review as store
 from voting.decision import Content, online_bars
 
 ASKED_AFTER_DEADLINE = timedelta(days=60)  # then no home page asks for a missing one any more
+RETENTION = timedelta(days=365)  # of typed texts, after the deadline
 
 
 def is_barred(conn: Connection, today: date) -> bool:
@@ -55,3 +58,8 @@ def assessments_missing(conn: Connection, cell_id: str, today: date) -> list[Att
     detail = say("review.due_on", day=f"{review.due_on:%d/%m/%Y}")
     link = f"/tong-ket?nam={review.year}"
     return [Attention(title, detail, link, today > review.due_on)] if missing else []
+
+
+async def erase_old_assessments(services: CoreServices) -> None:
+    today = services.clock().astimezone(VIETNAM).date()
+    await services.database.write(store.erase_texts, today - RETENTION)

@@ -20,6 +20,7 @@ from server.session.minutes.document import Document
 from server.store.accounts import people
 from server.store.database import Connection
 from server.store.notebook import review as store
+from server.store.notebook.member_records import log_reading
 
 YEARS_BACK = 10
 LATEST_DEADLINE = timedelta(days=366)
@@ -101,7 +102,7 @@ async def note_paper(call: Call[m.PaperReceivedBody]) -> m.YearReview:
 
 
 async def read_assessment(call: Call) -> m.HandedAssessment:
-    """What was handed in, never the draft. Each reading is logged."""
+    """What was handed in, never the draft. The member sees the reading in their record."""
     cell_id, year = _subject(call)
 
     def read(conn: Connection) -> m.HandedAssessment:
@@ -113,7 +114,9 @@ async def read_assessment(call: Call) -> m.HandedAssessment:
         row = store.assessment(conn, member.id, year)
         if row.handed_at is None:
             raise NotFound
-        call.actor.audit(conn, "assessment.read", member.name)
+        if not row.handed:
+            raise NotFound("assessment_erased")
+        log_reading(conn, member.id, call.principal.account_id or "", call.now)
         text = m.AssessmentText.model_validate(row.handed)
         return m.HandedAssessment(name=member.name, handed_at=row.handed_at, text=text)
 

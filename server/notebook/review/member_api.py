@@ -19,7 +19,7 @@ async def show_own(call: Call) -> MyReview:
 def _own(conn: Connection, call: Call) -> OwnAssessment | None:
     review = store.latest_review(conn, call.path["cell_id"])
     member = people.member_by_id(conn, call.principal.member_id or "")
-    if review is None or member is None:
+    if review is None or member is None or review.due_on < call.actor.today - assessments.RETENTION:
         return None
     today, row = call.actor.today, store.assessment(conn, member.id, review.year)
     barred, expected = assessments.is_barred(conn, today), assessments.is_assessed(member)

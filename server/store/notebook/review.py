@@ -4,7 +4,7 @@ import datetime as dt
 from collections.abc import Mapping
 from dataclasses import asdict, dataclass
 
-from sqlalchemy import Connection, delete, insert, select
+from sqlalchemy import Connection, Text, cast, delete, exists, insert, or_, select, update
 
 from server.base.times import VIETNAM
 from server.store.meeting.rows import SessionRow
@@ -79,8 +79,20 @@ def assessment(conn: Connection, member_id: str, year: int) -> SelfAssessmentRow
 def put_assessment(conn: Connection, row: SelfAssessmentRow) -> None:
     """An empty one is not stored, so that it keeps nobody from deleting the member."""
     conn.execute(delete(self_assessment).filter_by(member_id=row.member_id, year=row.year))
-    if row.on_paper or row.handed or any(row.draft.values()):
+    if row.on_paper or row.handed_at or any(row.draft.values()):
         conn.execute(insert(self_assessment).values(asdict(row)))
+
+
+def erase_texts(conn: Connection, due_before: dt.date) -> None:
+    """Of the reviews with an earlier deadline. That one was handed in, and when, is kept."""
+    old = exists().where(
+        member.c.id == self_assessment.c.member_id,
+        yearly_review.c.cell_id == member.c.cell_id,
+        yearly_review.c.year == self_assessment.c.year,
+        yearly_review.c.due_on < due_before,
+    )
+    typed = or_(*(cast(column, Text) != "{}" for column in self_assessment.c["draft", "handed"]))
+    conn.execute(update(self_assessment).where(old, typed).values(draft={}, handed={}))
 
 
 def changed_sections(conn: Connection, cell_id: str, year: int) -> dict[str, str]:

@@ -11,10 +11,12 @@ import pytest
 
 from server.base.errors import BadInput, Conflict, NotFound
 from server.notebook.month.sources import needs_attention
+from server.notebook.review import assessments
 from server.store.database import Connection
 from server.store.meeting import convening, events
 from server.store.notebook import dues
 from server.store.tables import main as t
+from server.store.tables.review import self_assessment
 from tests.server.conftest import NOW
 from tests.server.meeting.convening.conftest import SESSION, Cell, cell
 from tests.server.session.working import worked
@@ -50,6 +52,10 @@ async def rule(cell: Cell, barred: str, day: int) -> None:
     body = {"settings": settings, "issuer": "Đảng ủy xã", "number": f"{day}-QĐ/ĐU", **dates}
     cell.become(0)
     await cell.desk("POST", "/api/admin/rulings", body)
+
+
+async def audited(cell: Cell) -> Any:
+    return await cell.desk.services.database.read(lambda c: c.execute(t.audit.select()).all())
 
 
 async def missing(cell: Cell) -> list[str]:
@@ -93,10 +99,15 @@ async def test_where_a_ruling_allows_it_is_typed_until_the_session_opens(cell: C
 
     assert not (await own(cell, 3, {"text": TEXT, "hand_in": True})).due
     assert (await own(cell, 3, {"text": TEXT | {"plans": "Chưa nộp"}})).changed
+    before = await audited(cell)
     handed = (await read(cell, 3)).text
     assert (handed.strengths, handed.plans) == (TEXT["strengths"], "")
-    logged = t.audit.select().filter_by(action="assessment.read")
-    assert len(await cell.desk.services.database.read(lambda c: c.execute(logged).all())) == 1
+    assert await audited(cell) == before  # administrators read that log
+    cell.become(3)
+    [record] = (await cell.desk("GET", "/api/me/record")).records
+    assert [(one.name, one.times) for one in record.readers if not one.own] == [
+        (cell.members[0].name, 1)
+    ]
 
     draft = await cell.draft(kind="review", mode="in_room")
     await cell.desk("POST", f"{SESSION}/convene", session_id=draft.id)
@@ -110,6 +121,27 @@ async def test_where_a_ruling_allows_it_is_typed_until_the_session_opens(cell: C
     assert (await own(cell, 3)).text.strengths == ""
     with pytest.raises(Conflict, match="assessment_barred"):
         await read(cell, 3)
+
+
+async def test_typed_texts_are_erased_a_year_after_the_deadline(cell: Cell) -> None:
+    async def stored_after(days: int) -> str:
+        cell.desk.now = NOW + timedelta(days=days)
+        services = replace(cell.desk.services, clock=lambda: cell.desk.now)
+        await assessments.erase_old_assessments(services)
+        query = self_assessment.select()
+        return str(await services.database.read(lambda conn: conn.execute(query).all()))
+
+    await rule(cell, "discipline", day=1)
+    await lead(cell, "PUT", body={"due_on": str(NOW.date())})
+    await own(cell, 3, {"text": TEXT, "hand_in": True})
+    await own(cell, 4, {"text": TEXT})
+    assert (await stored_after(365)).count(TEXT["shortcomings"]) == 3
+    assert TEXT["shortcomings"] not in await stored_after(366)
+    assert sum(bool(one.handed_at) for one in (await lead(cell, "GET")).people) == 1
+    with pytest.raises(NotFound, match="assessment_erased"):
+        await read(cell, 3)
+    with pytest.raises(Conflict, match="assessment_not_asked"):
+        await own(cell, 4, {"text": TEXT})
 
 
 def enter_year(conn: Connection, cell: Cell) -> None:

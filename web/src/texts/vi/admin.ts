@@ -245,7 +245,6 @@ export const admin = {
   'audit.do.session.absences': 'Trả lời xin vắng',
   'audit.do.session.reply': 'Ghi giúp câu trả lời triệu tập',
   'audit.do.session.remind': 'Nhắc trả lời triệu tập',
-  'audit.do.assessment.read': 'Đọc bản tự kiểm điểm',
   'audit.do.session.copy': 'Soạn lại buổi họp đã hủy',
   'audit.do.rule.decide': 'Ghi quyết định về quy định',
   'audit.do.rule.withdraw': 'Rút quyết định ghi nhầm',

@@ -49,7 +49,8 @@ export const t = texts({
   'own.untitled': 'Tự kiểm điểm',
   'own.none': 'Chi bộ chưa mở đợt kiểm điểm.',
   'own.not_expected': 'Đồng chí không phải nộp bản tự kiểm điểm ở chi bộ này.',
-  'own.readers': 'Bản nháp chỉ đồng chí xem được. Nộp rồi thì bí thư và phó bí thư đọc được.',
+  'own.readers':
+    'Bản nháp chỉ đồng chí xem được. Nộp rồi thì bí thư và phó bí thư đọc được. Bản gõ được xóa một năm sau hạn nộp.',
   'own.handed': 'Đã nộp ngày {day}',
   'own.editable': 'Đồng chí còn sửa được cho đến khi buổi họp kiểm điểm khai mạc.',
   'own.changed': 'Phần mới sửa chưa nộp. Mời đồng chí bấm Nộp lại.',
