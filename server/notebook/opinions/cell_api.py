@@ -57,7 +57,7 @@ async def answer(call: Call[m.OpinionAnswerBody]) -> m.Opinions:
             member = people.member_by_id(conn, found[0].member_id)
             if member and member.account_id and member.left_at is None:
                 accounts.replace_notices(
-                    conn, "opinion_answered", [member.account_id], LINK, call.now
+                    conn, "opinion_answered", [member.account_id], LINK, call.now, push=False
                 )
                 enqueue_news(conn, "answer", [member.id], call.now, call.now)
         return _received(conn, cell_id)

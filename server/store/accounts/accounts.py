@@ -181,12 +181,18 @@ def notify(conn: Connection, notices: list[dict[str, Any]], *, push: bool = True
 
 
 def replace_notices(
-    conn: Connection, code: str, account_ids: Sequence[str], params: dict[str, Any], now: datetime
+    conn: Connection,
+    code: str,
+    account_ids: Sequence[str],
+    params: dict[str, Any],
+    now: datetime,
+    *,
+    push: bool = True,
 ) -> None:
     """One notice for each account, in place of its earlier ones with that code."""
     conn.execute(delete(notice).filter_by(code=code).where(notice.c.account_id.in_(account_ids)))
     same = {"code": code, "params": params, "created_at": now}
-    notify(conn, [{"id": new_id(), "account_id": one, **same} for one in account_ids])
+    notify(conn, [{"id": new_id(), "account_id": one, **same} for one in account_ids], push=push)
 
 
 def unseen_notices(conn: Connection, account_id: str) -> Sequence[NoticeRow]:
