@@ -30,15 +30,18 @@ def _summons(conn: Connection, session: CellSession) -> OfflineSummons:
     """An item about people loses its title, which may name them, and its papers.
 
     A paper that belongs to no item is then withheld too, because it may belong to that one.
+    So is the session's title, which often repeats the item's.
     """
     agenda = store.agenda(conn, session.id)
     review = session.kind == "review"
     general = {one.id for one in agenda if not concerns_people(one.contents, one.decision or None)}
-    allowed: set[str | None] = {*general, None} if len(general) == len(agenda) else {*general}
+    impersonal = len(general) == len(agenda)
+    allowed: set[str | None] = {*general, None} if impersonal else {*general}
     papers = store.documents(conn, session.id, None)
     kept = [one for one in papers if one.item_id in allowed and not one.contents and not review]
     return OfflineSummons.from_row(
         session,
+        title=session.title if impersonal else say("push.title"),
         items=[one.title if one.id in general else say("push.withheld_item") for one in agenda],
         papers=[OfflinePaper.from_row(one) for one in kept],
         withheld=len(papers) - len(kept),

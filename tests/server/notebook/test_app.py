@@ -137,6 +137,17 @@ async def test_a_notice_on_the_home_page_is_announced(pushes: Pushes) -> None:
     assert other.received() == []
 
 
+async def test_the_answer_to_an_opinion_is_pushed_once(pushes: Pushes) -> None:
+    cell, opinions = pushes.cell, "/api/cells/{cell_id}/opinions"
+    phone = await pushes.subscribe(2)
+    [sent] = (await cell.desk("POST", opinions, {"text": "Mương hỏng"}, cell_id=cell.id)).opinions
+    cell.become(0)
+    where = {"cell_id": cell.id, "opinion_id": sent.id}
+    await cell.desk("POST", opinions + "/{opinion_id}/answer", {"text": "Sẽ sửa"}, **where)
+    await pushes.at(NOW)
+    assert [one["page"] for one in phone.received()] == ["/y-kien"]
+
+
 async def test_a_cancellation_is_pushed_once_and_ends_the_reminders(pushes: Pushes) -> None:
     phone = await pushes.subscribe(2)
     session_id = await convene(pushes.cell)
@@ -267,7 +278,7 @@ async def test_a_device_keeps_nothing_about_people_and_nothing_for_long(cell: Ce
     await cell.authorise()
     about = {"kind": "discussion", "title": "Về đồng chí Lò Văn C", "minutes": 5}
     items = [*draft_body()["items"], about | {"contents": ["personnel"]}]
-    draft = await cell.draft(items=items, mode="in_room")
+    draft = await cell.draft(items=items, mode="in_room", title="Họp về đồng chí Lò Văn C")
     general, _, personal = (item.id for item in draft.items)
     await list_paper(cell, draft.id, "Báo cáo", general)
     await list_paper(cell, draft.id, "Lý lịch", personal)
