@@ -27,11 +27,14 @@ from server.store.tables.main import (
     cell,
     factor,
     member,
+    message,
     notice,
     one_time_link,
     recovery_code,
     role,
 )
+from server.store.tables.member_records import record_reading
+from server.store.tables.notices import notice_recipient
 from server.store.tables.oversight import dispatch
 
 CURRENT = member.c.left_at.is_(None)
@@ -127,9 +130,13 @@ def change_member(conn: Connection, member_id: str, values: Values) -> None:
     conn.execute(update(member).where(member.c.id == member_id).values(**values))
 
 
+# Whoever is on the list gets these, so they say nothing of a member who never signed in.
+_DELETED_WITH_MEMBER = (notice_recipient, message, record_reading)
+
+
 def member_has_history(conn: Connection, row: MemberRow) -> bool:
     """Whether the member was ever summoned, or their account is more than an unused invitation."""
-    if is_referenced(conn, member, row.id):
+    if is_referenced(conn, member, row.id, _DELETED_WITH_MEMBER):
         return True
     if row.account_id is None:
         return False
@@ -144,6 +151,8 @@ def member_has_history(conn: Connection, row: MemberRow) -> bool:
 
 def delete_member(conn: Connection, row: MemberRow) -> None:
     """Deletes a member without history, with their account, invitation and card of codes."""
+    for table in _DELETED_WITH_MEMBER:
+        conn.execute(delete(table).where(table.c.member_id == row.id))
     conn.execute(delete(member).where(member.c.id == row.id))
     if row.account_id is None:
         return

@@ -149,3 +149,13 @@ async def test_the_committees_notice_reaches_members_and_their_reading_comes_bac
         assert ok(await officer.get(ABOVE))["notices"] == []
         assert (await officer.get(f"{url}/readers")).status_code == 404
         assert (await officer.post(ABOVE, json=body)).json()["code"] == "dispatch_cell"
+
+
+async def test_a_member_entered_by_mistake_is_deleted_with_their_notices(village: Village) -> None:
+    secretary, notices = village.who["secretary"], "/api/cells/a/notices"
+    body = {"name": "Lò Thị Nhầm", "phone": "0900000151", "kind": "official"}
+    mistake = (await secretary.ok("POST", "/api/cells/a/members", body))["id"]
+    sent = await secretary.ok("POST", notices, {"title": "Lao động", "text": "Sáng thứ Bảy"})
+    assert "Lò Thị Nhầm" in str(sent)
+    await secretary.ok("DELETE", f"/api/members/{mistake}")
+    assert "Lò Thị Nhầm" not in str(await secretary.ok("GET", notices))
