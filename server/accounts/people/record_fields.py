@@ -19,6 +19,7 @@ def record_values(
     """The values to store. What the body leaves out stays as it was. Raises BadInput.
 
     Without `may_empty` an empty value counts as left out: its sender was not shown the stored one.
+    Nor is that sender refused because of a stored date, which a few tries would then reveal.
     """
     values = {name: getattr(before or body, name) for name in RECORD_FIELDS}
     for name in body.model_fields_set & values.keys():
@@ -33,7 +34,9 @@ def record_values(
     if any(day and not PARTY_FOUNDED <= day <= today for day in (admitted, official)):
         raise BadInput("party_date_unfit")
     if admitted and official and official < admitted:
-        raise BadInput("official_before_admitted")
+        if may_empty or before is None or (body.admitted_on and body.official_on):
+            raise BadInput("official_before_admitted")
+        values |= {"admitted_on": before.admitted_on, "official_on": before.official_on}
     if len(values["transferred_to"]) > MAX_DESTINATION:
         raise BadInput("destination_too_long", most=MAX_DESTINATION)
     return values

@@ -125,6 +125,12 @@ def written_dates(text: str) -> int:
     return len(_ANY_DATE.findall(text))
 
 
+def month_first(text: str) -> str:
+    """A date in the cell that can only be read with the month first, as 5/19/2001; or empty."""
+    found = (one for one in _DAY.finditer(text) if one[1] and int(one[1]) <= 12 < int(one[2]) <= 31)
+    return next((one[0] for one in found), "")
+
+
 def exact_days(text: str) -> list[date]:
     found = []
     for match in _DAY.finditer(text):

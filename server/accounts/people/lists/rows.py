@@ -10,7 +10,7 @@ from server.accounts.people.lists import cells as c
 from server.accounts.people.lists import party_cells
 from server.accounts.people.lists.decoding import is_lossy
 from server.accounts.people.lists.sheets import UnreadableSheet, sheets_of_file, sheets_of_text
-from server.accounts.people.lists.standing import MemberKindResolver, party_dates
+from server.accounts.people.lists.standing import MemberKindResolver, month_first_date, party_dates
 from server.accounts.people.lists.table import MAX_COLUMNS, Row, Table, find_table
 from server.accounts.people.lists.titles import field_of
 from server.accounts.people.models import CsvLine, MemberBody, MemberKind
@@ -192,6 +192,7 @@ class _Reader:
         self._standing = MemberKindResolver(table, today, kind)
         self._first_line: dict[str, tuple[int, str]] = {}  # by phone
         self._today = today
+        self._month_first = month_first_date(table)
         self._undated: list[str] = []
         self._left: list[str] = []
         self._passed: list[str] = []
@@ -282,7 +283,8 @@ class _Reader:
         if errors:
             return ParsedLine(row.line, shown, tuple(errors), None, tuple(notes))
         given = {field: value for field, value in values.items() if self._tells(field, cells)}
-        if (dates := party_dates(row, self._today)) is None:
+        dates = {} if self._month_first else party_dates(row, self._today)
+        if dates is None:
             self._undated.append(shown["name"])
         member = MemberBody.model_validate(given | (dates or {}))
         return ParsedLine(row.line, shown, (), member, tuple(notes), tuple(hints), shares_with)
@@ -321,6 +323,8 @@ class _Reader:
             shorten(one, 40) for one in emails if "@" in one and mail_address(one) is None
         ]:
             notes.append(say("csv.emails_passed", emails=", ".join(wrong[:10])))
+        if self._month_first:
+            notes.append(say("csv.month_first", example=self._month_first))
         if self._undated:
             notes.append(say("csv.dates_passed", names=", ".join(self._undated[:30])))
         if self._left:

@@ -12,6 +12,11 @@ from server.base.texts import say
 
 # Probation lasts a year, and the decision may take months: later, a day is missing in the list.
 PROBATION = timedelta(days=2 * 365)
+_DATE_COLUMNS = {
+    "dates": ("admitted_on", "official_on"),
+    "probationary": ("admitted_on",),
+    "official": ("official_on",),
+}
 
 
 class MemberKindResolver:
@@ -64,18 +69,19 @@ class MemberKindResolver:
         return next(iter(official), None), next(iter(admitted), None)
 
 
+def month_first_date(table: Table) -> str:
+    """Excel in English saves dates so. One such date leaves every 2/3/1995 in the list unclear."""
+    cells = (row.cells.get(column, "") for row in table.rows for column in _DATE_COLUMNS)
+    return next(filter(None, map(c.month_first, cells)), "")
+
+
 def party_dates(row: Row, today: date) -> dict[str, date] | None:
     """The days of admission and of official membership that the row gives; None if one is unfit.
 
     A month or a year alone is unfit: it would give a wrong anniversary.
     """
     found: dict[str, date] = {}
-    columns = {
-        "dates": ("admitted_on", "official_on"),
-        "probationary": ("admitted_on",),
-        "official": ("official_on",),
-    }
-    for column, names in columns.items():
+    for column, names in _DATE_COLUMNS.items():
         text = row.cells.get(column, "")
         days = c.exact_days(text)
         if len(days) < c.written_dates(text):

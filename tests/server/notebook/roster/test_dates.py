@@ -21,6 +21,9 @@ async def test_older_programs_and_administrators_neither_see_nor_erase_them(cell
     seen = await cell.member(3)
     assert (seen.admitted_on, seen.official_on, seen.transferred_to) == (None, None, "")
     await cell.save(3, **left, admitted_on=None, official_on=None, transferred_to="")
+    # A refusal would tell on which side of the stored day a guess lies.
+    await cell.save(3, **left, official_on="1995-01-01")
+    await cell.save(3, **left, admitted_on="1998-01-01")
     logged = str(await cell.desk("GET", "/api/admin/audit"))
     assert not any(word in logged for word in ("1996", "1997", "bản Mới"))
     await cell.sign_in(2)
@@ -52,6 +55,17 @@ async def test_a_list_brings_whole_dates_and_erases_none(cell: Cell) -> None:
     assert (await cell.member(4)).admitted_on == DATES["admitted_on"]
     newcomer = await cell.member(10)
     assert (newcomer.official_on, newcomer.probation_ends) == (None, date(2027, 2, 3))
+
+
+async def test_a_list_with_the_month_first_gives_no_swapped_date(cell: Cell) -> None:
+    text = (
+        "Họ và tên;Điện thoại;Ngày vào Đảng;Ngày chính thức\n"
+        "Lò Văn Quý;0912000003;2/3/1995;2/3/1996\n"
+        "Lò Văn Hoan;0912000004;5/19/2001;5/19/2002\n"
+    )
+    done = await cell("POST", "members/csv", {"text": text, "notes_shown": True})
+    assert (await cell.member(3)).admitted_on is None
+    assert any("tháng trước ngày: 5/19/2001" in note for note in done.notes)
 
 
 async def test_leaders_are_reminded_of_probation_once_and_of_anniversaries(cell: Cell) -> None:
