@@ -40,6 +40,7 @@ class Months:
         for screen in self.at.values():
             await screen.context.clock.set_system_time(time.time() + self.offset)
         await asyncio.sleep(1.5)  # each process reads the clock's file once a second
+        self.stack.kill("recorder")  # it counts steadily from its start, so it is started again
 
     async def arrive(self, name: str, size: Any) -> Screen:
         screen = self.at[name] = await Screen.open(self.stack, self.browser, name, size)
