@@ -9,11 +9,10 @@ from datetime import datetime
 from pathlib import Path
 from typing import Any
 
-from PIL import Image
+from PIL import Image, ImageDraw
 from playwright.async_api import Browser
 
 from server.demo.headless import HeadlessMember
-from tests.e2e.meeting import CALM
 from tests.e2e.screens import ARTEFACTS, DRAWN, STILL, Screen, chromium, picture
 from tests.e2e.stack import CODE_SECONDS, Stack
 from tests.honest.demo_with_clocks import faked_clock
@@ -100,6 +99,18 @@ def set_clock(stack: Stack, moment: str) -> int:
     return offset
 
 
+def draw_figure(file: Path) -> Path:
+    """What the cameras show, five times a second. Chromium's own pattern would puzzle a reader."""
+    frame = Image.new("RGB", (320, 240), "#6b8794")
+    pen = ImageDraw.Draw(frame)
+    pen.ellipse((75, 160, 245, 330), "#26394a")
+    pen.ellipse((118, 55, 202, 155), "#d6a67c")
+    light, *colours = frame.convert("YCbCr").split()
+    planes = light.tobytes() + b"".join(one.resize((160, 120)).tobytes() for one in colours)
+    file.write_bytes(b"YUV4MPEG2 W320 H240 F5:1 Ip A1:1 C420jpeg\nFRAME\n" + planes)
+    return file
+
+
 @asynccontextmanager
 async def months_from(data: Path, moment: str) -> AsyncIterator[Months]:
     await asyncio.to_thread(GUIDE_PICTURES.mkdir, parents=True, exist_ok=True)
@@ -107,9 +118,10 @@ async def months_from(data: Path, moment: str) -> AsyncIterator[Months]:
         data, PYTHONPATH=str(Path(__file__).parent / "faketime"), **faked_clock(data / "clock")
     )
     offset = set_clock(stack, moment)
+    camera = draw_figure(data / "camera.y4m")
     try:
         await asyncio.to_thread(stack.start)
-        async with chromium(CALM) as browser:
+        async with chromium(f"--use-file-for-fake-video-capture={camera}") as browser:
             yield Months(stack, browser, offset=offset)
     finally:
         await asyncio.to_thread(stack.stop)
