@@ -28,7 +28,7 @@ class NewSignIn:
 def begin(conn: Connection, new: NewSignIn, replaces: str | None, now: datetime) -> None:
     """The password was right. The browser's earlier sign-in ends."""
     if replaces:
-        sign_ins.end(conn, replaces, now)
+        sign_ins.supersede(conn, replaces, new.account_id, now)
     values = {
         "id": new.id,
         "account_id": new.account_id,

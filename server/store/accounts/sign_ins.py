@@ -119,6 +119,14 @@ def end(conn: Connection, sign_in_id: str, now: datetime) -> None:
     forget_revoked(conn)
 
 
+def supersede(conn: Connection, sign_in_id: str, account_id: str, now: datetime) -> None:
+    """That account signs in on the same browser. Only its owner keeps push messages and papers."""
+    own = update(sign_in).filter_by(id=sign_in_id, account_id=account_id)
+    # No token has the id as its hash, so a request that is under way cannot prolong it.
+    if not conn.execute(own.values(expires_at=now, token_hash=sign_in_id)).rowcount:
+        end(conn, sign_in_id, now)
+
+
 def revoke_all(conn: Connection, account_id: str, now: datetime, but: str | None = None) -> int:
     """Ends every sign-in of an account except `but`; how many there were."""
     done = conn.execute(

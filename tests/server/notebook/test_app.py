@@ -10,6 +10,7 @@ import jwt
 import pytest
 from cryptography.hazmat.primitives.asymmetric import ec
 
+from server.accounts.identity.sign_in import NewSignIn, begin
 from server.accounts.messages import push
 from server.accounts.messages.health import failing_channels
 from server.accounts.messages.sender import send_due
@@ -18,7 +19,7 @@ from server.base.keys import Keyring, new_id, token_hash
 from server.base.settings.push import KNOWN_HOSTS, PushSettings
 from server.base.settings.reader import settings_reader
 from server.session.log.events import Declared
-from server.store.accounts import accounts, sign_ins
+from server.store.accounts import accounts, permissions, sign_ins
 from server.store.caller import Principal
 from server.store.meeting.convening import create_document
 from server.store.meeting.rows import DocumentRow
@@ -183,6 +184,18 @@ async def test_nothing_is_sent_or_kept_after(ending: str, pushes: Pushes) -> Non
     await pushes.at(desk.now)
     assert pushes.service.posted == []
     assert not (await check(cell, phone.key)).known
+
+
+@pytest.mark.parametrize(("n", "stays"), [(2, True), (3, False)])
+async def test_signing_in_again_keeps_the_choice_only_for_its_owner(
+    n: int, stays: bool, cell: Cell
+) -> None:
+    earlier, database = await sign_in(cell, 2), cell.desk.services.database
+    await cell.desk("POST", "/api/me/app", {"key": KEY, "push": None, "offline": True})
+    new = NewSignIn(new_id(), cell.members[n].account_id, "new", "")
+    await database.write(begin, new, earlier, NOW)
+    assert await database.read(permissions.sign_in_by_token, earlier, NOW) is None
+    assert (await check(cell)).known is stays
 
 
 @pytest.mark.parametrize(("status", "stays"), [(410, False), (404, False), (307, True)])
