@@ -10,6 +10,7 @@
   import Lazy from '$lib/ui/Lazy.svelte';
   import Loaded from '$lib/ui/Loaded.svelte';
   import NextStepBar from '$lib/ui/NextStepBar.svelte';
+  import Sections from '$lib/ui/Sections.svelte';
   import { month } from '$texts/vi/month';
   import CopyDialog from '../convene/CopyDialog.svelte';
   import OwnAction from '../member/OwnAction.svelte';
@@ -34,6 +35,12 @@
       : t('place'),
   );
 
+  const others = [
+    { href: '/thong-bao', label: t('notices') },
+    { href: '/y-kien', label: t('opinions') },
+    { href: '/hop-thu', label: t('rehearsal') },
+  ];
+
   const preparing = new Action();
   let copying = $state(false);
 
@@ -56,6 +63,7 @@
       {@const done = counted.filter((task) => task.state === 'done').length}
       <p class="second">{t('progress', { cell: cell.name, done, all: counted.length })}</p>
     {/if}
+    <div class="others"><Sections label={t('more')} sections={others} /></div>
   </div>
   <Loaded of={loaded}>
     {#snippet children(view)}
@@ -80,11 +88,6 @@
           <Running />
           <Due />
           <Unread />
-          <nav aria-label={t('more')}>
-            <a href="/thong-bao">{t('notices')}</a>
-            <a href="/y-kien">{t('opinions')}</a>
-            <a href="/hop-thu">{t('rehearsal')}</a>
-          </nav>
         </div>
       </div>
     {/snippet}
@@ -122,6 +125,10 @@
     align-items: baseline;
     gap: 0 16px;
   }
+  .others {
+    width: 100%;
+    margin-top: 8px;
+  }
   .columns {
     display: grid;
     grid-template-columns: minmax(0, 1fr);
@@ -133,19 +140,12 @@
     flex-direction: column;
     gap: 16px;
   }
-  nav {
-    display: flex;
-    flex-wrap: wrap;
-    gap: 0 20px;
-  }
-  nav a {
-    display: flex;
-    align-items: center;
-    min-height: 48px;
-    color: var(--ink);
-    font-weight: 600;
-  }
   @media (min-width: 60em) {
+    .others {
+      align-self: center;
+      width: auto;
+      margin: -6px 0 -6px auto;
+    }
     .columns {
       grid-template-columns: minmax(0, 2.4fr) minmax(0, 1fr);
       grid-template-rows: auto 1fr;
