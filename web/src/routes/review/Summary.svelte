@@ -1,10 +1,10 @@
 <!-- The year's summary: to read, edit, download, and attach to the review session. -->
 <script lang="ts">
   import { Action } from '$lib/action.svelte';
-  import { errorCode, get } from '$lib/api/client';
+  import { del, errorCode, get } from '$lib/api/client';
   import { getFile, upload } from '$lib/api/files';
   import { resource } from '$lib/resource.svelte';
-  import { go } from '$lib/router.svelte';
+  import { go, router } from '$lib/router.svelte';
   import Button from '$lib/ui/Button.svelte';
   import SpacedCard from '$lib/ui/SpacedCard.svelte';
   import ErrorText from '$lib/ui/ErrorText.svelte';
@@ -21,22 +21,32 @@
   let late = $state(false);
   let lateReason = $state('');
 
+  /** The summary that was attached before gives way to this one. */
   async function attach(id: string) {
+    const from = router.path;
     const [file, session] = await Promise.all([
       getFile(`${url}/files/pdf`),
       get(`/api/sessions/${id}`),
     ]);
+    const name = t('summary.name', { year: review.year });
+    const earlier = session.documents.find((one) => one.name === name);
     const form = new FormData();
-    form.set('file', file, `${t('summary.name', { year: review.year })}.pdf`);
+    form.set('file', file, `${name}.pdf`);
     form.set('item_id', session.items.find((one) => one.kind === 'report')?.id ?? '');
     form.set('late_reason', lateReason);
+    if (earlier && session.stage === 'draft') {
+      await del(`/api/sessions/${id}/documents/${earlier.id}`);
+    } else if (earlier) {
+      form.set('replaces', earlier.id);
+      form.set('reason', t('summary.updated'));
+    }
     try {
       await upload(`/api/sessions/${id}/documents`, form);
     } catch (error) {
       late ||= errorCode(error) === 'late_reason_needed';
       throw error;
     }
-    go(`/phien/${id}`);
+    if (router.path === from) go(`/phien/${id}`);
   }
 </script>
 

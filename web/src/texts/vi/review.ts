@@ -44,6 +44,7 @@ export const t = texts({
   'summary.word': 'Tải bản Word',
   'summary.attach': 'Dùng làm tài liệu họp',
   'summary.name': 'Báo cáo tổng kết năm {year}',
+  'summary.updated': 'Cập nhật báo cáo tổng kết',
   'summary.late': 'Lý do gửi tài liệu sát ngày họp',
   'own.title': 'Tự kiểm điểm năm {year}',
   'own.untitled': 'Tự kiểm điểm',
