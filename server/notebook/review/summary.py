@@ -77,8 +77,9 @@ def _scores(figures: YearFigures) -> str:
 def _decisions(figures: YearFigures) -> Iterator[str]:
     tasks = figures.tasks
     yield text("resolutions", count=sum(one.resolutions for one in figures.sessions))
-    outcomes = {outcome: tasks[outcome] for outcome in ("done", "dropped", "ongoing")}
-    yield text("tasks", count=tasks.total(), **outcomes) if tasks else text("no_tasks")
+    found = (one for one in ("done", "dropped", "ongoing") if tasks[one])
+    outcomes = ", ".join(text(f"outcome.{one}", count=tasks[one]) for one in found)
+    yield text("tasks", count=tasks.total(), outcomes=outcomes) if tasks else text("no_tasks")
     if figures.petitions:
         yield text("petitions", count=figures.petitions, answered=figures.answered)
     else:

@@ -174,8 +174,7 @@ async def test_the_summary_has_the_records_figures_and_keeps_what_was_edited(cel
         "vắng có lý do 0 lượt, không có lý do 0 lượt.",
         "Chi bộ chấm điểm 1 buổi, bình quân 82 điểm: 1 buổi loại Khá.",
         "Theo biên bản, chi bộ đã thông qua 1 nghị quyết.",
-        "Chi bộ giao 1 việc: 0 việc đã xong, 0 việc thôi thực hiện, "
-        "1 việc chưa được ghi nhận là xong.",
+        "Chi bộ giao 1 việc: 1 việc chưa được ghi nhận là xong.",
         "Chi bộ có 1 kiến nghị với cấp trên; 0 kiến nghị đã được trả lời.",
         "Đến ngày 02/11/2026, chi bộ có 6 đảng viên: 5 chính thức, 1 dự bị.",
         "Theo danh sách, trong năm có 1 đồng chí chuyển sinh hoạt đi.",
