@@ -156,6 +156,7 @@
       title={blocked || t('draft.convene.title')}
       detail={blocked && !dirty ? session.obstacles[0] : t('draft.convene.line')}
       refused={!!blocked}
+      brief={!blocked}
     >
       {#snippet step()}
         <Button kind="primary" {blocked} quietReason onclick={askToConvene}>

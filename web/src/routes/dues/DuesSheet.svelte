@@ -41,6 +41,7 @@
 </script>
 
 <NameGrid
+  label={t('title')}
   {people}
   {columns}
   {note}

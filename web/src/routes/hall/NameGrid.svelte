@@ -5,6 +5,7 @@
   import { t } from '$texts/vi/names';
 
   interface Props {
+    label?: string;
     people: Person[];
     columns: { value: T; label: string; icon: typeof Check }[];
     chosen: (person: Person) => T | undefined;
@@ -18,8 +19,20 @@
     after?: Snippet;
     foot?: Snippet;
   }
-  let { people, columns, chosen, usual, note, locked, onchoose, head, below, after, foot }: Props =
-    $props();
+  let {
+    label,
+    people,
+    columns,
+    chosen,
+    usual,
+    note,
+    locked,
+    onchoose,
+    head,
+    below,
+    after,
+    foot,
+  }: Props = $props();
   const id = $props.id();
   const WIDE = 800;
   let width = $state(0);
@@ -31,7 +44,7 @@
 
 <!-- A scrolling region must be reachable by keyboard. -->
 <!-- svelte-ignore a11y_no_noninteractive_tabindex -->
-<section aria-label={t('title')} tabindex="0" bind:clientWidth={width}>
+<section aria-label={label ?? t('title')} tabindex="0" bind:clientWidth={width}>
   <div class="head">{@render head()}</div>
   <div class="lists" style:--columns={columns.length}>
     {#each lists.filter((list) => list.length) as list, at (at)}
