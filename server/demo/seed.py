@@ -20,7 +20,7 @@ from server.demo.headless import Account, ServerRefused
 from server.demo.people import PEOPLE, FictionalPerson
 from server.demo.permit import issue_permit
 from server.demo.resolution import COMMENTS, typed_resolution
-from server.demo.year import PLACE, seed_year
+from server.demo.year import PLACE, seed_replies, seed_year
 from server.store.accounts import accounts, factors, people
 from server.store.database import Connection, Database
 
@@ -106,19 +106,21 @@ async def seed_over_http(cell: Config, committee: Config, *, year: bool = False)
     try:
         if year:
             await seed_year(cell, cell_id)
-        await _convene(cell, cell_id)
+        await _convene(cell, cell_id, replied=year)
     except ServerRefused as error:
         # Whoever tries the demo may have changed its people so that this is not possible.
         log.error("demo_session_not_convened", why=str(error))
 
 
-async def _convene(cell: Config, cell_id: str) -> None:
+async def _convene(cell: Config, cell_id: str, *, replied: bool) -> None:
     secretary = await signed_in(cell, _person("chung"))
     try:
         await _authorise(secretary, cell_id)
         path = await session_of_today(secretary, cell_id)
     finally:
         await secretary.close()
+    if path and replied:
+        await seed_replies(cell, path.rpartition("/")[2])
     for slug, at, words in COMMENTS if path else ():
         member = await signed_in(cell, _person(slug))
         try:

@@ -8,7 +8,7 @@ from datetime import datetime, timedelta
 from server.base.keys import Keyring, new_id
 from server.base.times import VIETNAM
 from server.config import Config
-from server.demo.between_sessions import store_between_sessions
+from server.demo.between_sessions import store_between_sessions, store_replies
 from server.demo.history_signatures import sign_documents
 from server.demo.simulation import CHAIR, NOTICE, SECRETARY, SimulatedSession
 from server.http.web_bundle import Bundle
@@ -72,6 +72,14 @@ async def seed_year(config: Config, cell_id: str) -> None:
         pages = (await asyncio.to_thread(Bundle.load, config.web_dist)).hash
         now = datetime.now(VIETNAM)
         await services.database.write(store_year, services.keys, cell_id, now, pages)
+    finally:
+        services.database.close()
+
+
+async def seed_replies(config: Config, session_id: str) -> None:
+    services = await asyncio.to_thread(build_core, config)
+    try:
+        await services.database.write(store_replies, session_id, datetime.now(VIETNAM))
     finally:
         services.database.close()
 

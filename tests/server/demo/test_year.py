@@ -1,9 +1,11 @@
 """The demo's past year is lawful, and is what the members' pages show."""
 
+from collections import Counter
 from datetime import datetime
 from pathlib import Path
 
 from server.base.times import VIETNAM
+from server.demo.between_sessions import store_replies
 from server.demo.people import PEOPLE
 from server.demo.run import make_plans
 from server.demo.seed import CELL
@@ -13,7 +15,7 @@ from server.ops.launch import prepare_database
 from server.store.accounts import people
 from server.store.composition import build_core
 from server.store.database import Connection
-from server.store.meeting import sessions
+from server.store.meeting import convening, sessions
 from server.store.notebook import dues
 
 NOW = datetime(2027, 2, 10, tzinfo=VIETNAM)
@@ -43,5 +45,9 @@ def test_each_session_closes_and_only_the_last_ones_tasks_stay_open(tmp_path: Pa
         assert {task.given_on for task in tasks} == {"2027-01-03"}
         assert ELDEST in {task.name for task in tasks}
         assert {"2026-12", "2027-01"} <= set(run(dues.paid_months, "sen"))
+        run(store_replies, held[-1], NOW)
+        replies = {one.name: one.reply for one in run(convening.summonses, held[-1])}
+        assert Counter(replies.values()) == {"coming": 16, "absent": 1, "none": 5}
+        assert (replies[ELDEST], replies["Lò Văn Chung"]) == ("none", "coming")
     finally:
         services.database.close()
