@@ -57,10 +57,21 @@ export function scoringView(): SessionView {
 
 export const calendar = (): CellCalendar => ({
   duties: [
-    { topic: 'month', urgency: 'met', sentence: 'Tháng 12/2026: đã họp ngày 03/12.' },
-    { topic: 'theme', urgency: 'due', sentence: 'Quý 4/2026: đã sinh hoạt chuyên đề 0 lần.' },
+    {
+      topic: 'month',
+      session_id: null,
+      urgency: 'met',
+      sentence: 'Tháng 12/2026: đã họp ngày 03/12.',
+    },
+    {
+      topic: 'theme',
+      session_id: null,
+      urgency: 'due',
+      sentence: 'Quý 4/2026: đã sinh hoạt chuyên đề 0 lần.',
+    },
     {
       topic: 'absence',
+      session_id: null,
       urgency: 'missed',
       sentence: 'Đồng chí Giàng A Páo vắng không lý do các tháng 3, 7, 11 năm 2026.',
     },

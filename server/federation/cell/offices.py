@@ -60,12 +60,12 @@ def _offices(conn: Connection, cell_id: str) -> CellOffices:
     }
     holders = [
         OfficeHolder.from_row(
-            member,
+            members[held.account_id],
             role=held.role,
-            document=documents.get((member.id, held.role, held.granted_at), ""),
+            document=documents.get((members[held.account_id].id, held.role, held.granted_at), ""),
         )
         for held in people.roles_of(conn, filter(None, members))
-        if held.cell_id == cell_id and (member := members[held.account_id])
+        if held.cell_id == cell_id
     ]
     holders.sort(key=lambda one: (one.role != "secretary", one.id))
     return CellOffices(cell_id=cell_id, holders=holders)

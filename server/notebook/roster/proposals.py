@@ -59,6 +59,7 @@ def open_proposals(conn: Connection, cell_id: str, today: date) -> list[RosterPr
     }
     found = []
     for row, motion, kind, person in votes:
+        member: MemberRow | None
         if person:
             member = roster.get(summoned[row.session_id, person][0])
             stands = kind in ("strike", "expulsion") or (

@@ -128,7 +128,7 @@ async def test_tasks_come_back_until_they_are_settled(cell: Cell) -> None:
     assert sum(third.name("p07") in duty.sentence for duty in shown.duties) == 2
     reports = [duty.urgency for duty in shown.duties if duty.topic == "report"]
     assert reports == ["missed", "missed", "due"]
-    assert [duty.session_id for duty in shown.duties if duty.topic == "report"][0] == first.session
+    assert next(one.session_id for one in shown.duties if one.topic == "report") == first.session
     assert [(one.text, one.answer) for one in shown.petitions] == [("Sửa cầu", "")]
     cell.become(3)
     assert (await cell.desk("GET", "/api/me/tasks")).tasks == []

@@ -24,8 +24,8 @@
   const sending = new Action();
   let entering = $state(false);
 
-  async function send(request: () => Promise<Absences>) {
-    await sending.run(async () => (loaded.value = await request()));
+  async function send(change: () => Promise<Absences>) {
+    await sending.run(async () => (loaded.value = await change()));
     if (sending.error) await loaded.reload();
   }
   function answer(to: AbsenceRequest[], accepted: boolean) {
