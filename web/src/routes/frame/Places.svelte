@@ -91,6 +91,18 @@
   .tabs a[aria-current] {
     border-color: var(--ink);
   }
+  /* Large text: each name in two lines takes less room than a second row of tabs. */
+  .tabs {
+    container-type: inline-size;
+  }
+  @container (max-width: 22rem) {
+    span {
+      width: min-content;
+      line-height: 1.15;
+      text-align: center;
+      white-space: normal;
+    }
+  }
   /* Five names do not fit a small phone in one line each. */
   @media (max-width: 459px) {
     .many.tabs span {

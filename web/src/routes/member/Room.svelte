@@ -356,9 +356,9 @@
     padding: 8px 14px calc(8px + var(--safe-bottom));
     background: var(--surface);
   }
-  /* A long notice pushes the pictures out of sight, not what there is to press. With large letters
-     there is no room for both. */
-  @media (min-height: 34em) {
+  /* A long notice pushes the pictures out of sight, not what there is to press. With the largest
+     letters there is no room for both. */
+  @media (min-height: 27em) {
     .foot {
       position: sticky;
       bottom: 0;
