@@ -61,8 +61,8 @@
   }
 </script>
 
-{#snippet link(href: string, label: string)}
-  <a {href}><b>{label}</b><ChevronRight size={20} /></a>
+{#snippet link(href: string, label: string, target?: '_blank')}
+  <a {href} {target}><b>{label}</b><ChevronRight size={20} /></a>
 {/snippet}
 
 <main class="page">
@@ -115,6 +115,10 @@
       </Card>
     {/if}
     <Card rows label={t('more')}>
+      <!-- Only the committee knows whether the member has answered, so the way there stays. -->
+      {#if home?.confirmations[0] && action?.kind !== 'confirm'}
+        {@render link(home.confirmations[0].url, t('confirmPage'), '_blank')}
+      {/if}
       {#if cell.id}
         {@render link('/thong-bao', t('notices'))}
         {@render link('/y-kien', t('opinions'))}

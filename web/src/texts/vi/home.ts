@@ -13,6 +13,7 @@ export const home = {
   confirmWhy: 'Xác nhận ở trang {host}. Máy chưa đăng ký thì dùng đường dẫn cấp trên gửi.',
   confirmAct: 'Mở trang của cấp trên',
   confirmHide: 'Không nhắc nữa',
+  confirmPage: 'Xác nhận với cấp trên',
   resolution: 'Nghị quyết ngày {day} đã ký',
   resolutionAct: 'Đọc nghị quyết',
   latestResolution: 'Nghị quyết gần nhất',
