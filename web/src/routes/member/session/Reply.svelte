@@ -50,7 +50,9 @@
     {/if}
   </div>
   {#if absent}
-    <Field label={t('absentReason')} maxlength={500} bind:value={typed} />
+    <div {@attach (box) => box.querySelector('input')?.focus()}>
+      <Field label={t('absentReason')} maxlength={500} bind:value={typed} />
+    </div>
     <CharacterNotice text={typed} />
     <Button
       wide
