@@ -14,6 +14,7 @@ export const draftText = {
   struck: 'Đã bỏ',
   version: 'Bản số {version}',
   unchanged: 'Không sửa gì so với bản số {since}.',
+  first: 'Dự thảo chưa sửa lần nào.',
   pointStruck: 'Không đủ số tán thành thì điểm này bị bỏ.',
   readAll: 'Đọc toàn văn bản số {version}',
   checked: 'Máy này đã so: phiếu ký đúng bản có mã (SHA-256) {hash}',

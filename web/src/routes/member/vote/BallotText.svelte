@@ -64,7 +64,7 @@
       {/each}
       {#each tasks as task (task.id)}<div><TaskWords {task} /></div>{/each}
       {#if !parts.length && !tasks.length && !draft.title_runs.length}
-        <p class="meta">{t('unchanged', draft)}</p>
+        <p class="meta">{t(draft.version > 1 ? 'unchanged' : 'first', draft)}</p>
       {/if}
     {:else}
       <p class="meta">{t('pointStruck')}</p>
