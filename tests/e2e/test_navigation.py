@@ -3,10 +3,11 @@
 from collections.abc import AsyncIterator
 from typing import Any
 
+import pypdfium2
 import pytest
 from playwright.async_api import Locator, Page, Route, expect
 
-from tests.e2e.fictional import fictional_answers, visitor
+from tests.e2e.fictional import fictional_answers, settled, visitor
 from tests.e2e.screens import DESKTOP, chromium, from_menu, go_to
 
 pytestmark = pytest.mark.browser
@@ -87,3 +88,46 @@ async def test_a_session_shows_its_present_stage_and_old_addresses_lead_on(page:
     await page.get_by_role("link", name="Cấp trên sẽ thấy").click()
     await expect(page.get_by_role("heading", name="Cấp trên sẽ thấy")).to_be_visible()
     await expect(places(page)).to_have_text(LEADER)
+
+
+async def test_the_members_guide_is_printed_on_one_sheet(page: Page) -> None:
+    await page.goto("/huong-dan/dang-vien")
+    await expect(page.get_by_role("article").get_by_role("img")).to_have_count(3)
+    await settled(page)
+    margin = dict.fromkeys(("top", "right", "bottom", "left"), "15mm")
+    sheets = pypdfium2.PdfDocument(await page.pdf(format="A4", margin=margin))
+    assert len(sheets) == 1
+    words = sheets[0].get_textpage().get_text_range()
+    for needed in ("Đăng xuất", await page.evaluate("location.host"), "0900 000 199"):
+        assert needed in words
+
+
+async def test_large_text_on_a_small_phone_keeps_tabs_and_the_rooms_button_in_sight(
+    page: Page,
+) -> None:
+    browser = await page.context.new_cdp_session(page)
+    await browser.send("Page.setFontSizes", {"fontSizes": {"standard": 24}})
+    await with_roles(page)
+    await page.goto("/van-ban")
+    await expect(places(page)).to_have_text(MEMBER)
+    await settled(page)
+    assert len(set(await places(page).evaluate_all("all => all.map(a => a.offsetTop)"))) == 1
+    await page.goto("/phien/dang-vien-xem-tai-lieu/phong")
+    await settled(page)
+    await expect(page.locator(".foot").get_by_role("button").last).to_be_in_viewport(ratio=1)
+
+
+async def test_the_way_to_confirm_stays_after_the_reminder_is_gone(page: Page) -> None:
+    there = "https://cap-tren.example/xac-nhan"
+    asked = {"id": "s1", "title": "Tháng 11", "starts_at": "2026-11-03T12:30:00Z", "url": there}
+
+    async def answer(route: Route) -> None:
+        await route.fulfill(json=await (await route.fetch()).json() | {"confirmations": [asked]})
+
+    await with_roles(page)
+    await page.route("**/api/me/home", answer)
+    await page.route("**/api/sessions", lambda route: route.fulfill(json={"sessions": []}))
+    await page.goto("/")
+    await page.get_by_role("button", name="Không nhắc nữa").click()
+    link = page.get_by_role("link", name="Xác nhận với cấp trên")
+    await expect(link).to_have_attribute("href", there)

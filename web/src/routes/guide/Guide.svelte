@@ -2,6 +2,8 @@
 <script lang="ts">
   import Printer from '@lucide/svelte/icons/printer';
   import { texts } from '$lib/i18n';
+  import { phone } from '$lib/i18n/phone';
+  import { self } from '$lib/me.svelte';
   import { resource } from '$lib/resource.svelte';
   import Button from '$lib/ui/Button.svelte';
   import Loaded from '$lib/ui/Loaded.svelte';
@@ -31,6 +33,16 @@
       <article class={name} {@attach showAnchor}>{@html html}</article>
     {/snippet}
   </Loaded>
+  <!-- Whoever has only the paper must know where to go and whom to call. -->
+  <p class="contact">
+    {t('address', { address: location.host })}
+    {#if self.installation?.helper_phone}
+      <br />{t('helper', {
+        name: self.installation.helper_name,
+        phone: phone(self.installation.helper_phone),
+      })}
+    {/if}
+  </p>
   <footer>
     <Button onclick={() => print()}>
       {#snippet icon()}<Printer size={22} />{/snippet}
@@ -60,6 +72,10 @@
   nav a[aria-current] {
     background: var(--ink);
     color: var(--surface);
+  }
+  .contact {
+    font-weight: 600;
+    overflow-wrap: anywhere;
   }
   article {
     display: grid;
@@ -107,7 +123,10 @@
     }
     article {
       display: block;
-      font-size: 11.5pt;
+    }
+    article,
+    .contact {
+      font-size: 12pt;
       line-height: 1.32;
     }
     article :global {
@@ -117,7 +136,7 @@
       h2 {
         margin-top: 5pt;
         padding-top: 4pt;
-        font-size: 12.5pt;
+        font-size: 13pt;
         break-after: avoid;
       }
       li + li {

@@ -7,6 +7,8 @@ export const guide = {
   'thu-ky': 'Thư ký',
   'can-bo': 'Cán bộ cấp trên',
   'su-co': 'Khi gặp sự cố',
+  address: 'Địa chỉ trang: {address}',
+  helper: 'Người hỗ trợ: {name}, {phone}',
   home: 'Về trang đầu',
   print: 'In trang này',
 } as const;
