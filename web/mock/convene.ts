@@ -114,6 +114,7 @@ export function detail(stage: SessionDetail['stage'] = 'draft'): SessionDetail {
             reached_at: index === 3 || index === 7 ? null : at('08:00:00'),
             unconfirmed: '',
             answer: 'none',
+            entered_by: '',
             not_reached:
               index === 3
                 ? 'Máy thư không nhận địa chỉ của người này (550 5.1.1 no such user).'
