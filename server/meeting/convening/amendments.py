@@ -84,6 +84,8 @@ async def carry_over_corrections(
 
     For the opening. Other changes block it until a leader has given a reason.
     """
+    if state.convened.rehearsal:  # whoever started it stays its chair
+        return
     if not state.convened.under_law(2) or await sessions.roster_changes(state.session):
         return
     pending = pending_amendment(await database.read(preparation_of, state), state)

@@ -156,6 +156,14 @@ async def test_two_of_seven_rehearse_to_the_close_and_nothing_is_left(cell: Cell
     assert await cell.everything() == before
 
 
+async def test_the_deputy_who_starts_it_also_opens_it(cell: Cell) -> None:
+    await cell.start(by=1)
+    await cell.connect("p02")
+    await cell.connect("p03")
+    await cell.give(1, "open")
+    assert (await cell.shown(to=1))["i_chair"]
+
+
 async def test_only_the_routes_of_the_room_know_it_and_no_draft_becomes_one(cell: Cell) -> None:
     leader = cell.browsers[1]
     assert (await cell.start(by=1))["i_chair"]
