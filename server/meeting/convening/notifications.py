@@ -17,6 +17,7 @@ from server.store.caller import Actor
 from server.store.database import Connection
 from server.store.federation import outbox, peers
 from server.store.meeting import convening as store
+from server.store.meeting.summonses import REPLY_NOTICES
 
 # Each says when or whether a session is held; it supersedes the earlier notices.
 SCHEDULE_NOTICE_CODES = (
@@ -48,10 +49,11 @@ class SessionNotice:
 def notify_summoned(conn: Connection, actor: Actor, session_id: str, told: SessionNotice) -> None:
     """Notifies everybody summoned, except the person who made the change.
 
-    A notice about the session's time or place replaces earlier unread ones about it.
+    A notice about the session's time or place replaces earlier unread ones about it. A new
+    time or a cancellation also replaces those about the member's reply.
     """
     if told.code in SCHEDULE_NOTICE_CODES:
-        accounts.drop_unseen_notices(conn, session_id, SCHEDULE_NOTICE_CODES)
+        accounts.drop_unseen_notices(conn, session_id, (*SCHEDULE_NOTICE_CODES, *REPLY_NOTICES))
     if told.code in (*SCHEDULE_NOTICE_CODES, *PLACE_NOTICE_CODES):
         accounts.drop_unseen_notices(conn, session_id, PLACE_NOTICE_CODES)
     accounts.notify(

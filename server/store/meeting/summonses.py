@@ -7,7 +7,7 @@ from sqlalchemy import Connection, case, delete, insert, update
 
 from server.store.tables.main import notice, summons
 
-_REPLY_NOTICES = ("absence_accepted", "absence_refused", "entered_absent", "entered_coming")
+REPLY_NOTICES = ("absence_accepted", "absence_refused", "entered_absent", "entered_coming")
 
 
 def add(conn: Connection, session_id: str, people: Mapping[str, str], now: datetime) -> None:
@@ -52,7 +52,7 @@ def answer(conn: Connection, session_id: str, member_ids: Collection[str], given
 def drop_reply_notices(conn: Connection, session_id: str, account_ids: Collection[str]) -> None:
     """These accounts' unread notices about their reply, which a newer one replaces."""
     theirs = notice.c.account_id.in_(account_ids), notice.c.seen_at.is_(None)
-    about = notice.c.code.in_(_REPLY_NOTICES), notice.c.params["session"].as_string() == session_id
+    about = notice.c.code.in_(REPLY_NOTICES), notice.c.params["session"].as_string() == session_id
     conn.execute(delete(notice).where(*theirs, *about))
 
 

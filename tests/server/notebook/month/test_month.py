@@ -199,7 +199,8 @@ async def test_an_answer_holds_only_for_what_was_read_and_for_that_hour(cell: Ce
     later = STARTS + timedelta(days=2)
     body = {"starts_at": later.isoformat(), "place": "Nhà văn hóa", "reason": "Bão số 12"}
     await cell.desk("POST", SESSION + "/reschedule", body, session_id=session)
-    assert (await seen_by(cell, 4))[:2] == ("none", "none")
+    reply, given, notices = await seen_by(cell, 4)
+    assert (reply, given, [one for one in notices if "đồng ý" in one]) == ("none", "none", [])
     assert (await month(cell)).session.starts_at == later
 
 
