@@ -29,7 +29,13 @@
   import Earlier from '../course/Earlier.svelte';
   import { entryPath, isOver, memberStep } from '../member/sessions';
 
-  let { id, onload }: { id: string; onload: (session: SessionDetail) => void } = $props();
+  interface Props {
+    id: string;
+    /** The reader enters the chair's console, not the waiting room. */
+    chairs: boolean;
+    onload: (session: SessionDetail) => void;
+  }
+  let { id, chairs, onload }: Props = $props();
   const t = texts(convene);
   const detail = resource(() => get(`/api/sessions/${id}`));
   const session = $derived(detail.value);
@@ -186,8 +192,10 @@
         {#if summoned}<ShareSummons session={session!} kind={joining ? 'second' : 'primary'} />{/if}
       {/snippet}
       {#snippet step()}
-        <Button kind={joining ? 'primary' : 'second'} href={entryPath(session!)}
-          >{t('draft.enter')}</Button
+        <Button
+          kind={joining ? 'primary' : 'second'}
+          href={chairs ? `/phien/${id}/chu-tri` : entryPath(session!)}
+          >{t(chairs ? 'draft.chair' : 'draft.enter')}</Button
         >
       {/snippet}
     </NextStepBar>

@@ -5,6 +5,7 @@
   import type { SessionDetail } from '$lib/api/types';
   import { cell } from '$lib/cell.svelte';
   import { texts } from '$lib/i18n';
+  import { self } from '$lib/me.svelte';
   import { resource } from '$lib/resource.svelte';
   import { go, router } from '$lib/router.svelte';
   import Button from '$lib/ui/Button.svelte';
@@ -25,6 +26,11 @@
   const detail = resource(() => get(`/api/sessions/${id}`));
   const session = $derived(detail.value);
   const offered: Section[] = $derived(session ? sectionsOf(session) : []);
+  const chairs = $derived(
+    !!self.me?.roles.some((held) => held.role === 'secretary' && held.cell_id === session?.cell_id),
+  );
+  /** The bar below the summons leads the chair in, unless it asks to amend the list first. */
+  const barLeadsIn = $derived(chairs && !session?.to_amend?.length);
 
   // The page is made anew for each address.
   const path = router.path;
@@ -71,7 +77,7 @@
   narrow={!session?.i_lead && !name && (!shown || shown === 'own' || shown === 'documents')}
 >
   {#snippet end()}
-    {#if session && shown === 'summons' && session.stage !== 'draft' && !isOver(session)}
+    {#if session && shown === 'summons' && session.stage !== 'draft' && !isOver(session) && !barLeadsIn}
       <Button small href="{address}/chu-tri">{t('chair')}</Button>
     {/if}
   {/snippet}
@@ -84,7 +90,7 @@
 {:else if shown === 'readers'}
   <Lazy of={() => import('../after/AccessLogPage.svelte')} given={{ id }} />
 {:else if shown === 'summons'}
-  <Lazy of={() => import('../convene/Draft.svelte')} given={{ id, onload }} />
+  <Lazy of={() => import('../convene/Draft.svelte')} given={{ id, chairs, onload }} />
 {:else if shown === 'after'}
   <Lazy of={() => import('../after/After.svelte')} given={{ id }} />
 {:else if shown === 'assessment'}

@@ -281,6 +281,7 @@ export const convene = {
   'draft.obstacles': 'Còn thiếu',
   'draft.convened': 'Đã triệu tập',
   'draft.convened.line': 'Chờ đến giờ họp. Chủ trì vào trước để thử máy.',
+  'draft.chair': 'Vào điều hành',
   'draft.enter': 'Vào phòng chờ',
   'summons.title': 'Thông báo triệu tập',
   'summons.counts': '{seen}/{all} đã xem, {coming} sẽ dự, {absent} xin vắng',
