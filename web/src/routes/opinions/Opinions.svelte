@@ -14,6 +14,17 @@
   const title = $derived(t(cell.leads ? 'leader.title' : 'title'));
   const send = async (text: string) =>
     (own.value = await post(`/api/cells/${cell.id}/opinions`, { text }));
+
+  /** Reading the answers here is reading their notice. After a failure it just stays unread. */
+  async function markAnswersSeen() {
+    const { notices } = await get('/api/me/notices');
+    const ids = notices.filter(({ link }) => link === '/y-kien').map(({ id }) => id);
+    if (ids.length) await post('/api/me/notices/seen', { ids });
+  }
+  const showsAnswer = $derived(!cell.leads && !!own.value?.opinions.some((one) => one.answered_at));
+  $effect(() => {
+    if (showsAnswer) markAnswersSeen().catch(() => {});
+  });
 </script>
 
 <svelte:head><title>{title}</title></svelte:head>
