@@ -27,15 +27,26 @@
   let document = $state({ issuer: '', number: '', date: '' });
   $effect(() => void (document.issuer = handover.value?.issuer ?? ''));
 
+  // Somebody else decides while this page is open. An approval can close it to its reader.
+  const waits = $derived(!!handover.value?.waiting);
+  handover.poll(() => waits && 5_000);
+  $effect(() => {
+    if (handover.code && !handover.outage) void leaveUnlessLeading().catch(() => {});
+  });
+
+  async function leaveUnlessLeading() {
+    await self.load();
+    if (!cell.leads) go('/', { replace: true });
+  }
+
   function submit(event: SubmitEvent) {
     event.preventDefault();
     void action.run(async () => {
       if (!document.date) return void (action.error = t('missing.date'));
       await post(url, { ...document, member_id: successor });
-      await self.load();
-      // With nobody to ask it takes effect at once, and this page is closed to its reader.
-      if (cell.leads) await handover.reload();
-      else go('/', { replace: true });
+      // With nobody to ask it takes effect at once.
+      await leaveUnlessLeading();
+      await handover.reload();
     });
   }
 
