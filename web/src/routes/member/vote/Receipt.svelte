@@ -5,6 +5,7 @@
   import TriangleAlert from '@lucide/svelte/icons/triangle-alert';
   import { texts } from '$lib/i18n';
   import { clockSeconds, day } from '$lib/i18n/format';
+  import { inRehearsal } from '$lib/router.svelte';
   import type { Receipt } from '$lib/session/receipts';
   import Lazy from '$lib/ui/Lazy.svelte';
   import Reload from '$lib/ui/Reload.svelte';
@@ -13,6 +14,8 @@
   /** `note` tells of a ballot that this device did not send. */
   let { receipt, note }: { receipt: Receipt; note: string } = $props();
   const t = texts(vote);
+  /** Nothing of a rehearsal can be looked up afterwards. */
+  const later = inRehearsal() ? '' : t('later');
   const at = $derived(new Date(receipt.ack?.time ?? receipt.kept));
 </script>
 
@@ -47,7 +50,7 @@
       <dd>{clockSeconds(at)}, {day(at)}</dd>
     </div>
   </dl>
-  <p class="meta">{receipt.ack ? t('later') : receipt.refused ? '' : t('sendingWhy')}</p>
+  <p class="meta">{receipt.ack ? later : receipt.refused ? '' : t('sendingWhy')}</p>
   <Lazy of={() => import('./ReceiptDetails.svelte')} given={{ receipt, own: !note }} />
 </div>
 
