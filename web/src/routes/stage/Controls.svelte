@@ -82,6 +82,10 @@
   .stacked > :global(button) {
     flex: 1 1 auto;
   }
+  /* A label can wrap and a state cannot, so buttons without a state give up their width first. */
+  .stacked > :global(button:not(:has(span))) {
+    flex-shrink: 20;
+  }
   /* Four or five words side by side cannot grow as far as running text. */
   .row :global(.stacked) {
     font-size: min(0.9375rem, 21px);
