@@ -77,7 +77,9 @@ def test_each_trouble_has_its_alarm_and_its_words() -> None:
         HealthStatus(disks={"recordings": 20 * GB}, disk_needed=30 * GB),
         HealthStatus(scribe_silent=hour, overloaded_at=NOW - hour),
         HealthStatus(scribe_problem="status 500", unsendable=1, bad_trust_files=("ca.crl",)),
-        HealthStatus(failing_channels={"email": "Sai mật khẩu.", "sms": "Hết tiền."}),
+        HealthStatus(
+            failing_channels={"email": "Sai mật khẩu.", "sms": "Hết tiền.", "push": "Lỗi."}
+        ),
         HealthStatus(upload_waits=NOW - hour, damaged=1, history_differs=True),
         HealthStatus(older_committees=("Đảng ủy (0.1.0)",), newer_cells=("Chi bộ (9.0.0)",)),
         HealthStatus(backups=BackupStatus(NOW - 3 * day), unsent={"an@example.vn": NOW - hour}),

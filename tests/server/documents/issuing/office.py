@@ -12,6 +12,7 @@ from server.base.keys import token_hash
 from server.oversight.document_rechecks import recheck_next_document
 from server.store.core import CoreServices
 from server.store.documents import issuing as store
+from server.store.meeting import convening
 from server.store.tables import main as t
 from tests.server.federation.installations import SESSION, Installation, ok, send_once, until
 from tests.server.federation.test_delivery import closed
@@ -85,6 +86,7 @@ async def reported(site: Installation, meeting: Meeting | None = None) -> list[P
     people = await people_of(site, meeting or closed(site, "Sửa mương trước ngày 20"))
     async with site.worker():
         await until(lambda: site.events("report-received"))
+        await until(lambda: site.services.database.read(convening.receipts, [SESSION]))
     return people
 
 

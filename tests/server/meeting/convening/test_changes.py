@@ -400,7 +400,7 @@ async def test_nothing_changes_once_the_session_is_open(cell: Cell, held: str, p
 async def test_if_the_notices_cannot_be_written_nothing_is_moved(
     cell: Cell, held: str, monkeypatch: pytest.MonkeyPatch
 ) -> None:
-    def broken(*_: object) -> None:
+    def broken(*_: object, **__: object) -> None:
         raise OSError("disk full")
 
     monkeypatch.setattr(accounts, "notify", broken)

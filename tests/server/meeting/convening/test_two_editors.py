@@ -31,7 +31,9 @@ async def test_of_saves_at_the_same_moment_one_is_stored_and_the_others_are_refu
         return saved
 
     await race(SESSION, draft_body(revision=draft.revision), "place", session_id=draft.id)
-    form = member.model_dump(include={"name", "phone", "kind", "revision"})
+    listed = await desk("GET", "/api/cells/{cell_id}/members", cell_id=cell.id)
+    read = next(one for one in listed.members if one.id == member.id)
+    form = read.model_dump(include={"name", "phone", "kind", "revision"})
     await race(MEMBER, form, "honour", member_id=member.id)
 
 
