@@ -317,6 +317,7 @@ async def test_one_datagram_that_fails_does_not_deafen_a_busy_port(mux: tuple[Mu
         client.send(b"\x16" * 40 if number % 3 == 0 else b"\x80" * 40)
         await asyncio.sleep(0.0005)
     await until(lambda: len(got) > 60)
+    await asyncio.sleep(0.1)  # a failure costs the rest of its batch, so the burst must be over
     before = len(got)
     client.send(b"\x80" * 40)
     await until(lambda: len(got) > before)
