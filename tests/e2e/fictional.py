@@ -5,8 +5,9 @@ import re
 import subprocess
 from collections.abc import AsyncIterator, Iterator
 from contextlib import asynccontextmanager, contextmanager
+from typing import Any
 
-from playwright.async_api import Browser, Page, ViewportSize, expect
+from playwright.async_api import Browser, Page, Route, ViewportSize, expect
 
 from tests.e2e.screens import DRAWN, PATIENCE, STILL
 from tests.e2e.stack import ROOT
@@ -62,3 +63,12 @@ async def settled(page: Page) -> None:
     await page.evaluate("document.fonts.ready")
     await page.wait_for_function(STILL)
     await page.evaluate(DRAWN)
+
+
+async def with_roles(page: Page, *roles: dict[str, Any]) -> None:
+    """The mock's user is a secretary; without roles, an ordinary member."""
+
+    async def answer(route: Route) -> None:
+        await route.fulfill(json=await (await route.fetch()).json() | {"roles": roles})
+
+    await page.route("**/api/me", answer)

@@ -14,7 +14,7 @@ from playwright.async_api import Browser, Page, ViewportSize, expect
 from playwright.async_api import TimeoutError as Unfinished
 
 from tests.e2e.eyes import barriers, flaws, out_of_reach
-from tests.e2e.fictional import PHONE, fictional_answers, settled, visitor
+from tests.e2e.fictional import PHONE, fictional_answers, settled, visitor, with_roles
 from tests.e2e.screens import ARTEFACTS, DRAWN, STILL, chromium, picture
 
 pytestmark = [pytest.mark.browser, pytest.mark.timeout(900)]
@@ -26,10 +26,13 @@ ZOOMED: ViewportSize = {"width": 640, "height": 400}  # as a desk's browser is d
 LARGE_LETTERS = "--blink-settings=defaultFontSize=24"
 COLOUR_RULES = ("color-contrast", "link-in-text-block")
 AT_ONCE = 3  # pages, so that one is drawn while others wait
+MEMBERS_HOME = "trang-dang-vien"
 # Each a path, then what is pressed there.
 SCREENS = {
     "dang-nhap": ("/dang-nhap",),
     "trang-dau": ("/",),
+    MEMBERS_HOME: ("/",),
+    "huong-dan": ("/huong-dan/dang-vien",),
     "ho-so-cua-toi": ("/ho-so-cua-toi",),
     "tong-ket": ("/tong-ket?nam=2026",),
     "cong-viec": ("/cong-viec",),
@@ -202,6 +205,8 @@ async def test_every_screen_fits_and_every_button_can_be_pressed(
     async def visit(browser: Browser, url: str, name: str, path: str, *presses: str) -> None:
         async with free, visitor(browser, url) as page:
             page.on("pageerror", lambda error: found.append(f"{name}: {error}"))
+            if name == MEMBERS_HOME:
+                await with_roles(page)
             try:
                 await page.goto(path)
                 await settled(page)

@@ -1,13 +1,12 @@
 """One navigation: each role's places, a session's one address, and where old addresses lead."""
 
 from collections.abc import AsyncIterator
-from typing import Any
 
 import pypdfium2
 import pytest
 from playwright.async_api import Locator, Page, Route, expect
 
-from tests.e2e.fictional import fictional_answers, settled, visitor
+from tests.e2e.fictional import fictional_answers, settled, visitor, with_roles
 from tests.e2e.screens import DESKTOP, chromium, from_menu, go_to
 
 pytestmark = pytest.mark.browser
@@ -33,13 +32,6 @@ async def page() -> AsyncIterator[Page]:
 
 def places(page: Page) -> Locator:
     return page.get_by_role("navigation", name="Các mục chính").get_by_role("link")
-
-
-async def with_roles(page: Page, *roles: dict[str, Any]) -> None:
-    async def answer(route: Route) -> None:
-        await route.fulfill(json=await (await route.fetch()).json() | {"roles": roles})
-
-    await page.route("**/api/me", answer)
 
 
 async def test_each_role_and_cell_has_its_places(page: Page) -> None:

@@ -147,7 +147,7 @@ async def a_printed_card_is_enough(stack: Stack, browser: Browser, chung: Screen
     await loi.look("29-code-of-a-card")
     await loi.page.get_by_label("Mã đăng nhập, 6 số").fill(codes[0])
     await loi.press("Đăng nhập")
-    await loi.press("Lợi")
+    await loi.from_menu("Tài khoản")
     await loi.press("Đăng xuất")
     await to_the_card(loi, "Nhập mã số 2 trên thẻ")
     await loi.page.get_by_label("Mã đăng nhập, 6 số").fill(codes[0])
@@ -227,7 +227,7 @@ async def test_a_lost_password_needs_two_people_and_ends_every_sign_in(
 ) -> None:
     sen = await signed_in(stack, browser, SEN, PHONE)
     elsewhere = await signed_in(stack, browser, SEN, DESKTOP)
-    await sen.press("Sen")
+    await sen.from_menu("Tài khoản")
     await sen.sees("Các máy đang đăng nhập")
     await sen.look("30-account")
     await sen.press("Đăng xuất máy đó")

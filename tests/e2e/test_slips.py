@@ -9,7 +9,7 @@ from typing import Any
 import pytest
 from playwright.async_api import Locator, Page, Route, ViewportSize, expect
 
-from tests.e2e.fictional import fictional_answers, settled, visitor
+from tests.e2e.fictional import fictional_answers, settled, visitor, with_roles
 from tests.e2e.screens import chromium, press_control
 
 pytestmark = [pytest.mark.browser]
@@ -131,6 +131,7 @@ async def test_a_member_who_was_put_out_is_offered_no_door(page: Page) -> None:
         running = next(one for one in told["sessions"] if one["stage"] == "items")
         told["sessions"] = [running | {"removed": True}]
 
+    await with_roles(page)
     await changed(page, "**/api/sessions", put_out)
     await page.goto("/")
     await expect(page.get_by_text("Đồng chí không dự buổi họp này nữa")).to_be_visible()
@@ -160,7 +161,7 @@ async def test_a_card_is_made_for_the_member_as_corrected_in_the_dialog(page: Pa
 
     await page.route("**/api/members/**", take)
     await page.goto("/dang-vien")
-    await page.get_by_label("Tìm").fill("luong  thi sen")
+    await page.get_by_role("main").get_by_label("Tìm").fill("luong  thi sen")
     await page.get_by_role("button", name=re.compile("^Sửa Lường Thị Sen")).click()
     await page.get_by_label("Họ và tên").fill("Lường Thị Sên")
     await page.get_by_role("dialog").get_by_role("button", name=re.compile("thẻ mã")).click()
@@ -182,7 +183,7 @@ async def test_a_leader_reads_at_the_list_that_a_summoned_session_cannot_be_open
     await warning.get_by_role("link", name="Mở buổi họp ấy").click()
     await expect(page).to_have_url(re.compile("/phien/da-trieu-tap$"))
     await page.goto("/dang-vien")
-    await page.get_by_label("Tìm").fill("không ai tên thế")
+    await page.get_by_role("main").get_by_label("Tìm").fill("không ai tên thế")
     await expect(page.get_by_text("Không tìm thấy đồng chí nào")).to_be_visible()
 
 
