@@ -65,13 +65,15 @@
     })),
   );
   const onload = (newer: SessionDetail) => (detail.value = newer);
+  /** A member came for the document, whose text must begin on a phone's first screen. */
+  const reading = $derived(!!name && !session?.i_lead);
 </script>
 
 <svelte:head><title>{session?.title ?? t('title')}</title></svelte:head>
 
 <WorkHeader
   title={session?.title ?? t('title')}
-  detail={session
+  detail={session && !reading
     ? `${date(session.starts_at)}. ${texts(stages)(session.cancelled ? 'cancelled' : session.stage)}`
     : ''}
   narrow={!session?.i_lead && !name && (!shown || shown === 'own' || shown === 'documents')}
@@ -81,7 +83,7 @@
       <Button small href="{address}/chu-tri">{t('chair')}</Button>
     {/if}
   {/snippet}
-  <Sections label={t('sections')} {sections} />
+  {#if !reading}<Sections label={t('sections')} {sections} />{/if}
 </WorkHeader>
 {#if shown === 'documents'}
   <Lazy of={() => import('../issuing/Issued.svelte')} given={{ id, name }} />
