@@ -26,7 +26,7 @@
 <Rows>
   {#each tasks as task (task.id)}
     <li>
-      <div>
+      <div class="task">
         <span class="meta">
           {named
             ? t('dueOf', { name: task.name, day: day(task.due) })
@@ -52,3 +52,10 @@
     given={{ task: reporting, onchange, onclose: () => (reporting = undefined) }}
   />
 {/if}
+
+<style>
+  /* On a phone the button goes below, so that the words get the whole width. */
+  li > div.task {
+    flex-basis: 20rem;
+  }
+</style>
