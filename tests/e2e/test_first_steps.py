@@ -127,7 +127,7 @@ async def test_an_empty_installation_leads_to_a_first_session(tmp_path: Path) ->
         await leader.get_by_label("Ngày ban hành").fill("01/01/2026")
         await leader.get_by_label("Có hiệu lực đến hết ngày").fill("31/12/2099")
         await leader.get_by_label("Có hiệu lực đến hết ngày").press("Enter")
-        await expect(leader.get_by_role("dialog")).to_have_count(0)
+        await expect(leader.get_by_role("listitem").filter(has_text="12-CV/ĐU")).to_be_visible()
         await press(leader, "Tháng này")
         await expect(steps(leader).get_by_role("listitem").first).to_have_class(re.compile("done"))
         await expect(steps(leader)).to_contain_text("Đã ghi 0, cần 1 đồng chí")

@@ -2,6 +2,7 @@
 <script lang="ts">
   import { get } from '$lib/api/client';
   import { resource } from '$lib/resource.svelte';
+  import Loaded from '$lib/ui/Loaded.svelte';
   import Authorisations from '../convene/Authorisations.svelte';
   import Eligibility from '../convene/Eligibility.svelte';
 
@@ -13,4 +14,7 @@
 </script>
 
 {#key permits}<Eligibility {cell} />{/key}
-<Authorisations {cell} {issuer} added={() => permits++} />
+<!-- The form reads the usual issuer once, when it is made. -->
+<Loaded of={cells}>
+  {#snippet children()}<Authorisations {cell} {issuer} added={() => permits++} />{/snippet}
+</Loaded>

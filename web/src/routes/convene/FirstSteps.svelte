@@ -7,11 +7,8 @@
   import NextSteps from '$lib/ui/NextSteps.svelte';
   import { leadersSteps } from '../first-steps';
 
-  /** `part` is the part of the page that is open: what was done there counts once it is left. */
-  let { cell, part, sessions }: { cell: string; part: string; sessions: SessionListed[] } =
-    $props();
+  let { cell, sessions }: { cell: string; sessions: SessionListed[] } = $props();
   const found = resource(async () => {
-    void part;
     const [{ authorisations }, { members }, eligibility] = await Promise.all([
       get(`/api/cells/${cell}/authorisations`),
       get(`/api/cells/${cell}/members`),

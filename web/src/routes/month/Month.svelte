@@ -72,7 +72,6 @@
           of={() => import('../convene/FirstSteps.svelte')}
           given={{
             cell: cell.id,
-            part: '',
             sessions: sessions.value.sessions.filter((one) => one.cell_id === cell.id),
           }}
         />
