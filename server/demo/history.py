@@ -9,11 +9,10 @@ from server.base.times import VIETNAM, to_text
 from server.config import Config
 from server.demo.history_signatures import sign_documents
 from server.demo.seed import CELL
-from server.demo.simulation import CHAIR, SECRETARY, SimulatedSession
+from server.demo.simulation import CHAIR, SECRETARY, SimulatedSession, opened
 from server.http.web_bundle import Bundle
 from server.session.log import events as e
 from server.store.accounts import people
-from server.store.composition import build_core
 from server.store.core import CoreServices
 from server.store.database import Connection
 from server.store.meeting import convening
@@ -45,12 +44,9 @@ MONTHS = 12
 
 async def seed_history(config: Config) -> None:
     """Stores the sessions once. A start that was interrupted leaves the signing to the next."""
-    services = await asyncio.to_thread(build_core, config)
-    try:
+    async with opened(config) as services:
         for session_id in await asyncio.to_thread(_stored_sessions, services):
             await sign_documents(services, session_id)
-    finally:
-        services.database.close()
 
 
 def _stored_sessions(services: CoreServices) -> list[str]:

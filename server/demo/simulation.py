@@ -4,24 +4,39 @@ They are held in one room, and so have no recording. The worker seals and report
 other, and the committee's verdict states truthfully that it did not witness them.
 """
 
+import asyncio
 import os
-from collections.abc import Mapping, Sequence
+from collections.abc import AsyncIterator, Mapping, Sequence
+from contextlib import asynccontextmanager
 from datetime import datetime, timedelta
 from typing import Any
 
 from server.base.keys import new_id
 from server.base.times import to_text
+from server.config import Config
 from server.session.law.case import CommandContext, ExternalFacts
 from server.session.law.commands import LAWS, decide
 from server.session.law.scoring import score_sheet
 from server.session.log import events as e
 from server.session.log.chain import GENESIS, make_entry
 from server.session.log.fold import apply, initial_state
+from server.store.composition import build_core
+from server.store.core import CoreServices
 from server.store.database import Connection
 from server.store.meeting import events
 
 CHAIR, SECRETARY = "p01", "p03"
 NOTICE = timedelta(days=3)
+
+
+@asynccontextmanager
+async def opened(config: Config) -> AsyncIterator[CoreServices]:
+    """The installation's database, keys and files, beside its running processes."""
+    services = await asyncio.to_thread(build_core, config)
+    try:
+        yield services
+    finally:
+        services.database.close()
 
 
 class SimulatedSession:

@@ -8,9 +8,9 @@ from datetime import datetime, timedelta
 from server.base.keys import Keyring, new_id
 from server.base.times import VIETNAM
 from server.config import Config
-from server.demo.between_sessions import store_between_sessions, store_replies
+from server.demo.between_sessions import ELDEST, store_between_sessions, store_replies
 from server.demo.history_signatures import sign_documents
-from server.demo.simulation import CHAIR, NOTICE, SECRETARY, SimulatedSession
+from server.demo.simulation import CHAIR, NOTICE, SECRETARY, SimulatedSession, opened
 from server.http.web_bundle import Bundle
 from server.meeting.convening.preparation import (
     Preparation,
@@ -21,10 +21,8 @@ from server.meeting.convening.preparation import (
 from server.meeting.convening.resolution.circulation import first_versions
 from server.session.log.resolution import DraftTask, Part, ResolutionText
 from server.store.accounts import people
-from server.store.composition import build_core
 from server.store.database import Connection
 from server.store.meeting import convening
-from voting.signing import to_base64url
 
 MONTHS = 12
 PLACE = "Nhà văn hóa bản Nà Lúa"
@@ -60,38 +58,28 @@ OPINIONS = (
     "Nên giao đoàn thanh niên cùng lo việc {}.",
     "Đảng viên phải làm trước trong việc {}.",
 )
-ELDEST = "Lường Thị Sen"  # always has a task, so that her home page shows one
 
 
 async def seed_year(config: Config, cell_id: str) -> None:
     """Does nothing if the cell has a session already."""
-    services = await asyncio.to_thread(build_core, config)
-    try:
+    async with opened(config) as services:
         if await services.database.read(convening.sessions_for, "", [cell_id]):
             return
         pages = (await asyncio.to_thread(Bundle.load, config.web_dist)).hash
         now = datetime.now(VIETNAM)
         await services.database.write(store_year, services.keys, cell_id, now, pages)
-    finally:
-        services.database.close()
 
 
 async def seed_replies(config: Config, session_id: str) -> None:
-    services = await asyncio.to_thread(build_core, config)
-    try:
+    async with opened(config) as services:
         await services.database.write(store_replies, session_id, datetime.now(VIETNAM))
-    finally:
-        services.database.close()
 
 
 async def sign_year(config: Config) -> None:
     """Signs what is still unsigned, so that the next start finishes an interrupted one."""
-    services = await asyncio.to_thread(build_core, config)
-    try:
+    async with opened(config) as services:
         for session_id in await services.database.read(_simulated_sessions):
             await sign_documents(services, session_id)
-    finally:
-        services.database.close()
 
 
 def _simulated_sessions(conn: Connection) -> list[str]:
@@ -156,7 +144,7 @@ def _prepare(conn: Connection, cell_id: str, starts_at: datetime) -> Preparation
     assert session is not None
     prepared = with_open_work(conn, load_preparation(conn, session))
     members = {row.name: row.id for row in prepared.summoned}
-    eldest = members.pop(ELDEST)
+    eldest = members.pop(ELDEST)  # always has a task, so that her home page shows one
     text = _resolution(theme, starts_at, eldest, list(members.values())[month])
     return replace(prepared, drafts={prepared.items[-1].id: text})
 
@@ -182,13 +170,7 @@ def _convene(
     conn: Connection, keys: Keyring, prepared: Preparation, pages: str
 ) -> SimulatedSession:
     session = prepared.session
-    first = convened_event(
-        prepared,
-        installation=keys.installation_id,
-        seal_key=keys.seal.key_id,
-        seal_spki=to_base64url(keys.seal.public.spki),
-        web_bundle=pages,
-    )
+    first = convened_event(prepared, keys, pages)
     one = SimulatedSession(first, session.starts_at, session.id)
     for event in first_versions(prepared, CHAIR, one.state):
         one.append(CHAIR, event)

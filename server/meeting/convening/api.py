@@ -43,7 +43,6 @@ from server.store.database import Connection
 from server.store.meeting import convening as store
 from server.store.meeting import sessions
 from server.store.meeting.rows import DocumentRow
-from voting.signing import to_base64url
 
 
 async def list_sessions(call: Call) -> m.Sessions:
@@ -180,13 +179,7 @@ async def convene(call: Call) -> m.SessionDetail:
     services, session_id = call.services, call.path["session_id"]
     prepared = await services.database.write(_begin_convening, call)
     if prepared is not None:
-        first = convened_event(
-            prepared,
-            installation=services.keys.installation_id,
-            seal_key=services.keys.seal.key_id,
-            seal_spki=to_base64url(services.keys.seal.public.spki),
-            web_bundle=services.web_bundle,
-        )
+        first = convened_event(prepared, services.keys, services.web_bundle)
         actor = prepared.pseudonyms.get(call.principal.member_id or "", CONVENER)
 
         def beside(conn: Connection, _state: State) -> None:

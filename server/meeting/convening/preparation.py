@@ -17,6 +17,7 @@ from server.accounts.people.roster import (
     standing_of,
 )
 from server.base.errors import Conflict
+from server.base.keys import Keyring
 from server.base.texts import say
 from server.base.times import VIETNAM, hour_vi, to_text
 from server.meeting.convening.admission import (
@@ -55,6 +56,7 @@ from voting.electorate import (
 from voting.eligibility import Eligibility
 from voting.kinds import ONE_ROOM, PARTIAL, held_under
 from voting.rules import RuleSet
+from voting.signing import to_base64url
 
 _STANDING = ("title", *COUNTED_FIELDS)  # who counts and votes, and who presides
 TITLES = {"secretary": "Bí thư", "deputy": "Phó Bí thư"}
@@ -288,16 +290,14 @@ def rule_violations(prepared: Preparation) -> list[str]:
     return found
 
 
-def convened_event(
-    prepared: Preparation, *, installation: str, seal_key: str, seal_spki: str, web_bundle: str
-) -> e.Convened:
+def convened_event(prepared: Preparation, keys: Keyring, web_bundle: str) -> e.Convened:
     """The first event of the log. Call it only when nothing stands in the way."""
     session, names = prepared.session, prepared.pseudonyms
     chair, *others = [names[row.id] for row in prepared.presiding]
     return e.Convened(
-        installation=installation,
-        seal_key=seal_key,
-        seal_spki=seal_spki,
+        installation=keys.installation_id,
+        seal_key=keys.seal.key_id,
+        seal_spki=to_base64url(keys.seal.public.spki),
         cell_id=session.cell_id,
         cell_name=session.cell_name,
         committee=session.committee,

@@ -16,20 +16,13 @@ from server.store.meeting import convening
 from server.store.meeting import rehearsals as store
 from voting.electorate import may_vote
 from voting.kinds import REHEARSAL
-from voting.signing import to_base64url
 
 
 async def start_rehearsal(call: Call) -> LatestRehearsal:
     """The caller chairs it. While one runs, asking again changes nothing."""
     services = call.services
     if prepared := await services.database.write(_prepare, call):
-        first = convened_event(
-            prepared,
-            installation=services.keys.installation_id,
-            seal_key=services.keys.seal.key_id,
-            seal_spki=to_base64url(services.keys.seal.public.spki),
-            web_bundle=services.web_bundle,
-        )
+        first = convened_event(prepared, services.keys, services.web_bundle)
         me = prepared.pseudonyms[call.principal.member_id or ""]
         if me != first.chair:
             first = replace(first, chair=me, deputy=first.chair)
