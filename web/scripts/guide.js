@@ -5,7 +5,7 @@ import { dirname, join } from 'node:path';
 import { Marked } from 'marked';
 
 /** `Đảng phí` and GitHub's `đảng-phí` both give `dang-phi`. */
-export const anchorOf = (words) =>
+const anchorOf = (words) =>
   words
     .toLowerCase()
     .replaceAll('đ', 'd')
