@@ -81,7 +81,7 @@ test-rest: tools .venv/installed-dev web/dist/index.html native
 
 # The outside programs that tests start. `make test` needs none of them.
 .PHONY: tools
-tools: system build/minio build/livekit-server build/pion-client build/bench-load
+tools: system build/belenios-tool build/minio build/livekit-server build/pion-client build/bench-load
 
 # What `pip install` takes on another machine: one file with the web pages and the C part in it.
 wheel: .venv/bin/python web/dist/index.html
@@ -110,7 +110,7 @@ unit: .venv/installed-dev web/dist/index.html native
 postgres: .venv/installed-dev
 	tests/run --part postgres --numprocesses 2 --dist loadfile
 
-programs: .venv/installed-dev web/dist/index.html native build/livekit-server
+programs: .venv/installed-dev web/dist/index.html native build/livekit-server build/belenios-tool
 	tests/run --part programs --numprocesses 2 --dist loadfile --no-loadscope-reorder
 
 # Inputs that no run has drawn before; what they find names the seed that finds it again.
@@ -123,7 +123,7 @@ interop: .venv/installed-dev build/livekit-server build/pion-client build/minio
 
 # Browsers that send or play pictures need the machine; the others run two at a time.
 WITH_MEDIA := $(patsubst %,tests/e2e/test_%.py,camera in_step media_returns real_use spoken trouble two_months whole_path)
-browser: .venv/installed-dev web/dist/index.html native
+browser: .venv/installed-dev web/dist/index.html native build/belenios-tool
 	code=0
 	tests/run --numprocesses 2 --dist loadfile --part browser $(addprefix --ignore=,$(WITH_MEDIA)) || code=1
 	tests/run $(WITH_MEDIA) || code=1
@@ -298,6 +298,10 @@ build/pion-client: $(wildcard tests/interop/pion/*)
 	else
 		echo 'Không có Go nên không dựng được máy khách pion; các kiểm tra cần nó sẽ báo thiếu.' >&2
 	fi
+
+# The independent verifier of secret ballots. It is AGPL: tests run it, and nothing ships it.
+build/belenios-tool:
+	tests/fetch-belenios-tool $@
 
 # A real S3 server, for the tests of CHIBO_BLOB_URL: conda-forge's program, or compiled in minutes.
 build/minio:
