@@ -7,7 +7,7 @@ import asyncio
 import sqlite3
 from collections.abc import Callable, Iterator
 from concurrent.futures import ThreadPoolExecutor
-from contextlib import contextmanager
+from contextlib import closing, contextmanager
 from contextvars import copy_context
 from pathlib import Path
 from typing import Any, Concatenate, ParamSpec, TypeVar
@@ -25,6 +25,7 @@ from server.store import changes
 AWAY, FULL = "database_away", "disk_full"  # codes of refusals
 READ_ONLY = "25006"  # PostgreSQL's SQLSTATE for a write to a read-only server
 MAX_QUEUED_READS = 32  # readings of a crowd that wait for a thread at once
+JOURNAL_WAIT = 0.25  # seconds
 log = structlog.get_logger()
 P = ParamSpec("P")
 T = TypeVar("T")
@@ -100,6 +101,21 @@ class Database:
             changes.write_to_pipe(self.url, change)
         return result
 
+    async def clear_journal(self) -> bool:
+        """Empties SQLite's write-ahead log, which still holds the pages of deleted rows.
+
+        Gives up after JOURNAL_WAIT rather than hold up writers behind a long reader, such as a
+        backup, and then returns False.
+        """
+
+        def run() -> bool:
+            with closing(sqlite3.connect(str(self.url.database), timeout=JOURNAL_WAIT)) as conn:
+                busy, _, _ = conn.execute("PRAGMA wal_checkpoint(TRUNCATE)").fetchone()
+            return not busy
+
+        loop = asyncio.get_running_loop()
+        return not self.sqlite or await loop.run_in_executor(self._writers, run)
+
     @contextmanager
     def translate_errors(self, writing: bool) -> Iterator[None]:
         """Translates database errors into refusals, and updates `trouble`.
@@ -150,6 +166,7 @@ SQLITE_PRAGMAS = {
     "journal_mode": "WAL",
     "synchronous": "FULL",
     "foreign_keys": "ON",
+    "secure_delete": "ON",  # deleted rows are overwritten; not every build does so by default
     "busy_timeout": "30000",
 }
 CONNECT = {"timeout": 30, "check_same_thread": False}

@@ -1,0 +1,1 @@
+"""Queries for encrypted ballots and key parts."""

@@ -1,0 +1,46 @@
+"""Queries for encrypted ballots, which lie beside the log by their hash."""
+
+from collections.abc import Collection
+from datetime import datetime
+
+from sqlalchemy import ColumnElement, Connection, delete, select, update
+
+from server.store.boxes.inserting import insert_if_absent
+from server.store.tables.boxes import box_ballot
+
+c = box_ballot.c
+
+
+def add(conn: Connection, session_id: str, box: str, digest: str, text: str, now: datetime) -> None:
+    """Stores a ballot, unless the box has it."""
+    row = {"session_id": session_id, "box": box, "hash": digest, "text": text}
+    insert_if_absent(conn, box_ballot, **row, received_at=now, counted=False)
+
+
+def _texts(conn: Connection, *where: ColumnElement[bool]) -> dict[str, str]:
+    return dict(conn.execute(select(c.hash, c.text).where(*where).order_by(c.hash)).tuples().all())
+
+
+def of_box(conn: Connection, box: str, only: Collection[str] | None = None) -> dict[str, str]:
+    """The ballots of a box by hash; with `only`, those of them that it has."""
+    return _texts(conn, c.box == box, *([] if only is None else [c.hash.in_(only)]))
+
+
+def of_session(conn: Connection, session_id: str) -> dict[str, str]:
+    """The ballots that are part of a result, by hash; none once their term has ended."""
+    return _texts(conn, c.session_id == session_id, c.counted)
+
+
+def hashes(conn: Connection, box: str) -> set[str]:
+    return set(conn.scalars(select(c.hash).where(c.box == box)))
+
+
+def keep_counted(conn: Connection, box: str, counted: Collection[str]) -> None:
+    """Marks the ballots of a result, and deletes those that they replaced."""
+    conn.execute(update(box_ballot).where(c.box == box, c.hash.in_(counted)).values(counted=True))
+    drop_box(conn, box)
+
+
+def drop_box(conn: Connection, box: str) -> None:
+    """Deletes the ballots of a box that are part of no result."""
+    conn.execute(delete(box_ballot).where(c.box == box, ~c.counted))
