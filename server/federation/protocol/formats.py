@@ -46,6 +46,8 @@ REVOCATION = Formats(release=VERSION, versions={"revocation": 1}, entry_types=[]
 OFFICES = Formats(release=VERSION, versions={"offices": 1}, entry_types=[])
 # What it takes to pass a notice on to members, and to receive its reminder and withdrawal.
 MEMBER_NOTICES = Formats(release=VERSION, versions={"member_notices": 1}, entry_types=[])
+# What it takes to be a trustee of a secret vote.
+SECRET_BALLOT = Formats(release=VERSION, versions={"secret_ballot": 1}, entry_types=[])
 
 
 def own_formats() -> Formats:
@@ -59,6 +61,7 @@ def own_formats() -> Formats:
         **OFFICES.versions,
         **EXPLANATIONS.versions,
         **MEMBER_NOTICES.versions,
+        **SECRET_BALLOT.versions,
     }
     return Formats(release=VERSION, versions=versions, entry_types=sorted(e.BY_TYPE))
 

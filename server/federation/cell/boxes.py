@@ -1,0 +1,167 @@
+"""The cell's requests to its upper committee's server as trustee of a secret vote."""
+
+from collections.abc import Callable, Collection, Sequence
+from typing import TypeVar
+
+from server.base.model import Done, Model
+from server.base.texts import UnknownText, say
+from server.base.threads import in_thread_pool
+from server.federation.cell.formats import exchange_formats
+from server.federation.cell.progress import build_live_status, event_payloads, header_of
+from server.federation.outbox import Peer, address
+from server.federation.protocol import boxes as m
+from server.federation.protocol.client import PeerClient, PeerRefused, PeerUnavailable
+from server.federation.protocol.formats import SECRET_BALLOT
+from server.federation.protocol.models import Countersignature, KeyPayload
+from server.session.log.chain import Entry
+from server.session.log.fold import fold
+from server.store.core import CoreServices
+from server.store.federation import peers, restores
+from server.store.meeting import events as event_store
+
+ATTEMPTS = 4  # of one request, while the log grows past the entries that it carries
+M = TypeVar("M", bound=Model)
+
+
+class BoxRefused(Exception):
+    """The committee will not do this for this box. `sentence` is for the chair."""
+
+    def __init__(self, code: str, sentence: str) -> None:
+        super().__init__(code)
+        self.code, self.sentence = code, sentence
+
+
+class CommitteeTrustee:
+    """Builds each request from the session's log. Every method may be repeated.
+
+    They raise PeerUnavailable, after which to try again, or BoxRefused.
+    """
+
+    def __init__(
+        self, services: CoreServices, client: PeerClient, session_id: str, box: str
+    ) -> None:
+        self.services, self.client, self.session, self.box = services, client, session_id, box
+
+    async def key(self) -> str:
+        """The committee's public key for the box that the log requests."""
+        try:
+            theirs = await exchange_formats(self.services, self.client, await self._committee())
+        except PeerRefused as refusal:
+            raise _refused(refusal) from None
+        if theirs.lacks(SECRET_BALLOT):
+            raise _own_refusal("committee_older", release=theirs.release)
+        return (await self._with_entries("key", m.KEY_ENTRIES, self._entries, m.BoxKey)).key
+
+    async def sign(
+        self, election: str, trustees: str, signatures: Sequence[m.TrusteeSignature]
+    ) -> m.TrusteeSignature:
+        """The committee's signature of the election, given those of the cell and the board."""
+
+        def body(entries: list[KeyPayload]) -> m.BoxElection:
+            return m.BoxElection(
+                session_id=self.session,
+                entries=entries,
+                election=election,
+                trustees=trustees,
+                signatures=list(signatures),
+            )
+
+        return await self._with_entries("election", m.KEY_ENTRIES, body, m.TrusteeSignature)
+
+    async def send_ballots(self) -> None:
+        """Sends the logged ballots that the committee lacks."""
+        try:
+            await self._send_ballots()
+        except PeerRefused as refusal:
+            raise _refused(refusal) from None
+
+    async def count(self) -> m.BoxCount:
+        """The last share and the result. The other trustees' shares must be in the log."""
+        await self.send_ballots()
+        return await self._with_entries("count", m.COUNT_ENTRIES, self._entries, m.BoxCount)
+
+    async def void(self) -> None:
+        """Has the committee erase its key part. A count that it has made stays."""
+        try:
+            await self._post("void", m.BoxRequest(session_id=self.session), Done)
+        except PeerRefused as refusal:
+            if not refusal.is_unknown_route:  # such a committee has no part
+                raise _refused(refusal) from None
+
+    def _entries(self, entries: list[KeyPayload]) -> m.BoxEntries:
+        return m.BoxEntries(session_id=self.session, entries=entries)
+
+    async def _with_entries(
+        self,
+        route: str,
+        types: Collection[str],
+        body: Callable[[list[KeyPayload]], Model],
+        answer: type[M],
+    ) -> M:
+        for _ in range(ATTEMPTS):
+            log = await self._log()
+            entries = [
+                KeyPayload(seq=entry.seq, salt=entry.salt, body=entry.body)
+                for entry in log
+                if entry.type in types
+            ]
+            try:
+                return await self._witnessed(route, body(entries), answer, log)
+            except PeerRefused as refusal:
+                if refusal.code not in ("box_entry_missing", "headers_missing"):
+                    raise _refused(refusal) from None
+        raise PeerUnavailable("the log keeps growing")
+
+    async def _witnessed(self, route: str, body: Model, answer: type[M], log: Sequence[Entry]) -> M:
+        """Posts the request, and if need be first the headers that the committee lacks."""
+        try:
+            return await self._post(route, body, answer)
+        except PeerRefused as refusal:
+            seq = refusal.params.get("seq")
+            if refusal.code != "headers_missing" or not isinstance(seq, int):
+                raise
+        await self._send_headers(log, max(seq, 0))
+        return await self._post(route, body, answer)
+
+    async def _send_headers(self, log: Sequence[Entry], after: int) -> None:
+        """The periodic witnessing would take up to ten seconds. It logs the countersignature."""
+        if await self.services.database.read(restores.not_to_witness, [self.session]):
+            raise _own_refusal("restored")
+        state = await in_thread_pool(lambda: fold(self.session, (e.logged() for e in log)))
+        assert state is not None
+        headers, keys = [header_of(entry) for entry in log], event_payloads(log)
+        to = address(await self._committee())
+        while after < len(headers):
+            status = build_live_status(state, headers, keys, after)
+            await self.client.post_model(to, "/api/peer/running", status, Countersignature)
+            after = status.seq
+
+    async def _send_ballots(self) -> None:
+        raise NotImplementedError
+
+    async def _log(self) -> list[Entry]:
+        return await self.services.database.read(event_store.entries_after, self.session, 0)
+
+    async def _committee(self) -> Peer:
+        committee = await self.services.database.read(peers.committee)
+        if committee is None:
+            raise _own_refusal("unpaired")
+        return committee
+
+    async def _post(self, route: str, body: Model, answer: type[M]) -> M:
+        to = address(await self._committee())
+        return await self.client.post_model(to, f"/api/peer/boxes/{self.box}/{route}", body, answer)
+
+
+def _own_refusal(code: str, **params: str) -> BoxRefused:
+    return BoxRefused(code, say(f"trustee.{code}", **params))
+
+
+def _refused(refusal: PeerRefused) -> BoxRefused:
+    """The sentence is our own for that code, so that a peer cannot put text on our screens."""
+    try:
+        if refusal.code.startswith("box_"):
+            return BoxRefused(refusal.code, say(f"refused.{refusal.code}"))
+    except UnknownText:
+        pass
+    return BoxRefused(refusal.code, say("trustee.refused"))
