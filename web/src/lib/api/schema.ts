@@ -1646,6 +1646,75 @@ export interface paths {
         patch?: never;
         trace?: never;
     };
+    "/api/sessions/{session_id}/boxes/{box}": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        /** show box */
+        get: operations["get_sessions_session_id_boxes_box"];
+        put?: never;
+        post?: never;
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/api/sessions/{session_id}/boxes/{box}/key": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        get?: never;
+        put?: never;
+        /** send key round */
+        post: operations["post_sessions_session_id_boxes_box_key"];
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/api/sessions/{session_id}/boxes/{box}/ballots": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        /** list ballots */
+        get: operations["get_sessions_session_id_boxes_box_ballots"];
+        put?: never;
+        /** cast ballot */
+        post: operations["post_sessions_session_id_boxes_box_ballots"];
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/api/sessions/{session_id}/boxes/{box}/shares": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        get?: never;
+        put?: never;
+        /** send share */
+        post: operations["post_sessions_session_id_boxes_box_shares"];
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
     "/api/sessions/{session_id}/commands/open": {
         parameters: {
             query?: never;
@@ -7849,6 +7918,88 @@ export interface components {
              */
             step: "discussion" | "questions" | "self_criticism";
         };
+        /** BoxBallotBody */
+        BoxBallotBody: {
+            /** Ballot */
+            ballot: string;
+            statement: components["schemas"]["BoxBallotStatement"];
+            /** Signature */
+            signature: string;
+        };
+        /** BoxBallotStatement */
+        BoxBallotStatement: {
+            /**
+             * Purpose
+             * @constant
+             */
+            purpose: "ballot";
+            /** Installation */
+            installation: string;
+            /** Session */
+            session: string;
+            /** Motion */
+            motion: string;
+            /** Motion Hash */
+            motion_hash: string;
+            /** Rule Version */
+            rule_version: string;
+            /** Choice */
+            choice: string;
+            /** Member */
+            member: string;
+            /** Device */
+            device: string;
+            /** Counter */
+            counter: number;
+            /** Previous */
+            previous: string | null;
+            /** Seen Seq */
+            seen_seq: number;
+            /** Seen Head */
+            seen_head: string;
+        };
+        /** BoxBallots */
+        BoxBallots: {
+            /** Entries */
+            entries: components["schemas"]["WholeEntry"][];
+            /** Ballots */
+            ballots: {
+                [key: string]: string;
+            };
+        };
+        /** BoxShareBody */
+        BoxShareBody: {
+            /** Share */
+            share: string;
+            /** Tally */
+            tally: string;
+            /** Device */
+            device: string;
+            /** Signature */
+            signature: string;
+        };
+        /** BoxStatus */
+        BoxStatus: {
+            /** Entries */
+            entries: components["schemas"]["WholeEntry"][];
+            /**
+             * Round
+             * @enum {string}
+             */
+            round: "cert" | "polynomial" | "verification_key" | "signature" | "done";
+            /** Waiting */
+            waiting: string[];
+            /** Problem */
+            problem: string | null;
+            /** Certs */
+            certs: string[];
+            /** Polynomials */
+            polynomials: string[];
+            /** Election */
+            election: string | null;
+            /** Trustees */
+            trustees: string | null;
+        };
         /**
          * Calendars
          * @description The cell that has missed most stands first.
@@ -10700,6 +10851,18 @@ export interface components {
             installation: string;
             /** Rotations */
             rotations: components["schemas"]["KeyRotation"][];
+        };
+        /** KeyRoundBody */
+        KeyRoundBody: {
+            /**
+             * Round
+             * @enum {string}
+             */
+            round: "cert" | "polynomial" | "verification_key" | "signature";
+            /** Payload */
+            payload: string;
+            /** Device */
+            device?: string | null;
         };
         /**
          * KindProposed
@@ -15695,6 +15858,32 @@ export interface components {
             /** Bytes Left */
             bytes_left: number;
         };
+        /**
+         * WholeEntry
+         * @description A log entry with salt and body, which a phone checks against the header that it holds.
+         */
+        WholeEntry: {
+            /** Session */
+            session: string;
+            /** Seq */
+            seq: number;
+            /** Prev */
+            prev: string;
+            /** Type */
+            type: string;
+            /** Time */
+            time: string;
+            /** Actor */
+            actor: string;
+            /** Payload Hash */
+            payload_hash: string;
+            /** Hash */
+            hash: string;
+            /** Salt */
+            salt: string;
+            /** Body */
+            body: string;
+        };
         /** WithdrawalBody */
         WithdrawalBody: {
             /** Reason */
@@ -19357,6 +19546,178 @@ export interface operations {
                 };
                 content: {
                     "application/json": components["schemas"]["Projection"];
+                };
+            };
+            /** @description Refused */
+            default: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["Problem"];
+                };
+            };
+        };
+    };
+    get_sessions_session_id_boxes_box: {
+        parameters: {
+            query?: never;
+            header?: never;
+            path: {
+                session_id: string;
+                box: string;
+            };
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            /** @description OK */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["BoxStatus"];
+                };
+            };
+            /** @description Refused */
+            default: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["Problem"];
+                };
+            };
+        };
+    };
+    post_sessions_session_id_boxes_box_key: {
+        parameters: {
+            query?: never;
+            header?: never;
+            path: {
+                session_id: string;
+                box: string;
+            };
+            cookie?: never;
+        };
+        requestBody: {
+            content: {
+                "application/json": components["schemas"]["KeyRoundBody"];
+            };
+        };
+        responses: {
+            /** @description OK */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["BoxStatus"];
+                };
+            };
+            /** @description Refused */
+            default: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["Problem"];
+                };
+            };
+        };
+    };
+    get_sessions_session_id_boxes_box_ballots: {
+        parameters: {
+            query?: never;
+            header?: never;
+            path: {
+                session_id: string;
+                box: string;
+            };
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            /** @description OK */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["BoxBallots"];
+                };
+            };
+            /** @description Refused */
+            default: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["Problem"];
+                };
+            };
+        };
+    };
+    post_sessions_session_id_boxes_box_ballots: {
+        parameters: {
+            query?: never;
+            header?: never;
+            path: {
+                session_id: string;
+                box: string;
+            };
+            cookie?: never;
+        };
+        requestBody: {
+            content: {
+                "application/json": components["schemas"]["BoxBallotBody"];
+            };
+        };
+        responses: {
+            /** @description OK */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["Ack"];
+                };
+            };
+            /** @description Refused */
+            default: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["Problem"];
+                };
+            };
+        };
+    };
+    post_sessions_session_id_boxes_box_shares: {
+        parameters: {
+            query?: never;
+            header?: never;
+            path: {
+                session_id: string;
+                box: string;
+            };
+            cookie?: never;
+        };
+        requestBody: {
+            content: {
+                "application/json": components["schemas"]["BoxShareBody"];
+            };
+        };
+        responses: {
+            /** @description OK */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["Ack"];
                 };
             };
             /** @description Refused */

@@ -1,0 +1,1 @@
+"""Encrypted ballots at the cell's server: key rounds, ballots, shares and the count."""
