@@ -116,7 +116,14 @@ class VoteOpening(Command):
 
 
 class OpenVote(VoteOpening, MotionCommand):
-    pass
+    """Unless `on_devices` says otherwise, a secret vote is on devices if it has, or had, a box."""
+
+    on_devices: bool | None = None
+    despite_without_device: bool = False  # the chair has seen who is present and cannot vote
+
+
+class RequestBox(MotionCommand):
+    without: list[str] = Field(default_factory=list, max_length=500)  # of the board
 
 
 class CloseVote(MotionCommand):
@@ -135,22 +142,31 @@ class Objection(MotionCommand):
     text: Paragraphs = Field(min_length=3, max_length=1000)
 
 
-class BallotStatement(Model):
-    """RFC 8785 canonical JSON of exactly these fields is what the device signs."""
-
+class _BallotFields(Model):
     purpose: Literal["ballot"]
     installation: str
     session: str
     motion: str
     motion_hash: str
     rule_version: str
-    choice: Choice
     member: str
     device: str
     counter: int
     previous: str | None
     seen_seq: int
     seen_head: str
+
+
+class BallotStatement(_BallotFields):
+    """RFC 8785 canonical JSON of exactly these fields is what the device signs."""
+
+    choice: Choice
+
+
+class BoxBallotStatement(_BallotFields):
+    """The same statement about an encrypted ballot, whose hash stands for the choice."""
+
+    choice: str = Field(pattern="^[0-9a-f]{64}$")
 
 
 class CastBallot(Command):

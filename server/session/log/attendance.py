@@ -91,11 +91,11 @@ def tally_of(motion: Motion) -> Tally:
 
 def not_voted_and_dropped(state: State, motion: Motion) -> tuple[str, ...]:
     """Those of the base who had checked in, have not voted, and are not connected now."""
-    members = motion.base.members if motion.base and motion.slip is None else ()
+    members = motion.base.members if motion.base and not motion.on_paper else ()
     return tuple(
         person
         for person in members
-        if motion.cast_of(person) is None and state.members[person].attendance is Attendance.DROPPED
+        if not motion.has_voted(person) and state.members[person].attendance is Attendance.DROPPED
     )
 
 

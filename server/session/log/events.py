@@ -14,6 +14,7 @@ from typing import Any
 
 from pydantic import TypeAdapter
 
+from server.session.log.events_box import *
 from server.session.log.events_convened import *
 from server.session.log.events_course import *
 from server.session.log.events_drafts import *
@@ -32,7 +33,8 @@ CONVENER = "convener"  # a leader of the cell who convenes a party group and is 
 UPPER = "upper"  # the upper committee's installation
 
 Event = (
-    ConvenedEvent
+    BoxEvent
+    | ConvenedEvent
     | CourseEvent
     | DraftEvent
     | GuestEvent
@@ -71,6 +73,8 @@ def to_data(event: Event) -> dict[str, Any]:
         del data["wording"]  # so that the entry is the one that release 0.2.0 writes
     if isinstance(event, MotionProposed) and event.draft is None:
         del data["draft"]  # the same
+    if isinstance(event, VoteOpened) and event.box is None:
+        del data["box"]  # the same
     return data
 
 

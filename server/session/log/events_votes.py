@@ -43,10 +43,11 @@ class VoteOpened:
     present: int
     closes_at: str
     if_voting: tuple[str, ...] = ()
-    slip: Slip | None = None  # of a vote on paper
+    slip: Slip | None = None  # of a secret vote
     board: tuple[str, ...] = ()  # who count it
     why_ordinary: str = ""
     why_unheard: str = ""  # though members still waited for the floor
+    box: str | None = None  # the secret vote is an encrypted ballot with that key, not on paper
 
 
 @dataclass(frozen=True, slots=True)

@@ -11,6 +11,7 @@ from typing import Any
 from server.base.times import from_text
 from server.session.log import events as e
 from server.session.log import (
+    fold_boxes,
     fold_drafts,
     fold_guests,
     fold_items,
@@ -118,6 +119,7 @@ def _changed(state: State, logged: LoggedEvent) -> State:
         fold_people.apply_people_event,
         fold_items.apply_item_event,
         fold_votes.apply_vote_event,
+        fold_boxes.apply_box_event,
         _course,
         _record,
         fold_work.apply_work_event,

@@ -6,6 +6,7 @@ from typing import Any
 from server.base.times import from_text
 from server.session.log import events as e
 from server.session.log.attendance import tally_of
+from server.session.log.boxes import BoxStage
 from server.session.log.counting import PaperCountProgress
 from server.session.log.decided import paper_result, voters_now
 from server.session.log.events import LoggedEvent
@@ -51,7 +52,9 @@ def apply_vote_event(state: State, logged: LoggedEvent) -> State | None:
             state = with_vote_result(state, motion)
             return _carried_out(state, state.motions[motion].matter) if result.passed else state
         case e.VoteVoided(motion, reason):
-            return _motion(state, motion, stage=MotionStage.VOID, void_reason=reason)
+            box = state.motions[motion].box
+            box = box and replace(box, marking=frozenset())
+            return _motion(state, motion, stage=MotionStage.VOID, void_reason=reason, box=box)
         case _:
             return _on_paper(state, logged)
 
@@ -148,6 +151,7 @@ def _proposed(state: State, event: e.MotionProposed) -> State:
 
 def _opened(state: State, event: e.VoteOpened, logged: LoggedEvent) -> State:
     excluded = tuple((person, Exclusion(why)) for person, why in event.excluded)
+    box = state.motions[event.motion].box if event.box else None
     opened = _motion(
         state,
         event.motion,
@@ -160,6 +164,7 @@ def _opened(state: State, event: e.VoteOpened, logged: LoggedEvent) -> State:
         why_ordinary=event.why_ordinary or state.motions[event.motion].why_ordinary,
         unheard=state.queue if state.rules.flag("vote.hears_queue") else (),
         why_unheard=event.why_unheard,
+        box=box and replace(box, stage=BoxStage.OPEN),
     )
     return _asking_recorder(_with_voters(opened, event.motion), logged)
 

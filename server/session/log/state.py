@@ -10,6 +10,7 @@ from datetime import datetime
 from enum import StrEnum
 
 from server.session.log.ballot_ledger import LogLedger
+from server.session.log.boxes import Box
 from server.session.log.counting import PaperCountProgress
 from server.session.log.drafts import Draft
 from server.session.log.events import (
@@ -228,7 +229,8 @@ class Motion:
     result: Tally | PaperResult | None = None  # once announced
     repeated_by: str | None = None
     matter: Matter | None = None
-    slip: Slip | None = None  # it is voted on paper
+    slip: Slip | None = None  # it is voted in secret
+    box: Box | None = None  # on devices, and not on paper
     counting: PaperCountProgress = field(default_factory=PaperCountProgress)
     why_ordinary: str = ""
     unheard: tuple[str, ...] = ()  # waited for the floor when it opened
@@ -242,6 +244,14 @@ class Motion:
     def cast_of(self, person: str) -> CastChoice | None:
         """What counts for that person: their own ballot before a hand."""
         return self.ballots.get(person) or self.hands.get(person)
+
+    def has_voted(self, person: str) -> bool:
+        """Always False on paper, where nobody knows."""
+        return person in self.box.ballots if self.box else self.cast_of(person) is not None
+
+    @property
+    def on_paper(self) -> bool:
+        return self.slip is not None and self.box is None
 
     @property
     def pending(self) -> bool:

@@ -8,6 +8,7 @@ from pydantic import Field
 from server.base.model import Model
 from server.session.log.events import Choice, DraftQuestion, NoteKind, SessionMode
 from server.session.view.agenda_models import AgendaItem, Document, ShownPlace, Stage
+from server.session.view.box_models import BoxVote
 from server.session.view.draft_models import DraftShown
 from server.session.view.evidence_models import CorrectionShown, DeviceKeyShown, Review, Witnessed
 from server.session.view.paper_models import PaperVote
@@ -136,7 +137,8 @@ class Motion(Model):
     my_ballot_hash: str | None
     my_ballot_seq: int | None
     my_ballot_at: datetime | None
-    paper: PaperVote | None = None  # it is voted on paper: the four counts above say nothing
+    paper: PaperVote | None = None  # it is voted in secret: the four counts above say nothing
+    box: BoxVote | None = None  # and on devices
     draft: DraftQuestion | None = None  # it is about that version of its item's draft
 
 

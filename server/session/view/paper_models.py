@@ -1,5 +1,7 @@
 """View models for paper ballots and for the matters that the chair can propose."""
 
+from typing import Literal
+
 from pydantic import Field
 
 from server.base.model import Model
@@ -16,6 +18,7 @@ class PaperRow(Model):
 class PaperVote(Model):
     """Figures and photograph are the board's until two of it have confirmed them."""
 
+    method: Literal["paper", "devices", "either"] = "paper"  # either: the chair has yet to choose
     form: Form
     names: list[str]  # persons, one a row; none for a question
     seats: int

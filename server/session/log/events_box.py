@@ -1,0 +1,127 @@
+"""Log events of an encrypted ballot: its key, its ballots, and their count.
+
+Belenios objects stand here as their exact JSON text; their hashes are SHA-256 of that text, in hex.
+"""
+
+from dataclasses import dataclass
+from typing import Any, ClassVar
+
+from voting.paper import Sheet, Slip
+
+CELL_TRUSTEE, COMMITTEE_TRUSTEE = "cell", "committee"  # the other trustees are the board's people
+
+
+@dataclass(frozen=True, slots=True)
+class OpeningOrder:
+    """The chair's order to open the vote as soon as its key is there."""
+
+    seconds: int
+    why_ordinary: str | None = None
+    why_unheard: str | None = None
+
+
+@dataclass(frozen=True, slots=True)
+class BoxRequested:
+    """Asks the trustees for a new key, in place of any earlier one for this motion.
+
+    `attempt` counts the motion's keys from 1. `threshold` of the `board` can open the box.
+    """
+
+    TYPE: ClassVar[str] = "box-requested"
+    motion: str
+    box: str
+    attempt: int
+    format: str
+    slip: Slip
+    board: tuple[str, ...]
+    threshold: int
+    opens: OpeningOrder | None = None
+
+
+@dataclass(frozen=True, slots=True)
+class KeySignature:
+    trustee: str
+    device: str  # key id
+    signature: str
+
+
+@dataclass(frozen=True, slots=True)
+class BoxKeyed:
+    """Every trustee has found its part in `trustees`, and has signed both texts."""
+
+    TYPE: ClassVar[str] = "box-keyed"
+    motion: str
+    box: str
+    election: str
+    trustees: str
+    signatures: tuple[KeySignature, ...]
+
+
+@dataclass(frozen=True, slots=True)
+class SlipShown:
+    """Their camera and microphone pause until `slip-hidden` or the end of the vote."""
+
+    TYPE: ClassVar[str] = "slip-shown"
+    motion: str
+    person: str
+
+
+@dataclass(frozen=True, slots=True)
+class SlipHidden:
+    TYPE: ClassVar[str] = "slip-hidden"
+    motion: str
+    person: str
+
+
+@dataclass(frozen=True, slots=True)
+class BoxBallot:
+    """`ballot` is the signed statement, whose `choice` is the hash of the encrypted ballot.
+
+    `hash` is that of the statement, `credential` the public key inside the encrypted ballot.
+    """
+
+    TYPE: ClassVar[str] = "box-ballot"
+    motion: str
+    ballot: dict[str, Any]
+    signature: str
+    hash: str
+    credential: str
+
+
+@dataclass(frozen=True, slots=True)
+class BoxClosed:
+    TYPE: ClassVar[str] = "box-closed"
+    motion: str
+    box: str
+    counted: tuple[tuple[str, str], ...]  # person, hash of their last encrypted ballot; log order
+
+
+@dataclass(frozen=True, slots=True)
+class BoxShare:
+    """One trustee's partial decryption of the encrypted sum whose hash is `tally`."""
+
+    TYPE: ClassVar[str] = "box-share"
+    motion: str
+    box: str
+    trustee: str
+    device: str
+    tally: str
+    share: str
+    signature: str
+
+
+@dataclass(frozen=True, slots=True)
+class BoxCounted:
+    """`tally` is the encrypted sum itself, `sheet` the `result` in the form of a paper count."""
+
+    TYPE: ClassVar[str] = "box-counted"
+    motion: str
+    box: str
+    tally: str
+    result: str
+    sheet: Sheet
+
+
+BoxEvent = (
+    BoxRequested | BoxKeyed | SlipShown | SlipHidden | BoxBallot | BoxClosed | BoxShare | BoxCounted
+)

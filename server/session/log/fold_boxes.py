@@ -1,0 +1,73 @@
+"""The fold of the events of an encrypted ballot."""
+
+from dataclasses import replace
+from typing import Any
+
+from server.session.log import events as e
+from server.session.log.boxes import Box, BoxStage, CastInBox
+from server.session.log.decided import board_of
+from server.session.log.events import LoggedEvent
+from server.session.log.state import State
+from voting.ballot import Ballot
+
+
+def apply_box_event(state: State, logged: LoggedEvent) -> State | None:
+    """The next state, or None when the event is about something else."""
+    match logged.event:
+        case e.BoxRequested(motion, name, attempt, _, slip, board, threshold, opens):
+            box = Box(name, attempt, slip, board, threshold, logged.seq, board_of(state), opens)
+            return _motion(state, motion, box=box)
+        case e.BoxKeyed(motion, _, election, trustees):
+            key = {"election": election, "trustees": trustees, "keyed_seq": logged.seq}
+            return _changed(state, motion, stage=BoxStage.READY, **key)
+        case e.SlipShown(motion, person):
+            box = _box(state, motion)
+            marking, paused = box.marking | {person}, box.paused | {person}
+            return _changed(state, motion, marking=marking, paused=paused)
+        case e.SlipHidden(motion, person):
+            return _changed(state, motion, marking=_box(state, motion).marking - {person})
+        case e.BoxBallot():
+            return _cast(state, logged.event, logged)
+        case e.BoxClosed(motion):
+            return _changed(state, motion, stage=BoxStage.CLOSED, marking=frozenset())
+        case e.BoxShare(motion, _, trustee) as share:
+            box = _box(state, motion)
+            box = replace(box, shares={**box.shares, trustee: share})
+            stage = BoxStage.COUNTING if len(box.opened_by) >= box.threshold else box.stage
+            return _motion(state, motion, box=replace(box, stage=stage))
+        case e.BoxCounted(motion, sheet=sheet):
+            counting = replace(state.motions[motion].counting, sheet=sheet, shown=(sheet,))
+            return _motion(
+                _changed(state, motion, stage=BoxStage.COUNTED), motion, counting=counting
+            )
+        case _:
+            return None
+
+
+def _cast(state: State, event: e.BoxBallot, logged: LoggedEvent) -> State:
+    ballot, box = Ballot.from_statement(event.ballot), _box(state, event.motion)
+    person, ballots = ballot.member, dict(box.ballots)
+    before = ballots.pop(person, None)
+    number = before.number + 1 if before else 1
+    ballots[person] = CastInBox(ballot.choice, ballot.ballot_hash, logged.seq, logged.time, number)
+    box = replace(box, ballots=ballots, credentials={event.credential: person, **box.credentials})
+    counting = state.motions[event.motion].counting
+    counting = replace(counting, voters=counting.voters | {person})
+    state = _motion(state, event.motion, box=box, counting=counting)
+    return replace(state, ledger=state.ledger.with_ballot(ballot))
+
+
+def _box(state: State, motion: str) -> Box:
+    box = state.motions[motion].box
+    if box is None:
+        raise KeyError(f"{motion} has no box")
+    return box
+
+
+def _changed(state: State, motion: str, **change: Any) -> State:
+    return _motion(state, motion, box=replace(_box(state, motion), **change))
+
+
+def _motion(state: State, motion: str, **change: Any) -> State:
+    changed = replace(state.motions[motion], **change)
+    return replace(state, motions={**state.motions, motion: changed})

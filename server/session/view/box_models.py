@@ -1,0 +1,23 @@
+"""The view model of an encrypted ballot. Its slip, figures and result are in `Motion.paper`."""
+
+from typing import Literal
+
+from server.base.model import Model
+
+
+class BoxVote(Model):
+    """A void leaves `stage` as it was: `Motion.state` says that it is void."""
+
+    id: str
+    stage: Literal["keying", "ready", "open", "closed", "counting", "counted"]
+    board: list[str]
+    threshold: int  # so many of the board open it
+    opened_by: list[str]
+    voted: int
+    voters: list[str]  # who voted: to all once closed; to chair and secretary while open
+    minimum: int  # fewer ballots are never counted
+    marking: list[str]  # who have the slip open, with camera and microphone paused
+    without_device: list[str]  # in the base and present, with no device to vote on
+    opens_when_ready: bool  # the chair has already ordered the opening
+    exposure_warning: str  # for chair and secretary: a repeat could reveal somebody's choice
+    my_ballot: str | None = None  # hash of the viewer's encrypted ballot that counts
