@@ -7,10 +7,13 @@ VotingError
 ├── KeyUnusable        not a P-256 key, or not in a form we read
 ├── BrokenSuccession   a change of key is not signed by the key that goes and the one that comes
 ├── SheetImpossible    the sums of a counting board do not add up
+├── BoxInvalid         a key, ballot or share of an encrypted vote is malformed or its proof fails
 └── AmbiguousBallots   two different ballots of one member claim the same place
 
 Refusing a ballot is not an error: see `voting.ballot.Rejected`.
 """
+
+from typing import Literal
 
 
 class VotingError(Exception):
@@ -45,3 +48,27 @@ class AmbiguousBallots(VotingError):
 
 class SheetImpossible(VotingError):
     code = "sheet_impossible"
+
+
+BoxReason = Literal[
+    "malformed",  # not the exact form of the specification, or not of this slip
+    "point",  # outside the group
+    "key",  # the trustees' keys do not fit together, or one is not the expected one
+    "election",  # belongs to another election
+    "signature",  # not signed by its credential
+    "proof",  # not proved to be a valid ballot
+    "copied",  # two ballots under one credential
+    "share",  # not this trustee's decryption of this sum
+    "shares_missing",
+    "sum",  # does not decrypt to a possible number of votes
+]
+
+
+class BoxInvalid(VotingError):
+    """Carries only its reason, so that it can be logged."""
+
+    code = "box_invalid"
+
+    def __init__(self, reason: BoxReason) -> None:
+        super().__init__(reason)
+        self.reason = reason

@@ -1,7 +1,7 @@
-"""Voting methods (open ballot, paper ballot) behind one interface.
+"""Voting methods (open, paper and encrypted ballot) behind one interface.
 
-A new method, such as a remote encrypted ballot, is a class here with its own evidence, and a row in
-the contract test in tests/voting/test_methods.py.
+A new method is a class here with its own evidence, and a row in the contract test in
+tests/voting/test_methods.py.
 """
 
 from collections.abc import Collection, Iterable
@@ -61,4 +61,18 @@ class PaperBallot:
 
     def count(self, base: Base, threshold: Threshold, evidence: Sheet) -> PaperResult:
         # Papers do not tell who kept silent, so that nobody leaves the base for it.
+        return count(self.slip, evidence, base.size, threshold, self.rules)
+
+
+@dataclass(frozen=True, slots=True)
+class EncryptedBallot:
+    """Secret, on a device anywhere. `voting.belenios.sheet` gives the sheet from decrypted sums."""
+
+    slip: Slip
+    rules: RuleSet
+
+    def voters(self, base: Base, present: Collection[str], in_room: Collection[str]) -> list[str]:
+        return [member for member in base.members if member in present]
+
+    def count(self, base: Base, threshold: Threshold, evidence: Sheet) -> PaperResult:
         return count(self.slip, evidence, base.size, threshold, self.rules)

@@ -6,7 +6,13 @@ import pytest
 
 import voting
 
-MODULES = sorted(Path(voting.__file__).parent.glob("*.py"))
+MODULES = sorted(Path(voting.__file__).parent.rglob("*.py"))
+LIBRARIES = {
+    "curve": {"cryptography"},
+    "signing": {"rfc8785"},
+    "edwards": {"nacl"},
+    "channel": {"cryptography"},
+}
 EDGES = {"asyncio", "io", "os", "pathlib", "random", "secrets", "socket", "threading", "time"}
 
 
@@ -21,9 +27,9 @@ def imported(module: Path) -> set[str]:
 
 
 @pytest.mark.parametrize("module", MODULES, ids=lambda path: path.stem)
-def test_only_signing_imports_more_than_the_standard_library(module: Path) -> None:
+def test_only_cryptography_imports_more_than_the_standard_library(module: Path) -> None:
     outside = imported(module) - sys.stdlib_module_names - {"voting"}
-    assert outside == {"curve": {"cryptography"}, "signing": {"rfc8785"}}.get(module.stem, set())
+    assert outside == LIBRARIES.get(module.stem, set())
 
 
 @pytest.mark.parametrize("module", MODULES, ids=lambda path: path.stem)

@@ -1,0 +1,176 @@
+"""Encrypted ballots: making one, and checking that one holds a valid choice."""
+
+from collections.abc import Iterator, Sequence
+from typing import Any, NamedTuple
+
+from voting.belenios.election import Box, Question, has_surplus
+from voting.belenios.encoding import (
+    check_shape,
+    fingerprint,
+    point,
+    read,
+    require,
+    secret_scalar,
+    string,
+    write,
+)
+from voting.belenios.group import G, Random, multiply, power, product, random_scalar
+from voting.belenios.proofs import (
+    PROOF,
+    Case,
+    logarithm_holds,
+    one_of_holds,
+    prove_logarithm,
+    prove_one_of,
+)
+
+Marks = Sequence[int | None]  # for each row of the slip, the marked column or None
+
+_CIPHERTEXT = {"alpha": point, "beta": point}
+_BALLOT = {
+    "election_uuid": string,
+    "election_hash": string,
+    "credential": point,
+    "answers": None,
+    "signature": {"hash": string, "proof": PROOF},
+}
+
+
+class Ciphertext(NamedTuple):
+    alpha: str
+    beta: str
+
+
+class Claim(NamedTuple):
+    """What one proof of an answer shows: that one of these cases holds."""
+
+    context: str
+    cases: list[Case]
+
+
+def combine(ciphertexts: Sequence[Ciphertext]) -> Ciphertext:
+    """The encryption of the sum."""
+    alphas, betas = [one.alpha for one in ciphertexts], [one.beta for one in ciphertexts]
+    return Ciphertext(multiply(alphas), multiply(betas))
+
+
+def make_credential(random: Random) -> str:
+    """The secret that signs a voter's ballots in one box."""
+    return str(random_scalar(random))
+
+
+def make_ballot(box: Box, marks: Marks, credential: str, random: Random) -> str:
+    """With surplus names, a mark of 0 keeps a name and None strikes it."""
+    secret = secret_scalar(credential)
+    public = power(G, secret)
+    answers = [
+        _make_answer(box, public, question, bits, random)
+        for question, bits in zip(box.questions, _bits(box, marks), strict=True)
+    ]
+    return sign_ballot(box, answers, secret, random)
+
+
+def sign_ballot(box: Box, answers: object, secret: int, random: Random) -> str:
+    body = {
+        "election_uuid": box.id,
+        "election_hash": box.fingerprint,
+        "credential": power(G, secret),
+        "answers": answers,
+    }
+    hashed = fingerprint(write(body))
+    proof = prove_logarithm(f"sig|{hashed}", [G], secret, random)
+    return write({**body, "signature": {"hash": hashed, "proof": proof}})
+
+
+def check_ballot(box: Box, ballot: str) -> str:
+    """Checks its form, its signature and all its proofs, and gives its public credential."""
+    value = read_ballot(box, ballot)
+    credential, signature = value["credential"], value.pop("signature")
+    hashed = fingerprint(write(value))
+    require(signature["hash"] == hashed, "signature")
+    require(logarithm_holds(f"sig|{hashed}", [(G, credential)], signature["proof"]), "signature")
+    for question, answer in zip(box.questions, value["answers"], strict=True):
+        choices = [Ciphertext(**one) for one in answer["choices"]]
+        proofs = [*answer["individual_proofs"], answer["overall_proof"]]
+        proofs += [answer["blank_proof"]] if question.blank else []
+        for claim, proof in zip(_claims(box, credential, question, choices), proofs, strict=True):
+            require(one_of_holds(claim.context, box.key, claim.cases, proof), "proof")
+    return str(credential)
+
+
+def credential_of(ballot: str) -> str:
+    """The public credential that a ballot names. Nothing is proved about it."""
+    return str(read(ballot, _BALLOT)["credential"])
+
+
+def read_ballot(box: Box, ballot: str) -> Any:
+    """A ballot of this box in the exact form, with all its points in the group."""
+    value = read(ballot, _BALLOT)
+    named = (value["election_uuid"], value["election_hash"])
+    require(named == (box.id, box.fingerprint), "election")
+    check_shape(value["answers"], [_answer_shape(question) for question in box.questions])
+    return value
+
+
+def _answer_shape(question: Question) -> dict[str, object]:
+    return {
+        "choices": [_CIPHERTEXT] * question.width,
+        "individual_proofs": [[PROOF] * 2] * question.width,
+        "overall_proof": [PROOF] * (question.blank + question.most - question.least + 1),
+        **({"blank_proof": [PROOF] * 2} if question.blank else {}),
+    }
+
+
+def _bits(box: Box, marks: Marks) -> list[list[int]]:
+    """For each question, a 0 or a 1 for each of its ciphertexts."""
+    columns = range(len(box.slip.columns))
+    require(len(marks) == box.slip.rows, "malformed")
+    require(all(mark is None or mark in columns for mark in marks), "malformed")
+    if has_surplus(box.slip):
+        kept = [int(mark is not None) for mark in marks]
+        return [[int(not any(kept)), *kept]]
+    return [[int(mark == column) for column in columns] for mark in marks]
+
+
+def _claims(
+    box: Box, credential: str, question: Question, choices: Sequence[Ciphertext]
+) -> Iterator[Claim]:
+    """Those of the individual proofs, of the overall proof and, if any, of the blank proof."""
+    voter = f"{box.fingerprint}|{credential}"
+    for one in choices:
+        yield Claim(f"prove|{voter}|{one.alpha},{one.beta}", [Case(*one, 0), Case(*one, 1)])
+    whole = f"{voter}|" + ",".join(f"{one.alpha},{one.beta}" for one in choices)
+    total = combine(choices[question.blank :])
+    allowed = [Case(*total, value) for value in range(question.least, question.most + 1)]
+    if question.blank:
+        yield Claim(f"bproof1|{whole}", [Case(*choices[0], 1), *allowed])
+        yield Claim(f"bproof0|{whole}", [Case(*choices[0], 0), Case(*total, 0)])
+    else:
+        yield Claim(f"prove|{whole}|{total.alpha},{total.beta}", allowed)
+
+
+def _make_answer(
+    box: Box, credential: str, question: Question, bits: Sequence[int], random: Random
+) -> dict[str, object]:
+    randomness = [random_scalar(random) for _ in bits]
+    pairs = list(zip(bits, randomness, strict=True))
+    choices = [Ciphertext(power(G, r), product((box.key, r), (G, bit))) for bit, r in pairs]
+    total, summed = sum(bits[question.blank :]), sum(randomness[question.blank :])
+    # For each claim: its true case, and the randomness of that case's ciphertext.
+    if question.blank and bits[0]:
+        witnesses = [*pairs, (0, randomness[0]), (1, summed)]
+    else:
+        require(question.least <= total <= question.most, "malformed")
+        witnesses = [*pairs, (question.blank + total - question.least, summed)]
+        witnesses += [(0, randomness[0])] if question.blank else []
+    claims = _claims(box, credential, question, choices)
+    proofs = [
+        prove_one_of(claim.context, box.key, claim.cases, *witness, random)
+        for claim, witness in zip(claims, witnesses, strict=True)
+    ]
+    return {
+        "choices": [one._asdict() for one in choices],
+        "individual_proofs": proofs[: len(bits)],
+        "overall_proof": proofs[len(bits)],
+        **({"blank_proof": proofs[-1]} if question.blank else {}),
+    }

@@ -1,0 +1,240 @@
+"""The board's part of the key: Pedersen's key generation in three rounds.
+
+Each member publishes a cert, then a polynomial, then a verification key. The `make_` functions
+are a member's side and the `check_` functions anybody's. `index` counts from 0 here, and from 1 in
+the messages.
+"""
+
+from collections.abc import Sequence
+from typing import Any
+
+from voting.belenios.channel import receive, send
+from voting.belenios.encoding import (
+    BASE58,
+    check_shape,
+    point,
+    read,
+    require,
+    scalar,
+    string,
+    write,
+)
+from voting.belenios.group import (
+    GROUP,
+    G,
+    Q,
+    Random,
+    hash_to_scalar,
+    multiply,
+    power,
+    product,
+    random_scalar,
+)
+from voting.belenios.keys import (
+    KEY,
+    SIGNED,
+    check_signature,
+    known_key,
+    proved_key,
+    signature,
+    signed,
+)
+from voting.belenios.proofs import PROOF, Proof
+
+_VERIFICATION_KEY = {**KEY, "signature": PROOF}
+
+
+def threshold(size: int) -> int:
+    """How many of a board must give their share: a majority, and never one alone."""
+    return max(2, size // 2 + 1)
+
+
+def make_seed(random: Random) -> str:
+    """The one secret from which a member's keys for these rounds are derived."""
+    number = int.from_bytes(random(32))
+    return "".join(BASE58[number // 58**place % 58] for place in range(22))
+
+
+def make_cert(seed: str, index: int, size: int, random: Random) -> str:
+    return write(signed(_cert_keys(seed, index, size), _signing(seed), random))
+
+
+def check_cert(cert: str, index: int, size: int) -> dict[str, Any]:
+    """The member's keys, `verification` and `encryption`."""
+    outer = read(cert, SIGNED)
+    keys: dict[str, Any] = read(
+        outer["message"], {"context": None, "verification": point, "encryption": point}
+    )
+    require(size >= threshold(size) and 0 <= index < size, "key")
+    require(write(keys["context"]) == write(_context(index, size)), "key")
+    check_signature(outer["message"], outer["signature"], keys["verification"])
+    return keys
+
+
+def make_polynomial(seed: str, certs: Sequence[str], random: Random) -> str:
+    members, signing = _members(certs), _signing(seed)
+    own = members[_own_index(seed, members)]["encryption"]
+    coefficients = [random_scalar(random) for _ in range(threshold(len(certs)))]
+    exponentials = [power(G, coefficient) for coefficient in coefficients]
+    secrets = []
+    for place, member in enumerate(members, 1):
+        value = sum(one * place**degree for degree, one in enumerate(coefficients)) % Q
+        secrets.append(send({"secret": str(value)}, signing, member["encryption"], random))
+    return write(
+        {
+            "polynomial": send({"polynomial": [*map(str, coefficients)]}, signing, own, random),
+            "secrets": secrets,
+            "coefexps": signed({"coefexps": exponentials}, signing, random),
+            "signature": signature(_view_of_certs(certs, exponentials), signing, random),
+        }
+    )
+
+
+def check_polynomial(polynomial: str, index: int, certs: Sequence[str]) -> list[str]:
+    """Its exponentiated coefficients. Only its recipient can check each encrypted secret."""
+    value = _read_polynomial(polynomial, len(certs))
+    return _exponentials(value["coefexps"], value["signature"], index, certs)
+
+
+def make_verification_key(
+    seed: str, certs: Sequence[str], polynomials: Sequence[str], random: Random
+) -> tuple[str, str]:
+    """A member's secret for decrypting, and what the member publishes."""
+    members = _members(certs)
+    index, secret = _own_index(seed, members), 0
+    committed = _all_exponentials(certs, polynomials)
+    for sender, polynomial, exponentials in zip(members, polynomials, committed, strict=True):
+        sent = read(polynomial)["secrets"][index]
+        received = receive(sent, sender["verification"], _decryption(seed), {"secret": scalar})
+        value = int(received["secret"])
+        require(power(G, value) == _evaluate([exponentials], index), "key")
+        secret = (secret + value) % Q
+    own = signature(power(G, secret), _signing(seed), random)
+    return str(secret), write({**proved_key(secret, random), "signature": own})
+
+
+def check_verification_key(
+    key: str, index: int, certs: Sequence[str], polynomials: Sequence[str]
+) -> str:
+    """The public key in it, if it is the one that the polynomials give this member."""
+    committed = _all_exponentials(certs, polynomials)
+    return _verification_key(read(key), index, certs, committed)
+
+
+def parameters(
+    certs: Sequence[str], polynomials: Sequence[str], verification_keys: Sequence[str]
+) -> dict[str, object]:
+    """What an election publishes of the three rounds."""
+    values = [_read_polynomial(polynomial, len(certs)) for polynomial in polynomials]
+    return {
+        "threshold": threshold(len(certs)),
+        "certs": [read(cert) for cert in certs],
+        "coefexps": [value["coefexps"] for value in values],
+        "signatures": [value["signature"] for value in values],
+        "verification_keys": [read(key) for key in verification_keys],
+    }
+
+
+def check_parameters(value: Any) -> tuple[str, list[str]]:
+    """The board's part of the election's key, and each member's public key."""
+    require(isinstance(value, dict) and isinstance(value.get("certs"), list), "malformed")
+    size = len(value["certs"])
+    shape = {
+        "threshold": None,
+        "certs": [SIGNED] * size,
+        "coefexps": [SIGNED] * size,
+        "signatures": [PROOF] * size,
+        "verification_keys": [None] * size,
+    }
+    check_shape(value, shape)
+    require(size >= threshold(size) and write(value["threshold"]) == str(threshold(size)), "key")
+    certs = [write(cert) for cert in value["certs"]]
+    _members(certs)
+    committed = [
+        _exponentials(value["coefexps"][index], value["signatures"][index], index, certs)
+        for index in range(size)
+    ]
+    keys = [
+        _verification_key(key, index, certs, committed)
+        for index, key in enumerate(value["verification_keys"])
+    ]
+    return multiply(exponentials[0] for exponentials in committed), keys
+
+
+def _signing(seed: str) -> int:
+    return hash_to_scalar("sk", seed)
+
+
+def _decryption(seed: str) -> int:
+    return hash_to_scalar("dk", seed)
+
+
+def _context(index: int, size: int) -> dict[str, object]:
+    return {"group": GROUP, "size": size, "threshold": threshold(size), "index": index + 1}
+
+
+def _cert_keys(seed: str, index: int, size: int) -> dict[str, object]:
+    return {
+        "context": _context(index, size),
+        "verification": power(G, _signing(seed)),
+        "encryption": power(G, _decryption(seed)),
+    }
+
+
+def _members(certs: Sequence[str]) -> list[dict[str, Any]]:
+    members = [check_cert(cert, index, len(certs)) for index, cert in enumerate(certs)]
+    require(len({member["verification"] for member in members}) == len(members), "key")
+    return members
+
+
+def _own_index(seed: str, members: Sequence[dict[str, Any]]) -> int:
+    own = [n for n, keys in enumerate(members) if keys == _cert_keys(seed, n, len(members))]
+    require(bool(own), "key")
+    return own[0]
+
+
+def _signer(index: int, certs: Sequence[str]) -> str:
+    require(0 <= index < len(certs), "key")
+    return str(check_cert(certs[index], index, len(certs))["verification"])
+
+
+def _view_of_certs(certs: Sequence[str], exponentials: Sequence[str]) -> str:
+    """Signed by each member, so that the server cannot show two members different boards."""
+    return "certs_sig|" + write({"certs": [read(cert) for cert in certs], "coefexps": exponentials})
+
+
+def _read_polynomial(polynomial: str, size: int) -> Any:
+    secrets = [string] * size
+    shape = {"polynomial": string, "secrets": secrets, "coefexps": SIGNED, "signature": PROOF}
+    return read(polynomial, shape)
+
+
+def _exponentials(
+    coefexps: dict[str, Any], view: Proof, index: int, certs: Sequence[str]
+) -> list[str]:
+    signer, shape = _signer(index, certs), {"coefexps": [point] * threshold(len(certs))}
+    exponentials: list[str] = read(coefexps["message"], shape)["coefexps"]
+    check_signature(coefexps["message"], coefexps["signature"], signer)
+    check_signature(_view_of_certs(certs, exponentials), view, signer)
+    return exponentials
+
+
+def _all_exponentials(certs: Sequence[str], polynomials: Sequence[str]) -> list[list[str]]:
+    require(len(polynomials) == len(certs), "malformed")
+    return [check_polynomial(one, index, certs) for index, one in enumerate(polynomials)]
+
+
+def _evaluate(committed: Sequence[Sequence[str]], index: int) -> str:
+    """g to the sum of these polynomials at a member's place."""
+    by_degree = (multiply(points) for points in zip(*committed, strict=True))
+    return product(*((one, (index + 1) ** degree) for degree, one in enumerate(by_degree)))
+
+
+def _verification_key(
+    key: Any, index: int, certs: Sequence[str], committed: Sequence[Sequence[str]]
+) -> str:
+    check_shape(key, _VERIFICATION_KEY)
+    public = known_key(key)
+    check_signature(public, key["signature"], _signer(index, certs))
+    require(public == _evaluate(committed, index), "key")
+    return public

@@ -1,0 +1,101 @@
+"""From ballots to a sheet: the encrypted sum, the trustees' shares, and the decrypted sums."""
+
+from collections.abc import Iterable, Mapping, Sequence
+from itertools import accumulate
+from math import prod
+
+from voting.belenios.ballots import Ciphertext, combine, read_ballot
+from voting.belenios.election import BOARD, CELL, COMMITTEE, Box, has_surplus, questions
+from voting.belenios.encoding import any_point, natural, read, require, secret_scalar, write
+from voting.belenios.group import IDENTITY, G, Q, Random, multiply, power, product
+from voting.belenios.proofs import PROOF, logarithm_holds, prove_logarithm
+from voting.paper import Sheet, Slip
+
+
+def add_up(box: Box, ballots: Iterable[str]) -> str:
+    """The encrypted tally of ballots that passed `check_ballot`, each voter's last one."""
+    columns: list[list[list[Ciphertext]]] = [[[] for _ in range(q.width)] for q in box.questions]
+    credentials = set()
+    for ballot in ballots:
+        value = read_ballot(box, ballot)
+        require(value["credential"] not in credentials, "copied")
+        credentials.add(value["credential"])
+        for row, answer in zip(columns, value["answers"], strict=True):
+            for column, choice in zip(row, answer["choices"], strict=True):
+                column.append(Ciphertext(**choice))
+    return write([[combine(column)._asdict() for column in row] for row in columns])
+
+
+def make_share(box: Box, tally: str, secret: str, random: Random) -> str:
+    """A trustee's partial decryption. A trustee passes only a tally that it added up itself."""
+    context, key = _context(box, box.owner_of(secret)), secret_scalar(secret)
+    alphas = [[one.alpha for one in row] for row in _read_tally(box, tally)]
+    factors = [[power(alpha, key) for alpha in row] for row in alphas]
+    proofs = [[prove_logarithm(context, [G, one], key, random) for one in row] for row in alphas]
+    return write({"decryption_factors": factors, "decryption_proofs": proofs})
+
+
+def check_share(box: Box, tally: str, owner: int, share: str) -> None:
+    _factors(box, _read_tally(box, tally), owner, share)
+
+
+def result(box: Box, tally: str, shares: Mapping[int, str], ballots: int) -> str:
+    """Checks the shares, by trustee's number, and decrypts the tally of that many ballots."""
+    sums = _read_tally(box, tally)
+    factors = {owner: _factors(box, sums, owner, share) for owner, share in shares.items()}
+    board = sorted(owner for owner in shares if owner >= BOARD)[: box.threshold]
+    require({CELL, COMMITTEE} <= set(shares) and len(board) == box.threshold, "shares_missing")
+    weights = {CELL: 1, COMMITTEE: 1} | {owner: _lagrange(owner, board) for owner in board}
+    powers = accumulate([G] * ballots, lambda *two: multiply(two), initial=IDENTITY)
+    logarithms = {point: votes for votes, point in enumerate(powers)}
+
+    def votes(row: int, column: int) -> int:
+        masks = ((factors[owner][row][column], -weight) for owner, weight in weights.items())
+        plain = product((sums[row][column].beta, 1), *masks)
+        require(plain in logarithms, "sum")
+        return logarithms[plain]
+
+    found = [[votes(row, column) for column in range(len(one))] for row, one in enumerate(sums)]
+    return write({"result": found})
+
+
+def sheet(slip: Slip, result: str, issued: int, returned: int) -> Sheet:
+    """What a board would write for the same papers. A slip with every name struck is invalid."""
+    rows = read(result, {"result": [[natural] * q.width for q in questions(slip)]})["result"]
+    if has_surplus(slip):
+        invalid, *kept = rows[0]
+        return Sheet(issued, returned, returned - invalid, invalid, tuple((one,) for one in kept))
+    return Sheet(issued, returned, returned, 0, tuple(map(tuple, rows)))
+
+
+def _for_each_sum(box: Box, shape: object) -> list[list[object]]:
+    return [[shape] * question.width for question in box.questions]
+
+
+def _read_tally(box: Box, tally: str) -> list[list[Ciphertext]]:
+    rows = read(tally, _for_each_sum(box, {"alpha": any_point, "beta": any_point}))
+    return [[Ciphertext(**one) for one in row] for row in rows]
+
+
+def _context(box: Box, owner: int) -> str:
+    return f"decrypt|{box.fingerprint}|{box.keys[owner - 1]}"
+
+
+def _factors(box: Box, sums: list[list[Ciphertext]], owner: int, share: str) -> list[list[str]]:
+    require(CELL <= owner <= len(box.keys), "share")
+    shape = {
+        "decryption_factors": _for_each_sum(box, any_point),
+        "decryption_proofs": _for_each_sum(box, PROOF),
+    }
+    value, context, key = read(share, shape), _context(box, owner), box.keys[owner - 1]
+    factors: list[list[str]] = value["decryption_factors"]
+    for row in zip(sums, factors, value["decryption_proofs"], strict=True):
+        for one, factor, proof in zip(*row, strict=True):
+            require(logarithm_holds(context, [(G, key), (one.alpha, factor)], proof), "share")
+    return factors
+
+
+def _lagrange(owner: int, board: Sequence[int]) -> int:
+    """Places count from 1 within the board."""
+    others = (other for other in board if other != owner)
+    return prod((other - COMMITTEE) * pow(other - owner, -1, Q) for other in others) % Q

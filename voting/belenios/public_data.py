@@ -1,0 +1,72 @@
+"""The archive `UUID.bel`, which Belenios's own tool verifies."""
+
+from collections.abc import Mapping, Sequence
+
+from voting.belenios.ballots import credential_of
+from voting.belenios.counting import add_up, result
+from voting.belenios.election import Box
+from voting.belenios.encoding import digest, write
+
+_BLOCK = 512
+
+
+def archive(box: Box, ballots: Sequence[str], shares: Mapping[int, str], timestamp: int) -> bytes:
+    """The counted ballots, whose credentials stand for the list of voters, and their result."""
+    tally = add_up(box, ballots)
+    return pack(box, ballots, tally, shares, result(box, tally, shares, len(ballots)), timestamp)
+
+
+def pack(
+    box: Box,
+    ballots: Sequence[str],
+    tally: str,
+    shares: Mapping[int, str],
+    result: str,
+    timestamp: int,
+) -> bytes:
+    """Writes what it is given, unchecked."""
+    chain = _Chain(timestamp)
+    setup = {
+        "election": chain.data(box.election),
+        "trustees": chain.data(box.trustees),
+        "credentials": chain.data(write(sorted({credential_of(one) for one in ballots}))),
+    }
+    chain.event("Setup", write(setup))
+    for ballot in ballots:
+        chain.event("Ballot", ballot)
+    chain.event("EndBallots")
+    sizes = {"num_tallied": len(ballots), "total_weight": len(ballots)}
+    chain.event("EncryptedTally", write({**sizes, "encrypted_tally": chain.data(tally)}))
+    for owner, share in sorted(shares.items()):
+        chain.event("PartialDecryption", write({"owner": owner, "payload": chain.data(share)}))
+    chain.event("Result", result)
+    return b"".join(_member(name, text, timestamp) for name, text in chain.files.items())
+
+
+class _Chain:
+    """Files named by their hashes; each event follows its payload and names the event before."""
+
+    def __init__(self, timestamp: int) -> None:
+        self.files = {"BELENIOS": write({"version": 1, "timestamp": str(timestamp)})}
+        self._parent: dict[str, str] = {}
+        self._height = 0
+
+    def data(self, text: str) -> str:
+        self.files[f"{digest(text)}.data.json"] = text
+        return digest(text)
+
+    def event(self, kind: str, payload: str | None = None) -> None:
+        named = {} if payload is None else {"payload": self.data(payload)}
+        text = write({**self._parent, "height": self._height, "type": kind, **named})
+        self.files[f"{digest(text)}.event.json"] = text
+        self._parent, self._height = {"parent": digest(text)}, self._height + 1
+
+
+def _member(name: str, text: str, timestamp: int) -> bytes:
+    """A file in the old tar format without magic, which `tarfile` reads but cannot write."""
+    content = text.encode()
+    numbers = f"0000644\0{0:07o}\0{0:07o}\0{len(content):011o}\0{timestamp:011o}\0"
+    before = name.encode().ljust(100, b"\0") + numbers.encode()
+    checksum = sum(before + b" " * 8 + b"0")
+    header = (before + f"{checksum:06o}\0 0".encode()).ljust(_BLOCK, b"\0")
+    return header + content + b"\0" * (-len(content) % _BLOCK)
