@@ -3,6 +3,7 @@
   import { untrack } from 'svelte';
   import { self } from '$lib/me.svelte';
   import { router } from '$lib/router.svelte';
+  import { eraseAllParts, eraseStaleParts } from '$lib/secret/parts';
   import Banner from '$lib/ui/Banner.svelte';
   import Button from '$lib/ui/Button.svelte';
   import { t } from '$texts/vi/app';
@@ -24,6 +25,7 @@
     refreshed = Date.now();
     // No download may compete with a session's sound. What fails is repeated at the next contact.
     device.refresh(!!self.me && !openSessions.size).catch(() => {});
+    eraseStaleParts(self.me?.account_id).catch(() => {});
   }
 
   $effect(() => {
@@ -45,6 +47,7 @@
   });
 
   addEventListener('signed-out', () => void device.forget());
+  addEventListener('signed-out', () => void eraseAllParts().catch(() => {}));
   document.addEventListener('visibilitychange', refresh);
   addEventListener('offline', () => (cutOff = device.offline && !openSessions.size));
   addEventListener('online', () => {

@@ -48,10 +48,10 @@ export class LiveSession {
 
   /** The end of the log as checked here; ballots name it. */
   seen: Seen | null = null;
+  log: LogVerifier | null = null;
   readonly outbox: Outbox;
 
   #code: typeof import('./log-verifier') | null = null;
-  #log: LogVerifier | null = null;
   #trusting: Promise<void> | null = null;
   #socket: WebSocket | null = null;
   /** The view as this socket installation it; `view` may come by HTTP, and no patch belongs to that one. */
@@ -240,7 +240,7 @@ export class LiveSession {
     this.#code ??= await loadWithRetry(() => import('./log-verifier'));
     if (this.#stopped) return;
     try {
-      this.#log = await this.#code.createLogVerifier(this.session, this.seen, installation);
+      this.log = await this.#code.createLogVerifier(this.session, this.seen, installation);
     } catch {
       this.broken = { intact: false, at: this.seen?.seq ?? 0, why: 'key' };
     }
@@ -248,7 +248,7 @@ export class LiveSession {
 
   async #witness(headers: EventHeader[], view: SessionView) {
     await this.#trusting;
-    const watch = this.#log;
+    const watch = this.log;
     if (!watch || this.broken) return;
     const all = async () => (await get(`/api/sessions/${this.session}/chain`)).headers;
     await watch.headers(headers, all);
@@ -267,8 +267,8 @@ export class LiveSession {
     await this.#trusting;
     const { ballot } = item.body;
     const subject = ballot ? await statementHash(ballot as Json) : item.command_id;
-    if (this.#log && !(await this.#log.answered(ack, subject))) {
-      this.broken = this.#log.broken;
+    if (this.log && !(await this.log.answered(ack, subject))) {
+      this.broken = this.log.broken;
       throw new ApiError('answer_unsigned', t('answerUnsigned'), 400);
     }
     return ack;

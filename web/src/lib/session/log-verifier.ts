@@ -26,6 +26,9 @@ export class LogVerifier {
   /** The committee signs by a key that the installation took and this device's owner has not. */
   awaiting: PendingKeyChange | null = null;
 
+  /** The headers verified in this visit, by number. */
+  readonly passed = new Map<number, EventHeader>();
+
   /** Of every entry passed in this visit, so that a head or an answer can be compared with it. */
   #hashes = new Map<number, string>();
   /** Answers that name entries not passed yet. */
@@ -70,6 +73,9 @@ export class LogVerifier {
       }
       this.#hashes.set(line.seq, line.hash);
       this.#answers.delete(line.seq);
+      // `verifyChain` recomputes only a line that it has not seen before.
+      if (line.seq > (this.seen?.seq ?? 0) && !this.passed.has(line.seq))
+        this.passed.set(line.seq, line);
     }
     this.seen = verdict.seen;
   }
@@ -123,6 +129,12 @@ export class LogVerifier {
     if (witness && (await witness.verify(said, by.signature))) this.#countersigned = by.signature;
     else if (witness || !ours || !(await this.#awaited(by.key_id, said, by.signature)))
       this.broken = fault('witness', seq);
+  }
+
+  /** The committee's present key, if it has this id. Those it had may sign nothing new. */
+  async committee(keyId: string): Promise<Verifier | undefined> {
+    const key = await this.#witness(keyId);
+    return key === this.witnesses[0] ? key : undefined;
   }
 
   /** Not forged, and not believed either: its owner is to be asked. */

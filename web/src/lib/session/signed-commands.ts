@@ -16,7 +16,7 @@ export class LogNotLoaded extends Error {}
 const t = texts(errors);
 
 /** Nothing is signed over a history that has changed. */
-export function requireIntactLog(live: LiveSession) {
+export function requireIntactLog(live: Pick<LiveSession, 'broken'>) {
   if (live.broken) throw new ApiError('history_changed', t('historyChanged'), 400);
 }
 

@@ -70,7 +70,7 @@ async function once<T>(
 }
 
 /** Whatever failed is done once more over a new connection: each act may be repeated. */
-async function run<T>(stores: Store[], mode: IDBTransactionMode, act: Act<T>): Promise<T> {
+export async function run<T>(stores: Store[], mode: IDBTransactionMode, act: Act<T>): Promise<T> {
   const connection = open();
   try {
     return await once(connection, stores, mode, act);

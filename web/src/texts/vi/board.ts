@@ -1,0 +1,28 @@
+/** Checking a secret vote's box on this device, and the counting board's part in it. */
+export const board = {
+  notLoaded: 'Máy chưa tải xong phần bỏ phiếu kín. Mời đồng chí kiểm tra mạng rồi thử lại.',
+  key: 'Máy không xác nhận được hòm phiếu này. Mời đồng chí báo chủ trì cho bỏ phiếu lại.',
+  log: 'Thông tin về hòm phiếu không khớp với nhật ký buổi họp. Mời đồng chí báo chủ trì.',
+  ballots:
+    'Phiếu trong hòm không khớp với phiếu đã gửi, nên máy không mở. Mời đồng chí báo chủ trì.',
+  few: 'Số phiếu quá ít để giữ kín, nên máy không mở. Mời đồng chí báo chủ trì cho bỏ phiếu lại.',
+  twice: 'Máy này đã mở hòm với số phiếu khác và không mở lần nữa. Mời đồng chí báo chủ trì.',
+
+  board: 'Ban kiểm phiếu',
+  preparing: 'Máy đang chuẩn bị hòm phiếu.',
+  stay: 'Đồng chí ở ban kiểm phiếu, xin giữ nguyên trang này.',
+  elsewhere: 'Máy này không mở được hòm phiếu.',
+  useOther:
+    'Mời đồng chí dùng máy đã vào họp lúc chuẩn bị hòm phiếu. Nếu không còn máy ấy, xin báo chủ trì.',
+  due: 'Đã hết giờ bỏ phiếu kín.',
+  show: 'Kiểm phiếu',
+  voted: '{count} đồng chí đã bỏ phiếu',
+  notVoted: 'Không bỏ phiếu: {names}.',
+  compare: 'Nếu danh sách đúng, mời đồng chí mở hòm. Máy chỉ mở tổng số, không mở từng phiếu.',
+  checking: 'Máy đang soát phiếu…',
+  open: 'Mở hòm phiếu',
+  opened: 'Đồng chí đã mở hòm phiếu.',
+  waiting: 'Chờ thêm {count} đồng chí trong ban kiểm phiếu.',
+  sending: 'Đang gửi…',
+  retry: 'Thử lại',
+} as const;
