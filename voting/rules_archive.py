@@ -28,5 +28,10 @@ ARCHIVE: tuple[Rule, ...] = (
         "Tài liệu họp có gửi lên cấp trên sau báo cáo không? Tài liệu về nhân sự, kỷ luật, bầu cử "
         "luôn chỉ lưu ở chi bộ.",
     ),
+    _cautious(
+        "ballots_months",
+        12,
+        "Phiếu kín bỏ trên máy được giữ bấy nhiêu tháng để kiểm lại, rồi tự hủy. Kết quả vẫn lưu.",
+    ),
     _cautious("check_days", 30, "Cứ bấy nhiêu ngày máy chủ đọc lại mọi hồ sơ để tìm tệp hỏng."),
 )
