@@ -45,7 +45,7 @@ const firstNeeded = [
     'room',
     'src/routes/member/Room\\.svelte',
     'src/routes/member/room/(Foot|RoomHead|moment)',
-    'src/routes/member/vote/(Receipt|VoteSheet)\\.',
+    'src/routes/member/vote/(Receipt|TimeLeft|VoteSheet)\\.',
     // What checks signatures may come while the first picture of the room is drawn.
     'src/lib/session/(?!chain|chat-draft|draft|fault|key-|log-verifier|NewKey|persistence|pins|verifier)',
     'src/lib/wake-lock',

@@ -224,6 +224,35 @@ test('a shared page that does not move stays, and who cancels sharing is told no
   expect(told()).toBe('Chưa trình chiếu được.');
 });
 
+const sending = () => [room.camera, room.microphone];
+
+test('a secret slip pauses camera, microphone and screen, and they come back as they were', async () => {
+  const seen = engine();
+  await enter({ ...listening, camera: true, microphone: true });
+  await room.share(true);
+  await vi.waitFor(() => expect(sending()).toEqual([true, true]));
+  const screen = seen.senders.at(-1)!.track as Source;
+  await room.hold(true);
+  expect([screen.enabled, screen.readyState]).toEqual([false, 'live']);
+  await room.setCamera(true);
+  await room.setMicrophone(true);
+  await vi.waitFor(() => expect(sending()).toEqual([false, false]));
+  expect([room.wantsCamera, room.wantsMicrophone, told()]).toEqual([true, true, '']);
+  await room.hold(false);
+  await vi.waitFor(() => expect(sending()).toEqual([true, true]));
+  expect(screen.enabled).toBe(true);
+});
+
+test('a slip that is open before the room sends nothing, and switches on nothing that was off', async () => {
+  const seen = engine();
+  room = new MediaRoom(token);
+  await room.hold(true);
+  await room.join({ ...listening, camera: true });
+  expect([room.state, seen.senders]).toEqual(['on', []]);
+  await room.hold(false);
+  await vi.waitFor(() => expect(sending()).toEqual([true, false]));
+});
+
 /** Of one browser, whose windows wait in line for the same name. */
 function locks() {
   const line: (() => Promise<unknown>)[] = [];

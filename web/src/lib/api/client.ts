@@ -133,5 +133,5 @@ export const del = <Url extends string>(url: Url, ..._: IfRoute<'delete', Url, [
   json<ResponseOf<'delete', Url>>('DELETE', url);
 
 /** A session command. The server's view names commands and their bodies at run time. */
-export const postCommand = (session: string, name: string, body: Record<string, unknown>) =>
-  json<Ack>('POST', `/api/sessions/${session}/commands/${name}`, body);
+export const postCommand = (session: string, path: string, body: Record<string, unknown>) =>
+  json<Ack>('POST', `/api/sessions/${session}/${path}`, body);

@@ -74,6 +74,8 @@ export class MediaRoom {
   missing = $state<OutageCause | null>(null);
   /** Pictures have given way to sound, because the connection is weak. */
   paused = $state(false);
+  /** Camera, microphone and shared screen send nothing, because a secret slip is open. */
+  held = $state(false);
   /** The browser wants a press before it plays sound. */
   silent = $state(false);
   /** The camera is on, and the system gives it no picture: covered, or another program has it. */
@@ -107,10 +109,13 @@ export class MediaRoom {
   #signalled = true;
   /** Own camera and microphone on their way from a lost room to the next. */
   #kept: LocalTrack[] = [];
+  /** Calls of `hold` under way. */
+  #holds = 0;
   #sounds = new RemoteAudio();
   #own = new LocalTracks(
     () => this.#draw(),
     (source) => {
+      if (this.held || this.#holds) return;
       // Switched off by the chair: it stays off when the connection comes back.
       if (source === Track.Source.Microphone) {
         if (this.#wanted.microphone) this.#tellSilenced();
@@ -191,23 +196,53 @@ export class MediaRoom {
   }
 
   async #switchMicrophone() {
-    const [me, on] = [this.#room?.localParticipant, this.#wanted.microphone];
+    const [me, on] = [this.#room?.localParticipant, this.#speaks];
     await me?.setMicrophoneEnabled(on);
-    if (on && !this.#wanted.microphone) await me?.setMicrophoneEnabled(false);
+    if (on && !this.#speaks) await me?.setMicrophoneEnabled(false);
+  }
+
+  get #speaks() {
+    return this.#wanted.microphone && !this.held;
+  }
+
+  /**
+   * Pauses all that this device sends, or brings back what its owner had switched on. A shared
+   * screen is muted and not ended, since only a press could start it again. Resolves once
+   * the screen is no longer sent.
+   */
+  async hold(held: boolean) {
+    if (held === this.held) return;
+    this.held = held;
+    this.#holds += 1;
+    const screen = Promise.all(this.#screen().map((one) => (held ? one.mute() : one.unmute())));
+    const camera = this.#wanted.camera && !this.paused && !held;
+    void this.#device(() =>
+      Promise.all([screen, this.#switchMicrophone(), this.#camera?.set(camera)]),
+    ).then(() => (this.#holds -= 1));
+    // A browser that is still asking for a camera or microphone must not keep the slip shut.
+    await screen;
+  }
+
+  #screen(): LocalTrack[] {
+    const { ScreenShare, ScreenShareAudio } = Track.Source;
+    return [ScreenShare, ScreenShareAudio].flatMap((source) => this.#sent(source) ?? []);
   }
 
   async setCamera(on: boolean) {
     this.#wanted.camera = on;
-    if (on && this.paused) return;
+    if (on && (this.paused || this.held)) return;
     await this.#device(() => this.#camera?.set(on));
   }
 
   async share(on: boolean) {
+    if (on && this.held) return;
     const me = this.#room?.localParticipant;
     await this.#device(
       () => (on ? me && shareScreen(me) : me?.setScreenShareEnabled(false)),
       screenCaptureErrorOf,
     );
+    // The window may have been chosen after the slip opened.
+    if (this.held) await Promise.all(this.#screen().map((track) => track.mute()));
   }
 
   /** Another camera, microphone or loudspeaker, from now on; '' for whatever the system takes. */
@@ -284,7 +319,8 @@ export class MediaRoom {
     for (let track; (track = this.#kept.shift());) {
       const own = track.source === Track.Source.Camera;
       // Switched off while there was no room to tell.
-      if (track.source === Track.Source.Microphone && !this.#wanted.microphone) track.stop();
+      const off = track.source === Track.Source.Microphone && !this.#wanted.microphone;
+      if (off || this.held) track.stop();
       else await this.#device(() => (own ? camera?.adopt(track) : me.publishTrack(track)));
     }
     if (this.#room === room && (this.#wanted.microphone || me.isMicrophoneEnabled)) {
@@ -447,7 +483,7 @@ export class MediaRoom {
     }
   }
 
-  #sent(source: Track.Source): Track | undefined {
+  #sent(source: Track.Source): LocalTrack | undefined {
     return this.#room?.localParticipant.getTrackPublication(source)?.track;
   }
 
@@ -526,7 +562,7 @@ export class MediaRoom {
     this.#allow();
     if (this.#wanted.camera) {
       // Muted, not merely stopped: a camera that is "on" must deliver, or no vote can open.
-      await this.#device(() => this.#camera?.set(!paused));
+      await this.#device(() => this.#camera?.set(!paused && !this.held));
     }
     this.#draw();
   }

@@ -1,13 +1,7 @@
 /**
  * The statements that a device signs: ballots and check-ins, each naming the log head it has seen.
  */
-import type {
-  BallotStatement,
-  CheckInStatement,
-  Choice,
-  Motion,
-  SessionView,
-} from '$lib/api/types';
+import type { BallotStatement, CheckInStatement, Motion, SessionView } from '$lib/api/types';
 import { sign, type DeviceKey } from './keys';
 import { statementHash, type Json } from './canonical';
 import type { Seen } from './chain';
@@ -30,14 +24,15 @@ export function previousBallot(view: SessionView, key: DeviceKey): string | null
   return view.my_last_ballot ?? null;
 }
 
-export function ballotStatement(
+/** `choice` is an open ballot's choice, or the hash of an encrypted ballot. */
+export function ballotStatement<C extends string>(
   installation: string,
   view: SessionView,
   motion: Motion,
-  choice: Choice,
+  choice: C,
   key: DeviceKey,
   seen: Seen,
-): BallotStatement {
+): Omit<BallotStatement, 'choice'> & { choice: C } {
   if (!view.me) throw new Error('an officer has no ballot');
   return {
     purpose: 'ballot',

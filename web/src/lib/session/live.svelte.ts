@@ -265,7 +265,7 @@ export class LiveSession {
   async #sent(item: Item): Promise<Ack> {
     const ack = await overHttp.send(item);
     await this.#trusting;
-    const { ballot } = item.body;
+    const ballot = item.body[item.path ? 'statement' : 'ballot'];
     const subject = ballot ? await statementHash(ballot as Json) : item.command_id;
     if (this.log && !(await this.log.answered(ack, subject))) {
       this.broken = this.log.broken;

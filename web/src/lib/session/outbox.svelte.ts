@@ -12,6 +12,8 @@ export interface Item {
   account: string;
   /** Name of the command route. */
   name: string;
+  /** Its address under the session's, where it has a route of its own. That takes no id. */
+  path?: string;
   body: Record<string, unknown>;
   /** When it was kept on this device, in milliseconds. */
   kept: number;
@@ -24,8 +26,8 @@ export interface Transport {
 const WAITS_MS = [500, 1000, 2000, 4000, 8000];
 
 export const overHttp: Transport = {
-  send: (item) =>
-    postCommand(item.session, item.name, { command_id: item.command_id, ...item.body }),
+  send: ({ session, name, path, command_id, body }) =>
+    postCommand(session, path ?? `commands/${name}`, path ? body : { command_id, ...body }),
 };
 
 interface Waiting {

@@ -12,7 +12,9 @@ export interface Receipt {
   attempt: number;
   command_id: string;
   text: string;
-  choice: Choice;
+  choice: Choice | 'secret';
+  /** Of a secret ballot: its box, its hash, and that of the acknowledged one which it replaces. */
+  encrypted?: { box: string; hash: string; earlier?: string };
   /** Hash of the signed statement. */
   hash: string;
   /** When it was kept on this device, in milliseconds. */

@@ -8,6 +8,7 @@ import { vote } from '$texts/vi/vote';
 import { ballotStatement, checkInStatement, signStatement } from './ballot';
 import { certifiedKey, saveKey, type DeviceKey } from './keys';
 import type { LiveSession } from './live.svelte';
+import type { Item } from './outbox.svelte';
 import { entryOf, type Receipt } from './receipts';
 
 /** The log must have been seen before anything can be signed over it. */
@@ -36,13 +37,13 @@ export async function checkIn(live: LiveSession, installation: string): Promise<
   return live.give('check-in', { statement, signature });
 }
 
-/** Resolves once the ballot is kept on this device; `sent` once it is in the log. */
-export async function castBallot(
+/** The next statement in this member's chain of ballots, open and secret alike. */
+export async function signBallot(
   live: LiveSession,
   installation: string,
   motion: Motion,
-  choice: Choice,
-): Promise<{ receipt: Receipt; sent: Promise<Ack> }> {
+  choice: string,
+) {
   requireIntactLog(live);
   const { view, seen } = live;
   if (!view || !seen) throw new LogNotLoaded();
@@ -54,8 +55,21 @@ export async function castBallot(
   const key = await certifiedKey(live.session, live.account, view.my_keys);
   const statement = ballotStatement(installation, view, motion, choice, key, seen);
   await counted(key, statement.counter);
-  const { signature, hash } = await signStatement(key, statement);
-  const item = live.outbox.item('cast-ballot', { ballot: statement, signature });
+  return signStatement(key, statement);
+}
+
+export interface Cast {
+  receipt: Receipt;
+  sent: Promise<Ack>;
+}
+
+/** Resolves once the ballot is kept on this device; `sent` once it is in the log. */
+export async function keepBallot(
+  live: LiveSession,
+  motion: Motion,
+  item: Item,
+  ballot: Pick<Receipt, 'choice' | 'hash' | 'encrypted'>,
+): Promise<Cast> {
   const receipt: Receipt = {
     account: live.account,
     session: live.session,
@@ -63,8 +77,7 @@ export async function castBallot(
     attempt: motion.attempt,
     command_id: item.command_id,
     text: motion.text,
-    choice,
-    hash,
+    ...ballot,
     kept: item.kept,
     ack: null,
     refused: '',
@@ -72,4 +85,15 @@ export async function castBallot(
   // A receipt whose ballot was lost would say that it is on its way.
   await live.outbox.keep(item, entryOf(receipt));
   return { receipt, sent: live.outbox.send(item) };
+}
+
+export async function castBallot(
+  live: LiveSession,
+  installation: string,
+  motion: Motion,
+  choice: Choice,
+): Promise<Cast> {
+  const { statement, signature, hash } = await signBallot(live, installation, motion, choice);
+  const item = live.outbox.item('cast-ballot', { ballot: statement, signature });
+  return keepBallot(live, motion, item, { choice, hash });
 }

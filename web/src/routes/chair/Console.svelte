@@ -8,6 +8,7 @@
   import { certifiedKey } from '$lib/session/keys';
   import { acquireSession } from '$lib/session/connections.svelte';
   import Banner from '$lib/ui/Banner.svelte';
+  import Lazy from '$lib/ui/Lazy.svelte';
   import RecordingChip from '$lib/ui/RecordingChip.svelte';
   import { t } from '$texts/vi/chair';
   import ScoreDialog from '../course/ScoreDialog.svelte';
@@ -43,7 +44,7 @@
   // Two acts are signed on this device, and one opens the editor, so they are not merely sent.
   const controller = new ConsoleController(live, (act) => {
     if (act.command === 'check-in') present();
-    else if (act.command === 'cast-ballot') casting = true;
+    else if (act.command === 'cast-ballot' || act.command === 'show-slip') casting = true;
     else if (act.command === 'edit-draft') beginEditing(live, String(act.body.item));
     else return false;
     return true;
@@ -82,6 +83,8 @@
   });
   $effect(() => leave);
 
+  const onfactor = (then: () => void) => (controller.action.awaitingStepUp = then);
+
   function present() {
     if (controller.view.mode === 'in_room')
       return controller.do('mark-in-room', { person: controller.view.me });
@@ -114,6 +117,16 @@
 {:else if !live.view}
   <main class="page" aria-busy="true"><p>{t('console.loading')}</p></main>
 {:else}
+  {#if live.view.motions.some((one) => one.box)}
+    {@const console = {
+      asked: casting && !!live.view.motion?.box,
+      onopened: () => (casting = false),
+    }}
+    <Lazy
+      of={() => import('../secret/Secret.svelte')}
+      given={{ live, media: media.room, above, onfactor, console }}
+    />
+  {/if}
   <Frame {controller} {live} media={media.room} {secretary} onleave={() => (leaving = true)} />
   {#if controller.asking}
     {@const { kind } = controller.asking}
@@ -133,7 +146,7 @@
     />
   {/if}
   {#if leaving}<LeaveDialog {controller} onclose={() => (leaving = false)} />{/if}
-  {#if casting && live.view.motion}
+  {#if casting && live.view.motion && !live.view.motion.box}
     <!-- A vote that is repeated is another one. -->
     {#key live.view.motion.id}
       <VoteSheet
@@ -142,7 +155,7 @@
         motion={live.view.motion}
         {above}
         onclose={() => (casting = false)}
-        onfactor={(then) => (controller.action.awaitingStepUp = then)}
+        {onfactor}
         onread={(document) => window.open(`/phien/${session}/tai-lieu/${document.id}`, '_blank')}
       />
     {/key}

@@ -161,6 +161,8 @@
 
   const give = (name: string) => void action.run(() => live.give(name));
 
+  const onfactor = (then: () => void) => (action.awaitingStepUp = then);
+
   const walkOut = () =>
     action.run(async () => {
       await live.give('leave');
@@ -203,7 +205,7 @@
     text: view?.minutes_draft ?? '',
     first: reading,
     code: scanned,
-    onfactor: (then: () => void) => (action.awaitingStepUp = then),
+    onfactor,
   });
 </script>
 
@@ -242,6 +244,8 @@
           above,
           media: media && wrong && wrong(media, view.media_down),
           trouble: action.error,
+          room: media,
+          onfactor,
         }}
       />
       {#if view.chair_away_since && (view.opened_at || view.leaderless)}
@@ -313,7 +317,7 @@
         motion={view.motion}
         {above}
         onclose={closeVote}
-        onfactor={(then) => (action.awaitingStepUp = then)}
+        {onfactor}
         onread={(document) => {
           reading = document;
           sheet = 'documents';

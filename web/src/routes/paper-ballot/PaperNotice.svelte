@@ -1,4 +1,4 @@
-<!-- Tells a member that this vote is on paper, and how they are counted. -->
+<!-- Tells a member that this vote is secret, and how they are counted. -->
 <script lang="ts">
   import type { Snippet } from 'svelte';
   import type { SessionView } from '$lib/api/types';
@@ -18,7 +18,8 @@
   const counts = $derived(live.may('enter-count'));
 </script>
 
-{#if motion && motion.state !== 'void'}
+<!-- An open vote on devices has the slip's own banner. -->
+{#if motion && motion.state !== 'void' && !(motion.box && motion.state === 'open')}
   <Banner kind={counts ? 'warn' : 'quiet'} title="{t(`state.${motion.state}`)}: {motion.text}.">
     {forMe(motion, view.me)}
     {#if names}{t('elected', { names })}{/if}

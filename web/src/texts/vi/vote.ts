@@ -3,6 +3,7 @@ export const vote = {
   approve: 'Tán thành',
   disapprove: 'Không tán thành',
   abstain: 'Không có ý kiến',
+  secret: 'Phiếu kín',
   open: 'Biểu quyết công khai',
   timeLeft: 'Còn {time}',
   timeOver: 'Hết giờ, chờ chủ trì kết thúc',

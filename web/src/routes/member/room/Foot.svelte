@@ -132,7 +132,9 @@
   });
   /** Then another button is the red one. */
   const otherFirst = $derived(
-    live.may('enter-count') || view.next.others.some((one) => one.command === 'take-chair'),
+    live.may('enter-count') ||
+      view.next.act?.code === 'mark_slip' ||
+      view.next.others.some((one) => one.command === 'take-chair'),
   );
   const spent = $derived.by(() => {
     if (!view.floor) return 0;

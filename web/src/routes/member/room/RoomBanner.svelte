@@ -4,6 +4,7 @@
   import TriangleAlert from '@lucide/svelte/icons/triangle-alert';
   import WifiOff from '@lucide/svelte/icons/wifi-off';
   import type { SessionView } from '$lib/api/types';
+  import type { MediaRoom } from '$lib/media/room.svelte';
   import type { LiveSession } from '$lib/session/live.svelte';
   import Banner from '$lib/ui/Banner.svelte';
   import Button from '$lib/ui/Button.svelte';
@@ -18,8 +19,10 @@
     media: Notice | null;
     trouble: string;
     above: Snippet;
+    room: MediaRoom | null;
+    onfactor: (then: () => void) => void;
   }
-  let { live, view, media, trouble, above }: Props = $props();
+  let { live, view, media, trouble, above, room, onfactor }: Props = $props();
   const said = $derived(notice(live, view, media, trouble));
 </script>
 
@@ -41,4 +44,10 @@
 <Lazy of={() => import('../../transcription/ReadAlong.svelte')} given={{ live, above }} />
 {#if view.motions.some((one) => one.paper)}
   <Lazy of={() => import('../../paper-ballot/PaperNotice.svelte')} given={{ live, view, above }} />
+{/if}
+{#if view.motions.some((one) => one.box)}
+  <Lazy
+    of={() => import('../../secret/Secret.svelte')}
+    given={{ live, media: room, above, onfactor }}
+  />
 {/if}

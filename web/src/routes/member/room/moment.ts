@@ -30,7 +30,7 @@ const OVER = ['closed', 'abandoned', 'adjourned'];
 
 export function moment(view: SessionView): Moment {
   const { stage, me } = view;
-  // Paper asks nothing of this device; its banner tells of it.
+  // A secret vote, on paper or on devices, has its own banner.
   const motion = view.motion?.paper ? null : view.motion;
   const may = (command: string) => view.may.includes(command);
   const mine = view.people.find((person) => person.id === me);

@@ -8,20 +8,18 @@
   import Banner from '$lib/ui/Banner.svelte';
   import Button from '$lib/ui/Button.svelte';
   import Chip from '$lib/ui/Chip.svelte';
-  import Digits from '$lib/ui/Digits.svelte';
   import Lazy from '$lib/ui/Lazy.svelte';
   import Sheet from '$lib/ui/Sheet.svelte';
   import { errorMessage } from '$lib/api/client';
   import type { Choice, Document, Motion } from '$lib/api/types';
   import { texts } from '$lib/i18n';
-  import { duration } from '$lib/i18n/format';
   import { self } from '$lib/me.svelte';
   import { castBallot, LogNotLoaded } from '$lib/session/signed-commands';
   import type { LiveSession } from '$lib/session/live.svelte';
   import { receiptOf, sentElsewhere, type Receipt } from '$lib/session/receipts';
-  import { reactiveNow } from '$lib/clock.svelte';
   import { vote } from '$texts/vi/vote';
   import ReceiptView from './Receipt.svelte';
+  import TimeLeft from './TimeLeft.svelte';
 
   interface Props {
     live: LiveSession;
@@ -51,12 +49,6 @@
     describe: (error) => (error instanceof LogNotLoaded ? t('notYet') : errorMessage(error)),
   });
 
-  const left = $derived.by(() => {
-    if (!motion.closes_at) return null;
-    // The subscription makes it move; the server's clock decides.
-    reactiveNow();
-    return Math.max(0, Math.ceil((new Date(motion.closes_at).getTime() - live.now()) / 1000));
-  });
   const documents = $derived(
     (live.view?.documents ?? []).filter((one) => one.item_id === motion.item_id),
   );
@@ -173,12 +165,7 @@
     <div class={['vote', step, { cramped }]}>
       <div class="line">
         <Chip kind="line">{t('open')}</Chip>
-        {#if left !== null}
-          <span class="time">
-            {#if left > 0}{t('timeLeft', { time: '' })}<Digits text={duration(left)} />
-            {:else}{t('timeOver')}{/if}
-          </span>
-        {/if}
+        <TimeLeft {live} {motion} over={t('timeOver')} />
       </div>
       <div>
         <div class="matter" {@attach whole}>
@@ -280,18 +267,12 @@
     flex-direction: column;
     gap: 10px;
   }
-  .line,
-  .time {
+  .line {
     display: flex;
     flex-wrap: wrap;
     align-items: center;
     justify-content: space-between;
     gap: 8px;
-  }
-  .time {
-    gap: 4px;
-    font-weight: 600;
-    font-size: 1.0625rem;
   }
   h1 {
     white-space: pre-line;

@@ -1,0 +1,57 @@
+<!-- Whether this member's ballot is among those counted; if it may not be, the way to object. -->
+<script lang="ts">
+  import Check from '@lucide/svelte/icons/check';
+  import TriangleAlert from '@lucide/svelte/icons/triangle-alert';
+  import { Action } from '$lib/action.svelte';
+  import Banner from '$lib/ui/Banner.svelte';
+  import Button from '$lib/ui/Button.svelte';
+  import { t } from '$texts/vi/slip';
+  import type { Doubt, Voter } from './voter.svelte';
+
+  let { voter }: { voter: Voter } = $props();
+  const { live, motion, own, doubt } = $derived(voter);
+  const action = new Action();
+  const objected = $derived(voter.answer.value === 'objected');
+  const mayObject = $derived(!objected && motion.state === 'closed' && live.may('object'));
+  /** Only the member knows whether they sent it from another device. */
+  const mayBeMine = $derived(!objected && (doubt === 'other' || doubt === 'elsewhere'));
+
+  const object = (why: Doubt) =>
+    action.run(async () => {
+      await live.give('object', { motion: motion.id, text: t(`object.${why}`) });
+      voter.answer.value = 'objected';
+    });
+
+  $effect(() => {
+    if (doubt && doubt !== 'elsewhere' && !objected) navigator.vibrate?.(400);
+  });
+</script>
+
+{#snippet acts()}
+  {#if doubt && mayObject}
+    <Button small wide kind="primary" busy={action.busy} onclick={() => object(doubt)}>
+      {t('object')}
+    </Button>
+  {/if}
+  {#if mayBeMine}
+    <Button small wide kind="quiet" onclick={() => (voter.answer.value = 'mine')}
+      >{t('mine')}</Button
+    >
+  {/if}
+{/snippet}
+
+{#if doubt}
+  <Banner urgent title={t(`own.${doubt}`)} action={acts}>
+    {#snippet icon()}<TriangleAlert size={24} />{/snippet}
+    {#if !voter.atHand}{motion.text}.{/if}
+    {#if objected}{t('objected')}
+    {:else}{t(mayBeMine ? 'own.unless' : mayObject ? 'own.tell' : 'own.aloud')}{/if}
+    {action.error}
+  </Banner>
+{:else if own === 'counted'}
+  <Banner kind="ok" title={t('own.counted')}>
+    {#snippet icon()}<Check size={24} />{/snippet}
+  </Banner>
+{:else if own === 'checking' || own === 'failed'}
+  <Banner kind="quiet" title={t(`own.${own}`)} />
+{/if}
