@@ -1,10 +1,11 @@
-"""A signed open ballot, and the pure decision whether to accept it.
+"""A signed ballot, and the pure decision whether to accept it.
 
 Each ballot names the hash of its member's previous one in the session, so that a ballot dropped by
 the server leaves a visible gap. It also names the log head that its device had seen, and so
 witnesses the log.
 """
 
+import re
 from collections.abc import Mapping
 from dataclasses import dataclass, field, fields
 from datetime import datetime
@@ -21,6 +22,7 @@ from voting.threshold import Threshold
 PURPOSE = "ballot"
 _MAX_INTEGER = 2**53 - 1  # the largest that JavaScript and RFC 8785 carry exactly
 _MAX_TEXT = 200  # ids and hashes are far shorter; this only bounds hostile input
+_HASH = re.compile("[0-9a-f]{64}")
 
 
 class Choice(StrEnum):
@@ -205,6 +207,14 @@ class Accepted:
 
 
 @dataclass(frozen=True, slots=True)
+class Received:
+    """As `Accepted`, of a ballot whose choice is not known."""
+
+    ballot_hash: str
+    repeated: bool
+
+
+@dataclass(frozen=True, slots=True)
 class Rejected:
     code: Refusal
 
@@ -220,8 +230,30 @@ def accept(
     `key` is the certified key whose id the ballot names as its device, None when there is none.
     `now` is UTC. Append the ballot in the same transaction that read the ledger.
     """
+    choice = signed.ballot.choice
+    verdict = _judge(signed, choice in set(Choice), ledger, motion, key, now)
+    if isinstance(verdict, Rejected):
+        return verdict
+    return Accepted(verdict.ballot_hash, Choice(choice), verdict.repeated)
+
+
+def accept_encrypted(
+    signed: SignedBallot, ledger: Ledger, motion: Motion, key: DeviceKey | None, now: datetime
+) -> Received | Rejected:
+    """As `accept`, for a statement whose `choice` is the SHA-256 of an encrypted ballot."""
+    return _judge(signed, bool(_HASH.fullmatch(signed.ballot.choice)), ledger, motion, key, now)
+
+
+def _judge(
+    signed: SignedBallot,
+    choice_valid: bool,
+    ledger: Ledger,
+    motion: Motion,
+    key: DeviceKey | None,
+    now: datetime,
+) -> Received | Rejected:
     ballot = signed.ballot
-    refusal = _wrong_matter(ballot, motion) or _wrong_signer(signed, key, now)
+    refusal = _wrong_matter(ballot, motion, choice_valid) or _wrong_signer(signed, key, now)
     if refusal is not None:
         return Rejected(refusal)
     ballot_hash = ballot.ballot_hash
@@ -230,14 +262,14 @@ def accept(
         counted = ledger.counted(ballot.motion, ballot.member)
         if counted is None or counted.ballot_hash != ballot_hash:
             return Rejected(Refusal.SUPERSEDED)
-        return Accepted(ballot_hash, Choice(ballot.choice), repeated=True)
+        return Received(ballot_hash, repeated=True)
     refusal = _wrong_moment(ballot, motion, ledger) or _wrong_place(ballot, ledger)
     if refusal is not None:
         return Rejected(refusal)
-    return Accepted(ballot_hash, Choice(ballot.choice), repeated=False)
+    return Received(ballot_hash, repeated=False)
 
 
-def _wrong_matter(ballot: Ballot, motion: Motion) -> Refusal | None:
+def _wrong_matter(ballot: Ballot, motion: Motion, choice_valid: bool) -> Refusal | None:
     checks = (
         (ballot.purpose == PURPOSE, Refusal.WRONG_PURPOSE),
         (ballot.installation == motion.installation, Refusal.WRONG_INSTALLATION),
@@ -245,7 +277,7 @@ def _wrong_matter(ballot: Ballot, motion: Motion) -> Refusal | None:
         (ballot.motion == motion.motion, Refusal.WRONG_MOTION),
         (ballot.motion_hash == motion.motion_hash, Refusal.WRONG_MOTION_TEXT),
         (ballot.rule_version == motion.rule_version, Refusal.WRONG_RULE_VERSION),
-        (ballot.choice in set(Choice), Refusal.CHOICE_INVALID),
+        (choice_valid, Refusal.CHOICE_INVALID),
     )
     return next((code for holds, code in checks if not holds), None)
 

@@ -109,10 +109,20 @@ def motion_bars(
 ) -> tuple[OnlineBar, ...]:
     """Why a motion of that kind, on an item of those contents, may not be voted online."""
     rule = decision_rule(kind, rules)
-    bars = online_bars(frozenset(contents) | rule.contents, rules)
-    if rule.ballot is BallotForm.SECRET and not rules.flag("online.secret_ballot_allowed"):
-        bars = (*bars, OnlineBar.SECRET_BALLOT)
-    return bars
+    if rule.ballot is BallotForm.SECRET:
+        return device_bars(kind, contents, rules)
+    return online_bars(frozenset(contents) | rule.contents, rules)
+
+
+def device_bars(
+    kind: DecisionKind, contents: Collection[Content], rules: RuleSet
+) -> tuple[OnlineBar, ...]:
+    """Why such a motion may not be voted by encrypted ballot, even in a hybrid session."""
+    bars = online_bars(frozenset(contents) | decision_rule(kind, rules).contents, rules)
+    allowed = rules.flag("online.secret_ballot_allowed")
+    if allowed and kind not in rules.names("online.paper_only"):
+        return bars
+    return (*bars, OnlineBar.SECRET_BALLOT)
 
 
 def bars_in(

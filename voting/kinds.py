@@ -29,6 +29,7 @@ _REHEARSED: dict[str, RuleValue] = {
     "recording.required": False,
     "words.recognised": False,
     "online.authorisation_required": False,
+    "online.secret_ballot_allowed": False,  # it needs the committee, which hears of no rehearsal
     "cell.min_official_members": 1,
     "quorum.roll_call_half": False,
     "quorum.attendance_floor": None,

@@ -9,6 +9,7 @@ from typing import Any
 
 from voting.errors import RuleMissing, RuleNotAdjustable
 from voting.rules_ballots import BALLOTS_UNSAID
+from voting.rules_boxes import BOXES
 from voting.rules_course import COURSE
 from voting.rules_data import ENTRIES, LABEL
 from voting.rules_open import BEFORE
@@ -30,7 +31,16 @@ __all__ = [
 
 
 # What a log means that lacks these entries.
-UNSAID = (NO_WORDS, *ONCE_FIXED, *OUTSIDE_SESSIONS, *COURSE, *BEFORE, *BALLOTS_UNSAID, *ROSTER)
+UNSAID = (
+    NO_WORDS,
+    *ONCE_FIXED,
+    *OUTSIDE_SESSIONS,
+    *COURSE,
+    *BEFORE,
+    *BALLOTS_UNSAID,
+    *ROSTER,
+    *BOXES,
+)
 
 
 @cache

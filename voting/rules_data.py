@@ -10,6 +10,7 @@ rules_renewed does both.
 from datetime import date
 
 from voting.rules_ballots import BALLOTS
+from voting.rules_boxes import BOXES
 from voting.rules_course import COURSE
 from voting.rules_open import OPEN
 from voting.rules_product import PRODUCT
@@ -156,6 +157,7 @@ _ONLINE = (
         _DEFAULT,
         _PRODUCT,
         "Có được bỏ phiếu kín qua mạng không? Chưa thấy quy định nào cho phép.",
+        adjustable=True,
     ),
     dated(
         "online.remote_vote_equal",
@@ -389,4 +391,5 @@ ENTRIES: tuple[Rule, ...] = (
         )
     )
     + ROSTER
+    + BOXES
 )

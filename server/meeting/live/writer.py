@@ -15,9 +15,10 @@ from datetime import datetime
 
 from server.base.errors import Conflict, NotFound, Unavailable
 from server.base.times import to_millisecond, to_text
+from server.session.law.box_follow_up import follow_up_events
 from server.session.law.case import Events
 from server.session.log.chain import GENESIS, Entry, make_entry
-from server.session.log.events import Convened, Event
+from server.session.log.events import SYSTEM, Convened, Event
 from server.session.log.fold import apply, initial_state
 from server.session.log.state import State
 from server.store.database import Connection, Database
@@ -283,7 +284,8 @@ def _outcome(state: State, wish: _PendingCommand) -> AppendResult | Exception:
         if not events:
             return AppendResult(state, ())
         lines, new = _apply_events(state, events, wish.actor, wish.command, time)
-        return AppendResult(new, tuple(lines))
+        more, new = _apply_events(new, follow_up_events(new, time), SYSTEM, None, time)
+        return AppendResult(new, (*lines, *more))
     except Exception as error:
         return error
 

@@ -9,6 +9,7 @@ from collections.abc import Iterable
 from server.base.texts import in_wording
 from server.session.law import (
     agenda,
+    boxes,
     chair,
     closing,
     devices,
@@ -263,6 +264,13 @@ LAWS: Laws = {
         useful=use.may_cast,
         vital=True,
         makes=e.BallotCast,
+    ),
+    "request-box": Law(_CHAIR, _ITEMS, b.RequestBox, boxes.request_box, useful=boxes.may_request),
+    "show-slip": Law(
+        _ANY, COUNTED, b.MotionCommand, boxes.show_slip, useful=boxes.may_mark, makes=e.SlipShown
+    ),
+    "hide-slip": Law(
+        _ANY, COUNTED, b.MotionCommand, boxes.hide_slip, useful=boxes.is_marking, makes=e.SlipHidden
     ),
     "enter-hand": Law(
         _BOTH,

@@ -32,7 +32,7 @@ def about_drafts(
                 seen["version"] = 0
             why = {"asked_by": event.asked_by, "reason": event.reason, "amendment": event.amendment}
             return "edit-draft", {**seen, **why, "text": asdict(_text(state, event))}
-        case e.MotionProposed(draft=e.DraftQuestion() as question) as event if not _on_paper(
+        case e.MotionProposed(draft=e.DraftQuestion() as question) as event if not _secret(
             events[-1]
         ):
             return _put(event.item, question, events[-1], now)
@@ -40,9 +40,9 @@ def about_drafts(
             return None
 
 
-def _on_paper(opened: e.Event) -> bool:
-    """A void vote on paper is opened again by `repeat-vote` only."""
-    return isinstance(opened, e.VoteOpened) and opened.slip is not None
+def _secret(last: e.Event) -> bool:
+    """A void secret vote is opened again by `repeat-vote` only."""
+    return isinstance(last, e.BoxRequested | e.VoteOpened) and last.slip is not None
 
 
 def _put(

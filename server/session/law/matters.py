@@ -20,7 +20,7 @@ from server.session.law.case import (
     require_no_pending_vote,
 )
 from server.session.law.kinds import require_competent
-from server.session.law.motions import require_votable
+from server.session.law.motions import devices_allowed, require_votable
 from server.session.law.paper_ballots import barred_from_counting
 from server.session.law.refusal import Unlawful
 from server.session.log import events as e
@@ -30,6 +30,7 @@ from server.session.log.decided import (
     in_room,
     overtaken_by_draft,
     standing_matters,
+    with_device,
 )
 from server.session.log.state import Motion, MotionStage, State
 from voting.electorate import may_vote, official_members
@@ -143,7 +144,7 @@ def require_lawful(state: State, matter: Matter) -> None:
     for person in matter.names:
         if person not in fit:
             name = member_of(state, person).line.name
-            raise Unlawful("not_nameable", name=name, rule=say(f"ballots.who.{matter.purpose}"))
+            raise Unlawful("not_nameable", name=name, rule=who_may_be_named(state, matter))
     if matter.purpose in ABOUT_ONE:
         _require_undecided(state, matter)
     if matter.purpose in SEVERAL_SEATS:
@@ -151,6 +152,21 @@ def require_lawful(state: State, matter: Matter) -> None:
         seats = state.rules.number("election.committee_most") if committee else len(fit)
         if not 1 <= matter.seats <= seats:
             raise Unlawful("seats_unfit", most=seats)
+
+
+def who_may_be_named(state: State, matter: Matter) -> str:
+    about = state.motions[matter.of].text if matter.of else ""
+    afar = matter.purpose is Purpose.BOARD and _board_may_be_afar(state)
+    return say(f"ballots.who.{'board_afar' if afar else matter.purpose}", about=about)
+
+
+def _next_secret(state: State) -> Motion | None:
+    return next((one for one in reversed(waiting_motions(state)) if one.slip), None)
+
+
+def _board_may_be_afar(state: State) -> bool:
+    motion = _next_secret(state)
+    return devices_allowed(state, motion.kind if motion else KINDS[Purpose.BOARD], state.current)
 
 
 def _require_undecided(state: State, matter: Matter) -> None:
@@ -183,12 +199,13 @@ def require_in_order(state: State, matter: Matter) -> None:
     """Whether such a thing can be decided here and now, whomever it names."""
     purpose = matter.purpose
     require_votable(state, KINDS[purpose])
-    # Who cannot elect a counting board cannot vote on paper.
+    # Who cannot elect a counting board cannot vote in secret.
     require_competent(state, KINDS[Purpose.BOARD if purpose is Purpose.SECRET else purpose])
     item = state.items.get(state.current or "")
     if item and item.line.secret and KINDS[purpose] in ON_PAPER:
         raise Unlawful("secret_words", number=item.line.number)
-    if purpose in (Purpose.BOARD, Purpose.SECRET) and not state.convened.has_room:
+    possible = state.convened.has_room or devices_allowed(state, KINDS[purpose], state.current)
+    if purpose in (Purpose.BOARD, Purpose.SECRET) and not possible:
         raise Unlawful("paper_needs_room")
     if purpose in PROCEDURE and not procedure_applies(
         state, purpose, motion_of(state, matter.of or "")
@@ -296,9 +313,10 @@ def nameable_members(state: State, matter: Matter) -> list[str]:
     about = state.motions[matter.of].matter if matter.of else None
     match matter.purpose:
         case Purpose.BOARD:
-            on_paper = [motion for motion in waiting_motions(state) if motion.slip]
-            named = barred_from_counting(state, on_paper[-1]) if on_paper else ()
-            return [p for p in in_room(state) if p not in named]
+            secret = _next_secret(state)
+            named = barred_from_counting(state, secret) if secret else ()
+            able = {*in_room(state), *(with_device(state) if _board_may_be_afar(state) else ())}
+            return [p for p in members if p in able and p not in named]
         case Purpose.PRESIDIUM:
             return [p for p in own if members[p].present and members[p].line.official]
         case Purpose.SCRIBE:

@@ -12,7 +12,7 @@ from server.base.texts import say
 from server.session.law.refusal import Unlawful
 from server.session.log.events import AgendaLine
 from server.session.log.state import State
-from voting.decision import DecisionKind, bars_in
+from voting.decision import Content, DecisionKind, bars_in, device_bars
 from voting.errors import RuleMissing
 from voting.matter import ON_PAPER
 from voting.wording import read
@@ -28,6 +28,16 @@ def require_votable(state: State, kind: DecisionKind) -> None:
         raise Unlawful("decision_unknown") from None
     if bars:
         raise Unlawful("barred_online", why=bars[0].text_vi)
+
+
+def devices_allowed(state: State, kind: DecisionKind, item: str | None) -> bool:
+    """Whether such a decision may be taken by encrypted ballot. In one room it is on paper."""
+    if state.convened.one_room or not state.rules.flag("online.secret_ballot_allowed"):
+        return False
+    contents = [Content(name) for name in state.items[item].line.contents] if item else []
+    if state.convened.kind == "congress":
+        contents.append(Content.CONGRESS)
+    return not device_bars(kind, contents, state.rules)
 
 
 def needs_names(item: AgendaLine, decision: str) -> bool:

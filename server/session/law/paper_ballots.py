@@ -96,7 +96,7 @@ def require_board(state: State, motion: Motion) -> None:
 
 def may_count(case: CommandContext) -> bool:
     motion = case.state.pending
-    closed = motion is not None and motion.stage is MotionStage.CLOSED
+    closed = motion is not None and motion.on_paper and motion.stage is MotionStage.CLOSED
     board = motion.counting.board if motion and closed else ()
     return case.actor in board and case.actor in in_room(case.state)
 
@@ -104,7 +104,7 @@ def may_count(case: CommandContext) -> bool:
 def _counted(case: CommandContext) -> tuple[Motion, Slip]:
     """The motion whose ballots this member is counting now."""
     motion = motion_of(case.state, case.body.motion)
-    if motion.slip is None or motion.stage is not MotionStage.CLOSED:
+    if motion.slip is None or motion.box or motion.stage is not MotionStage.CLOSED:
         raise Unlawful("nothing_to_count")
     if not may_count(case):
         raise Unlawful("not_board")

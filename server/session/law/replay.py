@@ -20,6 +20,7 @@ from server.base.texts import in_wording, say
 from server.base.times import VIETNAM, from_text
 from server.session.law import sheets
 from server.session.law.amendments import amend_summons
+from server.session.law.box_replay import box_events_due
 from server.session.law.case import CommandContext, ExternalFacts, RecorderFacts
 from server.session.law.commands import LAWS, decide
 from server.session.law.convened import require_convenable
@@ -28,6 +29,7 @@ from server.session.law.refusal import Unlawful
 from server.session.law.secrets import secret_item_of
 from server.session.log import events as e
 from server.session.log.chain import Entry
+from server.session.log.decided import board_of
 from server.session.log.events import Event, LoggedEvent
 from server.session.log.fold import BrokenLog, apply, initial_state
 from server.session.log.stages import IllegalTransition
@@ -162,6 +164,11 @@ def _miscounted(state: State) -> str:
 def _breach(state: State, lines: Sequence[LoggedEvent]) -> str:
     first = lines[0]
     events = [line.event for line in lines]
+    try:
+        if (due := box_events_due(state, first)) is not None:
+            return "" if due == events else say("session.replay.differs")
+    except Unlawful as refused:
+        return refused.reason
     if first.actor not in state.members:
         return ""  # the system, the recorder, the committee
     if first.command is None:
@@ -219,7 +226,14 @@ def _command(state: State, actor: str, now: datetime, events: Sequence[Event]) -
     if name := _BY_EVENT.get(type(last)):
         fields = LAWS[name].carries.model_fields
         return name, {key: getattr(last, key) for key in fields if hasattr(last, key)}
-    for part in (about_drafts, _about_people, _about_items, _about_votes, _about_the_course):
+    for part in (
+        about_drafts,
+        _about_people,
+        _about_items,
+        _about_votes,
+        _about_boxes,
+        _about_the_course,
+    ):
         if command := part(state, actor, now, events):
             return command
     raise KeyError(last.TYPE)
@@ -289,6 +303,8 @@ def _about_votes(
                 "seconds": round((from_text(opened.closes_at) - now).total_seconds()),
                 "why_ordinary": opened.why_ordinary or None,
                 "why_unheard": opened.why_unheard or None,
+                "on_devices": opened.box is not None,
+                "despite_without_device": True,
             }
             first = events[0]
             if isinstance(first, e.MotionProposed):
@@ -298,8 +314,22 @@ def _about_votes(
             before = state.motions[motion].closes_at or now
             seconds = round((from_text(closes_at) - max(now, before)).total_seconds())
             return "extend-vote", {"motion": motion, "seconds": seconds}
-        case e.VoteClosed(motion):
+        case e.VoteClosed(motion) | e.BoxClosed(motion):
             return "close-vote", {"motion": motion, "despite_disconnected": True}
+        case _:
+            return None
+
+
+def _about_boxes(
+    state: State, actor: str, now: datetime, events: Sequence[Event]
+) -> ReplayedCommand | None:
+    match events:
+        case [e.MotionProposed(repeats=void), e.BoxRequested(opens=e.OpeningOrder() as order)]:
+            chosen = {"on_devices": True, "despite_without_device": True}
+            return "repeat-vote", {"motion": void, **chosen, **asdict(order)}
+        case [e.BoxRequested(motion, board=board)]:
+            without = [person for person in board_of(state) if person not in board]
+            return "request-box", {"motion": motion, "without": without}
         case _:
             return None
 

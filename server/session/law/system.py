@@ -2,7 +2,7 @@
 
 from datetime import datetime, timedelta
 
-from server.session.law import report
+from server.session.law import box_entries, report
 from server.session.law.case import Events
 from server.session.law.opening import waiting_opens_at
 from server.session.law.recording import recorder_timeout_events as silence
@@ -61,6 +61,12 @@ def system_events(state: State, event: Event, now: datetime) -> Events:
             return [] if state.transcript else [event]
         case e.RecordingFinished():
             return [] if state.recording_finished else [event]
+        case e.BoxKeyed():
+            return box_entries.keyed_events(state, event)
+        case e.BoxShare(trustee=e.CELL_TRUSTEE | e.COMMITTEE_TRUSTEE):
+            return box_entries.share_events(state, event)
+        case e.BoxCounted():
+            return box_entries.counted_events(state, event)
         case _:
             raise Unlawful("not_for_others_to_note")
 

@@ -1,10 +1,12 @@
 """Session law for motions and ballots."""
 
+from collections.abc import Mapping
 from dataclasses import replace
-from datetime import timedelta
+from datetime import datetime, timedelta
+from typing import Any
 
 from server.base.times import to_text
-from server.session.law import draft_questions, matters, motions, paper_ballots, recording
+from server.session.law import boxes, draft_questions, matters, motions, paper_ballots, recording
 from server.session.law.agenda import proposal
 from server.session.law.bodies import (
     CastBallot,
@@ -88,13 +90,46 @@ def open_vote(case: CommandContext) -> Events:
         raise Unlawful("motion_not_proposed")
     if motion.repeated_by:
         raise Unlawful("motion_replaced")
-    require_openable(case, motion)
+    if _on_devices(case, motion):
+        require_openable(case, motion, on_devices=True)
+        _require_seen_without_device(case, motion)
+    else:
+        motion = replace(motion, box=None)
+        require_openable(case, motion)
     return [opening(case, motion, motion.id)]
 
 
-def require_openable(case: CommandContext, motion: Motion) -> None:
-    """All that opening a vote on this motion needs now. Raises Unlawful with the first lack."""
-    state = case.state
+def _on_devices(case: CommandContext, motion: Motion) -> bool:
+    body: OpenVote = case.body
+    if body.on_devices is not None:
+        return body.on_devices
+    return motion.slip is not None and boxes.method_for(case.state, motion) == "devices"
+
+
+def _require_seen_without_device(case: CommandContext, motion: Motion) -> None:
+    body: OpenVote = case.body
+    names = ", ".join(map(case.state.name, boxes.without_device(case.state, motion)))
+    if names and not body.despite_without_device:
+        raise Unlawful("box_without_device", names=names)
+
+
+def require_openable(case: CommandContext, motion: Motion, on_devices: bool = False) -> None:
+    """All that opening or repeating a vote on this motion needs now.
+
+    Raises Unlawful with the first lack.
+    """
+    require_puttable(case.state, motion, case.now, on_devices)
+    if on_devices and motion.stage is MotionStage.VOID:
+        boxes.request(case.state, motion)
+    elif on_devices:
+        boxes.require_ready(case.state, motion)
+    elif motion.slip is not None:
+        paper_ballots.require_board(case.state, motion)
+    recording.require_recording(case)
+
+
+def require_puttable(state: State, motion: Motion, now: datetime, on_devices: bool) -> None:
+    """The same, apart from the counting board and the recording."""
     require_no_pending_vote(state)
     number = state.items[motion.item].line.number
     if state.current != motion.item:
@@ -106,14 +141,21 @@ def require_openable(case: CommandContext, motion: Motion) -> None:
     count = quorum_now(state, motion.rule.base)
     if not count.can_pass(motion.rule.threshold):
         raise _too_few(motion, count)
+    if not on_devices:
+        _require_enough_voters(state, replace(motion, box=None), count)
+    matters.require_settled(state, motion)
+    draft_questions.require_askable(state, motion, now)
+    if on_devices:
+        boxes.require_allowed(state, motion)
+        boxes.require_enough_devices(state, motion)
+
+
+def _require_enough_voters(state: State, motion: Motion, count: Quorum) -> None:
+    if motion.slip is not None and not state.convened.has_room:
+        raise Unlawful("paper_needs_room")
     voters, needed = len(voters_now(state, motion)), motion.rule.threshold.needed(count.base)
     if voters < needed:
         raise Unlawful("room_too_few", present=voters, base=count.base, needed=needed)
-    matters.require_settled(state, motion)
-    draft_questions.require_askable(state, motion, case.now)
-    if motion.slip is not None:
-        paper_ballots.require_board(state, motion)
-    recording.require_recording(case)
 
 
 def voters_to_confirm_in_room(state: State, motion: Motion) -> list[str]:
@@ -144,6 +186,7 @@ def opening(case: CommandContext, motion: Motion, motion_id: str) -> e.VoteOpene
     # No client that knows drafts is too old to give a reason.
     why_ordinary = (body.why_ordinary or "") if motion.draft else body.why_ordinary
     base = base_now(case.state, motion.rule.base)
+    board = paper_ballots.counters(case.state, motion) if motion.on_paper else ()
     return e.VoteOpened(
         motion_id,
         motion.rule.rule_version,
@@ -155,11 +198,12 @@ def opening(case: CommandContext, motion: Motion, motion_id: str) -> e.VoteOpene
         to_text(case.now + timedelta(seconds=body.seconds)),
         base.if_voting,
         motion.slip,
-        paper_ballots.counters(case.state, motion) if motion.slip else (),
+        motion.box.board if motion.box else board,
         motions.wording_override_reason(
             unexplained_wording_warning(case.state, motion), why_ordinary
         ),
         motions.queue_override_reason(case.state, body.why_unheard),
+        motion.box.id if motion.box else None,
     )
 
 
@@ -169,11 +213,18 @@ def repeat_vote(case: CommandContext) -> Events:
     void = motion_of(state, body.motion)
     if void.stage is not MotionStage.VOID or void.repeated_by is not None:
         raise Unlawful("motion_not_void")
-    require_openable(case, void)
+    on_devices = _on_devices(case, void)
+    require_openable(case, void, on_devices)
     again = proposal(state, void.item, void.text, void.kind.value, void.attempt + 1, void.id)
     again = replace(again, matter=void.matter, why_ordinary=void.why_ordinary)
     again = replace(again, hash=void.hash, draft=void.draft)
-    return [again, opening(case, void, again.motion)]
+    fresh = replace(void, id=again.motion, box=None, boxes_requested=0)
+    opened = opening(case, fresh, again.motion)  # also refuses an order without its reasons
+    if not on_devices:
+        return [again, opened]
+    _require_seen_without_device(case, void)
+    order = e.OpeningOrder(body.seconds, body.why_ordinary, body.why_unheard)
+    return [again, replace(boxes.request(state, fresh), opens=order)]
 
 
 def extend_vote(case: CommandContext) -> Events:
@@ -194,7 +245,7 @@ def as_opened(state: State, motion: Motion) -> OpenedMotion:
     """The motion as `voting` judges ballots by it. Raises Unlawful if it was never opened."""
     if motion.base is None:
         raise Unlawful("vote_not_open")
-    if motion.slip is not None:
+    if motion.on_paper:
         raise Unlawful("vote_on_paper")
     return OpenedMotion(
         state.convened.installation,
@@ -210,27 +261,41 @@ def as_opened(state: State, motion: Motion) -> OpenedMotion:
     )
 
 
+def _as_opened_by_name(state: State, motion: Motion) -> OpenedMotion:
+    opened = as_opened(state, motion)
+    if motion.box is not None:
+        raise Unlawful("vote_on_devices")
+    return opened
+
+
+def read_ballot(
+    state: State, person: str, statement: Mapping[str, Any], signature: str
+) -> tuple[SignedBallot, Motion, DeviceKey | None]:
+    """The ballot that this member sends, its motion, and the key that it names."""
+    try:
+        ballot = Ballot.from_statement(statement)
+    except MalformedStatement:
+        raise Unlawful("ballot_malformed") from None
+    if ballot.member != person:
+        raise Unlawful("ballot_of_another")
+    motion = motion_of(state, ballot.motion)
+    member = present_member(state, person)
+    certificate = member.certificate(ballot.device)
+    require_not_revoked(certificate)
+    key = DeviceKey(person, PublicKey(certificate.spki)) if certificate else None
+    return SignedBallot(ballot, signature), motion, key
+
+
 def cast_ballot(case: CommandContext) -> Events:
     body: CastBallot = case.body
     state = case.state
-    try:
-        ballot = Ballot.from_statement(body.ballot.model_dump())
-    except MalformedStatement:
-        raise Unlawful("ballot_malformed") from None
-    if ballot.member != case.actor:
-        raise Unlawful("ballot_of_another")
-    motion = motion_of(state, ballot.motion)
-    member = present_member(state, case.actor)
-    certificate = member.certificate(ballot.device)
-    require_not_revoked(certificate)
-    key = DeviceKey(case.actor, PublicKey(certificate.spki)) if certificate else None
-    signed = SignedBallot(ballot, body.signature)
-    verdict = accept(signed, state.ledger, as_opened(state, motion), key, case.now)
+    signed, motion, key = read_ballot(state, case.actor, body.ballot.model_dump(), body.signature)
+    verdict = accept(signed, state.ledger, _as_opened_by_name(state, motion), key, case.now)
     match verdict:
         case Accepted(repeated=True):
             return []
         case Accepted():
-            return [e.BallotCast(ballot.to_statement(), body.signature, verdict.ballot_hash)]
+            return [e.BallotCast(signed.ballot.to_statement(), body.signature, verdict.ballot_hash)]
         case _:
             raise Unlawful(f"ballot_{verdict.code.value}")
 
@@ -241,7 +306,8 @@ def enter_hand(case: CommandContext) -> Events:
     motion = motion_of(state, body.motion)
     present_member(state, body.person)
     in_room = [p for p, m in state.members.items() if m.present and m.place is Place.IN_ROOM]
-    verdict = accept_hand(body.person, body.choice, state.ledger, as_opened(state, motion), in_room)
+    opened = _as_opened_by_name(state, motion)
+    verdict = accept_hand(body.person, body.choice, state.ledger, opened, in_room)
     if not isinstance(verdict, Hand):
         raise Unlawful(f"hand_{verdict.code.value}", name=state.name(body.person))
     standing = motion.hands.get(body.person)
@@ -253,11 +319,14 @@ def enter_hand(case: CommandContext) -> Events:
 def close_vote(case: CommandContext) -> Events:
     body: CloseVote = case.body
     motion = _open(case.state, body.motion)
+    if box := motion.box:
+        boxes.require_closable(case.state, motion, box)
     gone = not_voted_and_dropped(case.state, motion)
     if gone and not body.despite_disconnected:
         names = ", ".join(case.state.name(person) for person in gone)
         raise Unlawful("voters_disconnected", count=len(gone), names=names)
-    return [e.VoteClosed(motion.id, gone)]
+    closed = e.VoteClosed(motion.id, gone)
+    return [closed, e.BoxClosed(motion.id, box.id, box.counted)] if box else [closed]
 
 
 def object_to_vote(case: CommandContext) -> Events:
@@ -301,7 +370,9 @@ def require_announceable(case: CommandContext, motion: Motion) -> None:
         raise Unlawful("vote_not_closed")
     if motion.stage is not MotionStage.CLOSED:
         raise Unlawful("nothing_to_announce")
-    if motion.slip is not None:
+    if motion.box is not None:
+        boxes.require_counted(case.state, motion.box)
+    elif motion.slip is not None:
         paper_ballots.require_confirmed(case.state, motion)
     recording.require_recording(case)
 

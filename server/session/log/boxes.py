@@ -45,6 +45,8 @@ class Box:
     board: tuple[str, ...]
     threshold: int
     requested_seq: int
+    requested_at: datetime
+    requested_by: str
     elected_board: tuple[str, ...]  # at the request; `board` is those of it who could serve
     opens: OpeningOrder | None = None
     stage: BoxStage = BoxStage.KEYING

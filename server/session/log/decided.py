@@ -4,10 +4,12 @@ from collections.abc import Iterator
 from typing import Any
 
 from server.session.log.attendance import base_now, present
-from server.session.log.state import Motion, MotionStage, Place, State
+from server.session.log.boxes import BoxStage
+from server.session.log.stages import ENDED
+from server.session.log.state import ItemStage, Motion, MotionStage, Place, State
 from voting.decision import DecisionKind
 from voting.matter import ELECTIONS, OFFICES, PROCEDURE, Matter, Purpose
-from voting.methods import Method, OpenBallot, PaperBallot
+from voting.methods import EncryptedBallot, Method, OpenBallot, PaperBallot
 from voting.paper import CLASSES, PaperResult, Verdict
 
 
@@ -15,8 +17,37 @@ def in_room(state: State) -> list[str]:
     return [p for p, m in state.members.items() if m.present and m.place is Place.IN_ROOM]
 
 
+def with_device(state: State) -> set[str]:
+    """Those present who are connected and have a key to sign with."""
+    return {
+        person
+        for person, m in state.members.items()
+        if m.present and m.connected and any(key.revoked_at is None for key in m.certificates)
+    }
+
+
 def method_of(state: State, motion: Motion) -> Method[Any]:
-    return OpenBallot() if motion.slip is None else PaperBallot(motion.slip, state.rules)
+    if motion.slip is None:
+        return OpenBallot()
+    return (EncryptedBallot if motion.box else PaperBallot)(motion.slip, state.rules)
+
+
+def box_is_live(state: State, motion: Motion) -> bool:
+    """Whether the motion has a box whose key may still be needed."""
+    if motion.box is None or motion.box.stage is BoxStage.COUNTED or state.stage in ENDED:
+        return False
+    waits = motion.stage is MotionStage.PROPOSED and not motion.repeated_by
+    return motion.pending or (waits and state.items[motion.item].stage is not ItemStage.DONE)
+
+
+def live_boxes(state: State) -> list[Motion]:
+    """The motions whose keys must be kept. Every other key of the session is to be erased."""
+    return [motion for motion in state.motions.values() if box_is_live(state, motion)]
+
+
+def motion_of_box(state: State, box: str) -> Motion | None:
+    """None also for a box that another has replaced."""
+    return next((m for m in state.motions.values() if m.box and m.box.id == box), None)
 
 
 def voters_now(state: State, motion: Motion) -> list[str]:
@@ -27,10 +58,10 @@ def voters_now(state: State, motion: Motion) -> list[str]:
 
 
 def paper_result(state: State, motion: Motion) -> PaperResult | None:
-    """What the board's figures come to, once there are some."""
+    """What the figures of a secret vote come to, once there are some."""
     if motion.slip is None or motion.base is None or motion.counting.sheet is None:
         return None
-    method = PaperBallot(motion.slip, state.rules)
+    method = (EncryptedBallot if motion.box else PaperBallot)(motion.slip, state.rules)
     return method.count(motion.base, motion.rule.threshold, motion.counting.sheet)
 
 

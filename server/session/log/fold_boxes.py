@@ -15,8 +15,9 @@ def apply_box_event(state: State, logged: LoggedEvent) -> State | None:
     """The next state, or None when the event is about something else."""
     match logged.event:
         case e.BoxRequested(motion, name, attempt, _, slip, board, threshold, opens):
-            box = Box(name, attempt, slip, board, threshold, logged.seq, board_of(state), opens)
-            return _motion(state, motion, box=box)
+            asked = (logged.seq, logged.time, logged.actor)
+            box = Box(name, attempt, slip, board, threshold, *asked, board_of(state), opens)
+            return _motion(state, motion, box=box, boxes_requested=attempt)
         case e.BoxKeyed(motion, _, election, trustees):
             key = {"election": election, "trustees": trustees, "keyed_seq": logged.seq}
             return _changed(state, motion, stage=BoxStage.READY, **key)

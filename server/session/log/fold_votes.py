@@ -111,7 +111,8 @@ def _carried_out(state: State, passed: Matter | None) -> State:
             about = replace(about, names=tuple(p for p in about.names if p not in passed.names))
         case _:
             return state
-    return _motion(state, passed.of, matter=about, slip=about.slip)
+    # A key is for one list of names.
+    return _motion(state, passed.of, matter=about, slip=about.slip, box=None)
 
 
 def _motion(state: State, motion: str, **change: Any) -> State:

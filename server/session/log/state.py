@@ -231,6 +231,7 @@ class Motion:
     matter: Matter | None = None
     slip: Slip | None = None  # it is voted in secret
     box: Box | None = None  # on devices, and not on paper
+    boxes_requested: int = 0
     counting: PaperCountProgress = field(default_factory=PaperCountProgress)
     why_ordinary: str = ""
     unheard: tuple[str, ...] = ()  # waited for the floor when it opened

@@ -21,3 +21,4 @@ class BoxVote(Model):
     opens_when_ready: bool  # the chair has already ordered the opening
     exposure_warning: str  # for chair and secretary: a repeat could reveal somebody's choice
     my_ballot: str | None = None  # hash of the viewer's encrypted ballot that counts
+    my_slip_shown: bool = False

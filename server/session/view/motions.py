@@ -7,6 +7,7 @@ from server.session.log.attendance import base_now, not_voted_and_dropped, tally
 from server.session.log.decided import overtaken_by_draft
 from server.session.log.state import Motion, MotionStage, State
 from server.session.view import models as m
+from server.session.view.boxes import box_view, own_box_view
 from server.session.view.paper_ballots import may_see_count, paper_vote_view, rule_text
 from voting.paper import needed_on
 
@@ -22,6 +23,9 @@ class MotionVisibility(Enum):
 def visibility_for(motion: Motion, me: str | None, presides: bool) -> MotionVisibility:
     """Names to all once the vote is closed; before that to chair and secretary. Whoever has voted
     sees the counts."""
+    if motion.box is not None:  # it has no figures before the count
+        closed = motion.closed_at is not None
+        return MotionVisibility.NAMES if presides or closed else MotionVisibility.TEXT
     if motion.slip is not None:
         return MotionVisibility.COUNTS if may_see_count(motion, me) else MotionVisibility.TEXT
     if presides or motion.stage not in (MotionStage.PROPOSED, MotionStage.OPEN):
@@ -44,12 +48,13 @@ def current_motion_id(state: State) -> str | None:
     return (last if last.slip and motions[-1].opened_seq else motions[-1]).id
 
 
-def motion_view(state: State, motion: Motion, sight: MotionVisibility) -> m.Motion:
+def motion_view(state: State, motion: Motion, sight: MotionVisibility, now: datetime) -> m.Motion:
     """Without the viewer's own ballot."""
     counted = tally_of(motion) if motion.base and motion.slip is None else None
     knows = counted is not None and sight is not MotionVisibility.TEXT
     base = counted.base if counted else (motion.base or base_now(state, motion.rule.base)).size
     threshold, slip = motion.rule.threshold, motion.slip
+    in_box = len(motion.box.ballots) if motion.box else 0
     return m.Motion(
         id=motion.id,
         item_id=motion.item,
@@ -67,8 +72,8 @@ def motion_view(state: State, motion: Motion, sight: MotionVisibility) -> m.Moti
         approve=counted.approve if counted and knows else None,
         disapprove=counted.disapprove if counted and knows else None,
         abstain=counted.abstain if counted and knows else None,
-        not_voted=counted.not_voted if counted else base,
-        cast=base - counted.not_voted if counted else 0,
+        not_voted=counted.not_voted if counted else base - in_box,
+        cast=base - counted.not_voted if counted else in_box,
         passed=motion.result.passed if motion.result else None,
         arithmetic=motion.result.sentence_vi if motion.result else "",
         ballots=_ballots(motion) if sight is MotionVisibility.NAMES else [],
@@ -80,19 +85,33 @@ def motion_view(state: State, motion: Motion, sight: MotionVisibility) -> m.Moti
         my_ballot_seq=None,
         my_ballot_at=None,
         paper=paper_vote_view(state, motion, sight is not MotionVisibility.TEXT),
+        box=box_view(state, motion, sight is MotionVisibility.NAMES, now),
         draft=motion.draft,
     )
 
 
 def still_to_vote(motion: Motion) -> list[str]:
     """Whose ballots an open vote waits for."""
-    if motion.stage is not MotionStage.OPEN or motion.base is None or motion.slip:
+    if motion.stage is not MotionStage.OPEN or motion.base is None or motion.on_paper:
         return []
-    return [person for person in motion.base.members if motion.cast_of(person) is None]
+    return [person for person in motion.base.members if not motion.has_voted(person)]
 
 
-def own_ballot(motion: Motion, me: str | None) -> dict[str, str | int | datetime | None]:
+def with_own_ballot(state: State, motion: Motion, shown: m.Motion, me: str | None) -> m.Motion:
+    own = _own_ballot(motion, me)
+    if shown.box and me:
+        own["box"] = own_box_view(state, motion, shown.box, me)
+    return shown.model_copy(update=own)
+
+
+def _own_ballot(motion: Motion, me: str | None) -> dict[str, object]:
     """The fields of a motion that tell the viewer of their own ballot."""
+    if motion.box and (cast := motion.box.ballots.get(me or "")):
+        return {
+            "my_ballot_hash": cast.statement,
+            "my_ballot_seq": cast.seq,
+            "my_ballot_at": cast.at,
+        }
     mine = motion.cast_of(me) if me else None
     if mine is None:
         return {}

@@ -13,6 +13,9 @@ For paper ballots: propose_matter, propose_board, open_paper, repeat_paper, clos
 announce_paper, propose_nominate, propose_withdraw, propose_second_round,
 propose_secretary.
 
+For encrypted ballots: request_box, rekey_box, open_box, repeat_box, close_box, announce_box,
+mark_slip, change_slip.
+
 At an item with a draft resolution: take_amendment, set_aside_amendment, put_amendment,
 put_draft, edit_draft.
 """
@@ -21,7 +24,7 @@ from collections.abc import Callable
 from typing import Any
 
 from server.base.texts import say
-from server.session.law import matters, motions
+from server.session.law import boxes, matters, motions
 from server.session.law import votes as decide_votes
 from server.session.law.agenda import next_item
 from server.session.law.case import CommandContext, check_preconditions
@@ -36,10 +39,12 @@ from server.session.log.decided import (
     standing_matters,
 )
 from server.session.log.stages import CALLED, ENDED, Stage
-from server.session.log.state import Item, ItemStage, Motion, MotionStage, State
+from server.session.log.state import Item, ItemStage, Motion, MotionStage, Place, State
+from server.session.view.boxes import exposure_warning
 from server.session.view.draft_step import Offer, draft_offers, editing_acts
 from server.session.view.models import Act, NextStep, Refusal
 from voting.matter import KINDS, Purpose
+from voting.paper import CONFIRMATIONS
 
 MAX_OFFERED = 3  # items that were put off, as second buttons; the agenda has them all
 _REMEDIES = {
@@ -188,10 +193,10 @@ def _pending_step(case: CommandContext, motion: Motion) -> NextStep:
     state, body = case.state, {"motion": motion.id}
     void = make_act("void_vote", "void-vote", body)
     if motion.stage is MotionStage.CLOSED:
-        code = "announce_paper" if motion.slip else "announce"
+        code = "announce_box" if motion.box else "announce_paper" if motion.slip else "announce"
         shown = make_act(code, "announce", body, objections=len(motion.objections))
         return _step(case, shown, [void], lambda: decide_votes.require_announceable(case, motion))
-    if motion.slip:
+    if motion.on_paper:
         return NextStep(
             act=make_act("close_paper", "close-vote", body), blocked=None, others=[void]
         )
@@ -199,10 +204,10 @@ def _pending_step(case: CommandContext, motion: Motion) -> NextStep:
     here = [
         state.name(p)
         for p in (motion.base.members if motion.base else ())
-        if motion.cast_of(p) is None and state.members[p].present
+        if not motion.has_voted(p) and state.members[p].present
     ]
     shown = make_act(
-        "close_vote",
+        "close_box" if motion.box else "close_vote",
         "close-vote",
         {**body, "despite_disconnected": bool(gone)},
         disconnected=len(gone),
@@ -210,7 +215,12 @@ def _pending_step(case: CommandContext, motion: Motion) -> NextStep:
         names=", ".join(here),
     )
     extend = make_act("extend_vote", "extend-vote", {**body, "seconds": 60})
-    return NextStep(act=shown, blocked=None, others=[extend, void])
+    if (box := motion.box) is None:
+        return NextStep(act=shown, blocked=None, others=[extend, void])
+    shown.params.update(voted=len(box.ballots), minimum=boxes.minimum(state, motion))
+    if warning := exposure_warning(state, motion):
+        shown.params["exposure"] = warning
+    return _step(case, shown, [extend, void], lambda: boxes.require_closable(state, motion, box))
 
 
 def _current_step(case: CommandContext, item: Item) -> NextStep:
@@ -266,18 +276,72 @@ def _matter(state: State, purpose: Purpose, **body: str) -> Act:
 
 
 def _vote_step(case: CommandContext, motion: Motion, others: list[Act]) -> NextStep:
+    """Where a secret vote can be taken in two ways, the other one is a second button."""
+    state = case.state
+    if motion.slip is None or not motions.devices_allowed(state, motion.kind, motion.item):
+        return _opening_step(case, motion, others)
+    if not boxes.paper_possible(state, motion):
+        return _box_step(case, motion, others)
+    method = boxes.method_for(state, motion)
+    afar = any(state.members[p].place is Place.REMOTE for p in boxes.present_voters(state, motion))
+    ways = [_box_step(case, motion, others), _opening_step(case, motion, others)]
+    step, other = ways if method == "devices" or (method == "either" and afar) else ways[::-1]
+    if other.act and other.blocked is None and other.act.command != "propose-matter":
+        step.others.insert(0, other.act)
+    return step
+
+
+def _box_step(case: CommandContext, motion: Motion, others: list[Act]) -> NextStep:
+    state, body = case.state, {"motion": motion.id}
+    if motion.stage is MotionStage.PROPOSED and motion.box is None:
+        shown = make_act("request_box", "request-box", body)
+        return _with_remedy(state, _step(case, shown, others, lambda: _require_key(state, motion)))
+    verb = "repeat" if motion.stage is MotionStage.VOID else "open"
+    without = abbreviate_names([state.name(p) for p in boxes.without_device(state, motion)])
+    chosen = {**body, "on_devices": True, "despite_without_device": bool(without)}
+    number = state.items[motion.item].line.number
+    shown = make_act(f"{verb}_box", f"{verb}-vote", chosen, number=number)
+    step = _step(case, shown, others, lambda: decide_votes.require_openable(case, motion, True))
+    if step.blocked is None:
+        asked = {"without_device": without, "exposure": exposure_warning(state, motion)}
+        asked = _questions(state, motion) | asked | {"recount": ""}
+        shown.params.update({key: words for key, words in asked.items() if words})
+    if verb == "open":
+        able = len(boxes.trustees_of_board(state, motion)) >= CONFIRMATIONS
+        rekey = make_act("rekey_box", "request-box", body)
+        step.others.insert(0, rekey if able else _matter(state, Purpose.BOARD))
+    return _with_remedy(state, step)
+
+
+def _require_key(state: State, motion: Motion) -> None:
+    boxes.require_requestable(state, motion)
+    boxes.request(state, motion)
+
+
+def _with_remedy(state: State, step: NextStep) -> NextStep:
+    code = step.blocked.code if step.blocked else ""
+    if code in ("board_missing", "box_board_missing"):
+        board = _matter(state, Purpose.BOARD)
+        return NextStep(act=board, blocked=None, others=[a for a in step.others if a != board])
+    if code in _REMEDIES:
+        step.others.insert(0, _matter(state, _REMEDIES[code]))
+    return step
+
+
+def _opening_step(case: CommandContext, motion: Motion, others: list[Act]) -> NextStep:
+    """Of a vote by name or on paper."""
     state, number = case.state, case.state.items[motion.item].line.number
     verb = "repeat" if motion.stage is MotionStage.VOID else "open"
     code = f"{verb}_paper" if motion.slip else f"{verb}_vote"
     shown = make_act(code, f"{verb}-vote", {"motion": motion.id}, number=number)
+    if motion.boxes_requested:
+        shown.body["on_devices"] = False
+        if warning := exposure_warning(state, motion):
+            shown.params["exposure"] = warning
     step = _step(case, shown, others, lambda: decide_votes.require_openable(case, motion))
     if step.blocked is None:
         shown.params.update(_questions(state, motion))
-    elif step.blocked.code == "board_missing":
-        return NextStep(act=_matter(state, Purpose.BOARD), blocked=None, others=others)
-    elif step.blocked.code in _REMEDIES:
-        step.others.insert(0, _matter(state, _REMEDIES[step.blocked.code]))
-    return step
+    return _with_remedy(state, step)
 
 
 def _questions(state: State, motion: Motion) -> dict[str, str]:
@@ -327,7 +391,13 @@ def _other(case: CommandContext) -> NextStep:
             code = "cast_ballot" if motion.cast_of(case.actor) is None else "change_ballot"
             shown = make_act(code, "cast-ballot", {"motion": motion.id})
             return NextStep(act=shown, blocked=None, others=others)
-        waits = waiting_for("paper" if motion.stage is MotionStage.OPEN else "announcement")
+        if boxes.may_mark(case):
+            code = "change_slip" if motion.has_voted(case.actor) else "mark_slip"
+            shown = make_act(code, "show-slip", {"motion": motion.id})
+            return NextStep(act=shown, blocked=None, others=others)
+        in_room = motion.on_paper and motion.stage is MotionStage.OPEN
+        uncounted = motion.box is not None and motion.counting.sheet is None
+        waits = waiting_for("paper" if in_room else "count" if uncounted else "announcement")
         return NextStep(act=None, blocked=waits, others=others)
     if end:
         return NextStep(act=end[0], blocked=None, others=take)

@@ -4,7 +4,8 @@ from collections.abc import Iterator
 from dataclasses import asdict
 
 from server.base.texts import say
-from server.session.law import matters
+from server.session.law import boxes, matters
+from server.session.law.motions import devices_allowed
 from server.session.law.paper_ballots import CountSheet, counters
 from server.session.law.refusal import Unlawful
 from server.session.log.attendance import base_now
@@ -12,7 +13,7 @@ from server.session.log.decided import paper_result, voters_now
 from server.session.log.state import Motion, MotionStage, State
 from server.session.minutes.paper_ballots import effect_of
 from server.session.view.paper_models import MatterOffer, PaperRow, PaperVote
-from voting.decision import DecisionRule, decision_rule
+from voting.decision import BallotForm, DecisionRule, decision_rule
 from voting.matter import ABOUT_ONE, KINDS, OWN_POWERS, PROCEDURE, SEVERAL_SEATS, Matter, Purpose
 from voting.paper import CONFIRMATIONS
 
@@ -32,17 +33,21 @@ def paper_vote_view(state: State, motion: Motion, figures: bool) -> PaperVote | 
         return None
     base = motion.base or base_now(state, motion.rule.base)
     voters = counting.voters
+    method = boxes.method_for(state, motion)
+    on_devices = method == "devices"
     if motion.stage in (MotionStage.PROPOSED, MotionStage.OPEN):
-        voters = voters.union(voters_now(state, motion))
+        voters = voters.union((boxes.present_voters if on_devices else voters_now)(state, motion))
+    able = boxes.trustees_of_board if on_devices else counters
     found = paper_result(state, motion) if figures else None
     return PaperVote(
+        method=method,
         form=slip.form,
         names=list(slip.names),
         seats=slip.seats,
         columns=[say(f"ballots.column.{column}") for column in slip.columns],
         voters=sorted(voters),
         without=[person for person in base.members if person not in voters],
-        board=list(counting.board or counters(state, motion)),
+        board=list(motion.box.board if motion.box else counting.board or able(state, motion)),
         entered=counting.sheet is not None,
         photographed=bool(counting.photo),
         confirmed_by=list(counting.confirmed),
@@ -74,6 +79,12 @@ def matter_offers(state: State) -> Iterator[MatterOffer]:
             yield _offer(state, Matter(purpose, of=about[-1]))
 
 
+def _method(state: State, rule: DecisionRule) -> str:
+    if rule.ballot is BallotForm.SECRET and devices_allowed(state, rule.kind, state.current):
+        return "either" if state.convened.has_room else "devices"
+    return rule.ballot
+
+
 def _offer(state: State, matter: Matter) -> MatterOffer:
     purpose, refused, rule = matter.purpose, "", ""
     try:
@@ -82,10 +93,9 @@ def _offer(state: State, matter: Matter) -> MatterOffer:
         refused = f"{why.reason} {why.remedy}"
     else:
         found = decision_rule(KINDS[purpose], state.rules)
-        rule = say(f"ballots.method.{found.ballot}", rule=rule_text(found))
+        rule = say(f"ballots.method.{_method(state, found)}", rule=rule_text(found))
     fewest, most = matters.name_count_limits(purpose)
-    about = state.motions[matter.of].text if matter.of else ""
-    who = say(f"ballots.who.{purpose}", about=about)
+    who = matters.who_may_be_named(state, matter)
     if purpose in ABOUT_ONE and (before := matters.question_waiting(state)):
         who += " " + say("ballots.replaces", text=before.text)
     return MatterOffer(

@@ -98,7 +98,7 @@ class SharedViewParts:
         """The motion as all see it who may see as much."""
         key = (motion.id, sight)
         if key not in self._motions:
-            self._motions[key] = motion_view(self.state, motion, sight)
+            self._motions[key] = motion_view(self.state, motion, sight, self.now)
         return self._motions[key]
 
 

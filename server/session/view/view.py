@@ -12,7 +12,12 @@ from server.session.view import models as m
 from server.session.view.agenda_models import Document
 from server.session.view.context import ViewContext, Viewer
 from server.session.view.evidence_models import DeviceKeyShown
-from server.session.view.motions import current_motion_id, own_ballot, still_to_vote, visibility_for
+from server.session.view.motions import (
+    current_motion_id,
+    still_to_vote,
+    visibility_for,
+    with_own_ballot,
+)
 from server.session.view.sequence import step_in_sequence
 from server.session.view.shared_parts import SharedViewParts
 
@@ -32,8 +37,8 @@ def view_of(parts: SharedViewParts, viewer: Viewer) -> m.SessionView:
     text = _minutes(parts, presides)
     case = CommandContext(state, None, me or "", parts.now, around.facts(viewer.factor_at))
     shown = [
-        parts.motion(motion, visibility_for(motion, me, presides)).model_copy(
-            update=own_ballot(motion, me)
+        with_own_ballot(
+            state, motion, parts.motion(motion, visibility_for(motion, me, presides)), me
         )
         for motion in state.motions.values()
     ]

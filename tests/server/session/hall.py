@@ -7,7 +7,7 @@ m.on_paper([9], [8], [6], [4])
 import base64
 import io
 from dataclasses import asdict, replace
-from typing import Any
+from typing import Any, Self
 
 from PIL import Image
 
@@ -73,14 +73,14 @@ class Hall(Meeting):
         assert found
         return found
 
-    def press(self) -> "Hall":
+    def press(self) -> Self:
         """The chair's one button."""
         step = next_step(CommandContext(self.state, None, "p01", self.now, self.facts())).act
         assert step
         self.give("p01", step.command, **step.body)
         return self
 
-    def propose(self, purpose: str, *names: str, **more: Any) -> "Hall":
+    def propose(self, purpose: str, *names: str, **more: Any) -> Self:
         self.give("p01", "propose-matter", item="i1", purpose=purpose, names=names, **more)
         return self
 
@@ -98,11 +98,11 @@ class Hall(Meeting):
             self.cast(person, "approve", motion.id)
         return self.press().press().state.motions[motion.id]
 
-    def board(self, *names: str) -> "Hall":
+    def board(self, *names: str) -> Self:
         self.propose("board", *(names or ("p06", "p07"))).openly()
         return self
 
-    def collected(self) -> "Hall":
+    def collected(self) -> Self:
         return self.press().press()
 
     def sheet(self, *marks: list[int], invalid: int = 0, **change: Any) -> dict[str, Any]:
@@ -110,13 +110,13 @@ class Hall(Meeting):
         papers = {"issued": given, "returned": given, "valid": given - invalid, "invalid": invalid}
         return {"motion": self.motion.id, "sheet": {**papers, "marks": marks, **change}}
 
-    def entered(self, *marks: list[int], **change: Any) -> "Hall":
+    def entered(self, *marks: list[int], **change: Any) -> Self:
         first = self.motion.counting.board[0]
         self.give(first, "enter-count", **self.sheet(*marks, **change))
         self.give(first, "photograph-sheet", motion=self.motion.id, jpeg=photo(self.state.seq))
         return self
 
-    def confirm(self, *names: str) -> "Hall":
+    def confirm(self, *names: str) -> Self:
         for person in names or self.motion.counting.board[:2]:
             self.give(person, "confirm-count", **confirmation(self, person))
         return self
@@ -126,7 +126,7 @@ class Hall(Meeting):
         motion = self.collected().motion
         return self.entered(*marks, **change).confirm().press().state.motions[motion.id].result
 
-    def closed(self) -> "Hall":
+    def closed(self) -> Self:
         self.give("p01", "finish-item", item="i1").give("p01", "conclude", text="Xong.")
         self.give("p01", "read-minutes")
         self.give("p01", "agree-minutes", minutes_hash=self.state.minutes_hash).give("p01", "close")
@@ -147,6 +147,7 @@ def hall(
     excused: tuple[str, ...] = (),
     text: str = "Nội dung đã chuẩn bị",
     contents: tuple[str, ...] = (),
+    of: type[Hall] = Hall,
     **settings: Any,
 ) -> Hall:
     """At the only item; everybody is in the room with a device, but those named."""
@@ -163,7 +164,7 @@ def hall(
     first = convened(official=official, items=(item,), **settings)
     active = sum(not line.exempt for line in first.roster)
     eligible = replace(first.eligibility, denominator=active, needed=active // 2 + 1)
-    m = Hall(replace(first, eligibility=eligible))
+    m = of(replace(first, eligibility=eligible))
     m.code_good, m.excuses = True, dict.fromkeys(excused, "Đi công tác")
     coming = [p for p in m.state.members if p not in (*absent, *excused)]
     m.gather(*coming).open().give("p01", "start-roll-call")

@@ -15,6 +15,7 @@ import pytest
 
 from server.base.times import from_text, to_text
 from server.session.law import system
+from server.session.law.box_follow_up import follow_up_events
 from server.session.law.case import CommandContext, ExternalFacts, Lookup, RecorderFacts, TrackFact
 from server.session.law.commands import LAWS, decide_once
 from server.session.law.recording import statement_events
@@ -153,6 +154,13 @@ class Meeting:
         return line
 
     def append(self, events: Iterable[e.Event], actor: str, command: str | None = None) -> None:
+        """With what the application adds by itself, as the log's writer does."""
+        seq = self.state.seq
+        self._append(events, actor, command)
+        if self.state.seq > seq:
+            self._append(follow_up_events(self.state, self.now), e.SYSTEM, None)
+
+    def _append(self, events: Iterable[e.Event], actor: str, command: str | None) -> None:
         for event in events:
             line = self._entry(event, actor, command, self.state.seq + 1, self.state.head)
             self.state = apply(self.state, line.logged())

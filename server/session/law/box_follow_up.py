@@ -1,0 +1,56 @@
+"""What the application adds to the log by itself, to spare the chair a press.
+
+It asks for the key of an encrypted ballot once list and board stand, and it opens a repeated vote
+when its key is there. The log's writer calls this after every append.
+"""
+
+from contextlib import suppress
+from dataclasses import asdict
+from datetime import datetime, timedelta
+
+from server.session.law import boxes, matters, votes
+from server.session.law.bodies import VoteOpening
+from server.session.law.case import CommandContext, Events
+from server.session.law.refusal import Unlawful
+from server.session.log.boxes import Box
+from server.session.log.decided import board_of
+from server.session.log.stages import Stage
+from server.session.log.state import Motion, MotionStage, RecorderStage, State
+
+ORDER_HOLDS = timedelta(minutes=2)  # later an opening would take everybody by surprise
+
+
+def follow_up_events(state: State, now: datetime) -> Events:
+    """Nothing where the law would refuse the chair: the chair's next step then says why."""
+    if state.stage is not Stage.ITEMS or state.pending is not None:
+        return []
+    if not state.rules.flag("online.secret_ballot_allowed"):
+        return []
+    motion = matters.next_to_put(state)
+    if motion is None or motion.slip is None or motion.stage is not MotionStage.PROPOSED:
+        return []
+    with suppress(Unlawful):
+        if motion.box and motion.box.elected_board == board_of(state):
+            return _opening(state, motion, motion.box, now)
+        if boxes.method_for(state, motion) == "devices":
+            boxes.require_requestable(state, motion)
+            return [boxes.request(state, motion)]
+    return []
+
+
+def order_holds(state: State, box: Box, now: datetime) -> bool:
+    """Whether the chair who now presides has just ordered the opening."""
+    fresh = now - box.requested_at <= ORDER_HOLDS
+    return box.opens is not None and fresh and box.requested_by == state.chair
+
+
+def _opening(state: State, motion: Motion, box: Box, now: datetime) -> Events:
+    if box.opens is None or box.keyed_seq != state.seq or not order_holds(state, box, now):
+        return []
+    # The recorder confirmed when the chair pressed; the log says whether it has stopped since.
+    if state.recorder.stage is RecorderStage.STOPPED:
+        return []
+    votes.require_puttable(state, motion, now, on_devices=True)
+    boxes.require_ready(state, motion)
+    body = VoteOpening(command_id="follow-up", **asdict(box.opens))
+    return [votes.opening(CommandContext(state, body, state.chair, now), motion, motion.id)]

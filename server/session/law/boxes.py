@@ -1,0 +1,225 @@
+"""Session law for choosing an encrypted ballot, asking for its key, and its conditions."""
+
+from dataclasses import replace
+from typing import Literal
+
+from server.session.law import matters
+from server.session.law.bodies import MotionCommand, RequestBox
+from server.session.law.case import (
+    CommandContext,
+    Events,
+    motion_of,
+    present_member,
+    require_no_pending_vote,
+)
+from server.session.law.motions import devices_allowed, require_votable
+from server.session.law.paper_ballots import barred_from_counting
+from server.session.law.refusal import Unlawful
+from server.session.log import events as e
+from server.session.log.attendance import base_now
+from server.session.log.boxes import Box, BoxStage
+from server.session.log.decided import board_of, voters_now, with_device
+from server.session.log.state import Motion, MotionStage, State
+from voting import belenios
+from voting.box_limits import fewest_ballots, most_voters
+from voting.electorate import Base
+from voting.paper import CONFIRMATIONS
+
+MAX_TRUSTEES = 9  # of the board: each phone's work on the key grows with the square of it
+EXPOSED_UP_TO = 2  # voters by whom two counts may differ, for the warning to name them
+
+SecretMethod = Literal["paper", "devices", "either"]
+
+
+def method_for(state: State, motion: Motion) -> SecretMethod:
+    """How a secret vote is taken, or was; `either` while the chair has the choice."""
+    if motion.stage is not MotionStage.PROPOSED:
+        return "devices" if motion.box else "paper"
+    if not devices_allowed(state, motion.kind, motion.item):
+        return "paper"
+    return "either" if not motion.boxes_requested and paper_possible(state, motion) else "devices"
+
+
+def paper_possible(state: State, motion: Motion) -> bool:
+    """Whether those in the meeting room could decide it alone."""
+    in_room = voters_now(state, replace(motion, box=None))
+    needed = motion.rule.threshold.needed(_base(state, motion).size)
+    return state.convened.has_room and len(in_room) >= needed
+
+
+def _base(state: State, motion: Motion) -> Base:
+    return motion.base if motion.base and motion.pending else base_now(state, motion.rule.base)
+
+
+def minimum(state: State, motion: Motion) -> int:
+    return fewest_ballots(motion.rule.threshold.needed(_base(state, motion).size), state.rules)
+
+
+def present_voters(state: State, motion: Motion) -> list[str]:
+    return [person for person in _base(state, motion).members if state.members[person].present]
+
+
+def without_device(state: State, motion: Motion) -> list[str]:
+    """Voters who are here and have yet to sign in on a device, their own or a lent one."""
+    able = with_device(state)
+    here = present_voters(state, motion)
+    return [p for p in here if p not in able and not (motion.pending and motion.has_voted(p))]
+
+
+def trustees_of_board(state: State, motion: Motion) -> tuple[str, ...]:
+    """Those of the elected board who can hold a part of the key now, wherever they are."""
+    free = with_device(state) - set(barred_from_counting(state, motion))
+    return tuple(person for person in board_of(state) if person in free)
+
+
+def request_box(case: CommandContext) -> Events:
+    body: RequestBox = case.body
+    motion = motion_of(case.state, body.motion)
+    require_requestable(case.state, motion)
+    return [request(case.state, motion, body.without)]
+
+
+def require_requestable(state: State, motion: Motion) -> None:
+    """Less than its opening needs: the key is made while people speak, come and go."""
+    if motion.stage is not MotionStage.PROPOSED:
+        raise Unlawful("motion_not_proposed")
+    if motion.repeated_by:
+        raise Unlawful("motion_replaced")
+    require_no_pending_vote(state)
+    if state.current != motion.item:
+        raise Unlawful("item_not_current", number=state.items[motion.item].line.number)
+    require_votable(state, motion.kind)
+    matters.require_settled(state, motion)
+    require_allowed(state, motion)
+
+
+def require_allowed(state: State, motion: Motion) -> None:
+    if motion.slip is None:
+        raise Unlawful("box_not_secret")
+    if not devices_allowed(state, motion.kind, motion.item):
+        raise Unlawful("box_not_allowed")
+    voters, most = _base(state, motion).size, most_voters(motion.slip, state.rules)
+    if voters > most:
+        raise Unlawful("box_too_large", voters=voters, most=most, names=motion.slip.rows)
+
+
+def request(state: State, motion: Motion, without: list[str] | None = None) -> e.BoxRequested:
+    """The request for the motion's next key. Raises Unlawful without a board."""
+    assert motion.slip is not None
+    able = (person for person in trustees_of_board(state, motion) if person not in (without or ()))
+    board = tuple(able)[:MAX_TRUSTEES]
+    if len(board) < CONFIRMATIONS:
+        raise Unlawful("box_board_missing", needed=CONFIRMATIONS)
+    attempt = motion.boxes_requested + 1
+    name = belenios.box_id(state.convened.installation, state.session, motion.id, attempt)
+    threshold = belenios.threshold(len(board))
+    return e.BoxRequested(motion.id, name, attempt, belenios.FORMAT, motion.slip, board, threshold)
+
+
+def require_enough_devices(state: State, motion: Motion) -> None:
+    able = len(present_voters(state, motion)) - len(without_device(state, motion))
+    if able < (needed := minimum(state, motion)):
+        raise Unlawful("box_too_few_devices", found=able, needed=needed)
+
+
+def require_ready(state: State, motion: Motion) -> None:
+    """That the key is there, and that those who hold it are."""
+    box = motion.box
+    if box is None or box.elected_board != board_of(state):
+        request(state, motion)
+        raise Unlawful("box_not_requested")
+    if box.stage is BoxStage.KEYING:
+        raise Unlawful("box_keying")
+    if gone := _missing_trustees(state, box):
+        raise Unlawful("box_key_holders_gone", needed=box.threshold, names=gone)
+
+
+def _missing_trustees(state: State, box: Box) -> str:
+    """The names of those who are away, if the others cannot open the box."""
+    able = with_device(state).union(box.opened_by)
+    gone = [state.name(person) for person in box.board if person not in able]
+    return ", ".join(gone) if len(box.board) - len(gone) < box.threshold else ""
+
+
+def require_closable(state: State, motion: Motion, box: Box) -> None:
+    """Below the minimum the vote stays open, until more have voted or the chair voids it."""
+    if len(box.ballots) < (needed := minimum(state, motion)):
+        raise Unlawful("box_too_few", found=len(box.ballots), needed=needed)
+
+
+def require_counted(state: State, box: Box) -> None:
+    if box.stage is BoxStage.COUNTING:
+        raise Unlawful("box_counting")
+    if box.stage is BoxStage.COUNTED:
+        return
+    if gone := _missing_trustees(state, box):
+        raise Unlawful("box_board_gone", needed=box.threshold, names=gone)
+    raise Unlawful("box_not_opened", found=len(box.opened_by), needed=box.threshold)
+
+
+def exposed_by_repeat(state: State, motion: Motion) -> list[str] | None:
+    """The few voters whose choice a comparison with an earlier count would show.
+
+    Empty if that count had the same voters or quite others; None if there was no such count.
+    """
+    counts = [
+        set(one.box.ballots if one.box else one.counting.voters)
+        for one in state.motions_on(motion.item)
+        if one.stage is MotionStage.VOID
+        and one.counting.shown
+        and (one.hash, one.slip) == (motion.hash, motion.slip)
+    ]
+    if not counts:
+        return None
+    if motion.box and motion.pending:
+        voters = set(motion.box.ballots)
+    else:
+        voters = set(present_voters(state, motion)) - set(without_device(state, motion))
+    differences = (before ^ voters for before in counts)
+    return sorted({p for few in differences if len(few) <= EXPOSED_UP_TO for p in few})
+
+
+def open_box(state: State) -> Box | None:
+    """The box that takes ballots now."""
+    motion = state.pending
+    return motion.box if motion and motion.stage is MotionStage.OPEN else None
+
+
+def may_mark(case: CommandContext) -> bool:
+    motion = case.state.pending
+    counted = motion is not None and motion.base is not None and case.actor in motion.base
+    return counted and bool(open_box(case.state)) and case.state.members[case.actor].checked_in
+
+
+def is_marking(case: CommandContext) -> bool:
+    box = open_box(case.state)
+    return box is not None and case.actor in box.marking
+
+
+def show_slip(case: CommandContext) -> Events:
+    """A device may deliver it after the close; it then changes nothing."""
+    body: MotionCommand = case.body
+    motion = motion_of(case.state, body.motion)
+    if motion.box is None or motion.base is None:
+        raise Unlawful("vote_not_open")
+    if motion.stage is not MotionStage.OPEN or case.actor in motion.box.marking:
+        return []
+    present_member(case.state, case.actor)
+    if case.actor not in motion.base:
+        raise Unlawful("ballot_not_in_base")
+    return [e.SlipShown(motion.id, case.actor)]
+
+
+def hide_slip(case: CommandContext) -> Events:
+    body: MotionCommand = case.body
+    motion = motion_of(case.state, body.motion)
+    shown = motion.box is not None and case.actor in motion.box.marking
+    return [e.SlipHidden(motion.id, case.actor)] if shown else []
+
+
+def may_request(case: CommandContext) -> bool:
+    state = case.state
+    return state.pending is None and any(
+        one.slip and one.stage is MotionStage.PROPOSED and method_for(state, one) != "paper"
+        for one in matters.waiting_motions(state)
+    )

@@ -1,0 +1,52 @@
+"""Builds the view of an encrypted ballot. It has no figures until the box is counted."""
+
+from datetime import datetime
+
+from server.base.texts import say
+from server.session.law import boxes
+from server.session.law.box_follow_up import order_holds
+from server.session.log.boxes import BoxStage
+from server.session.log.state import Motion, MotionStage, State
+from server.session.view.box_models import BoxVote
+
+
+def box_view(state: State, motion: Motion, names: bool, now: datetime) -> BoxVote | None:
+    """Without what only one viewer sees."""
+    if (box := motion.box) is None:
+        return None
+    to_vote = motion.stage in (MotionStage.PROPOSED, MotionStage.OPEN)
+    return BoxVote(
+        id=box.id,
+        stage=box.stage.value,
+        board=list(box.board),
+        threshold=box.threshold,
+        opened_by=list(box.opened_by),
+        voted=len(box.ballots),
+        voters=sorted(box.ballots) if names else [],
+        minimum=boxes.minimum(state, motion),
+        marking=sorted(box.marking),
+        without_device=boxes.without_device(state, motion) if to_vote else [],
+        opens_when_ready=box.stage is BoxStage.KEYING and order_holds(state, box, now),
+        exposure_warning="",
+    )
+
+
+def own_box_view(state: State, motion: Motion, shown: BoxVote, me: str) -> BoxVote:
+    mine = motion.box.ballots.get(me) if motion.box else None
+    presides = me in (state.chair, state.secretary)
+    own = {
+        "my_ballot": mine.ballot if mine else None,
+        "my_slip_shown": me in shown.marking,
+        "exposure_warning": exposure_warning(state, motion) if presides else "",
+    }
+    return shown.model_copy(update=own)
+
+
+def exposure_warning(state: State, motion: Motion) -> str:
+    """Until the vote that repeats a counted one is closed."""
+    over = motion.repeated_by or motion.stage in (MotionStage.CLOSED, MotionStage.ANNOUNCED)
+    exposed = None if over else boxes.exposed_by_repeat(state, motion)
+    if exposed is None:
+        return ""
+    names = ", ".join(map(state.name, exposed))
+    return say("boxes.exposure.of", names=names) if names else say("boxes.exposure.possible")
