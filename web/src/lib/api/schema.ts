@@ -2650,6 +2650,57 @@ export interface paths {
         patch?: never;
         trace?: never;
     };
+    "/api/sessions/{session_id}/commands/request-box": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        get?: never;
+        put?: never;
+        /** give command */
+        post: operations["post_sessions_session_id_commands_request_box"];
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/api/sessions/{session_id}/commands/show-slip": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        get?: never;
+        put?: never;
+        /** give command */
+        post: operations["post_sessions_session_id_commands_show_slip"];
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/api/sessions/{session_id}/commands/hide-slip": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        get?: never;
+        put?: never;
+        /** give command */
+        post: operations["post_sessions_session_id_commands_hide_slip"];
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
     "/api/sessions/{session_id}/commands/enter-hand": {
         parameters: {
             query?: never;
@@ -7888,11 +7939,6 @@ export interface components {
             motion_hash: string;
             /** Rule Version */
             rule_version: string;
-            /**
-             * Choice
-             * @enum {string}
-             */
-            choice: "approve" | "disapprove" | "abstain";
             /** Member */
             member: string;
             /** Device */
@@ -7905,6 +7951,11 @@ export interface components {
             seen_seq: number;
             /** Seen Head */
             seen_head: string;
+            /**
+             * Choice
+             * @enum {string}
+             */
+            choice: "approve" | "disapprove" | "abstain";
         };
         /** BeginStep */
         BeginStep: {
@@ -7943,8 +7994,6 @@ export interface components {
             motion_hash: string;
             /** Rule Version */
             rule_version: string;
-            /** Choice */
-            choice: string;
             /** Member */
             member: string;
             /** Device */
@@ -7957,6 +8006,8 @@ export interface components {
             seen_seq: number;
             /** Seen Head */
             seen_head: string;
+            /** Choice */
+            choice: string;
         };
         /** BoxBallots */
         BoxBallots: {
@@ -7999,6 +8050,49 @@ export interface components {
             election: string | null;
             /** Trustees */
             trustees: string | null;
+        };
+        /**
+         * BoxVote
+         * @description A void leaves `stage` as it was: `Motion.state` says that it is void.
+         */
+        BoxVote: {
+            /** Id */
+            id: string;
+            /**
+             * Stage
+             * @enum {string}
+             */
+            stage: "keying" | "ready" | "open" | "closed" | "counting" | "counted";
+            /** Board */
+            board: string[];
+            /** Threshold */
+            threshold: number;
+            /** Opened By */
+            opened_by: string[];
+            /** Voted */
+            voted: number;
+            /** Voters */
+            voters: string[];
+            /** Minimum */
+            minimum: number;
+            /** Marking */
+            marking: string[];
+            /** Without Device */
+            without_device: string[];
+            /** Opens When Ready */
+            opens_when_ready: boolean;
+            /** Exposure Warning */
+            exposure_warning: string;
+            /**
+             * My Ballot
+             * @default null
+             */
+            my_ballot: string | null;
+            /**
+             * My Slip Shown
+             * @default false
+             */
+            my_slip_shown: boolean;
         };
         /**
          * Calendars
@@ -11455,6 +11549,8 @@ export interface components {
             /** @default null */
             paper: components["schemas"]["PaperVote"] | null;
             /** @default null */
+            box: components["schemas"]["BoxVote"] | null;
+            /** @default null */
             draft: components["schemas"]["DraftQuestion"] | null;
         };
         /** MotionCommand */
@@ -11833,7 +11929,10 @@ export interface components {
             /** Documents */
             documents: string[];
         };
-        /** OpenVote */
+        /**
+         * OpenVote
+         * @description Unless `on_devices` says otherwise, a secret vote is on devices if it has, or had, a box.
+         */
         OpenVote: {
             /** Command Id */
             command_id: string;
@@ -11845,6 +11944,10 @@ export interface components {
             why_ordinary?: string | null;
             /** Why Unheard */
             why_unheard?: string | null;
+            /** On Devices */
+            on_devices?: boolean | null;
+            /** Despite Without Device */
+            despite_without_device?: boolean;
         };
         /** OpenedOpinion */
         OpenedOpinion: {
@@ -12101,6 +12204,12 @@ export interface components {
          * @description Figures and photograph are the board's until two of it have confirmed them.
          */
         PaperVote: {
+            /**
+             * Method
+             * @default paper
+             * @enum {string}
+             */
+            method: "paper" | "devices" | "either";
             /**
              * Form
              * @enum {string}
@@ -13523,6 +13632,15 @@ export interface components {
         ReportedPapers: {
             /** Papers */
             papers: components["schemas"]["ReportedPaper"][];
+        };
+        /** RequestBox */
+        RequestBox: {
+            /** Command Id */
+            command_id: string;
+            /** Motion */
+            motion: string;
+            /** Without */
+            without?: string[];
         };
         /**
          * RescheduleBody
@@ -21633,6 +21751,111 @@ export interface operations {
         requestBody: {
             content: {
                 "application/json": components["schemas"]["CastBallot"];
+            };
+        };
+        responses: {
+            /** @description OK */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["Ack"];
+                };
+            };
+            /** @description Refused */
+            default: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["Problem"];
+                };
+            };
+        };
+    };
+    post_sessions_session_id_commands_request_box: {
+        parameters: {
+            query?: never;
+            header?: never;
+            path: {
+                session_id: string;
+            };
+            cookie?: never;
+        };
+        requestBody: {
+            content: {
+                "application/json": components["schemas"]["RequestBox"];
+            };
+        };
+        responses: {
+            /** @description OK */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["Ack"];
+                };
+            };
+            /** @description Refused */
+            default: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["Problem"];
+                };
+            };
+        };
+    };
+    post_sessions_session_id_commands_show_slip: {
+        parameters: {
+            query?: never;
+            header?: never;
+            path: {
+                session_id: string;
+            };
+            cookie?: never;
+        };
+        requestBody: {
+            content: {
+                "application/json": components["schemas"]["MotionCommand"];
+            };
+        };
+        responses: {
+            /** @description OK */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["Ack"];
+                };
+            };
+            /** @description Refused */
+            default: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["Problem"];
+                };
+            };
+        };
+    };
+    post_sessions_session_id_commands_hide_slip: {
+        parameters: {
+            query?: never;
+            header?: never;
+            path: {
+                session_id: string;
+            };
+            cookie?: never;
+        };
+        requestBody: {
+            content: {
+                "application/json": components["schemas"]["MotionCommand"];
             };
         };
         responses: {
