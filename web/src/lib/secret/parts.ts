@@ -65,7 +65,7 @@ export const eraseAllParts = () =>
 
 /** The motions whose box still needs this member's part. */
 export function needingMe(view: SessionView): Motion[] {
-  if (ENDED.includes(view.phase)) return [];
+  if (ENDED.includes(view.stage)) return [];
   return view.motions.filter(
     ({ box, state }) =>
       box?.board.includes(view.me ?? '') &&
@@ -74,7 +74,7 @@ export function needingMe(view: SessionView): Motion[] {
   );
 }
 
-const ENDED: SessionView['phase'][] = ['closed', 'adjourned', 'abandoned'];
+const ENDED: SessionView['stage'][] = ['closed', 'adjourned', 'abandoned'];
 const LIVE_STAGES: Record<string, Motion['state']> = {
   keying: 'proposed',
   ready: 'proposed',

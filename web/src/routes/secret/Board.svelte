@@ -1,0 +1,29 @@
+<!-- The counting board's part in secret votes. Draws nothing for anybody else. -->
+<script lang="ts">
+  import { onDestroy, untrack, type Snippet } from 'svelte';
+  import { eraseUnneeded, needingMe } from '$lib/secret/parts';
+  import type { LiveSession } from '$lib/session/live.svelte';
+  import Lazy from '$lib/ui/Lazy.svelte';
+
+  interface Props {
+    live: LiveSession;
+    above: Snippet;
+    onfactor: (then: () => void) => void;
+  }
+  let { live, above, onfactor }: Props = $props();
+  const motions = $derived(live.view ? needingMe(live.view) : []);
+  const boxes = $derived(motions.map(({ box }) => box?.id).join());
+
+  // What fails here is erased at the next visit.
+  const erase = () => void (live.view && eraseUnneeded(live.account, live.view).catch(() => {}));
+
+  $effect(() => {
+    void boxes;
+    untrack(erase);
+  });
+  onDestroy(erase);
+</script>
+
+{#each motions as motion (`${motion.box?.id}/${motion.box?.stage}`)}
+  <Lazy of={() => import('./BoardSeat.svelte')} given={{ live, motion, above, onfactor }} />
+{/each}
