@@ -17,6 +17,7 @@
   import { isConfirmed } from '../chair/thresholds.svelte';
   import Loaded from '$lib/ui/Loaded.svelte';
   import RulingDialog, { type Paper } from './RulingDialog.svelte';
+  import { BARS_RULE, METHOD_RULE } from './secret-ruling';
 
   let { readonly = false }: { readonly?: boolean } = $props();
 
@@ -25,11 +26,15 @@
   let wanted = $state('');
   let deciding = $state.raw<RuleListed | null>(null);
   let paper = $state<Paper>({ issuer: '', number: '', date: '', since: '' });
+  const all = $derived(rules.value?.rules ?? []);
+  const bars = $derived(
+    deciding?.key === METHOD_RULE ? all.find((one) => one.key === BARS_RULE) : undefined,
+  );
   /** Four rules make one kind of decision and share its note: which of the four this is. */
   const aspect = (rule: RuleListed) =>
     lookUp(admin, `rules.of.${/^decision\..*\.(\w+)$/.exec(rule.key)?.[1]}`) ?? '';
-  const shown = (all: RuleListed[]) =>
-    all
+  const shown = (listed: RuleListed[]) =>
+    listed
       .filter((rule) => matchesText(`${rule.note} ${rule.words} ${rule.source}`, wanted))
       .toSorted((a, b) => Number(isConfirmed(a)) - Number(isConfirmed(b)));
 </script>
@@ -86,7 +91,8 @@
 {#if deciding}
   <RulingDialog
     rule={deciding}
-    unsure={(rules.value?.rules ?? []).filter((one) => !isConfirmed(one) && one !== deciding)}
+    {bars}
+    unsure={all.filter((one) => !isConfirmed(one) && one !== deciding && one !== bars)}
     {aspect}
     bind:paper
     onruled={(answer) => {

@@ -25,9 +25,13 @@
   import { admin } from '$texts/vi/admin';
   import { dayInWords } from '../convene/agenda';
   import StepUp from '../member/StepUp.svelte';
+  import { barSettings, liftedBy } from './secret-ruling';
+  import SecretRuling from './SecretRuling.svelte';
 
   interface Props {
     rule: RuleListed;
+    /** With the rule on secret ballots on devices: what is barred online, decided with it. */
+    bars?: RuleListed;
     /** Other rules that nobody has confirmed; the same document may. */
     unsure: RuleListed[];
     /** Which of the four rules of one kind of decision this is; empty for others. */
@@ -36,11 +40,12 @@
     onruled: (rules: RulesInForce) => void;
     onclose: () => void;
   }
-  let { rule, unsure, aspect, paper = $bindable(), onruled, onclose }: Props = $props();
+  let { rule, bars, unsure, aspect, paper = $bindable(), onruled, onclose }: Props = $props();
   const t = texts(admin);
   const action = new Action({ stepUp: true });
   let value = $state(untrack(() => rule.value));
   let ticked = $state(untrack(() => rule.value.split(',').filter(Boolean)));
+  let lifted = $state(untrack(() => (bars ? liftedBy(bars) : [])));
   let also = $state<string[]>([]);
   const choices = $derived(rule.choices.map((one) => ({ value: one.value, label: one.words })));
   const others = $derived(
@@ -62,6 +67,7 @@
     const body: RulingBody = {
       settings: [
         { key: rule.key, value: decided },
+        ...(bars ? barSettings(bars, lifted) : []),
         ...confirmed.map(({ key, value }) => ({ key, value })),
       ],
       effective_from: paper.since || paper.date,
@@ -110,7 +116,9 @@
   >
     <p><b>{rule.note}</b></p>
     <p>{aspect(rule) || t('ruling.now')}: <b>{rule.words}</b></p>
-    {#if rule.open_to === 'number'}
+    {#if bars}
+      <SecretRuling {bars} bind:value bind:lifted />
+    {:else if rule.open_to === 'number'}
       <Field
         label={t('ruling.number', { unit: rule.unit })}
         inputmode="numeric"
