@@ -5,6 +5,7 @@ from collections.abc import Iterable
 from server.base.texts import say, wording_before
 from server.base.times import from_text
 from server.session.minutes import course, drafts
+from server.session.minutes.boxes import box_text
 from server.session.minutes.document import (
     Block,
     Document,
@@ -185,10 +186,10 @@ def vote_blocks(facts: SessionFacts) -> Iterable[Block]:
         if paper_ballot := vote.paper:
             yield from (
                 paper_vote_paragraph(vote),
-                slip_count_paragraph(paper_ballot),
+                slip_count_paragraph(paper_ballot, vote.box),
                 paper_table(paper_ballot),
             )
-            yield from paper_outcome(paper_ballot)
+            yield from paper_outcome(paper_ballot, vote.box)
     if "resolution" in dict(facts.numbers):
         number = format_document_number("resolution", facts.numbers)
         yield paragraph(say("reports.resolution_numbered", number=number.removeprefix("Số ")))
@@ -280,6 +281,10 @@ def _evidence(facts: SessionFacts) -> Iterable[Block]:
         yield paragraph(text("gaps", count=len(recording.gaps), list=names(spans)))
     elif recording.checkpoints:
         yield paragraph(text("no_gaps"))
+    if boxes := [vote.box for vote in facts.votes if vote.box]:
+        if any(box.paused for box in boxes):
+            yield paragraph(box_text("evidence_paused"))
+        yield paragraph(box_text("evidence"))
     if facts.minutes_agreed_at:
         yield paragraph(text("minutes", hash=group_hex_digits(facts.minutes_hash[:16])))
     yield paragraph(

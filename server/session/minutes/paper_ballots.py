@@ -1,10 +1,11 @@
-"""Data and document text for paper ballots and for decisions about named people."""
+"""Data and document text for the count of secret ballots and for decisions about named people."""
 
 from collections.abc import Iterator, Sequence
 from dataclasses import dataclass
 
 from server.base.texts import say
 from server.session.log.state import Motion, MotionStage, State
+from server.session.minutes.boxes import BoxFacts, box_text, opening_sentences
 from server.session.minutes.document import Paragraph, Run, Table, paragraph
 from voting.matter import ABOUT_ONE, ELECTIONS, OWN_POWERS
 from voting.paper import PaperResult, Sheet
@@ -117,7 +118,11 @@ def discarded_count_sentences(state: State, motion: Motion) -> Iterator[str]:
     for sheet in counting.shown:
         if sheet == counting.sheet and motion.stage is not MotionStage.VOID:
             continue
-        sentences = [_text("set_aside", text=motion.text.rstrip(".")), _papers(sheet)]
+        words = box_text if motion.box else _text
+        sentences = [
+            words("set_aside", text=motion.text.rstrip(".")),
+            _papers(sheet, bool(motion.box)),
+        ]
         for person, marks in zip(slip.names or ("",), sheet.marks, strict=True):
             key = "row_set_aside" if person else "question"
             sentences.append(_text(key, name=state.name(person), marks=_marks(heads, marks)))
@@ -129,39 +134,38 @@ def _marks(heads: Sequence[str], marks: Sequence[int]) -> str:
     return "; ".join(_text("mark", column=head.lower(), n=n) for head, n in pairs)
 
 
-def _papers(of: Sheet | PaperFacts) -> str:
+def _papers(of: Sheet | PaperFacts, on_devices: bool = False) -> str:
     sums = {name: getattr(of, name) for name in ("issued", "returned", "valid", "invalid")}
-    return _text("papers", **sums)
+    return box_text("ballots", **sums) if on_devices else _text("papers", **sums)
 
 
-def paper_paragraphs(paper: PaperFacts) -> Iterator[Paragraph]:
+def paper_paragraphs(paper: PaperFacts, box: BoxFacts | None) -> Iterator[Paragraph]:
     """All of it in sentences, as minutes are read out."""
-    yield slip_count_paragraph(paper)
+    yield slip_count_paragraph(paper, box)
     for row in paper.rows:
         marks = _marks(paper.columns, row.marks)
         params = {"name": row.name, "marks": marks, "verdict": row.verdict_vi.lower()}
         yield paragraph(_text("row" if row.name else "question", **params))
-    yield from paper_outcome(paper)
+    yield from paper_outcome(paper, box)
 
 
-def slip_count_paragraph(paper: PaperFacts) -> Paragraph:
-    not_in_room = paper.base - paper.in_room
+def slip_count_paragraph(paper: PaperFacts, box: BoxFacts | None) -> Paragraph:
+    words, voters = (box_text, box.voted) if box else (_text, paper.in_room)
+    away = paper.base - voters
     sentences = (
-        _text("board", names=", ".join(paper.board)),
-        _text(
-            "voters_away" if not_in_room else "voters",
-            base=paper.base,
-            here=paper.in_room,
-            away=not_in_room,
-        ),
-        _papers(paper),
+        _text("board", names=", ".join(box.board if box else paper.board)),
+        words("voters_away" if away else "voters", base=paper.base, here=voters, away=away),
+        _papers(paper, bool(box)),
     )
     return paragraph(" ".join(sentences))
 
 
-def paper_outcome(paper: PaperFacts) -> Iterator[Paragraph]:
+def paper_outcome(paper: PaperFacts, box: BoxFacts | None) -> Iterator[Paragraph]:
     effect = (Run(f" {paper.effect}"),) if paper.effect else ()
     yield Paragraph((Run(_text("result", sentence=paper.sentence), True), *effect))
+    if box:
+        yield paragraph(" ".join(opening_sentences(box)))
+        return
     names, photo = ", ".join(paper.confirmed_by), paper.photo[:12].upper()
     yield paragraph(_text("confirmed", names=names, line=paper.photo_seq, photo=photo))
 

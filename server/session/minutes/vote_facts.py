@@ -2,9 +2,13 @@
 
 from collections.abc import Sequence
 from dataclasses import dataclass, replace
+from typing import Annotated
+
+from pydantic import Field
 
 from server.session.log.attendance import tally_of
 from server.session.log.state import Motion, State
+from server.session.minutes.boxes import BoxFacts, box_facts
 from server.session.minutes.paper_ballots import (
     MatterFacts,
     PaperFacts,
@@ -64,6 +68,8 @@ class VoteFacts:
     by_hand_chair: tuple[str, ...] = ()  # hands that the chair entered; not in `by_hand`
     away: int = 0  # those of `not_voted` who were not present at any time of the vote
     discarded: DiscardedCount | None = None  # of a voided open vote in which somebody had voted
+    # Of a secret ballot on devices. The data of other votes lacks the key, as it always has.
+    box: Annotated[BoxFacts | None, Field(exclude_if=lambda box: box is None)] = None
 
 
 def in_order_held(motions: Sequence[Motion]) -> Sequence[Motion]:
@@ -84,6 +90,7 @@ def vote_facts(state: State, motion: Motion) -> VoteFacts:
         "decision": motion.kind.value,
         "objections": objections,
         "matter": matter_facts(state, motion),
+        "box": box_facts(state, motion),
         "why_ordinary": motion.why_ordinary,
         "unheard": tuple(map(state.name, motion.unheard)),
         "why_unheard": motion.why_unheard,

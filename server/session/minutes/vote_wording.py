@@ -5,6 +5,7 @@ from dataclasses import asdict
 from functools import partial
 
 from server.base.texts import say, wording_before
+from server.session.minutes.boxes import box_text, voided_box_sentences
 from server.session.minutes.document import Paragraph, Run, paragraph, percent_vi, sentence
 from server.session.minutes.paper_ballots import paper_paragraphs
 from server.session.minutes.phrases import comrade, names, quoted, text
@@ -19,6 +20,8 @@ def voided_vote_text(vote: VoteFacts) -> str:
     """That a vote was voided, why, and how it stood."""
     why = sentence(vote.void_reason)
     voided = text("void", attempt=_attempt(vote), text=quoted(vote.text), reason=why)
+    if vote.box:
+        return " ".join((voided, *voided_box_sentences(vote.box)))
     if vote.discarded is None or wording_before(2):
         return voided
     key = "void_closed" if vote.discarded.closed else "void_open"
@@ -45,13 +48,17 @@ def override_paragraphs(vote: VoteFacts) -> Iterable[Paragraph]:
 
 
 def paper_vote_paragraph(vote: VoteFacts) -> Paragraph:
-    return paragraph(say("ballots.minutes.put", attempt=_attempt(vote), text=quoted(vote.text)))
+    params = {"attempt": _attempt(vote), "text": quoted(vote.text)}
+    if vote.box:
+        return paragraph(box_text("put", **params, ruling=vote.box.ruling))
+    return paragraph(say("ballots.minutes.put", **params))
 
 
 def vote_paragraphs(vote: VoteFacts) -> Iterable[Paragraph]:
     yield from override_paragraphs(vote)
     if vote.paper:
-        yield from (paper_vote_paragraph(vote), *paper_paragraphs(vote.paper), *_objections(vote))
+        yield paper_vote_paragraph(vote)
+        yield from (*paper_paragraphs(vote.paper, vote.box), *_objections(vote))
         return
     if vote.base is None or vote.approve is None:
         yield paragraph(voided_vote_text(vote))

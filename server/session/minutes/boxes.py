@@ -1,0 +1,60 @@
+"""Data and document text for secret ballots on devices."""
+
+from collections.abc import Iterator
+from dataclasses import dataclass
+
+from server.base.texts import say
+from server.session.log.boxes import BoxStage
+from server.session.log.state import Motion, State
+
+
+@dataclass(frozen=True, slots=True)
+class BoxFacts:
+    id: str
+    ruling: str  # the document that allows the method
+    stage: str  # BoxStage: how far it came
+    board: tuple[str, ...]  # names
+    opened_by: tuple[str, ...]
+    voted: int
+    paused: int  # members whose camera and microphone paused while they marked the slip
+
+
+def box_facts(state: State, motion: Motion) -> BoxFacts | None:
+    box = motion.box
+    if box is None or motion.opened_at is None:
+        return None
+    return BoxFacts(
+        id=box.id,
+        ruling=state.rules.rule("online.secret_ballot_allowed").source,
+        stage=box.stage.value,
+        board=tuple(map(state.name, box.board)),
+        opened_by=tuple(map(state.name, box.opened_by)),
+        voted=len(box.ballots),
+        paused=len(box.paused),
+    )
+
+
+def box_text(key: str, **params: object) -> str:
+    return say(f"ballots.minutes.box.{key}", **params)
+
+
+def opening_sentences(box: BoxFacts) -> Iterator[str]:
+    yield box_text("opened", names=", ".join(box.opened_by))
+    yield from _pause(box)
+
+
+def voided_box_sentences(box: BoxFacts) -> Iterator[str]:
+    """How far a voided vote had come. Figures that it reached are listed apart."""
+    yield box_text("void", ruling=box.ruling, voted=box.voted)
+    if box.stage == BoxStage.COUNTED:
+        yield box_text("opened", names=", ".join(box.opened_by))
+    elif box.stage == BoxStage.COUNTING:
+        yield box_text("void_opened", names=", ".join(box.opened_by))
+    else:
+        yield box_text("void_unopened")
+    yield from _pause(box)
+
+
+def _pause(box: BoxFacts) -> Iterator[str]:
+    if box.paused:
+        yield box_text("paused", n=box.paused)
