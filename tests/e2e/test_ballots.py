@@ -254,7 +254,7 @@ async def discipline_called_ordinary(s: Sitting) -> None:
     dialog = s.chair.page.get_by_role("dialog")
     await dialog.get_by_role("textbox").fill("Khiển trách đồng chí An")
     await dialog.get_by_label("Loại việc").select_option("ordinary")
-    await s.chair.sees("Việc đó phải bỏ phiếu kín tại phòng họp")
+    await s.chair.sees("Việc đó phải bỏ phiếu kín")
     await dialog.get_by_role("button").last.click()
     await expect(dialog.get_by_label("Lý do vẫn biểu quyết như đã chọn")).to_be_visible()
     await s.chair.look("ballots-ordinary")

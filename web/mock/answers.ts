@@ -26,6 +26,7 @@ import * as desk from './desk.ts';
 import * as register from './register.ts';
 import { rosterAnswers } from './roster.ts';
 import { keeping, keepings } from './retention.ts';
+import { boxScenes, boxStatus } from './box-console.ts';
 import { board, copy, dossier, rules } from './officer.ts';
 import { brokenVerdict, disputedVerdict, openVerdict, verdict } from './verdicts.ts';
 import { disputedWitnesses, linkedStatement, witnesses } from './witnesses.ts';
@@ -129,6 +130,7 @@ export const scenes: Record<string, () => SessionView> = {
   'thao-luan': baseView,
   'dang-bieu-quyet': votingView,
   'bieu-quyet-truc-tuyen': onlineVoteView,
+  ...boxScenes,
   'phat-bieu': discussionView,
   'mot-phong': oneRoomView,
   'ghi-chep': writingView,
@@ -221,6 +223,7 @@ const bySession: Record<string, (id: string) => unknown> = {
     session.includes('du-thao') ? draftsInSession() : preparedDrafts(session),
   'resolutions/m5/versions/1': () => ({ ...draft(), version: 1 }),
   '': (id) => ({ ...detail(stages[id] ?? 'convened'), i_lead: !id.startsWith('dang-vien') }),
+  'boxes/hom': boxStatus,
   'task-reports': notebook.taskReports,
   'draft-sources': draftSources,
   absences,

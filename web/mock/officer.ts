@@ -187,6 +187,26 @@ export function rules(): RulesInForce {
         open_to: 'share',
       }),
       rule({
+        key: 'online.secret_ballot_allowed',
+        value: 'false',
+        words: 'không',
+        note: 'Có được bỏ phiếu kín trên máy không? Chưa thấy quy định nào cho phép.',
+        open_to: 'one',
+      }),
+      rule({
+        key: 'online.barred_contents',
+        value: 'congress,discipline,election,personnel',
+        words: 'đại hội; kỷ luật; bầu cử; nhân sự',
+        note: 'Nội dung không đưa ra họp trực tuyến.',
+        open_to: 'several',
+        choices: [
+          { value: 'congress', words: 'đại hội' },
+          { value: 'discipline', words: 'kỷ luật' },
+          { value: 'election', words: 'bầu cử' },
+          { value: 'personnel', words: 'nhân sự' },
+        ],
+      }),
+      rule({
         key: 'floor.seconds',
         value: '600',
         words: '600 giây',

@@ -8,6 +8,7 @@
   import Field from '$lib/ui/Field.svelte';
   import Select from '$lib/ui/Select.svelte';
   import DateField from '$lib/ui/DateField.svelte';
+  import { t as box } from '$texts/vi/box';
   import { t } from '$texts/vi/chair';
   import { inWords, toIso } from '../convene/agenda';
   import DecisionSelect from './DecisionSelect.svelte';
@@ -59,12 +60,19 @@
   );
   /** Whoever closes the vote has a ballot too, and it is missing. */
   const unvoted = $derived(
-    command === 'close-vote' && !!motion && !motion.my_choice && controller.may('cast-ballot'),
+    command === 'close-vote' &&
+      (motion?.box
+        ? !motion.box.my_ballot && controller.may('show-slip')
+        : !!motion && !motion.my_choice && controller.may('cast-ballot')),
   );
   function vote() {
     controller.asking = null;
-    controller.do('cast-ballot', { motion: motion?.id });
+    controller.do(motion?.box ? 'show-slip' : 'cast-ballot', { motion: motion?.id });
   }
+  const onDevices = $derived(
+    !asking.act.code.endsWith('_paper') && (motion?.paper?.method ?? 'paper') !== 'paper',
+  );
+  const { exposure, without_device } = $derived(asking.act.params ?? {});
   const noReasonNeeded = $derived(command === 'mark-absent');
 
   /** The body to send, or what is still missing. */
@@ -117,6 +125,10 @@
     <p class="warn">{t('ask.close_vote.away', { names: away.join(', ') })}</p>
   {/if}
   <p>{words.line}</p>
+  {#if exposure && exposure !== words.line}<p class="warn"><b>{exposure}</b></p>{/if}
+  {#if without_device}
+    <p class="warn"><b>{box('no_device', { names: without_device })}</b> {box('no_device.help')}</p>
+  {/if}
   {#if command === 'close-vote' && !motion?.paper && !away.length}<p>
       {t('step.not_voted.then')}
     </p>{/if}
@@ -183,7 +195,7 @@
     />
     <CharacterNotice text={whyUnheard} />
   {/if}
-  {#if kind === 'seconds' && !motion?.paper}
+  {#if kind === 'seconds' && (!motion?.paper || onDevices)}
     <Select label={t('ask.seconds')} bind:value={seconds} options={minutes} />
   {/if}
   {#if kind === 'confirm' && command === 'close'}
@@ -192,13 +204,17 @@
   {#if controller.refused}<p class="warn" role="alert"><b>{controller.refused}</b></p>{/if}
   {#snippet foot()}
     {#if unvoted}
-      <Button onclick={vote}>{t('vote.cast')}</Button>
+      <Button onclick={vote}>{onDevices ? box('cast') : t('vote.cast')}</Button>
     {/if}
     <Button onclick={() => (controller.asking = null)}>
       {away.length ? t('ask.close_vote.wait') : t('ask.cancel')}
     </Button>
     <Button kind="primary" type="submit" busy={!!controller.sending}>
-      {away.length ? t('ask.close_vote.despite') : words.button}
+      {away.length
+        ? onDevices
+          ? box('close.despite')
+          : t('ask.close_vote.despite')
+        : words.button}
     </Button>
   {/snippet}
 </Dialog>

@@ -2,28 +2,33 @@
      suggests. -->
 <script lang="ts">
   import { post } from '$lib/api/client';
+  import type { SessionView } from '$lib/api/types';
   import { resource } from '$lib/resource.svelte';
   import Button from '$lib/ui/Button.svelte';
   import ErrorText from '$lib/ui/ErrorText.svelte';
   import Select from '$lib/ui/Select.svelte';
   import { decisions, t } from '$texts/vi/chair';
+  import { METHOD_RULE } from '../admin/secret-ruling';
   import { thresholds } from './thresholds.svelte';
 
   interface Props {
     value: string;
     /** What is to be voted on. */
     text?: string;
-    /** Secret kinds are offered too: there is a room for their papers. */
-    paper?: boolean;
+    /** Of a draft. Secret kinds are then offered too, if there is a room or a ruling. */
+    mode?: SessionView['mode'];
   }
-  let { value = $bindable(), text = '', paper = false }: Props = $props();
+  let { value = $bindable(), text = '', mode }: Props = $props();
   thresholds.load();
+  const secret = $derived(
+    !!mode && (mode !== 'online' || thresholds.valueOf(METHOD_RULE) === 'true'),
+  );
 
   const needs = (threshold: string) =>
     threshold === 'at_least_two_thirds' ? t('agenda.two_thirds') : t('agenda.half');
   const offered = $derived(
     thresholds.decisions
-      .filter((decision) => paper || !decision.secret || decision.kind === value)
+      .filter((decision) => secret || !decision.secret || decision.kind === value)
       .map((decision) => ({
         value: decision.kind,
         label: t(decision.secret ? 'decision.secret' : 'decision.needs', {

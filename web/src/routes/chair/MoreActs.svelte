@@ -51,7 +51,9 @@
     const step = act && !blocked ? [act] : [];
     const timed = step.filter((one) => opensVote(one.code));
     const voted = controller.view.motion?.my_choice && controller.may('cast-ballot');
+    const marked = controller.view.motion?.box?.my_ballot && controller.may('show-slip');
     return [
+      ...(marked ? [{ code: 'change_slip', command: 'show-slip', body: {} }] : []),
       ...(voted ? [{ code: 'change_ballot', command: 'cast-ballot', body: {} }] : []),
       ...(first && controller.offer ? [first] : []),
       ...(first || controller.offer ? step : []),

@@ -16,6 +16,7 @@
   import { t } from '$texts/vi/chair';
   import { isOver } from '../member/sessions';
   import type { ConsoleController } from './controller.svelte';
+  import { hasVoted } from '../secret/box';
   import { ballotOf } from './groups';
 
   /** How long it is said that somebody was reminded; then it can be done again. */
@@ -172,7 +173,7 @@
   const waited = $derived(
     motion?.state === 'open' &&
       person.votes &&
-      !ballot &&
+      !hasVoted(motion, person.id) &&
       person.connected &&
       person.attendance === 'present' &&
       person.id !== controller.view.me &&

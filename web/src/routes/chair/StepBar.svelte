@@ -70,7 +70,7 @@
 {#snippet step()}
   {#if main}
     <Button
-      kind={!offer && bar.main?.code === 'change_ballot' ? 'quiet' : 'primary'}
+      kind={!offer && bar.main?.code.startsWith('change_') ? 'quiet' : 'primary'}
       class={main.step ? 'step' : ''}
       blocked={offer?.blocked ?? blocked?.reason ?? ''}
       quietReason

@@ -48,9 +48,9 @@ const FIELD: Partial<Record<PromptKind, string>> = {
 
 type Asked = Pick<Act, 'command' | 'body'> & Partial<Pick<Act, 'code' | 'params'>>;
 
-/** The act opens a vote by name, for the usual time. */
+/** The act opens a vote by name or on devices, for the usual time. */
 export const opensVote = (code = '') =>
-  /^(open_vote|repeat_vote|put_draft|put_amendment)$/.test(code);
+  /^(open_vote|repeat_vote|open_box|repeat_box|put_draft|put_amendment)$/.test(code);
 
 /** Whether the usual case holds, in which a dialog would guard nothing. */
 function isPlain({ command, code, params }: Asked): boolean {
@@ -62,9 +62,9 @@ function isPlain({ command, code, params }: Asked): boolean {
     case 'put-draft':
     case 'put-amendment':
       // Ballot papers that are handed out settle the list of names for good.
-      return opensVote(code) && !params?.doubt && !params?.unheard;
+      return opensVote(code) && !params?.doubt && !params?.unheard && !params?.without_device;
     case 'close-vote':
-      return params?.not_voted === 0 && params.disconnected === 0;
+      return params?.not_voted === 0 && params.disconnected === 0 && !params.exposure;
     default:
       return false;
   }

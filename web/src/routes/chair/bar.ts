@@ -34,7 +34,9 @@ function standsBeside(act: Act, main: Act | null, view: SessionView): boolean {
     case 'adjourn':
       return !!view.next.blocked && !view.next.first;
     case 'void-vote':
-      return view.motion?.state !== 'open';
+      return view.motion?.state !== 'open' || view.next.blocked?.code === 'box_too_few';
+    case 'request-box':
+      return act.code !== 'rekey_box';
     default:
       return true;
   }

@@ -1,5 +1,6 @@
 /** Groups the roster by what needs the chair's attention first. */
 import type { BallotShown, Motion, Person, SessionView } from '../../lib/api/types';
+import { hasVoted } from '../secret/box';
 
 export type GroupKey =
   'dropped' | 'not_voted' | 'voted' | 'to_check' | 'present' | 'expected' | 'absent' | 'gone';
@@ -16,7 +17,7 @@ export interface Group {
 
 /** The motion whose ballots are being counted: open, or closed and not yet announced. */
 export function motionAtWork(view: SessionView): Motion | null {
-  const motion = view.motion?.paper ? null : view.motion;
+  const motion = view.motion?.paper && !view.motion.box ? null : view.motion;
   return motion && (motion.state === 'open' || motion.state === 'closed') ? motion : null;
 }
 
@@ -27,10 +28,10 @@ export function ballotOf(motion: Motion | null, person: string): BallotShown | n
 function keyOf(person: Person, motion: Motion | null, rollCall: boolean): GroupKey {
   switch (person.attendance) {
     case 'dropped':
-      return motion && ballotOf(motion, person.id) ? 'voted' : 'dropped';
+      return hasVoted(motion, person.id) ? 'voted' : 'dropped';
     case 'present':
       if (motion && person.votes) {
-        return ballotOf(motion, person.id) ? 'voted' : 'not_voted';
+        return hasVoted(motion, person.id) ? 'voted' : 'not_voted';
       }
       return 'present';
     case 'expected':

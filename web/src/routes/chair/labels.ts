@@ -2,7 +2,9 @@
 import { interpolate } from '$lib/i18n';
 import { givenName } from '$lib/i18n/written';
 import type { Act, Motion, Person } from '$lib/api/types';
+import { t as box } from '$texts/vi/box';
 import { acts, t } from '$texts/vi/chair';
+import { yetToVote } from '../secret/box';
 import { codeOf } from './acts';
 import { spent } from './clock';
 import type { ConsoleController, Pressed } from './controller.svelte';
@@ -23,10 +25,13 @@ const MOST_NAMES = 6;
 function standing(late: readonly Person[], motion: Motion | null, me: string | null): string {
   const others = late.filter((one) => one.id !== me);
   const names = others.map((one) => `đồng chí ${givenName(one.name)}`).join(', ');
+  const say = motion?.box ? box : t;
   const missing =
     others.length > MOST_NAMES
-      ? t('step.not_voted.many', { n: others.length })
-      : names && t('step.not_voted', { names });
+      ? say('step.not_voted.many', { n: others.length })
+      : names && say('step.not_voted', { names });
+  if (motion?.box)
+    return `${others.length < late.length ? box('mine.none') : ''} ${late.length ? missing : box('all')}`;
   const uncounted =
     others.some((one) => one.place === 'in_room') && !motion?.ballots.some((one) => one.by_hand);
   const rest = uncounted ? `${missing} ${t('step.no_hands')}` : missing;
@@ -47,9 +52,6 @@ function parameters(controller: ConsoleController, act: Pick<Act, 'body'> & Part
   const item = controller.item(text(act.body.item) || motion?.item_id || view.current_item)?.item;
   const person = controller.person(text(act.body.person));
   const present = view.people.filter((one) => one.attendance === 'present');
-  const late = present.filter(
-    (one) => one.votes && !motion?.ballots.some((ballot) => ballot.person === one.id),
-  );
   const own: Record<string, string | number> = {
     number: item?.number ?? '',
     title: item?.title ?? '',
@@ -64,7 +66,7 @@ function parameters(controller: ConsoleController, act: Pick<Act, 'body'> & Part
     base: view.quorum.base,
     rule: motion?.rule ?? '',
     arithmetic: motion ? motion.arithmetic || counted(motion) : '',
-    not_voted_line: standing(late, motion, view.me),
+    not_voted_line: standing(yetToVote(view, motion), motion, view.me),
   };
   for (const [key, value] of Object.entries(act.params ?? {})) {
     if (value !== null) own[key] = value;
@@ -98,11 +100,15 @@ export function labelsOf(controller: ConsoleController, act: Pressed): ActLabels
   return { ...words, line: t('step.floor_ends', parameters(controller, act)) };
 }
 
+/** The next step leads to a secret ballot on devices. */
+const onDevices = ({ view }: ConsoleController) => !!view.next.act?.code.endsWith('_box');
+
 function ownLabels(controller: ConsoleController, act: Pressed): ActLabels {
   const code = codeOf(act);
   const objected = code === 'announce' && act.params?.objections ? 'announce_objected' : code;
   const wrong = act.body.standing === 'as_convened' ? 'note_standing_wrong' : objected;
-  const found = acts[wrong] ?? acts[act.command.replaceAll('-', '_')];
+  const choosing = /^(open|repeat)_paper$/.test(code) && onDevices(controller);
+  const found = acts[choosing ? 'paper_instead' : wrong] ?? acts[act.command.replaceAll('-', '_')];
   const params = parameters(controller, act);
   if (!found) return { button: t('step.unknown'), head: t('step.unknown'), line: act.command };
   return {
@@ -113,9 +119,11 @@ function ownLabels(controller: ConsoleController, act: Pressed): ActLabels {
         ? t('step.recount', params)
         : act.params?.postponed
           ? t('step.postponed', params)
-          : code === 'open' && controller.view.mode === 'in_room'
-            ? course('room.open')
-            : interpolate(found.line, params),
+          : code === 'repeat_box' && act.params?.exposure
+            ? text(act.params.exposure)
+            : code === 'open' && controller.view.mode === 'in_room'
+              ? course('room.open')
+              : interpolate(found.line, params),
     ),
   };
 }

@@ -280,7 +280,7 @@
           <DecisionSelect
             bind:value={line.decision}
             text={line.content === 'state_secret' ? '' : `${line.title}. ${line.motion}`}
-            paper={draft.mode !== 'online'}
+            mode={draft.mode}
           />
         {/if}
       </li>

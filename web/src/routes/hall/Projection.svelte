@@ -16,7 +16,10 @@
   let { live, view, face }: Props = $props();
 
   const item = $derived(view.items.find((one) => one.item.id === view.current_item)?.item);
-  const motion = $derived(/^(open|closed)$/.test(view.motion?.state ?? '') ? view.motion : null);
+  /** A secret ballot on devices is the stage's content instead. */
+  const motion = $derived(
+    /^(open|closed)$/.test(view.motion?.state ?? '') && !view.motion?.box ? view.motion : null,
+  );
   const content = $derived(contentOf(view));
   const hands = $derived(motion?.ballots.filter((ballot) => ballot.by_hand) ?? []);
   const namesOf = (choice: string) =>

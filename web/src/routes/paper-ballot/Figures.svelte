@@ -1,4 +1,4 @@
-<!-- What the counting board entered, and what it comes to for each name. -->
+<!-- The count of a secret ballot, and what it comes to for each name. -->
 <script lang="ts">
   import type { CountSheet, PaperVote } from '$lib/api/types';
   import type { LiveSession } from '$lib/session/live.svelte';
@@ -6,6 +6,7 @@
   import { PAPERS } from './paper';
 
   let { live, paper, sheet }: { live: LiveSession; paper: PaperVote; sheet: CountSheet } = $props();
+  const onDevices = $derived(paper.method === 'devices');
   const TONES: Record<string, string> = {
     passed: 'ok',
     elected: 'ok',
@@ -15,9 +16,9 @@
 </script>
 
 <dl>
-  {#each PAPERS as name (name)}
+  {#each PAPERS.slice(onDevices ? 1 : 0) as name (name)}
     <div>
-      <dt>{t(name)}</dt>
+      <dt>{t(onDevices && name === 'returned' ? 'received' : name)}</dt>
       <dd>{sheet[name]}</dd>
     </div>
   {/each}

@@ -1,10 +1,13 @@
-<!-- The paper vote's panel on the consoles of chair and secretary. An open vote that prepares
+<!-- The secret ballot's panel on the consoles of chair and secretary. An open vote that prepares
      it takes its place. -->
 <script lang="ts">
   import type { LiveSession } from '$lib/session/live.svelte';
+  import { duration } from '$lib/i18n/format';
   import Button from '$lib/ui/Button.svelte';
   import { t as chair } from '$texts/vi/chair';
   import { t } from '$texts/vi/paper';
+  import BoxWork from '../chair/BoxWork.svelte';
+  import { secondsUntil } from '../chair/clock';
   import type { ConsoleController } from '../chair/controller.svelte';
   import Panel from '../chair/panels/Panel.svelte';
   import { paperAtHand } from './paper';
@@ -15,11 +18,18 @@
   const motion = $derived(
     latest?.paper || latest?.state === 'announced' ? paperAtHand(controller.view) : undefined,
   );
+  const time = $derived.by(() => {
+    if (!motion?.box || motion.state !== 'open' || !motion.closes_at) return '';
+    const left = secondsUntil(motion.closes_at, controller.now);
+    return left < 0
+      ? chair('vote.over', { time: duration(-left) })
+      : `${chair('vote.left')} ${duration(left)}`;
+  });
 </script>
 
 {#if motion && controller.view.stage === 'items'}
-  <Panel title="{t(`state.${motion.state}`)}: {motion.text}">
-    <PaperVote {live} {motion} />
+  <Panel title="{t(`state.${motion.state}`)}: {motion.text}" note={time}>
+    <PaperVote {live} {motion}><BoxWork {controller} {motion} /></PaperVote>
     {#if motion.objections.length}
       <h3>{chair('vote.objections')}</h3>
       {#each motion.objections as words, at (at)}<p>{words}</p>{/each}

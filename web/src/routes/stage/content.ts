@@ -40,6 +40,12 @@ function result(view: SessionView): Content | null {
   return { key: `result ${view.motion.id}`, load, front: !discussing(view) };
 }
 
+/** A secret ballot on devices shows how many have voted, until its result is announced. */
+function turnout({ motion }: SessionView): Content | null {
+  if (!motion?.box || !/^(open|closed)$/.test(motion.state)) return null;
+  return { key: 'turnout', load: () => import('./BoxTurnout.svelte'), front: true };
+}
+
 /**
  * The item's draft resolution. It draws the results of its own votes above the text, because the
  * work on it goes on. It gives way to a speaker unless an amendment waits.
@@ -69,7 +75,7 @@ function paper(view: SessionView): Content | null {
 }
 
 /** In order of precedence. */
-const SOURCES: ((view: SessionView) => Content | null)[] = [paper, draft, result];
+const SOURCES: ((view: SessionView) => Content | null)[] = [paper, turnout, draft, result];
 
 export function contentOf(view: SessionView): Content | null {
   const offered = SOURCES.flatMap((source) => source(view) ?? []);

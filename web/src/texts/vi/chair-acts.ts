@@ -80,8 +80,8 @@ export const acts: Record<string, { button: string; head: string; line: string }
   },
   propose_board: {
     button: 'Bầu ban kiểm phiếu',
-    head: 'Bầu ban kiểm phiếu trước khi phát phiếu',
-    line: 'Ít nhất hai đồng chí đang ở phòng họp, mỗi người có máy riêng.',
+    head: 'Bầu ban kiểm phiếu trước khi bỏ phiếu',
+    line: 'Ít nhất hai đồng chí, nên là ba; mỗi người có máy riêng.',
   },
   propose_nominate: {
     button: 'Ứng cử, đề cử thêm',
@@ -122,6 +122,51 @@ export const acts: Record<string, { button: string; head: string; line: string }
     button: 'Công bố kết quả',
     head: 'Công bố kết quả kiểm phiếu',
     line: 'Ban kiểm phiếu đọc biên bản. Không ai đề nghị xem lại thì công bố.',
+  },
+  paper_instead: {
+    button: 'Dùng phiếu giấy',
+    head: 'Bỏ phiếu kín bằng phiếu giấy',
+    line: 'Chỉ đồng chí ở phòng họp nhận phiếu; không ai bỏ phiếu trên máy. Sau đó không đổi danh sách được nữa.',
+  },
+  request_box: {
+    button: 'Bỏ phiếu trên máy',
+    head: 'Chọn cách bỏ phiếu kín',
+    line: 'Mọi người dùng cùng một cách. Trên máy thì đồng chí ở xa cũng bỏ phiếu được.',
+  },
+  rekey_box: {
+    button: 'Chuẩn bị lại hòm phiếu',
+    head: 'Chuẩn bị lại hòm phiếu',
+    line: 'Dùng khi một đồng chí trong ban kiểm phiếu đổi máy.',
+  },
+  open_box: {
+    button: 'Bắt đầu bỏ phiếu',
+    head: 'Bỏ phiếu kín mục {number}',
+    line: 'Mời đồng chí đọc nội dung trên phiếu cho chi bộ nghe. Bắt đầu rồi thì không sửa được.',
+  },
+  repeat_box: {
+    button: 'Bỏ phiếu lại',
+    head: 'Bỏ phiếu kín lại mục {number}',
+    line: 'Phiếu lần trước không còn giá trị. Mọi đồng chí bỏ phiếu lại từ đầu.',
+  },
+  mark_slip: {
+    button: 'Bỏ phiếu kín',
+    head: 'Mời đồng chí bỏ phiếu',
+    line: 'Hình và tiếng của đồng chí tạm dừng trong lúc ghi phiếu.',
+  },
+  change_slip: {
+    button: 'Đổi phiếu của tôi',
+    head: 'Đồng chí đã bỏ phiếu kín',
+    line: 'Phiếu gửi sau thay cho phiếu trước.',
+  },
+  close_box: {
+    button: 'Kết thúc bỏ phiếu',
+    head: 'Kết thúc bỏ phiếu',
+    line: '{not_voted_line}',
+  },
+  announce_box: {
+    button: 'Công bố kết quả',
+    head: 'Công bố kết quả kiểm phiếu',
+    line: 'Mời đồng chí đọc số phiếu. Không ai đề nghị xem lại thì công bố.',
   },
   open_vote: {
     button: 'Bắt đầu biểu quyết',

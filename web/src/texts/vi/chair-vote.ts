@@ -86,7 +86,7 @@ export const chairVote = {
   'decision.needs': '{name}, cần {needs}',
   'decision.secret': '{name}, phiếu kín, cần {needs}',
   'decision.proposed': 'Nội dung có chữ “{words}”: có thể thuộc loại việc “{name}”.',
-  'decision.paper': 'Việc đó phải bỏ phiếu kín tại phòng họp.',
+  'decision.paper': 'Việc đó phải bỏ phiếu kín.',
   'decision.take': 'Chọn “{name}”',
   'decision.uncertain': 'Mức này cần cán bộ tổ chức xác nhận.',
 } as const;

@@ -16,7 +16,7 @@ export const t = texts({
   'thematic.help': 'Không thay cho sinh hoạt thường kỳ.',
   'monthly_thematic.help': 'Làm xong phần này mới sang phần kia.',
   'extraordinary.help': 'Không thay cho sinh hoạt thường kỳ.',
-  'congress.help': 'Có tỷ lệ dự họp riêng; không họp trực tuyến hoàn toàn.',
+  'congress.help': 'Có tỷ lệ dự họp riêng; chỉ họp trực tuyến hoàn toàn khi cấp trên cho phép.',
   'committee.help': 'Chỉ triệu tập chi ủy; không quyết định thay chi bộ.',
   'group.help': 'Chỉ dành cho chi bộ đông đảng viên; không quyết định thay chi bộ.',
   'committee.who': 'Chi ủy viên, ngoài bí thư và phó bí thư',
