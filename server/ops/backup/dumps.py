@@ -15,6 +15,7 @@ from server.ops.backup.reader import BackupFailed, write_file
 from server.store.database import Database
 from server.store.ops.integrity import check_integrity
 from server.store.schema import upgrade
+from server.store.tables.boxes import box_secret
 
 SQLITE, POSTGRES = "chibo.db", "chibo.dump"  # names of copies
 _VERSION = re.compile(r"FROM stdin;\n(\w+)\n")
@@ -25,7 +26,10 @@ class ProgramFailed(BackupFailed):
 
 
 def copy_database(config: Config, work: Path) -> Path:
-    """A consistent copy: SQLite's backup API, or pg_dump's single snapshot."""
+    """A consistent copy: SQLite's backup API, or pg_dump's single snapshot.
+
+    The key parts of secret votes are left out, so that no copy can open a ballot later.
+    """
     database = Database(config.database_url)
     try:
         if database.sqlite:
@@ -34,16 +38,25 @@ def copy_database(config: Config, work: Path) -> Path:
             source = sqlite3.connect(f"{file}?mode=ro", uri=True)
             with source, sqlite3.connect(target) as copy:
                 source.backup(copy)
+                _remove_key_parts(copy)
             copy.close()
             source.close()
             return target
         target = work / POSTGRES
-        _run("pg_dump", ["--format=custom", f"--file={target}"], database)
+        without = f"--exclude-table-data={box_secret.name}"
+        _run("pg_dump", ["--format=custom", without, f"--file={target}"], database)
         return target
     except sqlite3.Error as error:  # the disk is full, or the file damaged
         raise BackupFailed(explain_error(error) or str(error)) from error
     finally:
         database.close()
+
+
+def _remove_key_parts(copy: sqlite3.Connection) -> None:
+    """Overwrites their rows. A database from before their table has none."""
+    if copy.execute("SELECT 1 FROM sqlite_master WHERE name = ?", (box_secret.name,)).fetchone():
+        copy.execute("PRAGMA secure_delete=ON")
+        copy.execute("DELETE FROM box_secret")
 
 
 def schema_version_of(copy: Path) -> str:
