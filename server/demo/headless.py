@@ -139,21 +139,26 @@ class HeadlessMember:
 
         Raises HistoryChanged when the answer is not signed by the installation.
         """
-        self._unbroken()
         body.setdefault("command_id", uuid.uuid4().hex)
+        ballot = body.get("ballot")
+        subject = statement_hash(ballot) if ballot else body["command_id"]
+        return await self.send(f"commands/{name}", subject, body)
+
+    async def send(self, path: str, subject: str | None, body: dict[str, Any]) -> dict[str, Any]:
+        """Posts the same body until it is answered; with `subject`, by a signed acknowledgement."""
+        self._unbroken()
         for _ in range(RETRIES):
             try:
-                ack = await self.account.post(f"{self.path}/commands/{name}", **body)
-                assert isinstance(ack, dict)
-                ballot = body.get("ballot")
-                subject = statement_hash(ballot) if ballot else body["command_id"]
-                self.watch.verify_ack(ack, subject)
-                return ack
+                answer = await self.account.post(f"{self.path}/{path}", **body)
+                assert isinstance(answer, dict)
+                if subject:
+                    self.watch.verify_ack(answer, subject)
+                return answer
             except (httpx.TransportError, ServerRefused) as error:
                 if isinstance(error, ServerRefused) and error.status < 500:
                     raise
                 await asyncio.sleep(RETRY_SECONDS)
-        raise TimeoutError(f"{name} got no answer")
+        raise TimeoutError(f"{path} got no answer")
 
     async def check_in(self) -> dict[str, Any]:
         self._counter += 1
@@ -198,6 +203,14 @@ class HeadlessMember:
         if command_id:
             body["command_id"] = command_id
         ack = await self.command("cast-ballot", **body)
+        self._counter, self._previous = ballot.counter, ballot.ballot_hash
+        return ack
+
+    async def cast_encrypted(self, ballot: Ballot, box: str, encrypted: str) -> dict[str, Any]:
+        """Like `cast`, for a ballot whose choice is the hash of `encrypted`."""
+        statement = ballot.to_statement()
+        body = {"ballot": encrypted, "statement": statement, "signature": self.key.sign(statement)}
+        ack = await self.send(f"boxes/{box}/ballots", ballot.ballot_hash, body)
         self._counter, self._previous = ballot.counter, ballot.ballot_hash
         return ack
 

@@ -1,0 +1,157 @@
+"""A headless member's part in a secret vote: the board's key rounds and share, and a ballot."""
+
+import asyncio
+import json
+import os
+from random import Random
+from typing import Any
+
+import httpx
+
+from server.demo.headless import RETRIES, RETRY_SECONDS, HeadlessMember
+from server.session.log import events as e
+from server.session.log.boxes import BoxAddress
+from voting import belenios
+from voting.errors import BoxInvalid
+from voting.paper import Slip
+
+POLL_SECONDS = 0.1
+Motion = dict[str, Any]  # as the view has it
+
+
+class BoxPhone:
+    """Each method takes a motion of the view; by default the one that the view shows now."""
+
+    def __init__(self, member: HeadlessMember, random: belenios.Random = os.urandom) -> None:
+        self.member, self.random = member, random
+        self.seeds: dict[str, str] = {}  # by box, like the next two
+        self.parts: dict[str, str] = {}
+        self.credentials: dict[str, str] = {}
+
+    async def serve(self, opens: bool = True) -> None:
+        """Does what the view asks of a board member now. `opens`: it presses to open the box."""
+        view = self.member.view
+        for motion in view["motions"]:
+            box = motion.get("box")
+            if not box or view["me"] not in box["board"] or motion["state"] == "void":
+                continue
+            if box["stage"] == "keying":
+                await self.key_round(motion)
+            elif opens and box["stage"] == "closed" and view["me"] not in box["opened_by"]:
+                await self.open_box(motion)
+
+    async def status(self, motion: Motion | None = None) -> dict[str, Any]:
+        box = (motion or self.member.view["motion"])["box"]["id"]
+        found: dict[str, Any] = await self._get(f"boxes/{box}")
+        return found
+
+    async def make_key(self, motion: Motion | None = None) -> None:
+        """Runs the rounds until the key is in the log. The whole board must do so at once."""
+        motion = motion or self.member.view["motion"]
+        while await self.key_round(motion) != "done":  # noqa: ASYNC110
+            await asyncio.sleep(POLL_SECONDS)
+
+    async def key_round(self, motion: Motion | None = None) -> str:
+        """Sends this phone's message of the present round if it is due. Returns that round."""
+        motion = motion or self.member.view["motion"]
+        status = await self.status(motion)
+        if status["round"] != "done" and self.member.view["me"] in status["waiting"]:
+            body = await asyncio.to_thread(self.key_message, motion, status)
+            await self.member.send(f"boxes/{motion['box']['id']}/key", None, body)
+        return str(status["round"])
+
+    def key_message(self, motion: Motion, status: dict[str, Any]) -> dict[str, Any]:
+        box, board, me = motion["box"]["id"], motion["box"]["board"], self.member.view["me"]
+        seed = self.seeds.setdefault(box, belenios.make_seed(self.random))
+        certs, key = status["certs"], self.member.key
+        match status["round"]:
+            case "cert":
+                payload = belenios.make_cert(seed, board.index(me), len(board), self.random)
+            case "polynomial":
+                payload = belenios.make_polynomial(seed, certs, self.random)
+            case "verification_key":
+                self.parts[box], payload = belenios.make_verification_key(
+                    seed, certs, status["polynomials"], self.random
+                )
+            case _:
+                owner = self.read(motion, status).owner_of(self.parts[box])
+                if owner != belenios.BOARD + board.index(me):
+                    raise BoxInvalid("key")
+                texts = status["election"], status["trustees"]
+                payload = key.sign(self._address(motion).key_statement(*texts, me, key.key_id))
+        return {"round": status["round"], "payload": payload, "device": key.key_id}
+
+    def read(self, motion: Motion, status: dict[str, Any]) -> belenios.Box:
+        """The election, checked against the requested slip."""
+        at = self._address(motion)
+        slip = _event(status["entries"], e.BoxRequested, at.box).slip
+        about = belenios.description(at.installation, at.session, at.motion, motion["hash"])
+        return belenios.read_box(at.box, about, slip, status["election"], status["trustees"])
+
+    async def election(self, motion: Motion | None = None) -> belenios.Box:
+        motion = motion or self.member.view["motion"]
+        return await asyncio.to_thread(self.read, motion, await self.status(motion))
+
+    async def encrypt(self, marks: belenios.Marks, motion: Motion | None = None) -> str:
+        box = await self.election(motion)
+        credential = self.credentials.setdefault(box.id, belenios.make_credential(self.random))
+        return await asyncio.to_thread(belenios.make_ballot, box, marks, credential, self.random)
+
+    async def send(self, encrypted: str, motion: Motion | None = None) -> dict[str, Any]:
+        motion = motion or self.member.view["motion"]
+        ballot = self.member.ballot(belenios.digest(encrypted), motion)
+        return await self.member.cast_encrypted(ballot, motion["box"]["id"], encrypted)
+
+    async def vote(self, marks: belenios.Marks, motion: Motion | None = None) -> dict[str, Any]:
+        """One mark for each row: its column or None. With surplus names 0 keeps, None strikes."""
+        return await self.send(await self.encrypt(marks, motion), motion)
+
+    async def share(self, motion: Motion | None = None) -> dict[str, Any]:
+        """This phone's signed share of the sum that it adds up itself."""
+        motion = motion or self.member.view["motion"]
+        box, key = await self.election(motion), self.member.key
+        listed = await self._get(f"boxes/{box.id}/ballots")
+        counted = _event(listed["entries"], e.BoxClosed, box.id).counted
+        by_hash = {belenios.digest(text): text for text in listed["ballots"].values()}
+        tally = await asyncio.to_thread(belenios.add_up, box, [by_hash[one] for _, one in counted])
+        part, digest = self.parts[box.id], belenios.digest(tally)
+        share = await asyncio.to_thread(belenios.make_share, box, tally, part, self.random)
+        me = self.member.view["me"]
+        signature = key.sign(self._address(motion).share_statement(digest, share, me, key.key_id))
+        return {"share": share, "tally": digest, "device": key.key_id, "signature": signature}
+
+    async def open_box(self, motion: Motion | None = None) -> dict[str, Any]:
+        """Sends the share, after the cell's server has given its own."""
+        motion = motion or self.member.view["motion"]
+        body = await self.share(motion)
+        while e.CELL_TRUSTEE in (status := await self.status(motion))["waiting"]:
+            if status["problem"]:
+                raise TimeoutError(status["problem"])
+            await asyncio.sleep(POLL_SECONDS)
+        path = f"boxes/{motion['box']['id']}/shares"
+        return await self.member.send(path, belenios.digest(body["share"]), body)
+
+    def _address(self, motion: Motion) -> BoxAddress:
+        installation = self.member.account.me["installation"]["id"]
+        return BoxAddress(installation, self.member.session_id, motion["id"], motion["box"]["id"])
+
+    async def _get(self, path: str) -> Any:
+        for _ in range(RETRIES):
+            try:
+                return await self.member.account.get(f"{self.member.path}/{path}")
+            except httpx.TransportError:
+                await asyncio.sleep(RETRY_SECONDS)
+        raise TimeoutError(f"{path} got no answer")
+
+
+def random_marks(slip: Slip, chance: Random) -> list[int | None]:
+    """A valid slip that favours the first names and the first column."""
+    if slip.columns == ("votes",):
+        ranked = sorted(range(slip.rows), key=lambda row: row + chance.uniform(0, 2.5))
+        return [0 if row in ranked[: slip.seats] else None for row in range(slip.rows)]
+    return [chance.choice((0, 0, 0, 0, 1)) for _ in range(slip.rows)]
+
+
+def _event(entries: list[dict[str, Any]], kind: Any, box: str) -> Any:
+    bodies = (json.loads(one["body"])["data"] for one in entries if one["type"] == kind.TYPE)
+    return e.from_data(kind.TYPE, next(data for data in bodies if data["box"] == box))
