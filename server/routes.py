@@ -376,7 +376,7 @@ ROUTES: list[Route] = [
     # reports
     Route("GET", "/api/sessions/{session_id}/reports/{kind}.{form}", None, None, Who.SESSION_LEADER, reports.read_report, rate=HEAVY_RATE),
     Route("GET", "/api/sessions/{session_id}/export", None, None, Who.SESSION_LEADER, reports.export_session, rate=HEAVY_RATE),
-    Route("POST", "/api/worker/notes", f.WorkerNote, Done, Who.WORKER, peers.receive_worker_event),
+    Route("POST", "/api/worker/notes", f.WorkerNote, Done, Who.WORKER, peers.receive_worker_event, max_body=bx.MAX_BALLOT_BODY),
     # dues, and the prepared score
     Route("GET", "/api/cells/{cell_id}/dues/{year}", None, DuesYear, Who.CELL_LEADER, dues.show_year),
     Route("POST", "/api/cells/{cell_id}/dues/{year}", DuesBody, DuesYear, Who.CELL_LEADER, dues.record, max_body=768 * 1024, rate=HEAVY_RATE),

@@ -14,6 +14,7 @@ from functools import partial
 import structlog
 
 from server.accounts.messages.sender import send_due
+from server.archive.ballot_retention import destroy_old_ballots
 from server.archive.disposal_job import dispose_due
 from server.archive.fixity_job import CHECK_REQUESTED_KEY, run_due_fixity_checks
 from server.base.probe_state import ProbeState
@@ -29,6 +30,7 @@ from server.federation.outbox import Outbox
 from server.federation.protocol.client import PeerClient
 from server.jobs.leadership import Leadership
 from server.jobs.scheduler import Job, Scheduler
+from server.meeting.boxes.job import BoxJob
 from server.meeting.convening.previews import drop_stale_previews
 from server.notebook.opinions.exchange import erase_old_opinions
 from server.notebook.rehearsal.lifetime import end_and_remove_rehearsals
@@ -93,6 +95,7 @@ class Worker:
             for lane, kinds in lanes(services, self.client, self.app).items()
         }
         self.witness = LogHeadSender(services, self.app, self.client)
+        self.boxes = BoxJob(services, self.app, self.client)
         self.destroyer = RecordingDestroyer(services, KeyEscrowSender(services, self.client))
         self.uploader = SegmentUploader(services)
         self.monitor = Monitor(services, ProbeState(), speaks=False, others=self._with_app)
@@ -106,6 +109,7 @@ class Worker:
             # name, function, tables that wake it, longest and shortest interval in seconds
             Job("reports", self.reports.advance_all, ["session", "outbox", "peer"], 60, 0.2),
             Job("witness", self.witness.send_due, ["session", "peer"], 60, 0.5),
+            Job("boxes", self.boxes.run, ["session", "box_secret"], 60, 0.1),
             Job("email", partial(send_due, services, "email"), ["message"]),
             Job("sms", partial(send_due, services, "sms"), ["message"]),
             Job("push", partial(send_due, services, "push"), ["message"]),
@@ -127,6 +131,7 @@ class Worker:
             Job("stale_chunks", partial(drop_stale_chunks, services), [], 3600),
             Job("old_assessments", partial(erase_old_assessments, services), [], 3600),
             Job("old_opinions", partial(erase_old_opinions, services), [], 3600),
+            Job("old_ballots", partial(destroy_old_ballots, services, client), [], 3600),
             Job("stale_previews", partial(drop_stale_previews, services), [], 600),
             Job("outbox_reports", self.outbox["reports"], PEERS, 300, 0.1),
             Job("outbox_polls", self.outbox["polls"], [*PEERS, "dispatch", "notice_recipient"]),

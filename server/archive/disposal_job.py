@@ -43,7 +43,7 @@ async def dispose_due(services: CoreServices, client: PeerClient) -> datetime | 
         of, done = (row.session_id, row.kind), row.destroyed
         try:
             if not done:
-                await _require_no_committee_hold(services, client, row.session_id)
+                await require_no_committee_hold(services, client, row.session_id)
                 done = await database.write(_mark_destroyed, *of, services.clock())
             await _wipe(services, row.session_id, done)
         except (Refused, PeerUnavailable) as error:
@@ -55,9 +55,10 @@ async def dispose_due(services: CoreServices, client: PeerClient) -> datetime | 
     return retry_at
 
 
-async def _require_no_committee_hold(
+async def require_no_committee_hold(
     services: CoreServices, client: PeerClient, session_id: str
 ) -> None:
+    """Raises Conflict or PeerUnavailable."""
     committee = await services.database.read(peers.committee)
     if committee is None or not is_cell(services):
         return

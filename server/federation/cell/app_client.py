@@ -9,14 +9,7 @@ from server.base.keys import Keyring
 from server.config import Config
 from server.federation.protocol.models import WorkerNote
 from server.http.authorise import worker_key
-from server.session.log.events import (
-    DocumentsNumbered,
-    HeadWitnessed,
-    ReportReceived,
-    ReportReviewed,
-    ReportSealed,
-    to_data,
-)
+from server.session.log.events import Event, to_data
 from signaling.client.localhost import tls_context
 
 
@@ -34,11 +27,7 @@ class AppClient:
             verify=tls_context(config.app_url),
         )
 
-    async def append_event(
-        self,
-        session_id: str,
-        event: HeadWitnessed | DocumentsNumbered | ReportSealed | ReportReceived | ReportReviewed,
-    ) -> None:
+    async def append_event(self, session_id: str, event: Event) -> None:
         """Appends the event; when this returns it is durable. Raises AppUnavailable."""
         body = WorkerNote(session_id=session_id, type=event.TYPE, data=to_data(event))
         try:

@@ -1,26 +1,184 @@
-"""HTTP handlers of a box."""
+"""HTTP handlers of a box. The worker does the cell's own part as a trustee."""
 
-from server.base.errors import NotFound
+from collections.abc import Callable
+from datetime import datetime
+from typing import Any
+
+from server.base.errors import BadInput, Conflict, Forbidden, NotFound
+from server.base.threads import BoundedThreadPool
 from server.http.call import Call
+from server.meeting.boxes import entries
 from server.meeting.boxes import models as m
+from server.meeting.boxes.current import CurrentBox
+from server.meeting.boxes.rounds import (
+    ELECTION,
+    PART,
+    TRUSTEES,
+    KeyRounds,
+    is_same_phone,
+    message_name,
+)
+from server.meeting.live.service import session_service
+from server.session.law.box_entries import ballot_events, share_events
+from server.session.law.case import Events
+from server.session.log import events as e
+from server.session.log.boxes import Box, BoxStage
+from server.session.log.events_box import CELL_TRUSTEE, COMMITTEE_TRUSTEE
+from server.session.log.state import State
 from server.session.view.models import Ack
+from server.session.view.signed import sign_ack
+from server.store.boxes import ballots, secrets, unfinished
+from server.store.database import Connection
+from voting import belenios
+from voting.errors import BoxInvalid
+from voting.signing import statement_hash
+
+_in_proof_pool = BoundedThreadPool("proofs")  # a wave of ballots must not delay other work
+_BEFORE_CLOSE = (BoxStage.KEYING, BoxStage.READY, BoxStage.OPEN)
+
+
+async def _find(call: Call) -> tuple[CurrentBox, str]:
+    """The box of the path, and the caller's pseudonym."""
+    session, session_id = call.services.session, call.path["session_id"]
+    me = await session.person(session_id, call.principal)
+    current = CurrentBox.find(await session.state(session_id), call.path["box"])
+    if current is None:
+        raise NotFound("box_unknown")
+    return current, me
+
+
+async def _find_for_board(call: Call) -> tuple[CurrentBox, str]:
+    current, me = await _find(call)
+    if me not in current.box.board:
+        raise Forbidden("box_board_only")
+    return current, me
+
+
+async def _rounds(call: Call, current: CurrentBox) -> KeyRounds:
+    services = call.services
+    stored = await services.database.read(secrets.of_box, services.keys, current.box.id)
+    return KeyRounds(current, stored)
 
 
 async def show_box(call: Call) -> m.BoxStatus:
-    raise NotFound
+    current, me = await _find(call)
+    box = current.box
+    log = await session_service(call.services).log.entries(current.state.session)
+    status = m.BoxStatus(
+        entries=entries.for_key(log[: current.state.seq], current),
+        round="done",
+        waiting=_owing_shares(box),
+        problem=await call.services.database.read(unfinished.problem, box.id),
+        certs=[],
+        polynomials=[],
+        election=box.election or None,
+        trustees=box.trustees or None,
+    )
+    if box.stage is not BoxStage.KEYING:
+        return status
+    rounds = await _rounds(call, current)
+    shown = {
+        "round": rounds.round,
+        "waiting": rounds.waiting,
+        "election": rounds.stored.get(ELECTION),
+        "trustees": rounds.stored.get(TRUSTEES),
+    }
+    if me in box.board:
+        shown |= {"certs": rounds.messages("cert"), "polynomials": rounds.messages("polynomial")}
+    return status.model_copy(update=shown)
+
+
+def _owing_shares(box: Box) -> list[str]:
+    if box.stage is BoxStage.CLOSED:
+        return [one for one in (CELL_TRUSTEE, *box.board) if one not in box.shares]
+    return [COMMITTEE_TRUSTEE] if box.stage is BoxStage.COUNTING else []
 
 
 async def send_key_round(call: Call[m.KeyRoundBody]) -> m.BoxStatus:
-    raise NotFound
+    """A member's first message of a round stays; one that is sent again changes nothing."""
+    current, me = await _find_for_board(call)
+    services, body, box = call.services, call.body, current.box
+    if box.stage is not BoxStage.KEYING:
+        return await show_box(call)
+    if not current.is_live:
+        raise Conflict("box_stopped")
+    text = await _in_proof_pool((await _rounds(call, current)).accept, me, body)
+    place = current.state.session, box.id, message_name(body.round, me)
+    kept = await services.database.write(secrets.put, services.keys, *place, text, call.now)
+    if body.round == "cert" and not is_same_phone(kept, text):
+        raise Conflict("box_other_phone")
+    return await show_box(call)
 
 
 async def cast_ballot(call: Call[m.BoxBallotBody]) -> Ack:
-    raise NotFound
+    """Stores the ballot in the transaction of its log entry."""
+    current, me = await _find(call)
+    services, body, box = call.services, call.body, current.box
+    session_id, statement = current.state.session, body.statement.model_dump()
+    digest = belenios.digest(body.ballot)
+    if (body.statement.motion, body.statement.choice) != (current.motion.id, digest):
+        raise BadInput("box_ballot_wrong")
+    try:
+        credential = await _in_proof_pool(belenios.credential_of, body.ballot)
+    except BoxInvalid:
+        raise BadInput("box_ballot_wrong") from None
+
+    def decided(state: State, time: datetime) -> Events:
+        if CurrentBox.find(state, box.id) is None:  # replaced while the proofs were checked
+            raise NotFound("box_unknown")
+        return ballot_events(state, me, statement, body.signature, credential, time)
+
+    def store(conn: Connection, _state: State) -> None:
+        ballots.add(conn, session_id, box.id, digest, body.ballot, call.now)
+
+    if decided(current.state, call.now):  # the law refuses before the proofs cost anything
+        if not await services.database.read(secrets.has, box.id, PART):
+            raise Conflict("box_key_lost")
+        try:
+            await _in_proof_pool(lambda: belenios.check_ballot(current.read(), body.ballot))
+        except BoxInvalid:
+            raise BadInput("box_ballot_wrong") from None
+        await session_service(services).log.append(session_id, me, None, call.now, decided, store)
+    subject = statement_hash(statement)
+    return await _acknowledge(call, subject, e.BoxBallot.TYPE, lambda one: one.hash == subject)
 
 
 async def list_ballots(call: Call) -> m.BoxBallots:
-    raise NotFound
+    current, _ = await _find_for_board(call)
+    if current.box.stage in _BEFORE_CLOSE:
+        raise Conflict("box_still_open")
+    if not current.is_live and current.box.stage is not BoxStage.COUNTED:
+        raise Conflict("box_stopped")
+    log = await session_service(call.services).log.entries(current.state.session)
+    stored = await call.services.database.read(ballots.of_box, current.box.id)
+    counted = await _in_proof_pool(current.counted_ballots, stored)
+    return m.BoxBallots(entries=entries.for_count(log), ballots=counted)
 
 
 async def send_share(call: Call[m.BoxShareBody]) -> Ack:
-    raise NotFound
+    """Once enough of the board have given theirs, a further share is acknowledged and not kept."""
+    current, me = await _find_for_board(call)
+    services, body, box = call.services, call.body, current.box
+    signed = body.device, body.tally, body.share, body.signature
+    share = e.BoxShare(current.motion.id, box.id, me, *signed)
+
+    def check(stored: dict[str, str]) -> None:
+        belenios.check_share(current.read(), current.add_up(stored), current.owner(me), body.share)
+
+    if share_events(current.state, share):
+        try:
+            await _in_proof_pool(check, await services.database.read(ballots.of_box, box.id))
+        except BoxInvalid:
+            raise BadInput("box_share_wrong") from None
+        await session_service(services).log.append(
+            current.state.session, me, None, call.now, lambda state, _: share_events(state, share)
+        )
+    subject = belenios.digest(body.share)
+    return await _acknowledge(call, subject, e.BoxShare.TYPE, lambda one: one.box == box.id)
+
+
+async def _acknowledge(call: Call, subject: str, kind: str, fits: Callable[[Any], bool]) -> Ack:
+    """Signs the last entry of that type whose event fits."""
+    log = await session_service(call.services).log.entries(call.path["session_id"])
+    entry = next(one for one in reversed(log) if one.type == kind and fits(one.logged().event))
+    return sign_ack(call.services.keys, entry, subject)

@@ -5,7 +5,7 @@ from typing import Annotated, Literal
 from pydantic import Field
 
 from server.base.model import Model
-from server.session.law.bodies import BallotStatement
+from server.session.law.bodies import BoxBallotStatement
 
 MAX_BALLOT_BODY = 2 * 1024 * 1024  # bytes
 
@@ -43,10 +43,6 @@ class KeyRoundBody(Model):
     round: KeyRound
     payload: str = Field(min_length=1)
     device: str | None = None  # the key that made the signature
-
-
-class BoxBallotStatement(BallotStatement):
-    choice: Hash  # type: ignore[assignment]
 
 
 class BoxBallotBody(Model):

@@ -7,6 +7,7 @@ before it.
 """
 
 import asyncio
+import json
 import secrets
 from collections import deque
 from collections.abc import Callable
@@ -18,9 +19,10 @@ from server.base.times import to_millisecond, to_text
 from server.session.law.box_follow_up import follow_up_events
 from server.session.law.case import Events
 from server.session.log.chain import GENESIS, Entry, make_entry
-from server.session.log.events import SYSTEM, Convened, Event
+from server.session.log.events import SYSTEM, BoxRequested, Convened, Event
 from server.session.log.fold import apply, initial_state
 from server.session.log.state import State
+from server.store.boxes import unfinished
 from server.store.database import Connection, Database
 from server.store.meeting import events as store
 from voting.kinds import REHEARSAL
@@ -263,6 +265,9 @@ def _append(
     if state.convened.rehearsal:  # lists and jobs find sessions by these three
         stage, opened, ended = REHEARSAL, None, None
     store.append(conn, state.session, lines, stage, opened, ended, appointed)
+    for line in lines:
+        if line.type == BoxRequested.TYPE:  # the worker takes it from here
+            unfinished.add(conn, state.session, json.loads(line.body)["data"]["box"])
     if beside is not None:
         beside(conn, state)
 

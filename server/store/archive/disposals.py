@@ -54,3 +54,12 @@ def without_documents(conn: Connection, peer_id: str) -> list[str]:
     theirs = disposal.c.session_id.in_(select(inbox.c.session_id).filter_by(peer_id=peer_id))
     query = select(disposal.c.session_id).filter_by(kind="documents")
     return list(conn.execute(query.where(theirs, disposal.c.destroyed.is_not(None))).scalars())
+
+
+def is_held(conn: Connection, session_id: str) -> bool:
+    """Whether anything of that session is under a legal hold here."""
+    holds = (
+        select(table.c.session_id).filter_by(session_id=session_id).where(table.c.hold.is_not(None))
+        for table in (disposal, kept_recording)
+    )
+    return any(conn.scalar(query) for query in holds)

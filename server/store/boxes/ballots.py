@@ -3,10 +3,10 @@
 from collections.abc import Collection
 from datetime import datetime
 
-from sqlalchemy import ColumnElement, Connection, delete, select, update
+from sqlalchemy import ColumnElement, Connection, delete, func, select, update
 
 from server.store.boxes.inserting import insert_if_absent
-from server.store.tables.boxes import box_ballot
+from server.store.tables.boxes import box_ballot, cell_box
 
 c = box_ballot.c
 
@@ -44,3 +44,19 @@ def keep_counted(conn: Connection, box: str, counted: Collection[str]) -> None:
 def drop_box(conn: Connection, box: str) -> None:
     """Deletes the ballots of a box that are part of no result."""
     conn.execute(delete(box_ballot).where(c.box == box, ~c.counted))
+
+
+def drop_uncounted(conn: Connection, before: datetime) -> None:
+    """Deletes old ballots of boxes that were never counted, and on which no work is left."""
+    finished = c.box.not_in(select(cell_box.c.id))
+    conn.execute(delete(box_ballot).where(~c.counted, c.received_at < before, finished))
+
+
+def sessions(conn: Connection) -> dict[str, datetime]:
+    """The sessions that have counted ballots, each with the time of its last one."""
+    query = select(c.session_id, func.max(c.received_at)).where(c.counted).group_by(c.session_id)
+    return dict(conn.execute(query).tuples().all())
+
+
+def drop_session(conn: Connection, session_id: str) -> int:
+    return conn.execute(delete(box_ballot).where(c.session_id == session_id)).rowcount

@@ -31,6 +31,10 @@ def get(conn: Connection, keys: Keyring, box: str, name: str) -> str | None:
     return None if found is None else keys.decrypt(found, _context(box, name)).decode()
 
 
+def has(conn: Connection, box: str, name: str) -> bool:
+    return conn.scalar(select(c.name).where(c.box == box, c.name == name)) is not None
+
+
 def of_box(conn: Connection, keys: Keyring, box: str) -> dict[str, str]:
     """Everything that is stored for a box, by name."""
     rows = conn.execute(select(c.name, c.encrypted).where(c.box == box))

@@ -39,5 +39,5 @@ cell_box = Table(  # cell: a box whose work is unfinished
     metadata,
     Id(),
     _session(),
-    text("problem"),  # code of what stops it, or ""
+    text("problem"),  # what holds it up, as a sentence for the chair
 )

@@ -7977,7 +7977,10 @@ export interface components {
             /** Signature */
             signature: string;
         };
-        /** BoxBallotStatement */
+        /**
+         * BoxBallotStatement
+         * @description The same statement about an encrypted ballot, whose hash stands for the choice.
+         */
         BoxBallotStatement: {
             /**
              * Purpose

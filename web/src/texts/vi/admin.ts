@@ -208,6 +208,7 @@ export const admin = {
   'audit.do.disposal.ask': 'Đề nghị hủy một phần hồ sơ',
   'audit.do.disposal.approve': 'Duyệt hủy một phần hồ sơ',
   'audit.do.disposal.withdraw': 'Dừng việc hủy một phần hồ sơ',
+  'audit.do.disposal.ballots': 'Hủy phiếu kín đã hết thời hạn lưu',
   'audit.do.disposal.destroy': 'Hủy một phần hồ sơ',
   'audit.do.recording.approve': 'Duyệt hủy bản ghi',
   'audit.do.recording.withdraw': 'Dừng việc hủy bản ghi',

@@ -1,0 +1,38 @@
+"""Which whole log entries a phone gets about a box. Pure.
+
+Headers show only an entry's type, so a phone can tell that nothing is hidden only if it gets
+every entry of a type.
+"""
+
+import json
+from collections.abc import Sequence
+
+from server.federation.protocol.models import KEY_EVENTS
+from server.meeting.boxes.current import CurrentBox
+from server.meeting.boxes.models import WholeEntry
+from server.session.log import events as e
+from server.session.log.chain import Entry
+
+_FOR_KEY = {e.BoxRequested.TYPE, e.BoxKeyed.TYPE, e.BoxClosed.TYPE, e.DeviceKeyRevoked.TYPE}
+_FOR_COUNT = {
+    *(e.VoteOpened.TYPE, e.BoxBallot.TYPE, e.VoteClosed.TYPE, e.BoxClosed.TYPE, e.VoteVoided.TYPE),
+    *KEY_EVENTS,
+}
+
+
+def for_key(log: Sequence[Entry], current: CurrentBox) -> list[WholeEntry]:
+    """What a voter needs to check the key, and to find their ballot among the counted."""
+
+    def is_wanted(entry: Entry) -> bool:
+        if entry.type == e.DeviceCertified.TYPE:
+            return json.loads(entry.body)["data"]["person"] in current.box.board
+        if entry.type == e.MotionProposed.TYPE:
+            return bool(json.loads(entry.body)["data"]["motion"] == current.motion.id)
+        return entry.type in _FOR_KEY
+
+    return [WholeEntry.from_row(entry) for entry in log if is_wanted(entry)]
+
+
+def for_count(log: Sequence[Entry]) -> list[WholeEntry]:
+    """What a board member needs to add up the ballots."""
+    return [WholeEntry.from_row(entry) for entry in log if entry.type in _FOR_COUNT]

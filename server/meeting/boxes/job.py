@@ -1,0 +1,111 @@
+"""Worker job that takes each unfinished box a step on, and cleans up after those that are over."""
+
+import asyncio
+from datetime import datetime, timedelta
+
+import structlog
+
+from server.base.errors import NotFound, Refused
+from server.base.texts import say
+from server.federation.cell.app_client import AppClient, AppUnavailable
+from server.federation.cell.boxes import BoxRefused, CommitteeTrustee
+from server.federation.protocol.client import PeerClient, PeerUnavailable
+from server.meeting.boxes.current import CurrentBox
+from server.meeting.boxes.trustee import CellTrustee
+from server.meeting.live.writer import SessionLog
+from server.session.log.boxes import BoxStage
+from server.store.boxes import ballots, secrets, unfinished
+from server.store.boxes.unfinished import CellBoxRow
+from server.store.core import CoreServices
+from voting.errors import VotingError
+
+AFTER_OUTAGE = timedelta(seconds=1)  # people are waiting
+AFTER_REFUSAL = timedelta(seconds=10)  # a ruling may be entered meanwhile
+AFTER_FAILED_VOID = timedelta(minutes=1)
+log = structlog.get_logger()
+
+
+class BoxJob:
+    """What it holds in memory only saves work; a new worker carries on from the database."""
+
+    def __init__(self, services: CoreServices, app: AppClient, client: PeerClient) -> None:
+        self.services, self.app, self.client = services, app, client
+        self._logs: SessionLog | None = None
+        self._retries: dict[str, tuple[BoxStage | None, datetime]] = {}  # by box
+        self._forwarded: dict[str, int] = {}  # by box: seq of the last ballot that was sent on
+
+    async def run(self) -> datetime | None:
+        """Returns when to try again what has failed."""
+        rows = await self.services.database.read(unfinished.all_boxes)
+        if not rows:
+            self._logs, self._retries, self._forwarded = None, {}, {}
+            return None
+        self._logs = logs = self._logs or SessionLog(self.services.database, lambda _: None)
+        outcomes = await asyncio.gather(
+            *(self._advance(logs, row) for row in rows), return_exceptions=True
+        )
+        for outcome in outcomes:
+            if isinstance(outcome, BaseException):
+                raise outcome
+        return min((due for _, due in self._retries.values()), default=None)
+
+    async def _advance(self, logs: SessionLog, row: CellBoxRow) -> None:
+        try:
+            current = CurrentBox.find(await logs.state(row.session_id), row.id)
+        except NotFound:
+            current = None
+        stage = current.box.stage if current and current.is_live else None
+        failed_at, due = self._retries.get(row.id, (None, None))
+        if due and failed_at is stage and self.services.clock() < due:
+            return
+        self._retries.pop(row.id, None)
+        committee = CommitteeTrustee(self.services, self.client, row.session_id, row.id)
+        if current is None or stage is None:
+            await self._clean_up(row, committee, current)
+            return
+        problem, pause = await self._step(CellTrustee(self.services, self.app, committee, current))
+        if pause:
+            self._retries[row.id] = stage, self.services.clock() + pause
+        if problem != row.problem:
+            await self.services.database.write(unfinished.set_problem, row.id, problem)
+
+    async def _step(self, trustee: CellTrustee) -> tuple[str, timedelta | None]:
+        """The sentence for the chair, if any, and when to try again."""
+        box = trustee.current.box
+        last = max((cast.seq for cast in box.ballots.values()), default=0)
+        if box.stage is BoxStage.OPEN and self._forwarded.get(box.id) == last:
+            return "", None
+        try:
+            await trustee.step()
+        except AppUnavailable:
+            return "", AFTER_OUTAGE
+        except PeerUnavailable:
+            return say("box_problem.committee_away"), AFTER_OUTAGE
+        except BoxRefused as refusal:
+            code, sentence = refusal.code, refusal.sentence
+        except Refused as refusal:
+            code, sentence = refusal.code, refusal.message
+        except VotingError as error:
+            code, sentence = type(error).__name__, say("box_problem.unusable")
+        else:
+            self._forwarded[box.id] = last
+            return "", None
+        log.warning("box_held_up", box=box.id, reason=code)
+        return sentence, AFTER_REFUSAL
+
+    async def _clean_up(
+        self, row: CellBoxRow, committee: CommitteeTrustee, current: CurrentBox | None
+    ) -> None:
+        """Erases here first: that alone closes the box for good, whatever the committee does."""
+        database = self.services.database
+        await secrets.erase(database, row.id)
+        await database.write(ballots.drop_box, row.id)
+        try:
+            if current is None or current.box.stage is not BoxStage.COUNTED:
+                await committee.void()
+        except PeerUnavailable:
+            self._retries[row.id] = None, self.services.clock() + AFTER_FAILED_VOID
+            return
+        except BoxRefused as refusal:  # it erases its part by age
+            log.warning("box_not_voided_above", box=row.id, reason=refusal.code)
+        await database.write(unfinished.remove, row.id)

@@ -1,0 +1,95 @@
+"""The rounds in which a box's key is made, as the stored messages show them. Pure."""
+
+import json
+from collections.abc import Mapping
+from dataclasses import dataclass
+from typing import get_args
+
+from server.base.errors import BadInput, Conflict
+from server.meeting.boxes.current import CurrentBox
+from server.meeting.boxes.models import KeyRound, KeyRoundBody
+from server.session.law.box_entries import require_key_signature
+from server.session.log.events_box import CELL_TRUSTEE, COMMITTEE_TRUSTEE, KeySignature
+from voting import belenios
+from voting.errors import BoxInvalid
+
+ROUNDS: tuple[KeyRound, ...] = get_args(KeyRound)
+# Names of what is stored beside the board's messages.
+PART, CELL_KEY, COMMITTEE_KEY = "part", "key/cell", "key/committee"
+ELECTION, TRUSTEES = "election", "trustees"
+
+
+def message_name(key_round: KeyRound, person: str) -> str:
+    return f"{key_round}/{person}"
+
+
+@dataclass(frozen=True, slots=True)
+class KeyRounds:
+    current: CurrentBox
+    stored: Mapping[str, str]
+
+    def missing(self, key_round: KeyRound) -> list[str]:
+        board = self.current.box.board
+        return [one for one in board if message_name(key_round, one) not in self.stored]
+
+    def messages(self, key_round: KeyRound) -> list[str]:
+        """In the board's order; none until all are there."""
+        board = () if self.missing(key_round) else self.current.box.board
+        return [self.stored[message_name(key_round, one)] for one in board]
+
+    @property
+    def round(self) -> KeyRound:
+        """Signing begins once the election is assembled, which needs both servers' keys."""
+        if ELECTION in self.stored:
+            return "signature"
+        return next((one for one in ROUNDS[:-1] if self.missing(one)), "verification_key")
+
+    @property
+    def waiting(self) -> list[str]:
+        """The board's members who owe this round, or else the server whose turn it is."""
+        asks_committee = COMMITTEE_KEY not in self.stored or ELECTION in self.stored
+        return self.missing(self.round) or [COMMITTEE_TRUSTEE if asks_committee else CELL_TRUSTEE]
+
+    def accept(self, person: str, body: KeyRoundBody) -> str:
+        """What to store of a board member's message. Raises Refused."""
+        if ROUNDS.index(body.round) > ROUNDS.index(self.round):
+            raise Conflict("box_round_early")
+        if body.round == "signature":
+            signed = KeySignature(person, body.device or "", body.payload)
+            texts = self.stored[ELECTION], self.stored[TRUSTEES]
+            require_key_signature(self.current.state, self.current.motion.id, *texts, signed)
+            return f"{signed.device} {signed.signature}"
+        try:
+            self._check(self.current.box.board.index(person), body)
+        except BoxInvalid:
+            raise BadInput("box_round_wrong") from None
+        return body.payload
+
+    def _check(self, index: int, body: KeyRoundBody) -> None:
+        certs = self.messages("cert")
+        if body.round == "cert":
+            belenios.check_cert(body.payload, index, len(self.current.box.board))
+        elif body.round == "polynomial":
+            belenios.check_polynomial(body.payload, index, certs)
+        else:
+            belenios.check_verification_key(body.payload, index, certs, self.messages("polynomial"))
+
+    def assemble(self) -> dict[str, str]:
+        """Election and trustees by name, with the cell's part found in them. Raises BoxInvalid."""
+        current, servers = self.current, (self.stored[CELL_KEY], self.stored[COMMITTEE_KEY])
+        trustees = belenios.make_trustees(*servers, *map(self.messages, ROUNDS[:-1]))
+        box = current.box
+        election = belenios.make_election(box.id, current.description, box.slip, trustees)
+        if current.read(election, trustees).owner_of(self.stored[PART]) != belenios.CELL:
+            raise BoxInvalid("key")
+        return {ELECTION: election, TRUSTEES: trustees}
+
+    @property
+    def board_signatures(self) -> list[KeySignature]:
+        sent = zip(self.current.box.board, self.messages("signature"), strict=True)
+        return [KeySignature(person, *text.split(" ")) for person, text in sent]
+
+
+def is_same_phone(cert: str, other: str) -> bool:
+    """Whether two checked certificates hold the same keys; each signature is made anew."""
+    return bool(json.loads(cert)["message"] == json.loads(other)["message"])

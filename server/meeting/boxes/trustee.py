@@ -1,0 +1,156 @@
+"""The cell's server as a trustee: the next step on one box, derived from what is stored."""
+
+import os
+from dataclasses import dataclass
+
+from server.base.errors import Conflict
+from server.base.threads import in_thread_pool
+from server.federation.cell.app_client import AppClient
+from server.federation.cell.boxes import CommitteeTrustee
+from server.federation.protocol.boxes import BoxCount, TrusteeSignature
+from server.meeting.boxes.current import CurrentBox
+from server.meeting.boxes.rounds import CELL_KEY, COMMITTEE_KEY, ELECTION, PART, TRUSTEES, KeyRounds
+from server.session.law.system import system_events
+from server.session.log import events as e
+from server.session.log.boxes import BoxStage
+from server.session.log.events_box import CELL_TRUSTEE, COMMITTEE_TRUSTEE, KeySignature
+from server.store.boxes import ballots, secrets
+from server.store.core import CoreServices
+from server.store.database import Connection
+from server.store.federation import peer_keys, peers
+from voting import belenios
+from voting.signing import PublicKey
+
+
+@dataclass(frozen=True, slots=True)
+class CellTrustee:
+    """Every step may be repeated, and may be cut off at any await."""
+
+    services: CoreServices
+    app: AppClient
+    committee: CommitteeTrustee
+    current: CurrentBox
+
+    async def step(self) -> None:
+        """Raises PeerUnavailable, AppUnavailable, BoxRefused, BoxInvalid or Refused."""
+        box = self.current.box
+        if box.stage is BoxStage.KEYING:
+            await self._make_key()
+        elif CELL_TRUSTEE not in box.shares:
+            part = await self._part()
+            if box.stage is BoxStage.CLOSED:
+                await self._give_share(part)
+            elif box.ballots:
+                await self.committee.send_ballots()
+        else:
+            await secrets.erase(self.services.database, box.id)
+            if box.stage is BoxStage.COUNTING:
+                await self._count()
+            else:
+                await self.committee.send_ballots()
+
+    async def _part(self) -> str:
+        services = self.services
+        part = await services.database.read(secrets.get, services.keys, self.current.box.id, PART)
+        if part is None:  # restored from a backup, which never has it
+            raise Conflict("box_key_lost")
+        return part
+
+    async def _rounds(self, new: dict[str, str] | None = None) -> KeyRounds:
+        """As stored, after storing what is `new`."""
+        services, session, box = self.services, self.current.state.session, self.current.box.id
+
+        def store(conn: Connection, texts: dict[str, str]) -> None:
+            for name, text in texts.items():
+                secrets.put(conn, services.keys, session, box, name, text, services.clock())
+
+        if new:
+            await services.database.write(store, new)
+        stored = await services.database.read(secrets.of_box, services.keys, box)
+        return KeyRounds(self.current, stored)
+
+    async def _make_key(self) -> None:
+        rounds = await self._rounds()
+        if PART not in rounds.stored:
+            part, key = belenios.make_key(os.urandom)
+            rounds = await self._rounds({PART: part, CELL_KEY: key})
+        if COMMITTEE_KEY not in rounds.stored:
+            key = await self.committee.key()
+            belenios.check_key(key)
+            rounds = await self._rounds({COMMITTEE_KEY: key})
+        if ELECTION not in rounds.stored and not rounds.missing("verification_key"):
+            rounds = await self._rounds(await in_thread_pool(rounds.assemble))
+        if ELECTION in rounds.stored and not rounds.missing("signature"):
+            await self._log_key(rounds)
+
+    async def _log_key(self, rounds: KeyRounds) -> None:
+        at, seal = self.current.address, self.services.keys.seal
+        texts = rounds.stored[ELECTION], rounds.stored[TRUSTEES]
+        signature = seal.sign(at.key_statement(*texts, CELL_TRUSTEE, seal.key_id))
+        ours, board = KeySignature(CELL_TRUSTEE, seal.key_id, signature), rounds.board_signatures
+        sent = [TrusteeSignature.from_row(one) for one in (ours, *board)]
+        answer = await self.committee.sign(*texts, sent)
+        statement = at.key_statement(*texts, COMMITTEE_TRUSTEE, answer.device)
+        await self._require_committees(statement, answer.device, answer.signature)
+        theirs = KeySignature(COMMITTEE_TRUSTEE, answer.device, answer.signature)
+        await self._log(e.BoxKeyed(at.motion, at.box, *texts, (ours, theirs, *board)))
+
+    async def _add_up(self) -> str:
+        stored = await self.services.database.read(ballots.of_box, self.current.box.id)
+        return await in_thread_pool(self.current.add_up, stored)
+
+    async def _give_share(self, part: str) -> None:
+        """Of the one sum that the log allows, so that a repeat after a crash reveals no other."""
+        at, seal, tally = self.current.address, self.services.keys.seal, await self._add_up()
+        share = await in_thread_pool(
+            lambda: belenios.make_share(self.current.read(), tally, part, os.urandom)
+        )
+        digest = belenios.digest(tally)
+        signature = seal.sign(at.share_statement(digest, share, CELL_TRUSTEE, seal.key_id))
+        await self._log(
+            e.BoxShare(at.motion, at.box, CELL_TRUSTEE, seal.key_id, digest, share, signature)
+        )
+        await secrets.erase(self.services.database, at.box)
+
+    async def _count(self) -> None:
+        """Takes only the committee's share from its answer; sum and result are our own."""
+        current, at = self.current, self.current.address
+        tally, answer = await self._add_up(), await self.committee.count()
+        counted = [digest for _, digest in current.box.counted]
+        await self.services.database.write(ballots.keep_counted, at.box, counted)
+        digest, trustee = belenios.digest(tally), COMMITTEE_TRUSTEE
+        statement = at.share_statement(digest, answer.share, trustee, answer.device)
+        await self._require_committees(statement, answer.device, answer.signature)
+        result = await in_thread_pool(self._result, tally, answer)
+        await self._log(
+            e.BoxShare(
+                at.motion, at.box, trustee, answer.device, digest, answer.share, answer.signature
+            )
+        )
+        await self.app.append_event(at.session, result)
+
+    def _result(self, tally: str, answer: BoxCount) -> e.BoxCounted:
+        current, box = self.current, self.current.box
+        shares = {current.owner(trustee): one.share for trustee, one in box.shares.items()}
+        shares.setdefault(belenios.COMMITTEE, answer.share)
+        result = belenios.result(current.read(), tally, shares, len(box.ballots))
+        issued = len(current.motion.counting.voters)
+        sheet = belenios.sheet(box.slip, result, issued, len(box.ballots))
+        return e.BoxCounted(current.motion.id, box.id, tally, result, sheet)
+
+    async def _require_committees(self, statement: object, device: str, signature: str) -> None:
+        """The log has no key of the committee, so the law cannot check its signatures."""
+
+        def keys(conn: Connection) -> list[PublicKey]:
+            committee = peers.committee(conn)
+            known = peer_keys.keys_of(conn, committee.id) if committee else []
+            return [PublicKey.from_text(spki) for spki in known]
+
+        known = await self.services.database.read(keys)
+        if not any(key.key_id == device and key.verify(statement, signature) for key in known):
+            raise Conflict("box_committee_unsigned")
+
+    async def _log(self, event: e.BoxKeyed | e.BoxShare) -> None:
+        """Asks the law first: its refusal is for the chair, and the application tells none."""
+        if system_events(self.current.state, event, self.services.clock()):
+            await self.app.append_event(self.current.state.session, event)
