@@ -16,8 +16,10 @@ MAX_NAME = 200  # characters
 MAX_MOTION = 2000  # all that can be proposed: a member must not confirm only its beginning
 
 Part = Literal["attended", "put_out", "absent", "excused", "barred", "not_summoned"]
-# voted: the choice is not shown. paper: in the room during a secret ballot.
-OwnVote = Literal["approve", "disapprove", "abstain", "voted", "paper", "none"]
+# voted: the choice is not shown. paper: in the room during a secret ballot on paper.
+# secret: cast a secret ballot on a device.
+OwnVote = Literal["approve", "disapprove", "abstain", "voted", "paper", "secret", "none"]
+CHOICES = ("approve", "disapprove", "abstain")
 
 
 class StatedVote(Model):
@@ -52,9 +54,7 @@ class MemberStatement(Model):
         """Without titles, choices and figures: a unanimous count would give the choice away."""
         hidden = {"title": "", "in_favour": None, "base": None}
         votes = tuple(
-            one.model_copy(
-                update=hidden | {"own": one.own if one.own in ("paper", "none") else "voted"}
-            )
+            one.model_copy(update=hidden | {"own": "voted" if one.own in CHOICES else one.own})
             for one in self.votes
         )
         return self.model_copy(update={"votes": votes})
@@ -86,14 +86,14 @@ def statement_of(state: State, person: str) -> MemberStatement:
     opened = [one for one in state.motions.values() if one.opened_at is not None]
     opened.sort(key=lambda one: one.opened_seq)
     if not member.attended:
-        counted = tuple(_vote(state, one, person) for one in opened if one.cast_of(person))
+        counted = tuple(_vote(state, one, person) for one in opened if one.has_voted(person))
         return frame.model_copy(update={"part": _absence(member), "votes": counted})
     left_at = min(member.intervals[-1].end or state.time, state.ended_at or state.time)
     places = {one.place for one in member.arrivals} or {Place.REMOTE}
     theirs = (
         one
         for one in opened
-        if not member.is_excluded or one.cast_of(person) or _opened_before(one, left_at)
+        if not member.is_excluded or one.has_voted(person) or _opened_before(one, left_at)
     )
     return frame.model_copy(
         update={
@@ -122,9 +122,11 @@ def _vote(state: State, motion: Motion, person: str) -> StatedVote:
     assert motion.opened_at is not None
     item, result = state.items.get(motion.item), motion.result
     contents = item.line.contents if item else ()
-    cast, on_paper = motion.cast_of(person), motion.slip is not None
+    cast, on_paper = motion.cast_of(person), motion.on_paper
     own = "paper" if on_paper and person in motion.counting.voters else "none"
-    if cast is not None:
+    if motion.box and motion.has_voted(person):
+        own = "secret"
+    elif cast is not None:
         shown = choice_is_shown(on_paper, motion.matter is not None, motion.kind, contents)
         own = cast.choice.value if shown else "voted"
     in_favour, outcome = None, "void" if motion.stage is MotionStage.VOID else "unfinished"

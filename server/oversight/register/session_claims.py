@@ -59,12 +59,12 @@ def _member(row: Mapping[str, Any]) -> RosterMember:
 
 
 def _margins(log: Sequence[VerifiedEntry]) -> Iterator[int]:
-    """For each announced vote and each row of a paper ballot: how many votes would reverse it."""
+    """For each announced vote and each row of a secret ballot: how many votes would reverse it."""
     in_favour: dict[str, list[int]] = {}
     for entry in log:
         if (data := entry.data) is None:
             continue
-        if entry.type == "count-entered":
+        if entry.type in ("count-entered", "box-counted"):
             in_favour[data["motion"]] = [marks[0] for marks in data["sheet"]["marks"]]
         elif entry.type == "vote-announced":
             in_favour[data["motion"]] = [data["approve"]]

@@ -19,6 +19,7 @@ export const confirm = {
   'own.abstain': 'Đồng chí không có ý kiến',
   'own.voted': 'Đồng chí đã biểu quyết',
   'own.paper': 'Đồng chí có mặt khi bỏ phiếu kín',
+  'own.secret': 'Đồng chí đã bỏ phiếu kín',
   'own.none': 'Đồng chí không biểu quyết',
   'outcome.passed': 'Thông qua',
   'outcome.rejected': 'Không thông qua',
