@@ -9,6 +9,7 @@ from typing import Any
 from server.federation.cell.access_heads import access_heads_kind
 from server.federation.cell.app_client import AppClient
 from server.federation.cell.attachments import AttachmentSender
+from server.federation.cell.box_status import box_status_kind
 from server.federation.cell.dispatches import DispatchSync
 from server.federation.cell.documents import document_kind
 from server.federation.cell.formats import formats_kind
@@ -45,6 +46,7 @@ def lanes(services: CoreServices, client: PeerClient, app: AppClient) -> dict[st
             Recovery(services, client).kind(),
             access_heads_kind(services, client),
             *ReportReconciler(services, client).kinds(),
+            box_status_kind(services, client),
             document_kind(services, client),
             *AttachmentSender(services, client).kinds(),
         ],

@@ -28,13 +28,16 @@ from server.documents.signatures.messages import MAX_SIGNED_BYTES
 from server.federation.cell import dispatch_api
 from server.federation.committee import (
     access_heads,
+    box_status,
     chunks,
     dispatches,
     holdings,
     offices,
     restores,
 )
+from server.federation.committee import box_api as committee_boxes
 from server.federation.committee import register as rosters
+from server.federation.protocol import boxes as pb
 from server.federation.protocol import models as f
 from server.federation.protocol import recovery_models as rm
 from server.federation.protocol.chunked_upload import CHUNK_BYTES
@@ -432,6 +435,14 @@ ROUTES: list[Route] = [
     Route("GET", "/api/peer/sessions/{session_id}/recording/{file}", None, None, Who.PEER, peers.peer_recording_file, rate=PEER_RATE),
     Route("GET", "/api/peer/sessions/{session_id}/evidence/{file}", None, None, Who.PEER, peers.peer_evidence, rate=PEER_RATE),
     Route("GET", "/api/peer/sessions/{session_id}/answers", None, leaders.FirstAnswers, Who.PEER, leaders.answer_peer, rate=PEER_RATE),
+    # the upper committee as trustee of a secret vote
+    Route("POST", "/api/peer/boxes/{box}/key", pb.BoxEntries, pb.BoxKey, Who.PEER, committee_boxes.make_key, max_body=pb.MAX_REQUEST_BYTES, rate=PEER_RATE),
+    Route("POST", "/api/peer/boxes/{box}/election", pb.BoxElection, pb.TrusteeSignature, Who.PEER, committee_boxes.sign_election, max_body=pb.MAX_REQUEST_BYTES, rate=PEER_RATE),
+    Route("POST", "/api/peer/boxes/{box}/ballots", pb.BoxBallots, pb.BallotsHeld, Who.PEER, committee_boxes.receive_ballots, max_body=pb.MAX_REQUEST_BYTES, rate=PEER_RATE),
+    Route("POST", "/api/peer/boxes/{box}/count", pb.BoxEntries, pb.BoxCount, Who.PEER, committee_boxes.count, max_body=pb.MAX_REQUEST_BYTES, rate=PEER_RATE),
+    Route("POST", "/api/peer/boxes/{box}/void", pb.BoxRequest, Done, Who.PEER, committee_boxes.void, rate=PEER_RATE),
+    Route("GET", "/api/peer/boxes", None, pb.BoxStatus, Who.PEER, box_status.show_status, rate=HEAVY_RATE),
+    Route("POST", "/api/peer/boxes", pb.BoxBallots, Done, Who.PEER, box_status.restore_ballots, max_body=pb.MAX_REQUEST_BYTES, rate=PEER_RATE),
     # notices
     Route("GET", "/api/me/notices", None, nt.Notices, Who.SIGNED_IN, own_notices.list_unread),
     Route("GET", "/api/me/notices/all", None, nt.Notices, Who.SIGNED_IN, own_notices.list_all),

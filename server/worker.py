@@ -25,6 +25,7 @@ from server.documents.papers.text_job import PaperTextJob
 from server.federation.cell.app_client import AppClient
 from server.federation.cell.reports import ReportPreparer
 from server.federation.cell.witness import LogHeadSender
+from server.federation.committee.box_erasure import erase_abandoned_parts
 from server.federation.committee.chunks import drop_stale_chunks
 from server.federation.outbox import Outbox
 from server.federation.protocol.client import PeerClient
@@ -128,6 +129,7 @@ class Worker:
             Job("disposals", partial(dispose_due, services, client), ["disposal"]),
             Job("backup", partial(back_up_when_due, services), [], 60),
             Job("rehearsals", partial(end_and_remove_rehearsals, services), ["session"], 300, 5),
+            Job("abandoned_boxes", partial(erase_abandoned_parts, services), ["followed"], 600, 10),
             Job("stale_chunks", partial(drop_stale_chunks, services), [], 3600),
             Job("old_assessments", partial(erase_old_assessments, services), [], 3600),
             Job("old_opinions", partial(erase_old_opinions, services), [], 3600),

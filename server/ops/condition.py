@@ -64,6 +64,7 @@ class HealthStatus:
     failing_channels: Mapping[str, str] = field(default_factory=dict)  # why, by email or sms
     committee_away: datetime | None = None  # since when it countersigns nothing of a session
     history_differs: bool = False  # it holds different entries of a session than we send
+    ruling_missing: bool = False  # our rules allow a secret vote that the committee's do not
     older_committees: tuple[str, ...] = ()  # that cannot judge all that this release writes
     newer_cells: tuple[str, ...] = ()  # that write what this release cannot judge
     unsent: Mapping[str, datetime] = field(default_factory=dict)  # alarms, by who did not get them
@@ -149,6 +150,8 @@ def _non_urgent_alarms(seen: HealthStatus, now: datetime) -> list[Alarm]:
         found.append(Alarm("committee_away", params={"since": seen.committee_away}))
     if seen.history_differs:
         found.append(Alarm("history_differs"))
+    if seen.ruling_missing:
+        found.append(Alarm("ruling_missing"))
     if seen.older_committees:
         found.append(Alarm("committee_older", params={"names": ", ".join(seen.older_committees)}))
     if seen.newer_cells:

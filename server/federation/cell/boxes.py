@@ -1,5 +1,6 @@
 """The cell's requests to its upper committee's server as trustee of a secret vote."""
 
+import json
 from collections.abc import Callable, Collection, Sequence
 from typing import TypeVar
 
@@ -15,6 +16,7 @@ from server.federation.protocol.formats import SECRET_BALLOT
 from server.federation.protocol.models import Countersignature, KeyPayload
 from server.session.log.chain import Entry
 from server.session.log.fold import fold
+from server.store.boxes import ballots
 from server.store.core import CoreServices
 from server.store.federation import peers, restores
 from server.store.meeting import events as event_store
@@ -70,8 +72,19 @@ class CommitteeTrustee:
 
     async def send_ballots(self) -> None:
         """Sends the logged ballots that the committee lacks."""
+        log = await self._log()
+        logged = [
+            json.loads(entry.body)["data"]["ballot"]["choice"]
+            for entry in log
+            if entry.type == "box-ballot"
+        ]
         try:
-            await self._send_ballots()
+            held = await self._post_ballots([], log)
+            lacking = await self.services.database.read(
+                ballots.of_box, self.box, set(logged) - set(held.hashes)
+            )
+            for batch in m.batches(lacking.values()):
+                await self._post_ballots(batch, log)
         except PeerRefused as refusal:
             raise _refused(refusal) from None
 
@@ -136,8 +149,9 @@ class CommitteeTrustee:
             await self.client.post_model(to, "/api/peer/running", status, Countersignature)
             after = status.seq
 
-    async def _send_ballots(self) -> None:
-        raise NotImplementedError
+    async def _post_ballots(self, texts: list[str], log: Sequence[Entry]) -> m.BallotsHeld:
+        body = m.BoxBallots(session_id=self.session, ballots=texts)
+        return await self._witnessed("ballots", body, m.BallotsHeld, log)
 
     async def _log(self) -> list[Entry]:
         return await self.services.database.read(event_store.entries_after, self.session, 0)

@@ -1,11 +1,14 @@
 """Messages between a cell and its upper committee's server as trustee of a secret vote."""
 
+from collections.abc import Iterable, Iterator
 from typing import Annotated
 
-from pydantic import Field
+from pydantic import AwareDatetime, Field
 
 from server.base.model import Model
 from server.federation.protocol.models import KEY_EVENTS, Identifier, KeyPayload
+from voting.decision import DecisionKind, device_bars
+from voting.rules import RuleSet
 
 # A request carries the payload of every witnessed entry of these types, so none can be hidden.
 KEY_ENTRIES = frozenset(
@@ -77,3 +80,26 @@ class BoxCount(Model):
     device: str
     signature: str
     result: str
+
+
+class BoxStatus(Model):
+    """What the committee allows today, and which of the cell's ballots it holds."""
+
+    allowed: list[Name]  # kinds of decision
+    ballots: dict[Identifier, int]  # how many, for each session whose report it has
+    wanted_since: AwareDatetime  # older ones are near the end of their term, or past it
+
+
+def allowed_kinds(rules: RuleSet) -> list[str]:
+    return [kind.value for kind in DecisionKind if not device_bars(kind, (), rules)]
+
+
+def batches(texts: Iterable[str]) -> Iterator[list[str]]:
+    batch: list[str] = []
+    for text in texts:
+        batch.append(text)
+        if len(batch) == MAX_BATCH or sum(map(len, batch)) >= BALLOT_BATCH_BYTES:
+            yield batch
+            batch = []
+    if batch:
+        yield batch

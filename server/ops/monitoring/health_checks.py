@@ -92,6 +92,7 @@ async def check_health(services: CoreServices, probes: ProbeState, now: datetime
         failing_channels=stored.failing_channels,
         committee_away=stored.committee_away,
         history_differs=stored.history_differs,
+        ruling_missing=stored.ruling_missing,
         older_committees=stored.formats.older_committees,
         newer_cells=stored.formats.newer_cells,
         unsent={name: stored.unsent[name] for name in receiver_names if name in stored.unsent},
@@ -129,6 +130,7 @@ class _StoredHealth:
     failing_channels: Mapping[str, str] = field(default_factory=dict)
     committee_away: datetime | None = None
     history_differs: bool = False
+    ruling_missing: bool = False
     formats: FormatMismatches = field(default_factory=FormatMismatches)
     disk_needed: int = 0
     upload_waits: datetime | None = None
@@ -152,6 +154,7 @@ def _read_stored_health(conn: Connection, config: Config, now: datetime) -> _Sto
         failing_channels=failing_channels(conn, now),
         committee_away=committee[1] if committee else None,
         history_differs=key_values.get(conn, "history_differs") is not None,
+        ruling_missing=key_values.get(conn, "ruling_missing") is not None,
         formats=format_mismatches(conn),
         disk_needed=disk_space.bytes_needed(conn, bool(config.recording_url), now),
         upload_waits=upload[1] if upload else None,

@@ -5,6 +5,7 @@ from datetime import datetime
 
 from server.oversight.confirmations.witnesses import members_statements
 from server.oversight.register.grounds import register_grounds
+from server.oversight.verdict.boxes import count_grounds
 from server.oversight.verdict.connections import note_reconnections
 from server.oversight.verdict.own_records import own_record_grounds
 from server.oversight.verdict.restores import restore_grounds
@@ -31,4 +32,5 @@ async def gather_outside(
     found |= await members_statements(services, row)
     found |= await restore_grounds(services, row)
     found |= await own_record_grounds(services, row)
+    found |= await count_grounds(services, row, log)
     return found

@@ -31,6 +31,10 @@ def of_session(conn: Connection, session_id: str) -> dict[str, str]:
     return _texts(conn, c.session_id == session_id, c.counted)
 
 
+def count_of_session(conn: Connection, session_id: str) -> int:
+    return conn.scalar(select(func.count()).where(c.session_id == session_id, c.counted)) or 0
+
+
 def hashes(conn: Connection, box: str) -> set[str]:
     return set(conn.scalars(select(c.hash).where(c.box == box)))
 

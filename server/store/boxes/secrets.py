@@ -41,6 +41,11 @@ def of_box(conn: Connection, keys: Keyring, box: str) -> dict[str, str]:
     return {name: keys.decrypt(found, _context(box, name)).decode() for name, found in rows}
 
 
+def drop(conn: Connection, box: str) -> None:
+    """Erases within a larger transaction. Call `Database.clear_journal` after its commit."""
+    conn.execute(delete(box_secret).where(c.box == box))
+
+
 async def erase(database: Database, box: str) -> None:
     await _erase(database, c.box == box)
 

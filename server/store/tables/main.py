@@ -24,6 +24,7 @@ from server.store.tables import approvals as approvals
 from server.store.tables import archive as archive
 from server.store.tables import assignments
 from server.store.tables import boxes as boxes
+from server.store.tables import committee_boxes as committee_boxes
 from server.store.tables import confirmations as confirmations
 from server.store.tables import documents as documents
 from server.store.tables import dues as dues

@@ -5044,6 +5044,109 @@ export interface paths {
         patch?: never;
         trace?: never;
     };
+    "/api/peer/boxes/{box}/key": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        get?: never;
+        put?: never;
+        /** make key */
+        post: operations["post_peer_boxes_box_key"];
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/api/peer/boxes/{box}/election": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        get?: never;
+        put?: never;
+        /** sign election */
+        post: operations["post_peer_boxes_box_election"];
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/api/peer/boxes/{box}/ballots": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        get?: never;
+        put?: never;
+        /** receive ballots */
+        post: operations["post_peer_boxes_box_ballots"];
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/api/peer/boxes/{box}/count": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        get?: never;
+        put?: never;
+        /** count */
+        post: operations["post_peer_boxes_box_count"];
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/api/peer/boxes/{box}/void": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        get?: never;
+        put?: never;
+        /** void */
+        post: operations["post_peer_boxes_box_void"];
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/api/peer/boxes": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        /** show status */
+        get: operations["get_peer_boxes"];
+        put?: never;
+        /** restore ballots */
+        post: operations["post_peer_boxes"];
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
     "/api/me/notices": {
         parameters: {
             query?: never;
@@ -7957,6 +8060,11 @@ export interface components {
              */
             choice: "approve" | "disapprove" | "abstain";
         };
+        /** BallotsHeld */
+        BallotsHeld: {
+            /** Hashes */
+            hashes: string[];
+        };
         /** BeginStep */
         BeginStep: {
             /** Command Id */
@@ -8012,14 +8120,76 @@ export interface components {
             /** Choice */
             choice: string;
         };
+        /**
+         * BoxBallots
+         * @description Encrypted ballots. An empty list only asks which ones the committee has.
+         */
+        "BoxBallots-Input": {
+            /** Session Id */
+            session_id: string;
+            /** Ballots */
+            ballots: string[];
+        };
         /** BoxBallots */
-        BoxBallots: {
+        "BoxBallots-Output": {
             /** Entries */
             entries: components["schemas"]["WholeEntry"][];
             /** Ballots */
             ballots: {
                 [key: string]: string;
             };
+        };
+        /**
+         * BoxCount
+         * @description The committee's own sum, its share with the signature over `box-share`, and the result.
+         */
+        BoxCount: {
+            /** Tally */
+            tally: string;
+            /** Share */
+            share: string;
+            /** Device */
+            device: string;
+            /** Signature */
+            signature: string;
+            /** Result */
+            result: string;
+        };
+        /**
+         * BoxElection
+         * @description Asks for the committee's signature. `signatures` are those of the cell and the board.
+         */
+        BoxElection: {
+            /** Session Id */
+            session_id: string;
+            /** Entries */
+            entries: components["schemas"]["KeyPayload"][];
+            /** Election */
+            election: string;
+            /** Trustees */
+            trustees: string;
+            /** Signatures */
+            signatures: components["schemas"]["TrusteeSignature"][];
+        };
+        /**
+         * BoxEntries
+         * @description Asks for the key part or the count. `entries` are the payloads of witnessed headers.
+         */
+        BoxEntries: {
+            /** Session Id */
+            session_id: string;
+            /** Entries */
+            entries: components["schemas"]["KeyPayload"][];
+        };
+        /** BoxKey */
+        BoxKey: {
+            /** Key */
+            key: string;
+        };
+        /** BoxRequest */
+        BoxRequest: {
+            /** Session Id */
+            session_id: string;
         };
         /** BoxShareBody */
         BoxShareBody: {
@@ -8031,28 +8201,6 @@ export interface components {
             device: string;
             /** Signature */
             signature: string;
-        };
-        /** BoxStatus */
-        BoxStatus: {
-            /** Entries */
-            entries: components["schemas"]["WholeEntry"][];
-            /**
-             * Round
-             * @enum {string}
-             */
-            round: "cert" | "polynomial" | "verification_key" | "signature" | "done";
-            /** Waiting */
-            waiting: string[];
-            /** Problem */
-            problem: string | null;
-            /** Certs */
-            certs: string[];
-            /** Polynomials */
-            polynomials: string[];
-            /** Election */
-            election: string | null;
-            /** Trustees */
-            trustees: string | null;
         };
         /**
          * BoxVote
@@ -15203,7 +15351,7 @@ export interface components {
              * Own
              * @enum {string}
              */
-            own: "approve" | "disapprove" | "abstain" | "voted" | "paper" | "none";
+            own: "approve" | "disapprove" | "abstain" | "voted" | "paper" | "secret" | "none";
             /**
              * Outcome
              * @enum {string}
@@ -15708,6 +15856,18 @@ export interface components {
             may_vote: boolean;
             /** Voted */
             voted: boolean;
+        };
+        /**
+         * TrusteeSignature
+         * @description A signature over the statement `box-key`.
+         */
+        TrusteeSignature: {
+            /** Trustee */
+            trustee: string;
+            /** Device */
+            device: string;
+            /** Signature */
+            signature: string;
         };
         /**
          * UnusualReading
@@ -16230,6 +16390,23 @@ export interface components {
                 [key: string]: string;
             };
         };
+        /**
+         * BoxStatus
+         * @description What the committee allows today, and which of the cell's ballots it holds.
+         */
+        server__federation__protocol__boxes__BoxStatus: {
+            /** Allowed */
+            allowed: string[];
+            /** Ballots */
+            ballots: {
+                [key: string]: number;
+            };
+            /**
+             * Wanted Since
+             * Format: date-time
+             */
+            wanted_since: string;
+        };
         /** HeldSession */
         server__federation__protocol__recovery_models__HeldSession: {
             /** Session Id */
@@ -16240,6 +16417,28 @@ export interface components {
             reports: string[];
             /** Documents */
             documents: string[];
+        };
+        /** BoxStatus */
+        server__meeting__boxes__models__BoxStatus: {
+            /** Entries */
+            entries: components["schemas"]["WholeEntry"][];
+            /**
+             * Round
+             * @enum {string}
+             */
+            round: "cert" | "polynomial" | "verification_key" | "signature" | "done";
+            /** Waiting */
+            waiting: string[];
+            /** Problem */
+            problem: string | null;
+            /** Certs */
+            certs: string[];
+            /** Polynomials */
+            polynomials: string[];
+            /** Election */
+            election: string | null;
+            /** Trustees */
+            trustees: string | null;
         };
         /** HeldSession */
         server__notebook__home__HeldSession: {
@@ -19698,7 +19897,7 @@ export interface operations {
                     [name: string]: unknown;
                 };
                 content: {
-                    "application/json": components["schemas"]["BoxStatus"];
+                    "application/json": components["schemas"]["server__meeting__boxes__models__BoxStatus"];
                 };
             };
             /** @description Refused */
@@ -19734,7 +19933,7 @@ export interface operations {
                     [name: string]: unknown;
                 };
                 content: {
-                    "application/json": components["schemas"]["BoxStatus"];
+                    "application/json": components["schemas"]["server__meeting__boxes__models__BoxStatus"];
                 };
             };
             /** @description Refused */
@@ -19766,7 +19965,7 @@ export interface operations {
                     [name: string]: unknown;
                 };
                 content: {
-                    "application/json": components["schemas"]["BoxBallots"];
+                    "application/json": components["schemas"]["BoxBallots-Output"];
                 };
             };
             /** @description Refused */
@@ -26773,6 +26972,243 @@ export interface operations {
                 };
                 content: {
                     "application/json": components["schemas"]["FirstAnswers"];
+                };
+            };
+            /** @description Refused */
+            default: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["Problem"];
+                };
+            };
+        };
+    };
+    post_peer_boxes_box_key: {
+        parameters: {
+            query?: never;
+            header?: never;
+            path: {
+                box: string;
+            };
+            cookie?: never;
+        };
+        requestBody: {
+            content: {
+                "application/json": components["schemas"]["BoxEntries"];
+            };
+        };
+        responses: {
+            /** @description OK */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["BoxKey"];
+                };
+            };
+            /** @description Refused */
+            default: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["Problem"];
+                };
+            };
+        };
+    };
+    post_peer_boxes_box_election: {
+        parameters: {
+            query?: never;
+            header?: never;
+            path: {
+                box: string;
+            };
+            cookie?: never;
+        };
+        requestBody: {
+            content: {
+                "application/json": components["schemas"]["BoxElection"];
+            };
+        };
+        responses: {
+            /** @description OK */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["TrusteeSignature"];
+                };
+            };
+            /** @description Refused */
+            default: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["Problem"];
+                };
+            };
+        };
+    };
+    post_peer_boxes_box_ballots: {
+        parameters: {
+            query?: never;
+            header?: never;
+            path: {
+                box: string;
+            };
+            cookie?: never;
+        };
+        requestBody: {
+            content: {
+                "application/json": components["schemas"]["BoxBallots-Input"];
+            };
+        };
+        responses: {
+            /** @description OK */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["BallotsHeld"];
+                };
+            };
+            /** @description Refused */
+            default: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["Problem"];
+                };
+            };
+        };
+    };
+    post_peer_boxes_box_count: {
+        parameters: {
+            query?: never;
+            header?: never;
+            path: {
+                box: string;
+            };
+            cookie?: never;
+        };
+        requestBody: {
+            content: {
+                "application/json": components["schemas"]["BoxEntries"];
+            };
+        };
+        responses: {
+            /** @description OK */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["BoxCount"];
+                };
+            };
+            /** @description Refused */
+            default: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["Problem"];
+                };
+            };
+        };
+    };
+    post_peer_boxes_box_void: {
+        parameters: {
+            query?: never;
+            header?: never;
+            path: {
+                box: string;
+            };
+            cookie?: never;
+        };
+        requestBody: {
+            content: {
+                "application/json": components["schemas"]["BoxRequest"];
+            };
+        };
+        responses: {
+            /** @description OK */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["Done"];
+                };
+            };
+            /** @description Refused */
+            default: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["Problem"];
+                };
+            };
+        };
+    };
+    get_peer_boxes: {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            /** @description OK */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["server__federation__protocol__boxes__BoxStatus"];
+                };
+            };
+            /** @description Refused */
+            default: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["Problem"];
+                };
+            };
+        };
+    };
+    post_peer_boxes: {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        requestBody: {
+            content: {
+                "application/json": components["schemas"]["BoxBallots-Input"];
+            };
+        };
+        responses: {
+            /** @description OK */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["Done"];
                 };
             };
             /** @description Refused */

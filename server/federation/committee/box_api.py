@@ -1,0 +1,265 @@
+"""HTTP handlers of the upper committee's server as trustee of a cell's secret vote."""
+
+import json
+import os
+from collections.abc import Callable, Collection
+from dataclasses import asdict
+from datetime import datetime
+from functools import lru_cache
+from typing import Any, ParamSpec, TypeVar
+
+from server.base.errors import BadInput, Conflict, NotFound
+from server.base.keys import Keyring
+from server.base.model import Done
+from server.base.threads import in_thread_pool
+from server.base.times import VIETNAM
+from server.federation.committee import box_checks as checks
+from server.federation.committee.box_erasure import give_up
+from server.federation.committee.witnessed_log import WitnessedLog, read_witnessed
+from server.federation.protocol import boxes as m
+from server.http.call import Call
+from server.session.log.events_box import COMMITTEE_TRUSTEE, BoxClosed
+from server.store.accounts.rulings import rules_on
+from server.store.boxes import ballots, secrets
+from server.store.boxes import committee as store
+from server.store.boxes.committee import CommitteeBox
+from server.store.database import Connection
+from server.store.federation import peer_keys, peers
+from server.store.oversight.register import body_of
+from voting import belenios
+from voting.errors import VotingError
+from voting.rules import RuleSet
+from voting.signing import PublicKey
+
+PART = COMMITTEE_TRUSTEE  # also the name of our key part among a box's secrets
+MAX_BOXES = 300  # in one session
+UNWITNESSED_BALLOTS = 600  # that may arrive ahead of their log entries
+MALFORMED = (AttributeError, LookupError, TypeError, ValueError, RecursionError, VotingError)
+P = ParamSpec("P")
+T = TypeVar("T")
+
+
+async def make_key(call: Call[m.BoxEntries]) -> m.BoxKey:
+    """Our key part for a box that the witnessed log requests, if our own rules allow the vote."""
+    database, log = call.services.database, await _witnessed(call, m.KEY_ENTRIES)
+    request = await _judged(checks.read_request, log, *_subject(call))
+    rules = await database.read(_rules, call, call.now)
+    await _judged(checks.require_allowed, log, request, rules)
+    secret, key = belenios.make_key(os.urandom)
+    new = CommitteeBox(
+        id=request.address.box,
+        peer_id=request.address.installation,
+        session_id=request.address.session,
+        motion=request.address.motion,
+        stage="keying",
+        created_at=call.now,
+        public_key=key,
+        description=request.description,
+        slip=json.dumps(asdict(request.event.slip)),
+    )
+    row, replaced = await database.write(_store_key, call.services.keys, new, secret)
+    if replaced:
+        await database.clear_journal()
+    return m.BoxKey(key=row.public_key)
+
+
+def _store_key(
+    conn: Connection, keys: Keyring, new: CommitteeBox, secret: str
+) -> tuple[CommitteeBox, bool]:
+    """The box with the first key made for it, and whether an earlier box's part was erased."""
+    peers.followed_row(conn, new.peer_id, new.session_id)  # locks the session
+    if old := store.get(conn, new.id):
+        _part(conn, keys, old)
+        return old, False
+    others = store.of_session(conn, new.peer_id, new.session_id)
+    if len(others) >= MAX_BOXES:
+        raise Conflict("box_too_many")
+    earlier = [one for one in others if one.motion == new.motion]
+    if any(one.stage == "counted" for one in earlier):
+        raise Conflict("box_counted")
+    erased = [give_up(conn, one.id) for one in earlier]
+    store.add(conn, new)
+    secrets.put(conn, keys, new.session_id, new.id, PART, secret, new.created_at)
+    return new, any(erased)
+
+
+async def sign_election(call: Call[m.BoxElection]) -> m.TrusteeSignature:
+    """Signs one election for a key part, after the other trustees have signed it."""
+    database, keys, body = call.services.database, call.services.keys, call.body
+    secret = await database.read(lambda conn: _part(conn, keys, _own_box(conn, call)))
+    log = await _witnessed(call, m.KEY_ENTRIES)
+    request = await _judged(checks.read_request, log, *_subject(call))
+    await _judged(checks.check_election, log, request, body, secret, await _cell_keys(call))
+
+    def write(conn: Connection) -> None:
+        row = _own_box(conn, call, lock=True)
+        _part(conn, keys, row)
+        if row.election and (row.election, row.trustees) != (body.election, body.trustees):
+            raise Conflict("box_key_differs")
+        store.change(conn, row.id, stage="signed", election=body.election, trustees=body.trustees)
+
+    await database.write(write)
+    device = keys.seal.key_id
+    statement = request.address.key_statement(body.election, body.trustees, PART, device)
+    return m.TrusteeSignature(trustee=PART, device=device, signature=keys.seal.sign(statement))
+
+
+async def receive_ballots(call: Call[m.BoxBallots]) -> m.BallotsHeld:
+    """Stores ballots whose proofs hold, so that the count need not check them."""
+    database = call.services.database
+    row = await database.read(_own_box, call)
+    if row.stage in ("keying", "void"):
+        raise Conflict("box_part_gone" if row.stage == "void" else "box_log_unusable")
+    held = await database.read(ballots.hashes, row.id)
+    sent = {belenios.digest(text): text for text in call.body.ballots}
+    new = {digest: text for digest, text in sent.items() if digest not in held}
+    if row.stage == "counted" or not new:
+        return m.BallotsHeld(hashes=sorted(held))
+    if len(held) + len(new) > UNWITNESSED_BALLOTS:
+        headers = await _headers(call)
+        logged = sum(header["type"] == "box-ballot" for header in headers)
+        if len(held) + len(new) > UNWITNESSED_BALLOTS + logged:
+            raise Conflict("headers_missing", seq=len(headers))
+    for digest, text in new.items():  # one by one, so that witnessing gets its turn in the pool
+        await in_thread_pool(_check_ballot, row, digest, text)
+
+    def write(conn: Connection) -> set[str]:
+        if _own_box(conn, call, lock=True).stage == "signed":
+            for digest, text in new.items():
+                ballots.add(conn, row.session_id, row.id, digest, text, call.now)
+        return ballots.hashes(conn, row.id)
+
+    return m.BallotsHeld(hashes=sorted(await database.write(write)))
+
+
+def _check_ballot(row: CommitteeBox, digest: str, text: str) -> None:
+    try:
+        belenios.check_ballot(_signed_box(row), text)
+    except VotingError:
+        raise BadInput("box_ballot_invalid", ballot=digest) from None
+
+
+@lru_cache(maxsize=32)
+def _signed_box(row: CommitteeBox) -> belenios.Box:
+    return belenios.read_box(row.id, row.description, row.read_slip(), row.election, row.trustees)
+
+
+async def count(call: Call[m.BoxEntries]) -> m.BoxCount:
+    """Decrypts the one sum that the witnessed log gives. A repeat gets the stored answer."""
+    database, keys = call.services.database, call.services.keys
+    row = await database.read(_own_box, call)
+    log = await _witnessed(call, m.COUNT_ENTRIES)
+    if row.stage == "counted":
+        if sum(one.box == row.id for _, one in log.each(BoxClosed)) != 1:
+            raise Conflict("box_counted")  # the log has gone on to ask for another sum
+    else:
+        answer, counted = await _count(call, row, log)
+
+        def write(conn: Connection) -> CommitteeBox:
+            now = _own_box(conn, call, lock=True)
+            if now.stage == "counted":
+                return now
+            _part(conn, keys, now)
+            stored = {"answer": answer.model_dump_json(), "counted_at": call.now}
+            store.change(conn, row.id, stage="counted", **stored)
+            ballots.keep_counted(conn, row.id, counted)
+            secrets.drop(conn, row.id)
+            return _own_box(conn, call)
+
+        row = await database.write(write)
+    await database.clear_journal()
+    return m.BoxCount.model_validate_json(row.answer)
+
+
+async def _count(
+    call: Call[m.BoxEntries], row: CommitteeBox, log: WitnessedLog
+) -> tuple[m.BoxCount, list[str]]:
+    """The answer, and the hashes of the ballots in its sum."""
+    database, seal = call.services.database, call.services.keys.seal
+    secret = await database.read(_part, call.services.keys, row)
+    if row.stage != "signed":
+        raise Conflict("box_log_unusable")
+    texts = await database.read(ballots.of_box, row.id)
+    rules, cell_keys = await database.read(_rules, call, row.created_at), await _cell_keys(call)
+
+    def work() -> tuple[m.BoxCount, list[str]]:
+        request, box = checks.read_request(log, *_subject(call)), _signed_box(row)
+        counted = checks.counted_ballots(log, request, box, texts, rules)
+        tally = belenios.add_up(box, (texts[digest] for digest in counted))
+        shares = checks.other_shares(log, request, box, tally, cell_keys)
+        share = belenios.make_share(box, tally, secret, os.urandom)
+        result = belenios.result(box, tally, {**shares, belenios.COMMITTEE: share}, len(counted))
+        said = request.address.share_statement(belenios.digest(tally), share, PART, seal.key_id)
+        answer = m.BoxCount(
+            tally=tally, share=share, device=seal.key_id, signature=seal.sign(said), result=result
+        )
+        return answer, counted
+
+    return await _judged(work)
+
+
+async def void(call: Call[m.BoxRequest]) -> Done:
+    """Erases our key part. A box of which we have none needs nothing."""
+
+    def write(conn: Connection) -> bool:
+        try:
+            return give_up(conn, _own_box(conn, call).id)
+        except NotFound:
+            return False
+
+    if await call.services.database.write(write):
+        await call.services.database.clear_journal()
+    return Done()
+
+
+def _subject(call: Call[Any]) -> tuple[str, str, str]:
+    """The installation, the session and the box that a request is about."""
+    return call.principal.peer_id or "", call.body.session_id, call.path["box"]
+
+
+def _own_box(conn: Connection, call: Call[Any], lock: bool = False) -> CommitteeBox:
+    """Another installation's box is answered like one that a restore has lost."""
+    row = store.get(conn, call.path["box"], lock)
+    if row is None or (row.peer_id, row.session_id, row.id) != _subject(call):
+        raise NotFound("box_part_gone")
+    return row
+
+
+def _part(conn: Connection, keys: Keyring, row: CommitteeBox) -> str:
+    if row.stage == "counted":
+        raise Conflict("box_counted")
+    if (secret := secrets.get(conn, keys, row.id, PART)) is None:
+        raise Conflict("box_part_gone")
+    return secret
+
+
+def _rules(conn: Connection, call: Call[Any], at: datetime) -> RuleSet:
+    """The rules of the body that oversees the cell, whatever rulings the cell has entered."""
+    peer_id, session_id, _ = _subject(call)
+    session = peers.followed_row(conn, peer_id, session_id)
+    assert session is not None
+    return rules_on(conn, at.astimezone(VIETNAM).date(), body_of(conn, peer_id, session.cell_id))
+
+
+async def _cell_keys(call: Call[Any]) -> list[PublicKey]:
+    found = await call.services.database.read(peer_keys.keys_of, _subject(call)[0])
+    return [PublicKey.from_text(spki) for spki in found]
+
+
+async def _headers(call: Call[Any]) -> list[dict[str, Any]]:
+    def read(conn: Connection) -> list[dict[str, Any]]:
+        return [json.loads(one) for one in store.witnessed_headers(conn, *_subject(call)[:2])]
+
+    return await call.services.database.read(read)
+
+
+async def _witnessed(call: Call[Any], types: Collection[str]) -> WitnessedLog:
+    return await _judged(read_witnessed, await _headers(call), call.body.entries, types)
+
+
+async def _judged(work: Callable[P, T], *args: P.args, **kwargs: P.kwargs) -> T:
+    """Runs a check off the event loop. A log that is not what a session writes is refused."""
+    try:
+        return await in_thread_pool(work, *args, **kwargs)
+    except MALFORMED:
+        raise BadInput("box_log_unusable") from None

@@ -1,0 +1,217 @@
+"""What the committee's server checks as a trustee, against the log that it witnessed. Pure.
+
+A check raises a refusal, or ValueError and the like for a log that no session would write.
+"""
+
+from collections.abc import Mapping, Sequence
+from dataclasses import dataclass
+
+from server.base.errors import BadInput, Conflict
+from server.federation.committee.witnessed_log import WitnessedLog
+from server.federation.protocol.boxes import BoxElection
+from server.session.log import events as e
+from server.session.log.boxes import BoxAddress
+from server.session.log.events_box import CELL_TRUSTEE
+from server.session.log.state import standing
+from voting import belenios
+from voting.ballot import PURPOSE, Ballot
+from voting.box_limits import fewest_ballots, most_voters
+from voting.decision import Content, DecisionKind, decision_rule, device_bars
+from voting.electorate import Exclusion, exclusion_always
+from voting.errors import BoxInvalid
+from voting.rules import RuleSet
+from voting.signing import PublicKey
+
+ENDINGS = frozenset({"closed", "adjourned", "abandoned"})
+KIND_OF_SLIP = {"election": DecisionKind.ELECT_COMMITTEE, "classes": DecisionKind.CLASSIFY_MEMBER}
+AWAY = (Exclusion.ABSENT, Exclusion.EXCUSED_THROUGHOUT)
+
+
+@dataclass(frozen=True, slots=True)
+class Request:
+    """A box as the log requests it."""
+
+    address: BoxAddress
+    event: e.BoxRequested
+    motion: e.MotionProposed
+
+    @property
+    def kind(self) -> DecisionKind:
+        return DecisionKind(self.motion.decision)
+
+    @property
+    def description(self) -> str:
+        at = self.address
+        return belenios.description(at.installation, at.session, at.motion, self.motion.hash)
+
+
+def _require(holds: object, code: str = "box_log_unusable", **params: str | int) -> None:
+    if not holds:
+        raise BadInput(code, **params)
+
+
+def read_request(log: WitnessedLog, installation: str, session: str, box: str) -> Request:
+    """The box must be the last one of a motion that is not void, in a session that runs."""
+    requests = [one for _, one in log.each(e.BoxRequested)]
+    [event] = (one for one in requests if one.box == box)
+    [motion] = (one for _, one in log.each(e.MotionProposed) if one.motion == event.motion)
+    if (
+        [one for one in requests if one.motion == event.motion][-1] is not event
+        or any(one.motion == event.motion for _, one in log.each(e.VoteVoided))
+        or any(header["type"] in ENDINGS for header in log.headers)
+    ):
+        raise Conflict("box_over")
+    request = Request(BoxAddress(installation, session, event.motion, box), event, motion)
+    board = set(event.board)
+    _require(
+        log.convened.installation == installation
+        and box == belenios.box_id(installation, session, event.motion, event.attempt)
+        and event.format == belenios.FORMAT
+        and KIND_OF_SLIP.get(event.slip.form, request.kind) is request.kind
+        and len(board) == len(event.board) >= event.threshold == belenios.threshold(len(board))
+        and board <= {line.id for line in log.roster}
+    )
+    return request
+
+
+def require_allowed(log: WitnessedLog, request: Request, rules: RuleSet) -> None:
+    """`rules` are the committee's own. The rulings that the log cites count for nothing here."""
+    [item] = (one for one in log.convened.items if one.id == request.motion.item)
+    contents = {Content(name) for name in item.contents}
+    if log.convened.kind == "congress":
+        contents.add(Content.CONGRESS)
+    if device_bars(request.kind, contents, rules):
+        raise Conflict("box_not_allowed")
+    _require(most_voters(request.event.slip, rules) >= fewest_ballots(0, rules))
+
+
+def check_election(
+    log: WitnessedLog,
+    request: Request,
+    body: BoxElection,
+    secret: str,
+    cell_keys: Sequence[PublicKey],
+) -> None:
+    """Our part is in the key, the election is the slip's, and all other trustees have signed."""
+    event = request.event
+    try:
+        box = belenios.read_box(
+            event.box, request.description, event.slip, body.election, body.trustees
+        )
+        ours = box.owner_of(secret) == belenios.COMMITTEE and box.board == len(event.board)
+    except BoxInvalid:
+        ours = False
+    _require(ours, "box_key_differs")
+    signed = {one.trustee: one for one in body.signatures}
+    for trustee in (CELL_TRUSTEE, *event.board):
+        _require(trustee in signed, "box_signature", trustee=trustee)
+        one = signed[trustee]
+        key = _trustee_key(log, trustee, one.device, len(log.headers) + 1, cell_keys)
+        said = request.address.key_statement(body.election, body.trustees, trustee, one.device)
+        _require(key and key.verify(said, one.signature), "box_signature", trustee=trustee)
+
+
+def _trustee_key(
+    log: WitnessedLog, trustee: str, device: str, seq: int, cell_keys: Sequence[PublicKey]
+) -> PublicKey | None:
+    if trustee == CELL_TRUSTEE:
+        return next((key for key in cell_keys if key.key_id == device), None)
+    return log.device_key(trustee, device, seq)
+
+
+def counted_ballots(
+    log: WitnessedLog, request: Request, box: belenios.Box, texts: Mapping[str, str], rules: RuleSet
+) -> list[str]:
+    """The hash of each voter's last ballot. `texts` are ballots whose proofs hold, by hash."""
+    motion = request.address.motion
+    [keyed] = (one for _, one in log.each(e.BoxKeyed) if one.box == box.id)
+    _require((keyed.election, keyed.trustees) == (box.election, box.trustees), "box_key_differs")
+    [(opened_seq, opened)] = ((n, one) for n, one in log.each(e.VoteOpened) if one.motion == motion)
+    [(closed_seq, closed)] = ((n, one) for n, one in log.each(e.BoxClosed) if one.motion == motion)
+    _require(opened.box == closed.box == box.id and opened.slip == box.slip)
+    _check_base(log, opened_seq, opened, rules)
+    last: dict[str, Ballot] = {}
+    owners: dict[str, str] = {}
+    for seq, cast in log.each(e.BoxBallot):
+        if motion not in (cast.motion, cast.ballot["motion"]):
+            continue
+        ballot = _signed_ballot(log, request, seq, cast)
+        earlier = last.pop(ballot.member, None)
+        _require(
+            ballot.member in opened.base
+            and opened_seq <= ballot.seen_seq < seq < closed_seq
+            and (earlier is None or earlier.counter < ballot.counter),
+            "box_ballot_unlawful",
+            seq=seq,
+        )
+        _require(ballot.choice in texts, "box_ballot_missing", seq=seq, ballot=ballot.choice)
+        credential = belenios.credential_of(texts[ballot.choice])
+        owner = owners.setdefault(credential, ballot.member)
+        _require(owner == ballot.member, "box_ballot_copied", seq=seq)
+        _require(credential == cast.credential, "box_ballot_unlawful", seq=seq)
+        last[ballot.member] = ballot
+    counted = [(person, ballot.choice) for person, ballot in last.items()]
+    if differing := set(counted) ^ set(closed.counted):
+        raise BadInput("box_list_differs", person=min(differing)[0])
+    needed = decision_rule(request.kind, rules).threshold.needed(len(set(opened.base)))
+    if len(counted) < fewest_ballots(needed, rules):
+        raise Conflict("box_too_few")
+    return [digest for _, digest in counted]
+
+
+def _check_base(log: WitnessedLog, seq: int, opened: e.VoteOpened, rules: RuleSet) -> None:
+    """The base has nobody who may not vote, and lacks nobody but those who are away."""
+    noted = {one.person: one.standing for at, one in log.each(e.StandingNoted) if at < seq}
+    reasons = {
+        line.id: exclusion_always(standing(line), rules)
+        for line in log.roster
+        if noted.get(line.id, "as_convened") == "as_convened"
+    }
+    may = {person for person, why in reasons.items() if why in (None, Exclusion.EXEMPT)}
+    exempt = {line.id for line in log.roster if line.exempt}
+    away = {person for person, why in opened.excluded if why in AWAY}
+    _require(may - exempt - away <= set(opened.base) <= may, "box_base_differs")
+
+
+def _signed_ballot(log: WitnessedLog, request: Request, seq: int, cast: e.BoxBallot) -> Ballot:
+    ballot, at = Ballot.from_statement(cast.ballot), request.address
+    key = log.device_key(ballot.member, ballot.device, seq)
+    about = ballot.installation, ballot.session, ballot.motion, ballot.motion_hash
+    _require(
+        ballot.purpose == PURPOSE
+        and about == (at.installation, at.session, at.motion, request.motion.hash)
+        and log.hash_at(ballot.seen_seq) == ballot.seen_head
+        and key
+        and key.verify(cast.ballot, cast.signature),
+        "box_ballot_unlawful",
+        seq=seq,
+    )
+    return ballot
+
+
+def other_shares(
+    log: WitnessedLog,
+    request: Request,
+    box: belenios.Box,
+    tally: str,
+    cell_keys: Sequence[PublicKey],
+) -> dict[int, str]:
+    """The logged shares of our own sum, by owner: the cell's and enough of the board's."""
+    board, digest = request.event.board, belenios.digest(tally)
+    owners = {CELL_TRUSTEE: belenios.CELL} | {p: belenios.BOARD + i for i, p in enumerate(board)}
+    shares = {}
+    for seq, one in log.each(e.BoxShare):
+        if one.box != box.id or one.trustee not in owners:
+            continue
+        _require(one.tally == digest, "box_sum_differs", trustee=one.trustee)
+        key = _trustee_key(log, one.trustee, one.device, seq, cell_keys)
+        said = request.address.share_statement(digest, one.share, one.trustee, one.device)
+        _require(key and key.verify(said, one.signature), "box_signature", trustee=one.trustee)
+        try:
+            belenios.check_share(box, tally, owners[one.trustee], one.share)
+        except BoxInvalid:
+            raise BadInput("box_sum_differs", trustee=one.trustee) from None
+        shares[owners[one.trustee]] = one.share
+    if belenios.CELL not in shares or len(shares) - 1 < box.threshold:
+        raise Conflict("box_shares_missing")
+    return shares

@@ -1,0 +1,77 @@
+"""What the committee tells a cell about secret votes between sessions, and ballots sent again."""
+
+from collections.abc import Iterator
+from datetime import datetime, timedelta
+
+from server.base.errors import BadInput, NotFound
+from server.base.model import Done
+from server.base.threads import in_thread_pool
+from server.base.times import VIETNAM
+from server.documents.reports.bundle import ReportPackage
+from server.federation.committee.box_api import MALFORMED
+from server.federation.committee.document_check import entries_of
+from server.federation.committee.inbox import load_received_package
+from server.federation.protocol import boxes as m
+from server.http.call import Call
+from server.session.log import events as e
+from server.store.accounts.rulings import rules_on
+from server.store.boxes import ballots
+from server.store.boxes import committee as store
+from server.store.database import Connection
+from server.store.federation import peers
+from server.store.oversight import verdicts
+from voting import belenios
+
+SHORTEST_MONTH = timedelta(days=28)
+
+
+async def show_status(call: Call) -> m.BoxStatus:
+    read = call.services.database.read
+    rules = await read(rules_on, call.now.astimezone(VIETNAM).date())
+    return m.BoxStatus(
+        allowed=m.allowed_kinds(rules),
+        ballots=await read(store.ballots_by_report, call.principal.peer_id or ""),
+        wanted_since=call.now - rules.number("archive.ballots_months") * SHORTEST_MONTH,
+    )
+
+
+async def restore_ballots(call: Call[m.BoxBallots]) -> Done:
+    """Takes back ballots that a reported log counts. Their term runs from the vote."""
+    peer_id, session_id = call.principal.peer_id or "", call.body.session_id
+    row = await call.services.database.read(peers.inbox_row, peer_id, session_id)
+    if row is None:
+        raise NotFound
+    package = await load_received_package(call.services, row.blob)
+    try:
+        counted = await in_thread_pool(lambda: dict(_counted(package, peer_id, session_id)))
+    except MALFORMED:
+        raise BadInput("box_log_unusable") from None
+    texts = {belenios.digest(text): text for text in call.body.ballots}
+    if unknown := texts.keys() - counted.keys():
+        raise BadInput("box_ballot_invalid", ballot=min(unknown))
+
+    def write(conn: Connection) -> None:
+        for digest, text in texts.items():
+            box, at = counted[digest]
+            ballots.add(conn, session_id, box, digest, text, min(at, call.now))
+            ballots.keep_counted(conn, box, [digest])
+        verdicts.mark_stale(conn, peer_id, session_id)
+
+    await call.services.database.write(write)
+    return Done()
+
+
+def _counted(
+    package: ReportPackage, peer_id: str, session_id: str
+) -> Iterator[tuple[str, tuple[str, datetime]]]:
+    """The hash of each ballot in a closed box of that session, with the box and its time."""
+    boxes = set()
+    for entry in entries_of(package):
+        if entry.type not in ("box-requested", "box-closed"):
+            continue
+        logged = entry.logged()
+        match logged.event:
+            case e.BoxRequested(motion=motion, attempt=attempt):
+                boxes.add(belenios.box_id(peer_id, session_id, motion, attempt))
+            case e.BoxClosed(box=box, counted=counted) if box in boxes:
+                yield from ((digest, (box, logged.time)) for _, digest in counted)

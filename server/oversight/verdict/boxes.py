@@ -1,0 +1,69 @@
+"""Compares the secret votes that the committee's server counted with the reported log."""
+
+from collections.abc import Iterator, Sequence
+
+from server.base.texts import say
+from server.base.times import stamp_vi
+from server.federation.protocol.boxes import BoxCount
+from server.store.boxes import committee as store
+from server.store.boxes.committee import CommitteeBox
+from server.store.core import CoreServices
+from server.store.federation.rows import InboxRow
+from server.verify.amendments import names_of
+from server.verify.answers import Ground, Outside, Tone
+from server.verify.chain import VerifiedEntry
+from voting import belenios
+
+
+async def count_grounds(
+    services: CoreServices, row: InboxRow, log: Sequence[VerifiedEntry]
+) -> Outside:
+    boxes = await services.database.read(store.of_session, row.peer_id, row.session_id)
+    return Outside(intact=tuple(compare_counts(log, boxes)))
+
+
+def compare_counts(log: Sequence[VerifiedEntry], boxes: Sequence[CommitteeBox]) -> Iterator[Ground]:
+    """The committee gives the last share, so it has every result that the cell can have seen.
+
+    A lost answer followed by a void looks like a hidden result, so that is only a doubt.
+    """
+    agreed = 0
+    for box in boxes:
+        if box.counted_at is None:
+            continue
+        entries = {
+            one.type: one for one in log if one.data and one.data.get("motion") == box.motion
+        }
+        counted, voided = entries.get("box-counted"), entries.get("vote-voided")
+        ours, logged = BoxCount.model_validate_json(box.answer), (counted and counted.data) or {}
+        tone: Tone = "doubt"
+        if counted and (logged.get("tally"), logged.get("result")) != (ours.tally, ours.result):
+            tone, code = "bad", "changed"
+        elif voided:
+            code = "voided"
+        elif not (counted and "count-announced" in entries):
+            code = "unannounced"
+        else:
+            agreed += 1
+            continue
+        figures = _figures(log, box, ours.result)
+        sentence = say(f"trustee.verdict.{code}", at=stamp_vi(box.counted_at), figures=figures)
+        about = voided or counted
+        yield Ground(tone, f"box_{code}", sentence, about.seq if about else 0)
+    if agreed:
+        yield Ground("good", "box_same", say("trustee.verdict.same", count=agreed))
+
+
+def _figures(log: Sequence[VerifiedEntry], box: CommitteeBox, result: str) -> str:
+    slip, names = box.read_slip(), names_of(log)
+    rows = [
+        ", ".join(
+            f"{say(f'ballots.column.{column}').lower()} {votes}"
+            for column, votes in zip(slip.columns, marks, strict=True)
+        )
+        for marks in belenios.sheet(slip, result, 0, 0).marks
+    ]
+    named = (
+        f"{names.get(person, person)}: {row}" for person, row in zip(slip.names, rows, strict=False)
+    )
+    return "; ".join(named) or rows[0]

@@ -1,0 +1,86 @@
+"""Queries for the secret votes of which the upper committee's server is a trustee."""
+
+import json
+from collections.abc import Collection
+from dataclasses import asdict, dataclass
+from datetime import datetime
+from typing import Literal
+
+from sqlalchemy import Connection, func, select, update
+
+from server.store.boxes.inserting import insert_if_absent
+from server.store.rows import fetch_all, fetch_first
+from server.store.tables.boxes import box_ballot
+from server.store.tables.committee_boxes import committee_box
+from server.store.tables.federation import followed, followed_header, inbox
+from voting.paper import Slip
+
+c = committee_box.c
+# keying: it has a key part. signed: it has signed the election. Then the part is erased.
+Stage = Literal["keying", "signed", "counted", "void"]
+WITH_PART = ("keying", "signed")
+
+
+@dataclass(frozen=True, slots=True)
+class CommitteeBox:
+    id: str
+    peer_id: str
+    session_id: str
+    motion: str
+    stage: Stage
+    created_at: datetime
+    public_key: str
+    description: str
+    slip: str
+    election: str = ""
+    trustees: str = ""
+    answer: str = ""
+    counted_at: datetime | None = None
+
+    def read_slip(self) -> Slip:
+        fields = json.loads(self.slip)
+        return Slip(**fields | {"names": tuple(fields["names"])})
+
+
+def add(conn: Connection, row: CommitteeBox) -> None:
+    insert_if_absent(conn, committee_box, **asdict(row))
+
+
+def get(conn: Connection, box: str, lock: bool = False) -> CommitteeBox | None:
+    query = select(committee_box).where(c.id == box)
+    return fetch_first(conn, CommitteeBox, query.with_for_update() if lock else query)
+
+
+def change(conn: Connection, box: str, **values: object) -> None:
+    conn.execute(update(committee_box).where(c.id == box).values(values))
+
+
+def of_session(conn: Connection, peer_id: str, session_id: str) -> list[CommitteeBox]:
+    query = select(committee_box).filter_by(peer_id=peer_id, session_id=session_id)
+    return fetch_all(conn, CommitteeBox, query.order_by(c.created_at))
+
+
+def abandoned(conn: Connection, ended: Collection[str], before: datetime) -> list[str]:
+    """Boxes that have a key part, though they are that old or their session has ended."""
+    session = (followed.c.peer_id == c.peer_id) & (followed.c.session_id == c.session_id)
+    query = select(c.id).select_from(committee_box.join(followed, session))
+    over = followed.c.stage.in_(ended) | (c.created_at < before)
+    return list(conn.scalars(query.where(c.stage.in_(WITH_PART), over)))
+
+
+def ballots_by_report(conn: Connection, peer_id: str) -> dict[str, int]:
+    """How many counted ballots there are of each session that this peer has reported."""
+    counted = (box_ballot.c.session_id == inbox.c.session_id) & box_ballot.c.counted
+    query = (
+        select(inbox.c.session_id, func.count(box_ballot.c.hash))
+        .select_from(inbox.outerjoin(box_ballot, counted))
+        .where(inbox.c.peer_id == peer_id)
+        .group_by(inbox.c.session_id)
+    )
+    return dict(conn.execute(query).tuples().all())
+
+
+def witnessed_headers(conn: Connection, peer_id: str, session_id: str) -> list[str]:
+    """Each as JSON, in order from entry 1."""
+    query = select(followed_header.c.header).filter_by(peer_id=peer_id, session_id=session_id)
+    return list(conn.scalars(query.order_by(followed_header.c.seq)))

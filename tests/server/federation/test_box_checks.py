@@ -1,0 +1,187 @@
+"""What the committee's server refuses to count, whatever a cell writes into its log."""
+
+import copy
+from collections.abc import Callable
+from dataclasses import replace
+from functools import cache
+
+import pytest
+
+from server.base.errors import Refused
+from server.federation.cell.progress import header_of
+from server.federation.committee import box_checks as checks
+from server.federation.committee.witnessed_log import read_witnessed
+from server.federation.protocol.boxes import COUNT_ENTRIES
+from server.federation.protocol.models import KeyPayload
+from server.oversight.confirmations.statement import statement_of
+from server.session.log import events as e
+from tests.server.federation.secret_vote import MARKS, MOTION, RULING, VOTERS, SecretVote
+from tests.server.session.meeting import meeting
+from voting import belenios
+from voting.signing import PrivateKey
+
+
+@cache
+def _keyed() -> SecretVote:
+    vote = SecretVote(meeting(rules=RULING), PrivateKey.generate()).request()
+    vote.make_key(vote.parts.keys[1])
+    return vote
+
+
+@pytest.fixture
+def vote() -> SecretVote:
+    fresh = copy.copy(_keyed())
+    fresh.m, fresh.texts = copy.copy(fresh.m), {}
+    fresh.m.entries, fresh.m.keys = list(fresh.m.entries), dict(fresh.m.keys)
+    return fresh
+
+
+def payloads(vote: SecretVote) -> list[KeyPayload]:
+    return [KeyPayload(seq=one.seq, salt=one.salt, body=one.body) for one in vote.m.entries]
+
+
+def judge(vote: SecretVote, shown: list[KeyPayload] | None = None) -> list[str]:
+    headers = [header_of(one) for one in vote.m.entries]
+    log = read_witnessed(headers, shown or payloads(vote), COUNT_ENTRIES)
+    request = checks.read_request(log, "installation1", "s1", vote.id)
+    counted = checks.counted_ballots(log, request, vote.box, vote.texts, vote.m.state.rules)
+    tally = belenios.add_up(vote.box, (vote.texts[one] for one in counted))
+    checks.other_shares(log, request, vote.box, tally, [vote.seal.public])
+    return counted
+
+
+def refusal(vote: SecretVote, shown: list[KeyPayload] | None = None) -> Refused:
+    with pytest.raises(Refused) as caught:
+        judge(vote, shown)
+    return caught.value
+
+
+def test_the_last_ballot_of_each_voter_counts(vote: SecretVote) -> None:
+    again = vote.encrypted("p01", [None, None, 0])
+    counted = judge(vote.open().cast_all().cast("p01", again).close().share())
+    assert (len(counted), counted[-1]) == (4, belenios.digest(again))
+
+
+def lists_a_subset(vote: SecretVote) -> None:
+    some = vote.open().cast_all().last_ballots()[:3]
+    vote.close(some).share(of=some)
+
+
+def decrypts_a_subset(vote: SecretVote) -> None:
+    vote.open().cast_all().close().share(of=vote.last_ballots()[:1])
+
+
+def lists_a_superseded_ballot(vote: SecretVote) -> None:
+    first = vote.open().cast_all().last_ballots()
+    vote.cast("p01", vote.encrypted("p01", [None, None, 0])).close(first)
+
+
+def logs_an_old_ballot_again(vote: SecretVote) -> None:
+    old = vote.open().cast_all("p01").m.entries[-1].logged().event
+    vote.cast_all("p02", "p03").cast("p01", vote.encrypted("p01", [None, None, 0]))
+    vote.log(old).close()
+
+
+def copies_a_superseded_ballot(vote: SecretVote) -> None:
+    vote.open().cast_all().cast("p01", vote.encrypted("p01", [None, None, 0]))
+    vote.cast("p05", vote.encrypted("p01", MARKS["p01"])).close()
+
+
+def lets_a_probationer_vote(vote: SecretVote) -> None:
+    vote.open().cast_all().cast("p06", vote.encrypted("p06", [0, 0, None])).close()
+
+
+def puts_a_probationer_in_the_base(vote: SecretVote) -> None:
+    vote.open(base=(*VOTERS, "p06")).cast_all().close()
+
+
+def shrinks_the_base(vote: SecretVote) -> None:
+    vote.open(base=VOTERS[:3]).cast_all(*VOTERS[:3]).close()
+
+
+def signs_for_a_voter(vote: SecretVote) -> None:
+    theirs, vote.m.keys["p04"] = vote.m.keys["p04"], PrivateKey.generate()
+    vote.open().cast("p04", vote.encrypted("p04", MARKS["p04"]), device=theirs.key_id).close()
+
+
+def uses_a_revoked_key(vote: SecretVote) -> None:
+    revoked = e.DeviceKeyRevoked("p04", vote.m.keys["p04"].key_id, "member")
+    vote.open().log(revoked).cast_all().close()
+
+
+def takes_a_late_ballot(vote: SecretVote) -> None:
+    vote.open().cast_all("p01", "p02", "p03").close().cast_all("p04")
+
+
+def counts_two_ballots(vote: SecretVote) -> None:
+    vote.open().cast_all("p01", "p02").close().share()
+
+
+def asks_before_the_board(vote: SecretVote) -> None:
+    vote.open().cast_all().close().share("cell", "p04")
+
+
+def keeps_its_own_share(vote: SecretVote) -> None:
+    vote.open().cast_all().close().share("p04", "p05")
+
+
+def voids_first(vote: SecretVote) -> None:
+    vote.open().cast_all().close().share().log(e.VoteVoided(MOTION, "Bỏ phiếu lại"))
+
+
+def logs_another_key(vote: SecretVote) -> None:
+    ours = vote.box
+    vote.box = replace(ours, election=vote.parts.box.election)
+    vote.open().box = ours
+    vote.cast_all().close()
+
+
+@pytest.mark.parametrize(
+    ("cell", "code"),
+    [
+        (lists_a_subset, "box_list_differs"),
+        (decrypts_a_subset, "box_sum_differs"),
+        (lists_a_superseded_ballot, "box_list_differs"),
+        (logs_an_old_ballot_again, "box_ballot_unlawful"),
+        (copies_a_superseded_ballot, "box_ballot_copied"),
+        (lets_a_probationer_vote, "box_ballot_unlawful"),
+        (puts_a_probationer_in_the_base, "box_base_differs"),
+        (shrinks_the_base, "box_base_differs"),
+        (signs_for_a_voter, "box_ballot_unlawful"),
+        (uses_a_revoked_key, "box_ballot_unlawful"),
+        (takes_a_late_ballot, "box_ballot_unlawful"),
+        (counts_two_ballots, "box_too_few"),
+        (asks_before_the_board, "box_shares_missing"),
+        (keeps_its_own_share, "box_shares_missing"),
+        (voids_first, "box_over"),
+        (logs_another_key, "box_key_differs"),
+    ],
+)
+def test_nothing_is_counted_for_a_cell_that(
+    vote: SecretVote, cell: Callable[[SecretVote], None], code: str
+) -> None:
+    cell(vote)
+    assert refusal(vote).code == code
+
+
+def test_a_dropped_or_changed_ballot_is_named(vote: SecretVote) -> None:
+    seq = vote.open().cast_all("p01").m.state.seq
+    vote.cast_all("p02", "p03").close().share()
+    whole, digest = payloads(vote), vote.last_ballots()[0][1]
+    dropped = refusal(vote, [one for one in whole if one.seq != seq])
+    assert (dropped.code, dropped.params) == ("box_entry_missing", {"seq": seq})
+    other = [one.model_copy(update={"body": one.body.replace(digest, "0" * 64)}) for one in whole]
+    changed = refusal(vote, other)
+    assert (changed.code, changed.params) == ("box_entry_differs", {"seq": seq})
+    del vote.texts[digest]
+    lost = refusal(vote)
+    assert (lost.code, lost.params) == ("box_ballot_missing", {"seq": seq, "ballot": digest})
+
+
+def test_a_member_confirms_having_voted_and_never_a_choice(vote: SecretVote) -> None:
+    vote.open().cast_all("p01", "p02").log(e.VoteVoided(MOTION, "Thiếu phiếu"))
+    vote.m.give("p01", "abandon", reason="Mất điện cả bản")
+    one, other, silent = (statement_of(vote.m.state, person) for person in ("p01", "p02", "p05"))
+    assert one.votes == other.votes
+    assert (one.votes[0].own, one.for_link().votes[0].own) == ("secret", "secret")
+    assert silent.votes[0].own == "none"

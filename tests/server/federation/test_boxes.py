@@ -1,0 +1,246 @@
+"""The committee's server as trustee of a secret vote, over HTTP and with real cryptography."""
+
+import json
+from collections.abc import AsyncIterator, Awaitable
+from dataclasses import dataclass, replace
+from datetime import timedelta
+from pathlib import Path
+from typing import Any
+
+import pytest
+
+from server.accounts.people.rules_view import serialise_value
+from server.base.probe_state import ProbeState
+from server.federation.cell.boxes import BoxRefused, CommitteeTrustee
+from server.federation.committee.box_erasure import erase_abandoned_parts
+from server.federation.protocol import formats
+from server.federation.protocol.boxes import BoxCount
+from server.federation.protocol.client import PeerClient
+from server.ops.condition import evaluate_alarms
+from server.ops.monitoring.health_checks import check_health
+from server.oversight import peer_api
+from server.oversight.verdict.boxes import compare_counts
+from server.session.log import events as e
+from server.store.boxes import ballots, secrets
+from server.store.boxes import committee as store
+from server.store.meeting import events
+from server.verify.chain import VerifiedEntry
+from tests.server.federation.installations import (
+    SESSION,
+    Installation,
+    introduce,
+    meeting_of,
+    ok,
+    report_delivered,
+    send_once,
+    signed_post,
+)
+from tests.server.federation.secret_vote import MOTION, RULING, SecretVote
+from tests.server.federation.test_witness import Pair, say, told
+from tests.voting.boxes import chance
+from voting import belenios
+
+
+async def enter_ruling(site: Installation, values: dict[str, Any] = RULING) -> None:
+    document = {"issuer": "Đảng ủy xã Thử", "number": "7-QĐ/ĐU", "date": "2026-01-05"}
+    async with await site.officer("administrator") as administrator:
+        settings = [{"key": key, "value": serialise_value(value)} for key, value in values.items()]
+        body = {"settings": settings, "effective_from": "2026-01-05", **document}
+        ok(await administrator.post("/api/admin/rulings", json=body))
+
+
+@dataclass
+class Both:
+    cell: Installation
+    committee: Installation
+    client: PeerClient
+    vote: SecretVote
+
+    async def trustee(self) -> CommitteeTrustee:
+        """After storing the log and the ballots as far as the vote has come."""
+        services, vote = self.cell.services, self.vote
+        head = await services.database.read(events.head, SESSION)
+        if head is None or head[0] < vote.m.state.seq:
+            await self.cell.hold(vote.m)
+        for digest, text in vote.texts.items():
+            row = SESSION, vote.id, digest, text, services.clock()
+            await services.database.write(ballots.add, *row)
+        return CommitteeTrustee(services, self.client, SESSION, vote.id)
+
+    async def opened(self) -> SecretVote:
+        await enter_ruling(self.committee)
+        trustee = await self.trustee()
+        return self.vote.open(await trustee.sign(*self.vote.make_key(await trustee.key())))
+
+    async def counted(self) -> BoxCount:
+        (await self.opened()).cast_all().close().share()
+        return await (await self.trustee()).count()
+
+    async def has_part(self, box: str = "") -> bool:
+        services = self.committee.services
+        return bool(
+            await services.database.read(secrets.of_box, services.keys, box or self.vote.id)
+        )
+
+
+@pytest.fixture
+async def both(pair: Pair) -> AsyncIterator[Both]:
+    services = pair[0].services
+    vote = SecretVote(meeting_of(pair[0], rules=RULING), services.keys.seal).request()
+    async with PeerClient(services.keys, services.clock) as client:
+        yield Both(*pair, client, vote)
+
+
+async def refused(request: Awaitable[object]) -> str:
+    with pytest.raises(BoxRefused) as caught:
+        await request
+    assert "Mời" in caught.value.sentence
+    return caught.value.code
+
+
+async def test_it_decrypts_one_sum_once_and_remembers_the_result(both: Both):
+    count, vote = await both.counted(), both.vote
+    assert json.loads(count.result) == {"result": [[0, 4, 3, 1]]}
+    said = vote.address.share_statement(
+        belenios.digest(count.tally), count.share, "committee", count.device
+    )
+    assert both.committee.services.keys.seal.public.verify(said, count.signature)
+    assert not await both.has_part()
+    await both.committee.stop()
+    await both.committee.start()
+    trustee = await both.trustee()
+    await trustee.void()
+    assert await trustee.count() == count
+    assert await refused(trustee.key()) == "box_counted"
+
+    rows = await both.committee.services.database.read(store.of_session, "installation1", SESSION)
+
+    def grounds(*entries: tuple[str, dict[str, str]]) -> list[tuple[str, str]]:
+        first = VerifiedEntry(1, "convened", vote.m.now, "", "", SESSION, {"roster": []})
+        log = [replace(first, type=kind, data={"motion": MOTION, **more}) for kind, more in entries]
+        return [(one.tone, one.code) for one in compare_counts([first, *log], rows)]
+
+    true, announced = {"tally": count.tally, "result": count.result}, ("count-announced", {})
+    assert grounds(("box-counted", true), announced) == [("good", "box_same")]
+    false = true | {"result": '{"result":[[0,4,1,3]]}'}
+    assert grounds(("box-counted", false), announced) == [("bad", "box_changed")]
+    assert grounds(("box-counted", true)) == grounds() == [("doubt", "box_unannounced")]
+
+    some = vote.last_ballots()[:3]
+    vote.close(some).share(of=some)
+    assert await refused((await both.trustee()).count()) == "box_counted"
+    vote.request()
+    assert await refused((await both.trustee()).key()) == "box_counted"
+
+
+async def test_the_officer_sees_a_voided_count_and_lost_ballots_come_again(both: Both):
+    await both.counted()
+    vote, there = both.vote, both.committee.services.database
+    vote.log(e.VoteVoided(MOTION, "Lỗi đường truyền")).m.give("p01", "abandon", reason="Mất điện")
+    await both.trustee()
+    await both.cell.services.database.write(ballots.keep_counted, vote.id, list(vote.texts))
+    await report_delivered(both.cell)
+    async with await both.committee.officer() as officer:
+        verdict = ok(await officer.get(f"/api/officer/sessions/{SESSION}/verdict"))
+    grounds = {one["code"]: one for one in verdict["answers"]["intact"]["grounds"]}
+    assert "Đảng viên 02: được bầu 3; Đảng viên 03: được bầu 1" in grounds["box_voided"]["sentence"]
+
+    assert await there.write(ballots.drop_session, SESSION) == 4
+    other = json.dumps({"session_id": SESSION, "ballots": [vote.encrypted("p05", [0, 0, None])]})
+    answer = await signed_post(both.cell, both.committee, "/api/peer/boxes", other.encode())
+    assert answer.json()["code"] == "box_ballot_invalid"
+    await send_once(both.cell.services, "secret_ballots")
+    assert await there.read(ballots.of_session, SESSION) == vote.texts
+
+
+async def test_only_its_own_ruling_allows_a_key(both: Both, monkeypatch: pytest.MonkeyPatch):
+    async def alarmed() -> bool:
+        services = both.cell.services
+        await send_once(services, "secret_ballots")
+        seen = await check_health(services, ProbeState())
+        return "ruling_missing" in [one.code for one in evaluate_alarms(seen, services.clock())]
+
+    trustee = await both.trustee()
+    await enter_ruling(both.cell)
+    assert await refused(trustee.key()) == "box_not_allowed"
+    await enter_ruling(both.committee, {"online.secret_ballot_allowed": True})
+    assert await refused(trustee.key()) == "box_not_allowed"  # elections are still barred
+    assert not await both.has_part()
+    assert await alarmed()
+    await enter_ruling(both.committee, {"online.barred_contents": ()})
+    assert await trustee.key() == await trustee.key()
+    assert not await alarmed()
+    monkeypatch.setattr(peer_api, "own_formats", lambda: formats.RELEASE_0_2_0)
+    assert await refused(trustee.key()) == "committee_older"
+
+
+async def test_it_signs_only_the_slips_election_under_its_own_part(both: Both):
+    await enter_ruling(both.committee)
+    trustee, vote = await both.trustee(), both.vote
+    key = await trustee.key()
+    assert await refused(trustee.sign(*vote.make_key(vote.parts.keys[1]))) == "box_key_differs"
+    assert await refused(trustee.sign(*vote.make_key(key, seats=1))) == "box_key_differs"
+    election, trustees, signed = vote.make_key(key)
+    assert await refused(trustee.sign(election, trustees, signed[:2])) == "box_signature"
+    forged = signed[1].model_copy(update={"trustee": signed[2].trustee})
+    assert await refused(trustee.sign(election, trustees, [*signed[:2], forged])) == "box_signature"
+    assert (await trustee.sign(election, trustees, signed)).trustee == "committee"
+    vote.parts = replace(vote.parts, keys=(belenios.make_key(chance("another"))[1],))
+    assert await refused(trustee.sign(*vote.make_key(key))) == "box_key_differs"
+
+
+async def test_bad_ballots_and_other_peers_change_nothing(both: Both, tmp_path: Path):
+    vote = await both.opened()
+    path, good = f"/api/peer/boxes/{vote.id}", vote.encrypted("p01", [0, 0, None])
+    wider = replace(vote.box, questions=(replace(vote.box.questions[0], least=2, most=3),))
+    overfull = belenios.make_ballot(wider, [0, 0, 0], "7", chance("overfull"))
+    for bad in (overfull, good[:-2], "[" * 5000, vote.parts.ballot([0, 0, None])):
+        body = json.dumps({"session_id": SESSION, "ballots": [good, bad]}).encode()
+        problem = (await signed_post(both.cell, both.committee, f"{path}/ballots", body)).json()
+        assert problem["code"] == "box_ballot_invalid"
+        assert problem["params"]["ballot"] == belenios.digest(bad)
+
+    other = Installation.prepare(tmp_path / "other", "cell", "Chi bộ bản Khác")
+    await other.start()
+    try:
+        await introduce(other, both.committee)
+    finally:
+        await other.stop()
+    for route, fields, code in (
+        ("key", {"entries": []}, "headers_missing"),
+        ("ballots", {"ballots": [good]}, "box_part_gone"),
+        ("count", {"entries": []}, "box_part_gone"),
+        ("void", {}, None),
+    ):
+        body = json.dumps({"session_id": SESSION, **fields}).encode()
+        answer = await signed_post(other, both.committee, f"{path}/{route}", body)
+        assert answer.json().get("code") == code
+    assert await both.has_part()
+    assert not await both.committee.services.database.read(ballots.hashes, vote.id)
+
+
+async def test_a_part_is_erased_by_a_new_key_a_void_its_age_and_the_sessions_end(both: Both):
+    await enter_ruling(both.committee)
+    services, vote = both.committee.services, both.vote
+
+    async def new_key() -> CommitteeTrustee:
+        vote.request()
+        await (trustee := await both.trustee()).key()
+        await erase_abandoned_parts(services)
+        assert await both.has_part()
+        return trustee
+
+    first, second = await new_key(), await new_key()
+    assert not await both.has_part(first.box)
+    assert await refused(first.key()) == "box_over"
+    await second.void()
+    assert await refused(second.key()) == "box_part_gone"
+    await new_key()
+    tomorrow = services.clock() + timedelta(hours=25)
+    await erase_abandoned_parts(replace(services, clock=lambda: tomorrow))
+    assert not await both.has_part()
+    await new_key()
+    vote.m.give("p01", "abandon", reason="Mất điện")
+    ok(await say(both.cell, both.committee, told(vote.m, 0)))
+    await erase_abandoned_parts(services)
+    assert not await both.has_part()
