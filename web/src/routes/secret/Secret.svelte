@@ -3,6 +3,7 @@
   import type { Snippet } from 'svelte';
   import type { MediaRoom } from '$lib/media/room.svelte';
   import type { LiveSession } from '$lib/session/live.svelte';
+  import Board from './Board.svelte';
   import SecretVote from './SecretVote.svelte';
   import { boxed } from './voter.svelte';
 
@@ -21,3 +22,4 @@
 {#each motions as motion (`${motion.id}/${motion.attempt}`)}
   <SecretVote {live} {motion} {media} {above} {onfactor} {console} />
 {/each}
+<Board {live} {above} {onfactor} />
