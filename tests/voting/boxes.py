@@ -2,11 +2,15 @@
 
 import random
 from collections.abc import Iterable, Sequence
+from contextlib import AbstractContextManager
 from dataclasses import dataclass
 from functools import cache
 
+import pytest
+
 from voting import belenios
 from voting.belenios import BOARD, Box, Marks, Random
+from voting.errors import BoxInvalid
 from voting.paper import Sheet, Slip
 
 DESCRIPTION = belenios.description("installation", "session", "motion", "0" * 64)
@@ -33,6 +37,10 @@ VOTES: dict[Slip, tuple[list[Marks], Sheet]] = {
 
 def slip_name(slip: Slip) -> str:
     return f"{slip.form}-{slip.columns[0]}"
+
+
+def refused(reason: str) -> AbstractContextManager[object]:
+    return pytest.raises(BoxInvalid, match=f"^{reason}$")
 
 
 def chance(seed: object) -> Random:

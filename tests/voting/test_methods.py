@@ -9,10 +9,11 @@ from typing import Any
 import pytest
 
 from server.verify import independent_count
+from tests.voting.boxes import QUESTION, keyed
 from voting.ballot import Choice
 from voting.electorate import Base
 from voting.errors import VotingError
-from voting.methods import Method, OpenBallot, PaperBallot
+from voting.methods import EncryptedBallot, Method, OpenBallot, PaperBallot
 from voting.paper import Sheet, Slip, Verdict, mismatches
 from voting.rules import RuleSet
 from voting.tally import Origin, Vote
@@ -35,12 +36,17 @@ def in_a_box(choices: list[Choice]) -> Sheet:
     return Sheet(papers, papers, papers, 0, (tuple(map(choices.count, Choice)),))
 
 
-@pytest.fixture(params=["open", "paper"])
+def encrypted(choices: list[Choice]) -> Sheet:
+    return keyed(QUESTION).sheet([[list(Choice).index(one)] for one in choices], len(choices))
+
+
+@pytest.fixture(params=["open", "paper", "encrypted"])
 def way(request: pytest.FixtureRequest, rules: RuleSet) -> Way:
     """A method, how choices become its evidence, and evidence that one voter of one voted twice."""
     ways: dict[str, Way] = {
         "open": (OpenBallot(), by_name, by_name([YES]) + by_name([NO])),
         "paper": (PaperBallot(Slip("question"), rules), in_a_box, in_a_box([YES, NO])),
+        "encrypted": (EncryptedBallot(QUESTION, rules), encrypted, encrypted([YES, NO])),
     }
     return ways[request.param]
 
@@ -63,6 +69,11 @@ def test_nothing_passes_without_a_vote(way):
 def test_voters_are_of_the_base_and_present(way):
     here = ["m0", "m2", "guest"]
     assert way[0].voters(base_of(3), here, [*here, "m1"]) == ["m0", "m2"]
+
+
+def test_only_paper_needs_the_room(way):
+    afar = [] if isinstance(way[0], PaperBallot) else ["m0"]
+    assert way[0].voters(base_of(1), ["m0"], []) == afar
 
 
 def test_nobody_votes_twice(way):

@@ -1,0 +1,91 @@
+"""Sums, shares and the result."""
+
+import json
+from itertools import combinations
+
+import pytest
+
+from tests.voting.bad_ballots import ORDER_TWO
+from tests.voting.boxes import QUESTION, SURPLUS, VOTES, keyed, refused, slip_name
+from voting import belenios
+from voting.belenios.encoding import write
+from voting.belenios.group import G, multiply
+from voting.paper import mismatches
+
+HELD = keyed(QUESTION)
+BOX, BALLOTS = HELD.box, HELD.ballots(VOTES[QUESTION][0])
+TALLY = belenios.add_up(BOX, BALLOTS)
+SHARES = HELD.shares(TALLY, range(1, 6))
+RESULT = '{"result":[[3,0,1]]}'
+
+
+@pytest.mark.parametrize("slip", VOTES, ids=slip_name)
+def test_the_sums_are_the_sheet_that_paper_would_give(slip):
+    votes, sheet = VOTES[slip]
+    assert keyed(slip).sheet(votes, issued=5) == sheet
+    assert not list(mismatches(slip, sheet, 5))
+
+
+@pytest.mark.parametrize("board", [2, 3, 4])
+def test_it_takes_both_servers_and_any_majority_of_the_board(board):
+    held = keyed(QUESTION, board)
+    tally = belenios.add_up(held.box, held.ballots(VOTES[QUESTION][0]))
+    shares = held.shares(tally, list(held.secrets))
+    for size in range(len(shares) + 1):
+        for owners in combinations(shares, size):
+            given = {owner: shares[owner] for owner in owners}
+            if owners[:2] == (1, 2) and size - 2 >= belenios.threshold(board):
+                assert belenios.result(held.box, tally, given, 4) == RESULT
+            else:
+                with refused("shares_missing"):
+                    belenios.result(held.box, tally, given, 4)
+
+
+def test_the_sum_does_not_depend_on_the_order():
+    assert belenios.add_up(BOX, reversed(BALLOTS)) == TALLY
+
+
+def test_a_credential_counts_once():
+    for again in (BALLOTS[0], HELD.ballot([1], voter=0)):
+        with refused("copied"):
+            belenios.add_up(BOX, [*BALLOTS, again])
+
+
+def test_a_ballot_of_another_box_is_not_added():
+    with refused("election"):
+        belenios.add_up(BOX, [*BALLOTS, keyed(QUESTION, seed=2).ballot([0], voter=9)])
+
+
+def test_a_share_fits_one_trustee_and_one_sum():
+    belenios.check_share(BOX, TALLY, 3, SHARES[3])
+    for owner in (4, 0, -2, 6):
+        with refused("share"):
+            belenios.check_share(BOX, TALLY, owner, SHARES[3])
+    with refused("share"):
+        belenios.result(BOX, belenios.add_up(BOX, BALLOTS[1:]), SHARES, 3)
+
+
+@pytest.mark.parametrize("owner", SHARES)
+@pytest.mark.parametrize(("factor", "reason"), [(G, "share"), (ORDER_TWO, "point")], ids=["g", "2"])
+def test_no_trustee_can_move_a_vote(owner, factor, reason):
+    share = json.loads(SHARES[owner])
+    share["decryption_factors"][0][2] = multiply([share["decryption_factors"][0][2], factor])
+    with refused(reason):
+        belenios.result(BOX, TALLY, SHARES | {owner: write(share)}, 4)
+
+
+def test_a_share_covers_every_sum():
+    short = {name: [rows[0][:2]] for name, rows in json.loads(SHARES[1]).items()}
+    with refused("malformed"):
+        belenios.check_share(BOX, TALLY, 1, write(short))
+
+
+def test_no_sum_exceeds_the_number_of_ballots():
+    with refused("sum"):
+        belenios.result(BOX, TALLY, SHARES, 2)
+
+
+@pytest.mark.parametrize("rows", ["[[3,0,1]]", "[[0,1,1,1,-1]]", "[[0,1,1,1,true]]", "[]"])
+def test_a_result_has_the_shape_of_its_slip(rows):
+    with refused("malformed"):
+        belenios.sheet(SURPLUS, f'{{"result":{rows}}}', 5, 4)
