@@ -98,6 +98,12 @@ describe('before the slip is shown', () => {
     await expect(check()).rejects.toMatchObject(refusal('entry'));
   });
 
+  test('a view that is ahead of the verified log is a matter of the connection', async () => {
+    const live = await cell.phone();
+    live.view!.head.seq = await cell.keyed();
+    await expect(checkElection(live, 'm1')).rejects.toMatchObject({ retryable: true });
+  });
+
   test('another log than the one seen is refused', async () => {
     await cell.keyed();
     const live = await cell.phone();
@@ -299,6 +305,7 @@ describe('the part is erased', () => {
       { state: 'closed' },
     ],
     ['once others have opened the box', true, { stage: 'counting' }, { state: 'closed' }],
+    ['when the list is amended', true, {}, { state: 'proposed', paper: { replaced: true } }],
     ['when the session ends', true, {}, {}, { stage: 'abandoned' }],
   ])('%s', async (_, erased, ...changes) => {
     await parts.eraseUnneeded('p01', await viewWith(...changes));

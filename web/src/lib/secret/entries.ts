@@ -1,5 +1,5 @@
 /** Whole log entries about a box, checked against the headers that this device has verified. */
-import { get } from '$lib/api/client';
+import { connectionError, get } from '$lib/api/client';
 import type { components } from '$lib/api/schema';
 import type { EventHeader } from '$lib/api/types';
 import { sha256, type Json } from '$lib/session/canonical';
@@ -90,8 +90,9 @@ export class Entries {
 /** From entry 1 to the last one seen. After a reload the earlier ones are fetched once. */
 async function verifiedHeaders(live: Live): Promise<Map<number, EventHeader>> {
   requireIntactLog(live);
-  const { log, seen, session } = live;
-  insist(log && seen, 'log', 'no log');
+  const { log, seen, session, view } = live;
+  // While the socket is down the view comes by HTTP, ahead of the headers: no cause for alarm.
+  if (!log || !seen || !view || seen.seq < view.head.seq) throw connectionError('network');
   const upToSeen = () => new Map([...log.passed].filter(([seq]) => seq <= seen.seq));
   if (upToSeen().size < seen.seq) {
     const headers = (await get(`/api/sessions/${session}/chain`)).headers.slice(0, seen.seq);

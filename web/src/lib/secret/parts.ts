@@ -63,24 +63,25 @@ export const erasePart = (place: Place) => storage.remove('keys', keyOf(place));
 export const eraseAllParts = () =>
   storage.run(['keys'], 'readwrite', (at) => at('keys').delete(everyKey()));
 
-/** The motions whose box still needs this member's part. */
-export function needingMe(view: SessionView): Motion[] {
-  if (ENDED.includes(view.stage)) return [];
-  return view.motions.filter(
-    ({ box, state }) =>
-      box?.board.includes(view.me ?? '') &&
-      !box.opened_by.includes(view.me ?? '') &&
-      LIVE_STAGES[box.stage] === state,
-  );
+const ENDED: SessionView['stage'][] = ['closed', 'adjourned', 'abandoned'];
+
+function awaitsOpening({ box, state, paper, item_id }: Motion, { items }: SessionView): boolean {
+  if (state !== 'proposed') return state === box?.stage;
+  const left = items.some((one) => one.item.id === item_id && one.state === 'done');
+  return !left && !paper?.replaced;
 }
 
-const ENDED: SessionView['stage'][] = ['closed', 'adjourned', 'abandoned'];
-const LIVE_STAGES: Record<string, Motion['state']> = {
-  keying: 'proposed',
-  ready: 'proposed',
-  open: 'open',
-  closed: 'closed',
-};
+/** The motions whose box still needs this member's part. */
+export function needingMe(view: SessionView): Motion[] {
+  const { me, stage, motions } = view;
+  if (!me || ENDED.includes(stage)) return [];
+  return motions.filter(
+    (motion) =>
+      motion.box?.board.includes(me) &&
+      !motion.box.opened_by.includes(me) &&
+      awaitsOpening(motion, view),
+  );
+}
 
 /** Erases this member's parts of boxes that the view shows to be void, replaced or opened. */
 export async function eraseUnneeded(account: string, view: SessionView) {
