@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
+import { ballotCode } from '../src/lib/i18n/written';
 import type { Motion, SessionView } from '../src/lib/api/types';
 import {
-  ballotCode,
   ballotStatement,
   checkInStatement,
   nextCounter,

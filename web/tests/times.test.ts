@@ -1,6 +1,7 @@
 /** Times are those of Việt Nam on every device, and a device abroad is told its own beside. */
 import { afterEach, expect, test } from 'vitest';
-import { clock, day, deviceClock, weekday } from '../src/lib/i18n/format';
+import { clock, day, weekday } from '../src/lib/i18n/format';
+import { deviceClock } from '../src/lib/i18n/written';
 import { dayInWords, inWords, localTime, toIso, retitled } from '../src/routes/convene/agenda';
 
 const EVENING = '2026-12-03T23:30:00+07:00';

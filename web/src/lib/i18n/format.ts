@@ -40,17 +40,6 @@ export function weekday(when: When): string {
   return name.replace(/^Thứ/, 'thứ').replace(/^Chủ nhật$/i, 'Chủ nhật');
 }
 
-/**
- * What this device's own clock shows then, with weekday and date if those are others than in
- * Việt Nam; empty if it shows the time of Việt Nam.
- */
-export function deviceClock(when: When): string {
-  const minutes = date(when).getTimezoneOffset() + 60 * OFFSET;
-  const here = new Date(date(when).getTime() - minutes * 60_000);
-  if (!minutes) return '';
-  return day(here) === day(when) ? clock(here) : `${clock(here)}, ${weekday(here)} ${day(here)}`;
-}
-
 /** `2:05`, or `1:02:05` from an hour on */
 export function duration(seconds: number): string {
   const whole = Math.max(0, Math.floor(seconds));

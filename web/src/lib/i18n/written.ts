@@ -1,4 +1,5 @@
-/** Numbers, names and groups of digits as a Vietnamese reader writes them. */
+/** Numbers, names, codes and local times as a Vietnamese reader writes them. No first visit needs them. */
+import { clock, day, OFFSET, weekday } from './format';
 
 export const number = (n: number, digits = 0) =>
   new Intl.NumberFormat('vi-VN', { maximumFractionDigits: digits }).format(n);
@@ -31,3 +32,23 @@ export function initials(name: string): string {
 /** `7K2M94TX` in groups of four, for reading out */
 export const groups = (text: string, size = 4) =>
   text.match(new RegExp(`.{1,${size}}`, 'g'))?.join(' ') ?? text;
+
+/** `7K2M 94TX`: eight characters of the ballot's hash, easy to read out, in Crockford's base 32. */
+export function ballotCode(hash: string): string {
+  const alphabet = '0123456789ABCDEFGHJKMNPQRSTVWXYZ';
+  const bits = BigInt(`0x${hash.slice(0, 10)}`);
+  let code = '';
+  for (let i = 7; i >= 0; i--) code += alphabet[Number((bits >> BigInt(5 * i)) & 31n)];
+  return `${code.slice(0, 4)} ${code.slice(4)}`;
+}
+
+/**
+ * What this device's own clock shows then, with weekday and date if those are others than in
+ * Việt Nam; empty if it shows the time of Việt Nam.
+ */
+export function deviceClock(when: string | Date): string {
+  const minutes = new Date(when).getTimezoneOffset() + 60 * OFFSET;
+  const here = new Date(new Date(when).getTime() - minutes * 60_000);
+  if (!minutes) return '';
+  return day(here) === day(when) ? clock(here) : `${clock(here)}, ${weekday(here)} ${day(here)}`;
+}

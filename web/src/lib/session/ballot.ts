@@ -78,12 +78,3 @@ export async function signStatement<S extends object>(
   const [signature, hash] = await Promise.all([sign(key, json), statementHash(json)]);
   return { statement, signature, hash };
 }
-
-/** `7K2M 94TX`: eight characters of the ballot's hash, easy to read out, in Crockford's base 32. */
-export function ballotCode(hash: string): string {
-  const alphabet = '0123456789ABCDEFGHJKMNPQRSTVWXYZ';
-  const bits = BigInt(`0x${hash.slice(0, 10)}`);
-  let code = '';
-  for (let i = 7; i >= 0; i--) code += alphabet[Number((bits >> BigInt(5 * i)) & 31n)];
-  return `${code.slice(0, 4)} ${code.slice(4)}`;
-}

@@ -3,7 +3,7 @@
 <script lang="ts">
   import { untrack } from 'svelte';
   import { texts } from '$lib/i18n';
-  import { deviceClock } from '$lib/i18n/format';
+  import { deviceClock } from '$lib/i18n/written';
   import { later } from '$texts/vi/ui-later';
   import Field from './Field.svelte';
   import { parseDate, formatDate, moment } from './date-input';

@@ -4,7 +4,7 @@
   import type { Receipt } from '$lib/session/receipts';
   import Technical from '$lib/ui/Technical.svelte';
   import { t } from '$texts/vi/result';
-  import { ballotCode } from '$lib/session/ballot';
+  import { ballotCode } from '$lib/i18n/written';
 
   /** `own`: this device sent it. */
   let { receipt, own }: { receipt: Receipt; own: boolean } = $props();
