@@ -55,6 +55,8 @@ SCREENS = {
     "bi-lo": ("/phien/dang-vien-vua-noi-lai/phong", "Đọc phần bị lỡ"),
     "bieu-quyet": ("/phien/dang-vien-bieu-quyet/phong",),
     "bien-nhan": ("/phien/dang-vien-da-bieu-quyet/phong", "Xem phiếu"),
+    "phieu-kin-gach-ten": ("/phien/phieu-kin-gach-ten/phong",),
+    "phieu-kin-xep-loai": ("/phien/phieu-kin-xep-loai/phong",),
     "ket-qua": ("/phien/dang-vien-ket-qua/phong",),
     "du-thao": ("/phien/dang-vien-du-thao/phong",),
     "de-nghi-sua": ("/phien/dang-vien-du-thao/phong", "Đề nghị sửa: Điểm 1"),

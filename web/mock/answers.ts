@@ -34,6 +34,7 @@ import { recording } from './recording.ts';
 import { listedPaper, paperText, showing, showings } from './papers.ts';
 import * as review from './review.ts';
 import { crowdedView, resultView } from './room.ts';
+import { slipScene, withCommittee } from './secret.ts';
 import { baseView } from './session.ts';
 import {
   awayView,
@@ -276,8 +277,15 @@ const byCell: Record<string, () => unknown> = {
 /** The answer; `null` to who is not signed in, `undefined` where there is none. */
 export function answer(path: string, page: string): unknown {
   const open = /^\/(dang-nhap|mot-lan|trinh-dien|phong-hop)/.test(page);
-  // Nothing here signs a log, so in a session's room no keys are held against it.
+  // Only the scenes of secret slips have a signed log; in other rooms no keys are held against it.
   const room = /^\/phien\/(da-be-mac$|[^/]+\/(chu-tri|thu-ky|phong|sau-hop))/.test(page);
+  const slip = slipScene(
+    /^\/(?:api\/sessions|phien)\/([^/]+)/.exec(path === '/api/me' ? page : path)?.[1] ?? '',
+  );
+  if (slip && path === '/api/me') return { ...me(), installation: withCommittee() };
+  if (slip && path.endsWith('/view')) return slip.view;
+  if (slip && /\/(boxes\/\w+|chain)$/.test(path))
+    return { entries: slip.entries, headers: slip.entries };
   if (path === '/api/me') return open ? null : room ? { ...me(), installation: null } : me();
   const fixed = plain[path];
   if (fixed) return fixed();

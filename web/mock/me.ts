@@ -1,8 +1,14 @@
 /** Fictional people who sign in, for looking at the screens without a server. Development and tests only. */
 import type { DemoPeople, Installation, Me, Notices, SignIns } from '../src/lib/api/types.ts';
 import { at } from './clock.ts';
+import { signer } from './signed-log.ts';
 
-const key = { key_id: 'khoa-cai-dat', spki: '', rotations: [], acceptances: [] };
+const key = {
+  key_id: 'khoa-cai-dat',
+  spki: signer('cell').key.spki,
+  rotations: [],
+  acceptances: [],
+};
 
 export const installation: Installation = {
   id: 'cai-dat',

@@ -1,7 +1,11 @@
 /** Fictional secret votes on devices, one for each kind of slip. Development and tests only. */
 import type { Motion, SessionView } from '../src/lib/api/types.ts';
+import { boxId, makeElection } from '../src/lib/secret/belenios/election.ts';
+import { G, writePoint } from '../src/lib/secret/belenios/group.ts';
 import type { Slip } from '../src/lib/secret/slip.ts';
 import { at } from './clock.ts';
+import { installation } from './me.ts';
+import { sha256, signedLog, signer } from './signed-log.ts';
 import { votingView } from './stages.ts';
 
 const people = (count: number, from = 4) =>
@@ -74,4 +78,56 @@ export function slipView(kind: keyof typeof slips): SessionView {
     motion,
     motions: [motion],
   };
+}
+
+export const withCommittee = () => ({
+  ...installation,
+  witness: { ...installation.seal, ...signer('committee').key },
+});
+
+/** The shape of trustees, which is all that a voter's phone reads of them. Nobody can count. */
+function trusteesOf(board: string[]): string {
+  const public_key = writePoint(G);
+  const each = board.map(() => ({ message: JSON.stringify({ coefexps: [public_key] }) }));
+  const lists = { certs: each, coefexps: each, signatures: each, verification_keys: each };
+  const single = ['Single', { public_key }];
+  return JSON.stringify([single, single, ['Pedersen', { threshold: 2, ...lists }]]);
+}
+
+/** The scene with a log in which every trustee has signed the box's key. */
+function keyed(session: string, kind: keyof typeof slips) {
+  const view = slipView(kind);
+  const { id: motion, hash: motionHash, box: shown } = view.motion!;
+  const { form, names, seats } = slips[kind];
+  const [slip, { board }] = [{ form, names, seats }, shown!];
+  const place = { installation: installation.id, session, motion };
+  const terms = { ...place, motionHash, attempt: 1, slip, size: board.length };
+  const box = (shown!.id = boxId(terms));
+  const trustees = trusteesOf(board);
+  const election = makeElection(terms, trustees);
+  const hashes = { election: sha256(election), trustees: sha256(trustees) };
+  const signatures = ['cell', 'committee', ...board].map((trustee) => {
+    const { key, sign } = signer(trustee);
+    const by = { trustee, device: key.key_id };
+    return { ...by, signature: sign({ purpose: 'box-key', ...place, box, ...hashes, ...by }) };
+  });
+  const { entries, head } = signedLog(session, view.now, [
+    ...board.map((person): [string, object] => [
+      'device-certified',
+      { person, ...signer(person).key },
+    ]),
+    ['box-requested', { motion, box, attempt: 1, format: 'belenios/1', slip, board }],
+    ['box-keyed', { motion, box, election, trustees, signatures }],
+  ]);
+  return { view: { ...view, id: session, head }, entries };
+}
+
+const made = new Map<string, ReturnType<typeof keyed>>();
+
+/** The scenes `phieu-kin-<kind of slip>`. */
+export function slipScene(session: string) {
+  const kind = /^phieu-kin-(.+)/.exec(session)?.[1] ?? '';
+  if (kind in slips && !made.has(session))
+    made.set(session, keyed(session, kind as keyof typeof slips));
+  return made.get(session);
 }

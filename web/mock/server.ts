@@ -8,6 +8,7 @@ import type { Duplex } from 'node:stream';
 import type { Plugin } from 'vite';
 import { answer } from './answers.ts';
 import { report } from './paper.ts';
+import { slipScene } from './secret.ts';
 
 const BEAT_MS = 4000;
 const MAGIC = '258EAFA5-E914-47DA-95CA-C5AB0DC85B11'; // RFC 6455, 1.3
@@ -25,13 +26,14 @@ function frame(text: string): Buffer {
 function live(request: IncomingMessage, socket: Duplex) {
   const session = /^\/api\/sessions\/([^/]+)\/live/.exec(request.url ?? '')?.[1];
   const view = session && answer(`/api/sessions/${session}/view`, '');
-  if (!view) return socket.destroy();
+  if (!session || !view) return socket.destroy();
   const key = createHash('sha1').update(`${request.headers['sec-websocket-key']}${MAGIC}`);
   socket.write(
     'HTTP/1.1 101 Switching Protocols\r\nUpgrade: websocket\r\nConnection: Upgrade\r\n' +
       `Sec-WebSocket-Accept: ${key.digest('base64')}\r\n\r\n`,
   );
-  socket.write(frame(JSON.stringify({ kind: 'snapshot', view, headers: [] })));
+  const headers = slipScene(session)?.entries ?? [];
+  socket.write(frame(JSON.stringify({ kind: 'snapshot', view, headers })));
   const beat = setInterval(() => socket.write(frame('{"kind":"beat"}')), BEAT_MS);
   socket.on('close', () => clearInterval(beat)).on('error', () => clearInterval(beat));
   socket.resume();

@@ -1,6 +1,6 @@
 /** The election that a slip and its trustees give. */
-import { hasSurplus, type Marks, type Slip } from '../slip';
-import { GROUP, base58, demand, digest, product, readPoint, writePoint } from './group';
+import { hasSurplus, type Marks, type Slip } from '../slip.ts';
+import { GROUP, base58, demand, digest, product, readPoint, writePoint } from './group.ts';
 import type { Proof, Signed, TrusteeKey } from './proofs';
 
 export interface Question {
