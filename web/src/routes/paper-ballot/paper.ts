@@ -25,6 +25,8 @@ export function forMe(motion: OnPaper, me: string | null): string {
     if (paper.confirmed_by.length >= paper.confirmations) return t('mine.counted');
     return among(paper.board) ? t('mine.board') : t('mine.wait');
   }
+  if (paper.method !== 'paper' && among(paper.voters)) return t(`mine.${paper.method}`);
+  if (paper.method === 'devices' && among(paper.without)) return t('mine.absent');
   if (among(paper.without)) return t('mine.afar', { base: motion.base });
   return among(paper.voters) ? t('mine.voter') : t('mine.outside');
 }

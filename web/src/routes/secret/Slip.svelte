@@ -12,6 +12,7 @@
   import { LogNotLoaded } from '$lib/session/signed-commands';
   import Banner from '$lib/ui/Banner.svelte';
   import Button from '$lib/ui/Button.svelte';
+  import Lazy from '$lib/ui/Lazy.svelte';
   import Sheet from '$lib/ui/Sheet.svelte';
   import { t } from '$texts/vi/slip';
   import { vote } from '$texts/vi/vote';
@@ -120,6 +121,12 @@
         {:else if kind}{t(`how.${kind}`)}{/if}
         {#if voter.voted}{t('stands')}{/if}
       </p>
+      {#if motion.draft}
+        <Lazy
+          of={() => import('../member/vote/BallotText.svelte')}
+          given={{ live, motion, above, onchecked() {} }}
+        />
+      {/if}
       <p class="privacy"><VideoOff size={20} />{privacy}</p>
       <SlipRows
         {slip}

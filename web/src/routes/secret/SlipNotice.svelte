@@ -9,7 +9,7 @@
   let { voter }: { voter: Voter } = $props();
   const { live, motion } = $derived(voter);
   const title = $derived(`${paper('state.open')}: ${motion.text}.`);
-  const inBase = $derived(!!live.me?.votes && !live.me.checked_in);
+  const absent = $derived(!!live.me?.votes && !live.me.checked_in);
 </script>
 
 {#if motion.state !== 'open'}
@@ -31,5 +31,5 @@
     {/snippet}
   </Banner>
 {:else}
-  <Banner kind="quiet" {title}>{inBase ? t('checkIn') : paper('mine.outside')}</Banner>
+  <Banner kind="quiet" {title}>{paper(absent ? 'mine.absent' : 'mine.outside')}</Banner>
 {/if}

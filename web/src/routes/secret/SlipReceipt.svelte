@@ -6,19 +6,16 @@
   import TriangleAlert from '@lucide/svelte/icons/triangle-alert';
   import type { Snippet } from 'svelte';
   import Button from '$lib/ui/Button.svelte';
-  import Digits from '$lib/ui/Digits.svelte';
-  import { MOST_PIPS } from '$lib/ui/meters';
   import Sheet from '$lib/ui/Sheet.svelte';
   import { t } from '$texts/vi/slip';
-  import PaperVote from '../paper-ballot/PaperVote.svelte';
+  import BoxVote from './BoxVote.svelte';
   import OwnBallot from './OwnBallot.svelte';
   import SlipHead from './SlipHead.svelte';
+  import Turnout from './Turnout.svelte';
   import type { Voter } from './voter.svelte';
 
   let { voter, above }: { voter: Voter; above: Snippet } = $props();
   const { live, motion, receipt } = $derived(voter);
-  const voted = $derived(motion.box.voted);
-  const voters = $derived(Math.max(voted, motion.paper.voters.length));
   const ICONS = { ok: Check, wait: Clock, warn: TriangleAlert };
 
   const said = $derived.by((): { tone: keyof typeof ICONS; title: string; why?: string } => {
@@ -45,7 +42,7 @@
     {#if motion.state === 'announced'}
       <h1>{t('result')}</h1>
       <p class="second">{motion.text}</p>
-      <PaperVote {live} {motion} />
+      <BoxVote {live} {motion} />
       <OwnBallot {voter} />
     {:else}
       {#if !voter.doubt}<span class={['disc', said.tone]}><Icon size={40} /></span>{/if}
@@ -57,14 +54,7 @@
       <OwnBallot {voter} />
       {#if motion.state !== 'void'}
         <div class="card">
-          <p class="count">
-            {t('received')} <b><Digits text={t('count', { voted, voters })} /></b>
-          </p>
-          {#if voters <= MOST_PIPS}
-            <div class="pips" aria-hidden="true">
-              {#each { length: voters }, at}<span class={{ full: at < voted }}></span>{/each}
-            </div>
-          {/if}
+          <Turnout {motion} />
           <p class="note">{t('resultLater')}</p>
         </div>
         {#if voter.voted && motion.state === 'open'}
@@ -136,31 +126,6 @@
     border: 1px solid var(--line);
     border-radius: var(--r-card);
     background: var(--surface);
-  }
-  .count {
-    display: flex;
-    flex-wrap: wrap;
-    align-items: baseline;
-    justify-content: space-between;
-    gap: 0 12px;
-  }
-  .count b {
-    font-size: 1.5rem;
-  }
-  .pips {
-    display: flex;
-    gap: 3px;
-  }
-  .pips span {
-    flex: 1;
-    height: 26px;
-    border: 1.5px solid var(--line-strong);
-    border-radius: 4px;
-    transition: background-color var(--pip);
-  }
-  .pips .full {
-    border-color: var(--ink);
-    background: var(--ink);
   }
   .note {
     font-size: 1rem;

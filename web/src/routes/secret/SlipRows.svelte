@@ -75,7 +75,7 @@
     border: 2px solid var(--ink);
     border-radius: var(--r-control);
     background: var(--surface);
-    font-size: 1.0625rem;
+    font-size: 1.125rem;
     font-weight: 600;
     line-height: 1.3;
     /* A quick second tap is a press, not a zoom. */

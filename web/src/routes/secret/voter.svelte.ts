@@ -45,16 +45,16 @@ export class Voter {
     // The outbox writes each answer into the stored receipt, also one that comes after a reload.
     $effect(() => {
       const { pending, resumed } = live.outbox;
-      let newest = true;
+      let latest = true;
       void receiptOf(live.account, live.session, { id, attempt })
         .catch(() => this.#receipt)
         .then((kept) => {
-          if (!newest || !resumed) return;
+          if (!latest || !resumed) return;
           const sent = pending.some((item) => item.command_id === kept?.command_id);
           if (kept?.ack || kept?.refused || sent) this.#receipt = kept;
           this.#loaded = true;
         });
-      return () => (newest = false);
+      return () => (latest = false);
     });
 
     const open = $derived(this.motion.state === 'open');
@@ -62,6 +62,15 @@ export class Voter {
       if (open || this.#screen.value !== 'slip') return;
       this.interrupted = true;
       this.#screen.value = 'receipt';
+    });
+
+    // A ballot sent just before a reload, or from another device, ends the marking here.
+    const newest = $derived(this.motion.box.my_ballot);
+    let known = current().box.my_ballot;
+    $effect(() => {
+      const other = newest !== known && newest !== this.#receipt?.encrypted?.hash;
+      known = newest;
+      if (this.#screen.value === 'slip' && (other || this.sending)) this.read();
     });
 
     const due = $derived(this.closed && (this.atHand || !!this.#receipt));

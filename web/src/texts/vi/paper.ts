@@ -11,6 +11,9 @@ export const paper = {
   'mine.voter': 'Đồng chí dùng phiếu giấy tại phòng họp, không bấm trên máy.',
   'mine.afar':
     'Phiếu giấy chỉ phát tại phòng họp. Đồng chí không nhận phiếu, nhưng vẫn được tính trong tổng số {base} đảng viên.',
+  'mine.devices': 'Phiếu sẽ hiện trên máy này khi chủ trì bắt đầu.',
+  'mine.either': 'Chủ trì sẽ cho bỏ phiếu trên máy hoặc bằng phiếu giấy.',
+  'mine.absent': 'Mời đồng chí điểm danh để nhận phiếu.',
   'mine.outside': 'Đồng chí không thuộc diện biểu quyết việc này.',
   'mine.board': 'Đồng chí ở trong ban kiểm phiếu.',
   'mine.wait': 'Mời đồng chí chờ ban kiểm phiếu.',
