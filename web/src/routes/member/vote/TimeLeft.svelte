@@ -19,13 +19,13 @@
 </script>
 
 {#if motion.closes_at}
-  <span>
+  <span class="time">
     {#if left > 0}{t('timeLeft', { time: '' })}<Digits text={duration(left)} />{:else}{over}{/if}
   </span>
 {/if}
 
 <style>
-  span {
+  .time {
     display: flex;
     align-items: center;
     gap: 4px;
