@@ -18,7 +18,8 @@ def add(conn: Connection, session_id: str, box: str, digest: str, text: str, now
 
 
 def _texts(conn: Connection, *where: ColumnElement[bool]) -> dict[str, str]:
-    return dict(conn.execute(select(c.hash, c.text).where(*where).order_by(c.hash)).tuples().all())
+    rows = conn.execute(select(c.hash, c.text).where(*where).order_by(c.hash))
+    return {row.hash: row.text for row in rows}
 
 
 def of_box(conn: Connection, box: str, only: Collection[str] | None = None) -> dict[str, str]:
@@ -59,7 +60,7 @@ def drop_uncounted(conn: Connection, before: datetime) -> None:
 def sessions(conn: Connection) -> dict[str, datetime]:
     """The sessions that have counted ballots, each with the time of its last one."""
     query = select(c.session_id, func.max(c.received_at)).where(c.counted).group_by(c.session_id)
-    return dict(conn.execute(query).tuples().all())
+    return {row[0]: row[1] for row in conn.execute(query)}
 
 
 def drop_session(conn: Connection, session_id: str) -> int:
