@@ -323,6 +323,8 @@ def _with_remedy(state: State, step: NextStep) -> NextStep:
     if code in ("board_missing", "box_board_missing"):
         board = _matter(state, Purpose.BOARD)
         return NextStep(act=board, blocked=None, others=[a for a in step.others if a != board])
+    if code == "box_too_large":
+        step.others.insert(0, make_act("propose_matter", "propose-matter", {"item": state.current}))
     if code in _REMEDIES:
         step.others.insert(0, _matter(state, _REMEDIES[code]))
     return step
