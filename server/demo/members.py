@@ -1,4 +1,4 @@
-"""Synthetic members (`chibo demo --members N`): they join, ask for the floor and vote."""
+"""Synthetic members (`chibo demo --members N`): they join, ask for the floor, vote and count."""
 
 import asyncio
 import random
@@ -13,6 +13,7 @@ import structlog
 
 from recording import synthetic
 from server.config import Config
+from server.demo.box_phone import BoxPhone, random_marks
 from server.demo.headless import Account, HeadlessMember, ServerRefused
 from server.demo.people import PEOPLE, FictionalPerson
 from server.demo.seed import signed_in
@@ -126,12 +127,15 @@ async def _take_part(
     member: HeadlessMember, picture: SyntheticMember, chance: random.Random, choices: Sequence[str]
 ) -> None:
     spoken: set[str] = set()
+    phone = BoxPhone(member)
     while member.view["stage"] not in ("closed", "abandoned", "adjourned"):
-        await asyncio.sleep(chance.uniform(1.0, 3.0))  # nobody presses at once
+        box = (member.view.get("motion") or {}).get("box") or {}
+        keying = box.get("stage") == "keying"  # a phone does that unasked
+        await asyncio.sleep(0.5 if keying else chance.uniform(1.0, 3.0))  # nobody presses at once
         floor = member.view.get("floor")
         picture.mute(not floor or floor["person"] != member.view["me"])
         member.microphone = not picture.muted
-        for name, give in _acts(member, spoken, chance, choices):
+        for name, give in _acts(phone, spoken, chance, choices):
             try:
                 await give()
             except ServerRefused as refused:
@@ -139,16 +143,26 @@ async def _take_part(
 
 
 def _acts(
-    member: HeadlessMember, spoken: set[str], chance: random.Random, choices: Sequence[str]
+    phone: BoxPhone, spoken: set[str], chance: random.Random, choices: Sequence[str]
 ) -> Iterator[tuple[str, Callable[[], Awaitable[Any]]]]:
     """What the view asks of this member now; sometimes also a wish to speak on the item."""
+    member = phone.member
+    yield "box", phone.serve
     act = (member.view["next"].get("act") or {}).get("code")
     if act == "check_in":
         yield "check-in", member.check_in
     if act == "cast_ballot":
         yield "cast-ballot", lambda: member.vote(chance.choice(choices))
+    if act == "mark_slip":
+        yield "box-ballot", lambda: _vote_secretly(phone, chance)
     item = member.view.get("current_item")
     if item and item not in spoken and "ask-floor" in member.view["may"]:
         spoken.add(item)
         if chance.random() < 0.3:
             yield "ask-floor", lambda: member.command("ask-floor")
+
+
+async def _vote_secretly(phone: BoxPhone, chance: random.Random) -> None:
+    motion = phone.member.view["motion"]
+    slip = (await phone.election(motion)).slip
+    await phone.vote(random_marks(slip, chance), motion)

@@ -16,6 +16,7 @@ from server.accounts.identity.sign_in import add_factor, secret_of
 from server.base.keys import Keyring, new_id
 from server.base.times import VIETNAM
 from server.config import Config
+from server.demo.election import ELECTION, enter_ruling
 from server.demo.headless import Account, ServerRefused
 from server.demo.people import PEOPLE, FictionalPerson
 from server.demo.permit import issue_permit
@@ -90,7 +91,8 @@ def seed_accounts(config: Config) -> None:
 async def seed_over_http(cell: Config, committee: Config, *, year: bool = False) -> None:
     """Cell, members, authorisation, enrolment and today's session; what is there stays.
 
-    With `year`, a cell without sessions first gets its past twelve months.
+    With `year`, a cell without sessions first gets its past twelve months, and today's session
+    has replies and an election.
     """
     administrator = await signed_in(cell, _person("van"))
     try:
@@ -106,20 +108,20 @@ async def seed_over_http(cell: Config, committee: Config, *, year: bool = False)
     try:
         if year:
             await seed_year(cell, cell_id)
-        await _convene(cell, cell_id, replied=year)
+        await _convene(cell, cell_id, year=year)
     except ServerRefused as error:
         # Whoever tries the demo may have changed its people so that this is not possible.
         log.error("demo_session_not_convened", why=str(error))
 
 
-async def _convene(cell: Config, cell_id: str, *, replied: bool) -> None:
+async def _convene(cell: Config, cell_id: str, *, year: bool) -> None:
     secretary = await signed_in(cell, _person("chung"))
     try:
         await _authorise(secretary, cell_id)
-        path = await session_of_today(secretary, cell_id)
+        path = await session_of_today(secretary, cell_id, election=year)
     finally:
         await secretary.close()
-    if path and replied:
+    if path and year:
         await seed_replies(cell, path.rpartition("/")[2])
     for slug, at, words in COMMENTS if path else ():
         member = await signed_in(cell, _person(slug))
@@ -156,11 +158,13 @@ async def _cell_with_members(config: Config, administrator: Account) -> str:
 
 
 async def _enrol(administrator: Account, cell: Config, committee: Config, cell_id: str) -> None:
-    """Both sides enrol each other and confirm, and the committee lets the cell meet online."""
+    """Both sides enrol each other. The committee lets the cell meet and vote secretly online."""
     if (await administrator.get("/api/admin/peers"))["peers"]:
         return
     other = await signed_in(committee, _person("phong"))
     try:
+        for each in (administrator, other):
+            await enter_ruling(each, CELL["committee"])
         code = (await other.post("/api/admin/peers/code"))["code"]
         ours = await administrator.post("/api/admin/peers", url=committee.public_url, code=code)
         await _confirm(administrator, ours)
@@ -191,7 +195,7 @@ async def _authorise(secretary: Account, cell_id: str) -> None:
         )
 
 
-async def session_of_today(secretary: Account, cell_id: str) -> str | None:
+async def session_of_today(secretary: Account, cell_id: str, *, election: bool = False) -> str | None:
     """Convenes a session for a few minutes from now and returns its path.
 
     None if one is still to be held.
@@ -203,13 +207,16 @@ async def session_of_today(secretary: Account, cell_id: str) -> str | None:
         return None
     starts = now + timedelta(minutes=3)
     local = starts.astimezone(VIETNAM)
+    agenda = items(local.date())
+    if election:
+        agenda.insert(-2, ELECTION)
     session = await secretary.post(
         f"/api/cells/{cell_id}/sessions",
         title=f"Sinh hoạt thường kỳ tháng {local.month}/{local.year}",
         starts_at=starts.isoformat(),
         place=PLACE,
         mode="hybrid",
-        items=items(local.date()),
+        items=agenda,
     )
     path = f"/api/sessions/{session['id']}"
     for name, source in DOCUMENTS.items():
