@@ -9,7 +9,7 @@ from tests.voting.bad_ballots import ORDER_TWO
 from tests.voting.boxes import QUESTION, SURPLUS, VOTES, keyed, refused, slip_name
 from voting import belenios
 from voting.belenios.encoding import write
-from voting.belenios.group import G, multiply
+from voting.belenios.group import G, Q, hash_to_scalar, multiply, power, product
 from voting.paper import mismatches
 
 HELD = keyed(QUESTION)
@@ -89,3 +89,17 @@ def test_no_sum_exceeds_the_number_of_ballots():
 def test_a_result_has_the_shape_of_its_slip(rows):
     with refused("malformed"):
         belenios.sheet(SURPLUS, f'{{"result":{rows}}}', 5, 4)
+
+
+def test_a_false_factor_with_a_fitting_proof_gives_no_result():
+    """Format 1 does not hash the factor, so a trustee can solve for one that it cannot choose."""
+    share, alpha = json.loads(SHARES[3]), json.loads(TALLY)[0][0]["alpha"]
+    commitments = f"{power(G, 5)},{power(G, 6)}"
+    challenge = hash_to_scalar("decrypt", BOX.fingerprint, BOX.keys[2], commitments)
+    response = (5 - int(HELD.secrets[3]) * challenge) % Q
+    factor = power(product((G, 6), (alpha, -response)), pow(challenge, -1, Q))
+    share["decryption_factors"][0][0] = factor
+    share["decryption_proofs"][0][0] = {"challenge": str(challenge), "response": str(response)}
+    belenios.check_share(BOX, TALLY, 3, write(share))
+    with refused("sum"):
+        belenios.result(BOX, TALLY, SHARES | {3: write(share)}, 4)

@@ -6,11 +6,11 @@ import pytest
 
 from tests.voting.boxes import DESCRIPTION, QUESTION, SURPLUS, chance, keyed, refused
 from voting import belenios
-from voting.belenios import CELL, COMMITTEE
+from voting.belenios import CELL, COMMITTEE, channel
 from voting.belenios.channel import receive, send
 from voting.belenios.encoding import write
 from voting.belenios.group import G, hash_to_scalar, power, product
-from voting.belenios.keys import proved_key, signature
+from voting.belenios.keys import proved_key, signature, signed
 from voting.paper import Slip
 
 OURS, THEIRS = keyed(QUESTION), keyed(QUESTION, seed=2)
@@ -151,8 +151,8 @@ def test_a_member_stops_at_a_secret_that_does_not_fit_the_senders_polynomial():
 
 
 def test_a_member_cannot_publish_a_key_of_its_own_choice():
-    signed = signature(power(G, 7), hash_to_scalar("sk", OURS.seeds[0]), DRAW)
-    key = write({**proved_key(7, DRAW), "signature": signed})
+    own = signature(power(G, 7), hash_to_scalar("sk", OURS.seeds[0]), DRAW)
+    key = write({**proved_key(7, DRAW), "signature": own})
     with refused("key"):
         belenios.check_verification_key(key, 0, OURS.certs, OURS.polynomials)
 
@@ -168,3 +168,49 @@ def test_a_message_is_read_by_its_recipient_and_only_as_its_senders():
 def test_a_member_who_reloads_gets_the_same_secret_from_its_seed():
     secret, _ = belenios.make_verification_key(OURS.seeds[2], OURS.certs, OURS.polynomials, DRAW)
     assert secret == OURS.secrets[5]
+
+
+def test_a_message_cannot_be_passed_on_to_another_member(monkeypatch):
+    def addressed_elsewhere(message, *signer):
+        return signed({**message, "recipient": power(G, 4)}, *signer)
+
+    monkeypatch.setattr(channel, "signed", addressed_elsewhere)
+    with refused("key"):
+        receive(send({"secret": "5"}, 2, power(G, 3), DRAW), power(G, 2), 3, None)
+
+
+@pytest.mark.parametrize("change", [{"algorithm": "AES-CCM"}, {"data": "xyz"}])
+def test_a_malformed_message_is_refused(change):
+    sent = json.loads(send({"secret": "5"}, 2, power(G, 3), DRAW))
+    with refused("malformed"):
+        receive(write(sent | change), power(G, 2), 3, None)
+
+
+def test_nobody_can_put_another_encryption_key_into_a_cert():
+    own = belenios.check_cert(OURS.certs[0], 0, 3)["encryption"]
+    with refused("key"):
+        belenios.check_cert(OURS.certs[0].replace(own, power(G, 7)), 0, 3)
+
+
+def test_one_seed_cannot_hold_two_places():
+    twice = (*OURS.certs[:2], belenios.make_cert(OURS.seeds[1], 2, 3, DRAW))
+    with refused("key"):
+        belenios.make_polynomial(OURS.seeds[0], twice, DRAW)
+
+
+def test_a_member_needs_every_polynomial():
+    with refused("malformed"):
+        belenios.make_verification_key(OURS.seeds[0], OURS.certs, OURS.polynomials[:2], DRAW)
+
+
+def test_a_member_proves_that_it_knows_its_secret():
+    unproved = json.loads(OURS.verification_keys[0]) | {"pok": json.loads(OURS.keys[0])["pok"]}
+    with refused("key"):
+        belenios.check_verification_key(write(unproved), 0, OURS.certs, OURS.polynomials)
+
+
+def test_the_board_is_not_one_trustee():
+    for kind in ("Single", "Pedersen"):
+        parts = [*json.loads(OURS.box.trustees)[:2], [kind, json.loads(THEIRS.keys[0])]]
+        with refused("malformed"):
+            box_of(write(parts))
