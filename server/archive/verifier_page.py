@@ -27,7 +27,8 @@ def verifier_page(dist: Path) -> bytes:
         raise NotFound("verifier_not_built") from None
     program = io.BytesIO()
     with zipfile.ZipFile(program, "w") as archive:
-        for folder in ("voting", "server", *(f"server/{one}" for one in FOLDERS.split())):
+        of_server = (f"server/{one}" for one in FOLDERS.split())
+        for folder in ("voting", "voting/belenios", "server", *of_server):
             for file in sorted((ROOT / folder).iterdir()):
                 if file.suffix in ENDINGS:
                     name = zipfile.ZipInfo(f"{folder}/{file.name}")

@@ -5,6 +5,7 @@ The committee's verdict, the cell's own check, `chibo verify` and the verifier p
 """
 
 from collections.abc import Iterable, Mapping, Sequence
+from dataclasses import replace
 from typing import Any
 
 from server.verify.answers import (
@@ -17,8 +18,9 @@ from server.verify.answers import (
     worst,
     worst_first,
 )
+from server.verify.box_grounds import secret_vote
 from server.verify.chain import VerifiedEntry
-from server.verify.findings import LAW_REPLAYED, SIGNATURE_PASSED, Finding, Level, Topic
+from server.verify.findings import LAW_REPLAYED, SIGNATURE_PASSED, Finding, Level, Topic, box_code
 from server.verify.lawful import attendance, session_grounds
 from server.verify.lawful_votes import vote_grounds
 from server.verify.presence import Recorded
@@ -65,7 +67,7 @@ def answer(
 ) -> Answers:
     """`outside` is None anywhere but at the committee. `manifest`: the recorder's records."""
     found, known = list(findings), outside or Outside()
-    intact = _intact([*_grounds(found, "intact"), *known.intact])
+    intact = _intact(found, known.intact)
     lawful = [*_grounds(found, "lawful"), *known.lawful]
     witnesses = [*_grounds(found, "witnesses"), *known.witnesses]
     if any(one.data is None and one.type not in UNCOUNTED for one in log):
@@ -75,6 +77,7 @@ def answer(
         first = _lawful(history, lawful, altered=intact.tone == "bad")
         recorded = _recorded(manifest, known)
         third, votes = witnesses_answer(history, recorded, outside, witnesses)
+        votes = tuple(_with_box(history, one, intact) for one in votes)
     except _MALFORMED:
         return _without_history(_UNREADABLE, lawful, intact, witnesses, outside)
     if third.tone == "good" and intact.tone == "bad":
@@ -82,8 +85,21 @@ def answer(
     return Answers(first, intact, third, votes)
 
 
+def _with_box(history: History, vote: VoteWitnesses, intact: Answer) -> VoteWitnesses:
+    checks = [one for one in intact.grounds if one.code == box_code(vote.motion)]
+    if intact.tone == "bad":  # its proofs may hold, though the log lists other ballots
+        checks = [one for one in checks if one.tone == "bad"] or [_ALTERED]
+    return replace(vote, box=secret_vote(history, history.votes[vote.motion], checks))
+
+
+def vote_sentences(answers: Answers) -> list[str]:
+    return [vote_sentence(vote) for vote in answers.votes if vote.box or not vote.secret]
+
+
 def vote_sentence(vote: VoteWitnesses) -> str:
-    """An open vote's figures as one line, where there is no table for them."""
+    """A vote's figures as one line, where there is no table for them. Not of one on paper."""
+    if box := vote.box:
+        return f"“{vote.title}”: {box.sentence}; bỏ phiếu kín trên máy, {box.voted} phiếu."
     outcome = "thông qua" if vote.outcome == "passed" else "không thông qua"
     return (
         f"“{vote.title}”: {vote.in_favour}/{vote.base} tán thành, cần {vote.needed}, {outcome}; "
@@ -111,8 +127,9 @@ def _recorded(manifest: Sequence[Mapping[str, Any]], known: Outside) -> Recorded
         return Recorded((), known.presence)
 
 
-def _intact(found: Sequence[Ground]) -> Answer:
-    grounds = worst_first(found)
+def _intact(findings: Sequence[Finding], more: Sequence[Ground]) -> Answer:
+    grounds = worst_first([*_grounds(findings, "intact"), *more])
+    erased = _grounds((one for one in findings if one.level == "erased"), "intact")
     tone = worst(one.tone for one in grounds)
     if not grounds:
         return Answer("open", _UNKNOWN, _UNREADABLE.sentence, ())
@@ -121,7 +138,9 @@ def _intact(found: Sequence[Ground]) -> Answer:
     if tone != "open":
         headline = "Có chỗ sai lệch" if tone == "bad" else "Cần xem lại"
         return Answer(tone, headline, _leading(grounds), grounds)
-    unchecked = [one for one in grounds if one.tone == "open" and one.code != "erased"]
+    unchecked = [
+        one for one in grounds if one.tone == "open" and one.code != "erased" and one not in erased
+    ]
     if not unchecked:
         sentence = "Có nội dung đã hủy; phần còn lại không thấy chỗ nào bị sửa."
         return Answer(tone, "Đã hủy một phần", sentence, grounds)

@@ -35,6 +35,26 @@ class Answer:
 
 
 @dataclass(frozen=True, slots=True)
+class BoxRow:
+    """One row of a slip. `name` is empty for a single question."""
+
+    name: str
+    figures: str
+
+
+@dataclass(frozen=True, slots=True)
+class SecretVote:
+    """Turnout and result of a secret vote on devices, and what was checked of it."""
+
+    voted: int
+    invalid: int
+    opened_by: str  # the names of those of the counting board
+    sentence: str
+    rows: tuple[BoxRow, ...]
+    checks: tuple[Ground, ...]
+
+
+@dataclass(frozen=True, slots=True)
 class VoteWitnesses:
     """Where the ballots of one announced vote came from."""
 
@@ -43,7 +63,7 @@ class VoteWitnesses:
     title: str
     at: datetime
     outcome: Literal["passed", "rejected"]
-    secret: bool  # on paper: nobody's choice is known, so `signed` to `unseen` are 0
+    secret: bool  # nobody's choice is known, so `signed` to `unseen` are 0
     base: int
     needed: int
     in_favour: int
@@ -57,6 +77,7 @@ class VoteWitnesses:
     stands_on_confirmed: bool
     tone: Tone
     label: str  # a few words for a table: "Vẫn thông qua", "Còn thiếu 2"
+    box: SecretVote | None = None
 
 
 @dataclass(frozen=True, slots=True)

@@ -16,6 +16,8 @@ CONVENER = "convener"  # a leader of the cell who is not of the party group that
 # deputy: also whoever was convened to preside.
 # leader: anybody on the roster, for the cell's roles are not in the log; the rest as above.
 # leader after it: the same, on the roster that the entry itself holds.
+# system as ordered: the application, if the chair asked for a box with the order to open it.
+# trustee: the member of the counting board whom the entry names; for a server, the application.
 AUTHORS: Mapping[str, tuple[str, ...]] = {
     "convened": ("leader",),
     "document-added": ("leader",),
@@ -95,12 +97,20 @@ AUTHORS: Mapping[str, tuple[str, ...]] = {
     "amendment-withdrawn": ("self", "chair", "secretary"),
     "amendment-set-aside": ("chair", "secretary"),
     "motion-proposed": ("chair",),
-    "vote-opened": ("chair",),
+    "box-requested": ("chair", SYSTEM),
+    "box-keyed": (SYSTEM,),
+    "vote-opened": ("chair", "system as ordered"),
     "vote-extended": ("chair",),
     "ballot-cast": ("self",),
+    "slip-shown": ("self",),
+    "slip-hidden": ("self",),
+    "box-ballot": ("self",),
     "hand-entered": ("chair", "secretary"),
     "hand-struck": ("chair", "secretary"),
     "vote-closed": ("chair",),
+    "box-closed": ("chair",),
+    "box-share": ("trustee",),
+    "box-counted": (SYSTEM,),
     "count-entered": ("leader",),  # of the counting board, which paper_ballots.py follows
     "sheet-photographed": ("leader",),
     "count-confirmed": ("self",),

@@ -1,7 +1,7 @@
 """`chibo verify`: verifies a dossier or an export and names the first broken link.
 
 It recomputes the evidence from its own content and needs no installation and no
-network: only the standard library, `cryptography` and `voting`.
+network: only the standard library, `cryptography`, PyNaCl and `voting`.
 """
 
 import argparse
@@ -9,7 +9,7 @@ import sys
 from collections.abc import Collection, Sequence
 from pathlib import Path
 
-from server.verify.answering import QUESTIONS, vote_sentence
+from server.verify.answering import QUESTIONS, vote_sentences
 from server.verify.answers import Answer, Answers
 from server.verify.bag import DECLARATION, find_bags
 from server.verify.dossier import DossierVerdict, Means, check_dossier, unknown_verdict
@@ -99,7 +99,7 @@ def _print_answers(answers: Answers, printed: Collection[str]) -> None:
         _print_sanitised(f"{question} {one.headline}. {one.sentence}")
         rest = (ground.sentence for ground in one.grounds if ground.sentence not in printed)
         _print_sanitised(*(f"  · {sentence}" for sentence in rest if sentence != one.sentence))
-    _print_sanitised(*(f"  · {vote_sentence(vote)}" for vote in answers.votes if not vote.secret))
+    _print_sanitised(*(f"  · {sentence}" for sentence in vote_sentences(answers)))
 
 
 def _conclude_dossier(verdict: DossierVerdict) -> int:

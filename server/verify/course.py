@@ -4,7 +4,8 @@ from collections.abc import Mapping, Sequence
 from typing import Any
 
 from server.verify import tasks
-from server.verify.authors import AUTHORS, CONVENER, ITSELF
+from server.verify.authors import AUTHORS, CONVENER, ITSELF, SYSTEM
+from server.verify.boxes import CELL, COMMITTEE
 from server.verify.chain import VerifiedEntry
 from server.verify.drafts import DraftChecker
 from server.verify.people import AttendanceChecker
@@ -57,7 +58,7 @@ _FOLLOWED = frozenset(
     """document-added document-withdrawn secretary-named chair-taken chair-handed item-started
     item-finished item-postponed floor-given floor-ended chat-allowed note-added vote-opened
     vote-closed vote-announced vote-voided left removed check-in-struck
-    count-announced standing-noted summons-amended""".split()  # noqa: SIM905
+    count-announced standing-noted summons-amended box-requested""".split()  # noqa: SIM905
 )
 
 
@@ -92,6 +93,7 @@ class ProcedureChecker:
         self.notes = 0
         self.gap = 0
         self.votes: dict[str, str] = {}
+        self.to_open: set[str] = set()  # motions that open as soon as their box has its key
         self.numbered = False
         self.blind = False
         self.read_lines = 0
@@ -150,6 +152,12 @@ class ProcedureChecker:
                 case "leader before the opening":
                     early = self.stage in BEFORE_OPENING
                     allowed = early and line.actor in self.leaders
+                case "system as ordered":
+                    allowed = line.actor == SYSTEM and data.get("motion") in self.to_open
+                    allowed = allowed and bool(data.get("box"))
+                case "trustee":
+                    server = data["trustee"] in (CELL, COMMITTEE)
+                    allowed = line.actor == (SYSTEM if server else data["trustee"])
                 case "leaderless":
                     allowed = self.vacancy.may_end_session(line, self.stage, self.secretary)
                     self.breaking_off = self.breaking_off or allowed
@@ -320,6 +328,8 @@ class ProcedureChecker:
                 self.chat = data["allowed"]
             case "note-added":
                 self.notes += 1
+            case "box-requested" if data.get("opens") and line.actor == self.chair:
+                self.to_open.add(data["motion"])
             case kind if kind in _VOTE:
                 self.votes[data["motion"]] = _VOTE[line.type]
             case "recording-gap":

@@ -21,6 +21,7 @@ from server.verify.session_times import (
     Span,
     clip_spans,
     format_clock,
+    format_duration,
     format_moment,
     merge_spans,
     span_containing,
@@ -90,7 +91,8 @@ def silent_turn_findings(held: SessionTimeline, records: Iterable[Record]) -> It
     voices = {person: merge_spans(spans) for person, spans in audio_spans.items()}
     silent = []
     for turn in held.turns:
-        recorded = total_seconds(subtract_spans([(turn.begin, turn.end)], held.stops))
+        off = merge_spans([*held.stops, *held.pauses.get(turn.person, ())])
+        recorded = total_seconds(subtract_spans([(turn.begin, turn.end)], off))
         sources = [turn.person, "room"] if turn.in_room else [turn.person]
         sound = (clip_spans(voices.get(one, ()), turn.begin, turn.end) for one in sources)
         audio_seconds = total_seconds(merge_spans(span for spans in sound for span in spans))
@@ -104,7 +106,7 @@ def silent_turn_findings(held: SessionTimeline, records: Iterable[Record]) -> It
         if 2 * total_seconds(clip_spans(gaps, turn.begin, turn.end)) > turn.end - turn.begin:
             yield Finding("note", f"Tiếng của lượt phát biểu {when} không đến được máy ghi.")
         elif audio_seconds:
-            yield Finding("note", f"{message} chỉ có {_duration(audio_seconds)} tiếng.")
+            yield Finding("note", f"{message} chỉ có {format_duration(audio_seconds)} tiếng.")
         elif turn.end - turn.begin < LONG_TURN or turn.in_room:
             yield Finding("note", f"{message} không có tiếng.")
         else:
@@ -286,7 +288,8 @@ def _empty(
     """Stretches without any picture or sound. Of a session that is hardly recorded there is
     little to check."""
     media = merge_spans((span for one in segments for span in _possible_spans(one)), SHORT)
-    missing = subtract_spans(held.working, media)
+    paused = merge_spans(span for spans in held.pauses.values() for span in spans)
+    missing = subtract_spans(subtract_spans(held.working, media), paused)
     empty = [
         one
         for one in subtract_spans(subtract_spans(missing, whole), held.stops)
@@ -295,7 +298,7 @@ def _empty(
     total, lacking = total_seconds(held.working), total_seconds(missing)
     spans = ", ".join(_from_to(*one) for one in empty[:MAX_NAMED])
     if lacking > A_WHILE / 3 and lacking > total / 2:
-        there, of = _duration(total - lacking), _duration(total)
+        there, of = format_duration(total - lacking), format_duration(total)
         rest = f", không có gì {spans}" if spans else ""
         message = f"Chưa kiểm được phần lớn buổi họp: bản ghi chỉ có {there} trong {of}{rest}."
         yield Finding("unchecked", message)
@@ -327,7 +330,3 @@ def _span(gap: Record) -> Span:
 
 def _from_to(begin: float, end: float) -> str:
     return f"từ {format_clock(begin)} đến {format_clock(end)}"
-
-
-def _duration(seconds: float) -> str:
-    return f"{round(seconds / 60)} phút" if seconds >= 60 else f"{round(seconds)} giây"

@@ -148,6 +148,14 @@ def check_dossier(source: Source, means: Means) -> DossierVerdict:
     return verdict
 
 
+def export_in(source: Source) -> Source:
+    """The export inside a dossier; any other evidence as it is. Raises Unreadable."""
+    folders = find_bags(source)
+    if len(folders) > 1:
+        raise Unreadable(f"Ở đây có {len(folders)} hồ sơ. Mời đồng chí chọn từng hồ sơ một.")
+    return SubfolderSource(source, folders[0] + PAYLOAD + EVIDENCE) if folders else source
+
+
 @contextmanager
 def _report_format_errors(findings: Findings) -> Iterator[None]:
     try:
@@ -190,7 +198,7 @@ def _contents(
 
     findings, export = verdict.findings, SubfolderSource(data, EVIDENCE)
     intact = findings.first_break is None
-    evidence = verdict.evidence = check_export(export, findings)
+    evidence = verdict.evidence = check_export(export, findings, means.now)
     if evidence is None or seal is None or not intact:
         return
     known = ["".join(one.split()).lower() for one in means.known]

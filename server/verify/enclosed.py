@@ -8,6 +8,7 @@ from dataclasses import dataclass
 from datetime import datetime, timedelta
 from typing import Any
 
+from server.verify.boxes import ballot_files
 from server.verify.chain import VerifiedEntry, read_log
 from server.verify.export import COVERED, EXPORT, Evidence
 from server.verify.findings import Finding, Findings
@@ -119,7 +120,7 @@ class EnclosureChecker:
         self.log = self.evidence.log
         self._there = set(self.data.names())
         self._left = {name for name in self._there if not name.startswith(EVIDENCE + FOLDER)}
-        self._left -= {EVIDENCE + name for name in COVERED}
+        self._left -= {EVIDENCE + name for name in (*COVERED, *ballot_files(self.log))}
         self.whole_log = b""  # what the documents were held against
 
     def check(self, signatures: SignatureVerifier) -> None:

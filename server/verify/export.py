@@ -3,13 +3,16 @@
 docs/security/evidence.md lists the checks.
 """
 
-from collections.abc import Callable, Iterable, Mapping, Sequence
+from collections.abc import Callable, Collection, Iterable, Mapping, Sequence
 from dataclasses import dataclass
+from datetime import UTC, datetime
 from posixpath import normpath
 from typing import Any
 
 from server.verify.answering import answer
 from server.verify.answers import Answers
+from server.verify.box_proofs import BoxEvidence, check_boxes
+from server.verify.boxes import ballot_files, ballots_in
 from server.verify.chain import VerifiedEntry, read_log
 from server.verify.findings import Finding, Findings, fingerprint
 from server.verify.recordings import FOLDER, STATEMENTS, check_recording, check_unlisted
@@ -40,7 +43,9 @@ class Evidence:
     manifest: Sequence[Mapping[str, Any]] = ()  # the recorder's records
 
 
-def check_export(source: Source, findings: Findings) -> Evidence | None:
+def check_export(
+    source: Source, findings: Findings, now: datetime | None = None
+) -> Evidence | None:
     """None if no entry of the log verifies. Raises Unreadable."""
     data = source.read(LOG) if LOG in source.names() else b""
     if not data:
@@ -53,7 +58,7 @@ def check_export(source: Source, findings: Findings) -> Evidence | None:
     if not log:
         return None
     account = read_session(log, findings)
-    _check_names(source, findings)
+    _check_names(source, ballot_files(log), findings)
     keys = read_json(source, KEYS) or {}
     later = _later_keys(log, _rotations(source, keys), findings)
     _check_head(source, log, keys, later, findings)
@@ -71,6 +76,8 @@ def check_export(source: Source, findings: Findings) -> Evidence | None:
     check_report(source, log, account, findings, {key.key_id for key in later}, words=True)
     first = log[0].data
     cell = (_key(first["seal_spki"]), *later) if first else ()
+    beside = BoxEvidence(ballots_in(source), cell, committees, now or datetime.now(UTC))
+    check_boxes(log, beside, findings)
     return Evidence(log, account, cell, committees, manifest.records if manifest else ())
 
 
@@ -86,15 +93,15 @@ def _exported(source: Source) -> bool:
     return bool({EXPORT, PACKAGE} & set(source.names()))
 
 
-def _check_names(source: Source, findings: Findings) -> None:
+def _check_names(source: Source, ballots: Collection[str], findings: Findings) -> None:
     """Whoever unpacks an export sees these beside what was checked, or in its place."""
     if not _exported(source):
         return
     for name in source.names():
-        if name in COVERED or name.startswith(FOLDER):
+        if name in COVERED or name in ballots or name.startswith(FOLDER):
             continue
         unpacked = normpath(name.replace("\\", "/")).lstrip("/").casefold()
-        if unpacked in COVERED or unpacked.startswith(FOLDER):
+        if unpacked in COVERED or unpacked in ballots or unpacked.startswith(FOLDER):
             findings.broken(f"Tệp {name} sẽ đè lên tệp đã kiểm khi giải nén.")
         else:
             findings.note(f"Tệp {name} không thuộc bản xuất nên không được kiểm.")

@@ -92,6 +92,11 @@ class Findings:
         return next((f for f in self.found if f.level == "broken"), None)
 
 
+def box_code(motion: str) -> str:
+    """The code of the findings about one secret vote on devices."""
+    return f"box:{motion}"
+
+
 def fingerprint(key: PublicKey) -> str:
     """As the installations show it, to be compared with what was read out."""
     digits = hashlib.sha256(key.spki).hexdigest()[:32].upper()

@@ -4,6 +4,7 @@ import re
 from collections.abc import Iterator, Sequence
 
 from server.verify.answers import Ground
+from server.verify.box_grounds import box_grounds
 from server.verify.missing_ballots import missing_ballot_grounds
 from server.verify.vote_history import HeldVote, History
 
@@ -20,6 +21,7 @@ def vote_grounds(history: History) -> Iterator[Ground]:
             yield _voided(vote, _repeat_of(vote, later, history))
         elif vote.state == "announced":
             yield from _asked_again(vote, later)
+    yield from box_grounds(history)
     yield from _put_out(history)
     yield from missing_ballot_grounds(history)
 
@@ -44,7 +46,7 @@ def _subject(vote: HeldVote) -> tuple[object, ...]:
 def _settled(vote: HeldVote) -> bool | None:
     """Whether it had passed when it was voided. None if those yet to vote could still decide."""
     if vote.secret:
-        count, needed = vote.paper_in_favour, vote.threshold.needed(vote.base.size)
+        count, needed = vote.secret_in_favour, vote.threshold.needed(vote.base.size)
         return None if count is None else count >= needed
     tally = vote.count()
     waiting = sum(one.choice is None and one.member in vote.there for one in tally.by_member)
@@ -58,9 +60,9 @@ def _figures(vote: HeldVote) -> str:
             f"{tally.approve}/{tally.base} tán thành, {tally.disapprove} không tán thành, "
             f"cần {tally.needed}"
         )
-    if vote.paper_in_favour is None:
+    if vote.secret_in_favour is None:
         return "bỏ phiếu kín"
-    return f"{vote.paper_in_favour}/{vote.base.size} tán thành"
+    return f"{vote.secret_in_favour}/{vote.base.size} tán thành"
 
 
 def _voided(vote: HeldVote, repeat: HeldVote | None) -> Ground:
@@ -140,7 +142,7 @@ def _put_out(history: History) -> Iterator[Ground]:
     """One ground for each group of members that missed the same votes."""
     missed: dict[tuple[str, ...], list[HeldVote]] = {}
     for vote in history.announced:
-        out = sorted(vote.put_out - vote.counted.keys())
+        out = sorted(vote.put_out - vote.counted.keys() - vote.box_voters)
         if voters := tuple(one for one in out if history.could_vote(vote, one)):
             missed.setdefault(voters, []).append(vote)
     for people, votes in missed.items():

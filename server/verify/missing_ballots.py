@@ -12,14 +12,21 @@ HASTY = timedelta(seconds=20)  # from opening a vote to closing it
 def missing_ballot_grounds(history: History) -> Iterator[Ground]:
     """Only where those ballots could have changed the result."""
     for vote in history.announced:
-        casting = vote.counted.keys() | (vote.in_room if vote.secret else frozenset[str]())
+        casting = vote.counted.keys() | vote.secret_voters
         marked = sorted(one for one in vote.marked_away - casting if history.could_vote(vote, one))
         if marked and vote.could_change(marked):
             yield _marked_away(history, vote, marked)
-        elif not vote.secret and not vote.result["passed"]:
+        elif _may_lack_votes(vote):
             silent = (vote.came - casting - vote.put_out).intersection(vote.base.members)
             if silent and vote.could_change(silent):
                 yield _not_voted(vote, silent)
+
+
+def _may_lack_votes(vote: HeldVote) -> bool:
+    """On paper nobody knows who kept their slip. Who is elected can turn on any ballot."""
+    if vote.secret and not vote.on_devices:
+        return False
+    return bool(vote.for_names) or not vote.result["passed"]
 
 
 def _marked_away(history: History, vote: HeldVote, people: list[str]) -> Ground:
@@ -52,8 +59,9 @@ def _not_voted(vote: HeldVote, silent: frozenset[str]) -> Ground:
         return Ground("doubt", "closed_early", sentence, vote.last.seq)
     away = len(silent - waiting)
     why = f", trong đó {away} người mất kết nối hoặc đã rời buổi họp" if away else ""
+    outcome = "có kết quả" if vote.for_names else "không được thông qua"
     sentence = (
-        f"“{vote.title}” không được thông qua khi {len(silent)} đồng chí dự họp không biểu "
+        f"“{vote.title}” {outcome} khi {len(silent)} đồng chí dự họp không biểu "
         f"quyết{why}. {effect}"
     )
     return Ground("info", "not_voted", sentence, vote.last.seq)

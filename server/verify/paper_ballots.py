@@ -14,9 +14,21 @@ from server.verify.chain import VerifiedEntry
 from server.verify.people import AttendanceChecker
 from voting.ballot import Motion
 from voting.methods import PaperBallot
-from voting.paper import CONFIRMATIONS, Sheet, mismatches
+from voting.paper import CONFIRMATIONS, PaperResult, Sheet, Slip, mismatches
 
 PAPER_ENTRY_TYPES = ("count-entered", "sheet-photographed", "count-confirmed", "count-announced")
+VERDICT_WORDS = {
+    "passed": "thông qua",
+    "failed": "không thông qua",
+    "elected": "trúng cử",
+    "tied": "bằng phiếu",
+    "not_elected": "không trúng cử",
+    "excellent": "hoàn thành xuất sắc nhiệm vụ",
+    "good": "hoàn thành tốt nhiệm vụ",
+    "fulfilled": "hoàn thành nhiệm vụ",
+    "unfulfilled": "không hoàn thành nhiệm vụ",
+    "unclassed": "chưa mức nào đủ phiếu",
+}
 
 
 @dataclass(slots=True)
@@ -55,7 +67,7 @@ class PaperVoteChecker:
             self.photo = hashlib.sha256(base64.b64decode(data["jpeg"])).hexdigest()
             return "" if self.photo == data["sha256"] else "ảnh biên bản không khớp với mã của nó"
         self.figures = data["sheet"]
-        wrong = any(mismatches(self.method.slip, _sheet(data["sheet"]), len(self.voters)))
+        wrong = any(mismatches(self.method.slip, sheet_of(data["sheet"]), len(self.voters)))
         return "số phiếu cộng lại không khớp" if wrong else ""
 
     def _confirmed(self, line: VerifiedEntry, data: Mapping[str, Any]) -> str:
@@ -87,13 +99,21 @@ class PaperVoteChecker:
         self.counting = False
         if not self.figures or not self.photo or len(set(self.confirmed.values())) < CONFIRMATIONS:
             return "công bố khi chưa đủ số liệu, ảnh biên bản và hai xác nhận"
-        found = self.method.count(self.motion.base, self.motion.threshold, _sheet(self.figures))
+        found = self.method.count(self.motion.base, self.motion.threshold, sheet_of(self.figures))
         self.result = found.sentence_vi
-        claimed = [data[name] for name in ("base", "needed", "verdicts", "passed", "sentence")]
-        if claimed != [found.base, found.needed, list(found.verdicts), found.passed, self.result]:
-            return f"kết quả công bố khác với tính lại từ số phiếu (“{self.result}”)"
-        return ""
+        return announcement_fault(found, data)
 
 
-def _sheet(figures: Mapping[str, Any]) -> Sheet:
+def announcement_fault(found: PaperResult, announced: Mapping[str, Any]) -> str:
+    claimed = [announced[name] for name in ("base", "needed", "verdicts", "passed", "sentence")]
+    if claimed != [found.base, found.needed, list(found.verdicts), found.passed, found.sentence_vi]:
+        return f"kết quả công bố khác với tính lại từ số phiếu (“{found.sentence_vi}”)"
+    return ""
+
+
+def slip_of(fields: Mapping[str, Any]) -> Slip:
+    return Slip(**{**fields, "names": tuple(fields["names"])})
+
+
+def sheet_of(figures: Mapping[str, Any]) -> Sheet:
     return Sheet(**{**figures, "marks": tuple(map(tuple, figures["marks"]))})

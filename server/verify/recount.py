@@ -1,47 +1,52 @@
 """`chibo recount`: recounts every announced result of a log with the naive count.
 
 It takes the ballots and each vote's base from the log as they are; `chibo verify`
-checks whether they are genuine.
+checks whether they are genuine. Of a secret vote on devices it also checks every proof and adds
+the ballots up again.
 """
 
 import base64
 import sys
 from collections import defaultdict
 from collections.abc import Iterator, Mapping, Sequence
-from dataclasses import dataclass, field
+from dataclasses import dataclass, field, replace
 from pathlib import Path
 from typing import Any
 
 from server.verify import independent_count
 from server.verify.amendments import AMENDED, names_of
+from server.verify.box_proofs import BoxEvidence, proof_findings
+from server.verify.boxes import LoggedBox, ballots_in, logged_boxes
 from server.verify.chain import VerifiedEntry, read_log
+from server.verify.dossier import export_in
 from server.verify.findings import Findings
-from server.verify.source import LOG, Unreadable, open_source, read_lines
+from server.verify.paper_ballots import VERDICT_WORDS
+from server.verify.source import DAMAGE, LOG, Unreadable, open_source, read_lines
+from voting.errors import VotingError
 
-_WORDS = {
-    "passed": "thông qua",
-    "failed": "không thông qua",
-    "elected": "trúng cử",
-    "tied": "bằng phiếu",
-    "not_elected": "không trúng cử",
-    "excellent": "hoàn thành xuất sắc nhiệm vụ",
-    "good": "hoàn thành tốt nhiệm vụ",
-    "fulfilled": "hoàn thành nhiệm vụ",
-    "unfulfilled": "không hoàn thành nhiệm vụ",
-    "unclassed": "chưa mức nào đủ phiếu",
-}
 _COLUMNS = {
     2: " (đồng ý/không đồng ý)",
     3: " (tán thành/không tán thành/không có ý kiến)",
     4: " (xuất sắc/tốt/hoàn thành/không hoàn thành)",
 }
 _RESULTS = ("vote-announced", "count-announced")
-_MOTION_ENTRY_TYPES = ("motion-proposed", "vote-opened", "count-entered", "sheet-photographed")
+_MOTION_ENTRY_TYPES = (
+    "motion-proposed",
+    "vote-opened",
+    "count-entered",
+    "sheet-photographed",
+    "box-counted",
+)
 _NEEDED = (
     "convened",
     "rescheduled",
     AMENDED,
     "ballot-cast",
+    "box-requested",
+    "box-keyed",
+    "box-ballot",
+    "box-closed",
+    "box-share",
     "hand-entered",
     "hand-struck",
     *_MOTION_ENTRY_TYPES,
@@ -66,9 +71,14 @@ class RecountResult:
     agrees: bool
     told: Sequence[str]
     photo: bytes
+    whole: bool = True  # False if a box's ballots were not there to be added up
 
 
-def recount(log: Sequence[VerifiedEntry]) -> Iterator[RecountResult]:
+def recount(
+    log: Sequence[VerifiedEntry], ballots: Mapping[str, str] | None = None
+) -> Iterator[RecountResult]:
+    """`ballots` are the encrypted ones, by hash. With None, no box's proofs are checked."""
+    boxes = {box.motion: box for box in logged_boxes(log)}
     piles: defaultdict[str, MotionEntries] = defaultdict(MotionEntries)
     names = names_of(log)
     rules: dict[str, Any] = {}
@@ -78,7 +88,7 @@ def recount(log: Sequence[VerifiedEntry]) -> Iterator[RecountResult]:
             rules = {row["key"]: row["value"] for row in data["rules"]["rules"]}
         elif entry.type in _MOTION_ENTRY_TYPES:
             piles[data["motion"]].said.update(data)
-        elif entry.type == "ballot-cast":
+        elif entry.type in ("ballot-cast", "box-ballot"):
             ballot = data["ballot"]
             piles[ballot["motion"]].ballots[ballot["member"]] = ballot["choice"]
         elif entry.type == "hand-entered":
@@ -95,9 +105,30 @@ def recount(log: Sequence[VerifiedEntry]) -> Iterator[RecountResult]:
                 found, sentences = _by_name(pile, threshold)
             agrees = bool(found) and all(data.get(key) == found[key] for key in found)
             photo = base64.b64decode(announced_vote.get("jpeg", ""))
-            yield RecountResult(
-                entry.seq, str(announced_vote["text"]), data["sentence"], agrees, sentences, photo
-            )
+            text = str(announced_vote["text"])
+            result = RecountResult(entry.seq, text, data["sentence"], agrees, sentences, photo)
+            if announced_vote.get("box"):
+                result = _with_box(result, log, boxes[data["motion"]], pile, ballots)
+            yield result
+
+
+def _with_box(
+    result: RecountResult,
+    log: Sequence[VerifiedEntry],
+    box: LoggedBox,
+    pile: MotionEntries,
+    ballots: Mapping[str, str] | None,
+) -> RecountResult:
+    found = [] if ballots is None else proof_findings(log, box, BoxEvidence(ballots))
+    if sorted(box.counted) != sorted(pile.ballots.items()):
+        found.append(("broken", "hòm phiếu không gồm đúng phiếu sau cùng của từng người."))
+    if not set(pile.ballots) <= set(pile.said["base"]):
+        found.append(("broken", "có phiếu của người không thuộc diện biểu quyết."))
+    levels = {level for level, _ in found}
+    sound = "broken" not in levels
+    told = [f"bỏ phiếu kín trên máy: {what}" for level, what in found if sound or level != "ok"]
+    agrees, whole = result.agrees and sound, not levels & {"unchecked", "erased"}
+    return replace(result, agrees=agrees, told=[*result.told, *told], whole=whole)
 
 
 def _by_name(pile: MotionEntries, threshold: str) -> tuple[dict[str, Any], list[str]]:
@@ -107,7 +138,9 @@ def _by_name(pile: MotionEntries, threshold: str) -> tuple[dict[str, Any], list[
         "{approve} tán thành, {disapprove} không tán thành, {abstain} không có ý kiến, "
         "{not_voted} không biểu quyết; cần {needed}/{base}: "
     )
-    return found, [template.format(**found) + _WORDS["passed" if found["passed"] else "failed"]]
+    return found, [
+        template.format(**found) + VERDICT_WORDS["passed" if found["passed"] else "failed"]
+    ]
 
 
 def _on_paper(
@@ -121,14 +154,16 @@ def _on_paper(
     found = independent_count.count_on_paper(slip, sheet["marks"], base, threshold, rules)
     heads = [names[one] for one in slip["names"]] or ["kết quả"]
     rows = (
-        f"{head}: {'/'.join(map(str, marks))} phiếu, {_WORDS[verdict]}"
+        f"{head}: {'/'.join(map(str, marks))} phiếu, {VERDICT_WORDS[verdict]}"
         for head, marks, verdict in zip(heads, sheet["marks"], found["verdicts"], strict=True)
     )
     columns = _COLUMNS.get(len(sheet["marks"][0]), "")
     return found, [f"{ballot_counts}; cần {found['needed']}/{base}{columns}", *rows]
 
 
-def recount_lines(lines: Sequence[bytes]) -> list[RecountResult]:
+def recount_lines(
+    lines: Sequence[bytes], ballots: Mapping[str, str] | None = None
+) -> list[RecountResult]:
     """Raises Unreadable."""
     findings = Findings()
     if not lines:
@@ -139,8 +174,8 @@ def recount_lines(lines: Sequence[bytes]) -> list[RecountResult]:
     if gone := next((x for x in log if x.data is None and x.type in _NEEDED), None):
         raise Unreadable(f"Nội dung dòng {gone.seq} đã hủy.")
     try:
-        return list(recount(log))
-    except (AttributeError, LookupError, TypeError, ValueError):
+        return list(recount(log, ballots))
+    except (AttributeError, LookupError, TypeError, ValueError, VotingError):
         raise Unreadable("Nhật ký không đúng mẫu; chibo verify nêu dòng sai.") from None
 
 
@@ -150,10 +185,11 @@ def _print_sanitised(words: str) -> None:
 
 
 def main(path: Path, sheets: Path | None = None) -> int:
-    """0 when every result agrees, 1 when one does not, 2 when they could not be counted."""
+    """0 when every result agrees, 1 when one does not, 2 when they could not all be counted."""
     try:
         with open_source(path) as source:
-            results = recount_lines(read_lines(source, LOG))
+            export = export_in(source)
+            results = recount_lines(read_lines(export, LOG), ballots_in(export))
         for one in results:
             _print_sanitised(f"Dòng {one.seq}: {one.text}")
             for result_line in one.told:
@@ -164,10 +200,14 @@ def main(path: Path, sheets: Path | None = None) -> int:
                 file = sheets / f"kiem-phieu-dong-{one.seq}.jpg"
                 file.write_bytes(one.photo)
                 _print_sanitised(f"  Ảnh biên bản kiểm phiếu: {file}")
-    except (Unreadable, OSError) as error:
+    except (Unreadable, OSError, *DAMAGE) as error:
         print(f"chibo: không đếm lại được. {error}", file=sys.stderr)
         return 2
     agreeing = sum(one.agrees for one in results)
     print(f"Kết luận: {agreeing}/{len(results)} kết quả khớp khi đếm lại.")
     print("Chữ ký và danh sách người được tính do chibo verify kiểm tra.")
-    return int(agreeing < len(results))
+    if agreeing < len(results):
+        return 1
+    if partly := sum(not one.whole for one in results):
+        print(f"{partly} kết quả bỏ phiếu kín không kèm phiếu nên chưa cộng lại được từ phiếu.")
+    return 2 if partly else 0

@@ -42,6 +42,7 @@ class SessionTimeline:
     lines: list[float] = field(default_factory=list)  # what others wrote from the opening on
     gaps: dict[int, tuple[str, int, int]] = field(default_factory=dict)  # track, from, to in ms
     turns: list[FloorTurn] = field(default_factory=list)
+    pauses: dict[str, list[Span]] = field(default_factory=dict)  # by person: their slip was open
     results: list[float] = field(default_factory=list)  # announced
     stopped_for_good: float = float("inf")
     closed: bool = True  # and not broken off
@@ -67,6 +68,9 @@ def session_timeline(log: Sequence[VerifiedEntry]) -> SessionTimeline | None:
     found.closed = end.type == "closed"
     _record(found, log)
     _people(found, log[: end.seq])
+    for by_person in slip_pauses(log).values():
+        for person, spans in by_person.items():
+            found.pauses[person] = merge_spans([*found.pauses.get(person, ()), *spans])
     breaks, since = list[Span](), None
     for entry in log[: end.seq]:
         if entry.type == "recess-begun":
@@ -125,6 +129,30 @@ def _people(found: SessionTimeline, log: Iterable[VerifiedEntry]) -> None:
             found.results.append(at)
 
 
+def slip_pauses(log: Iterable[VerifiedEntry]) -> dict[str, dict[str, list[Span]]]:
+    """When camera and microphone paused for a secret slip, by motion and person.
+
+    A pause lies within its vote, whatever the log says.
+    """
+    found, since = dict[str, dict[str, list[Span]]](), dict[str, float]()
+    voting = None
+    for entry in log:
+        at, data = entry.time.timestamp(), entry.data or {}
+        person, ended = str(data.get("person")), list[str]()
+        ours = voting is not None and data.get("motion") == voting
+        if entry.type == "slip-shown" and ours:
+            since.setdefault(person, at)
+        elif entry.type == "slip-hidden" and ours and person in since:
+            ended = [person]
+        over = entry.type in ("vote-opened", *ENDS)
+        over = over or (ours and entry.type in ("vote-closed", "vote-voided"))
+        for one in list(since) if over else ended:
+            found.setdefault(str(voting), {}).setdefault(one, []).append((since.pop(one), at))
+        if over:
+            voting = data["motion"] if entry.type == "vote-opened" and data.get("box") else None
+    return found
+
+
 def span_of(segment: Mapping[str, Any]) -> Span:
     """When a segment of the manifest was recorded."""
     begin = segment["start_utc_ms"] / 1000
@@ -171,6 +199,10 @@ def total_seconds(spans: Iterable[Span]) -> float:
 
 def format_clock(at: float) -> str:
     return datetime.fromtimestamp(at, VIETNAM).strftime("%H:%M:%S")
+
+
+def format_duration(seconds: float) -> str:
+    return f"{round(seconds / 60)} phút" if seconds >= 60 else f"{round(seconds)} giây"
 
 
 def format_moment(at: float) -> str:

@@ -18,6 +18,11 @@ JUST_BEFORE = timedelta(minutes=5)  # a vote opens
 Data = Mapping[str, Any]
 
 
+def short_title(text: object) -> str:
+    line = " ".join(str(text).split())
+    return line if len(line) <= TITLE_LENGTH else line[: TITLE_LENGTH - 1].rstrip() + "…"
+
+
 @dataclass(frozen=True, slots=True)
 class Cast:
     """A signed ballot, or a hand that the secretary entered, which has no `key`."""
@@ -40,7 +45,11 @@ class HeldVote:
     last: VerifiedEntry  # its announcement or voiding, if it has one
     state: Literal["open", "closed", "announced", "voided"] = "open"
     casts: dict[str, list[Cast]] = field(default_factory=dict)
-    paper_in_favour: int | None = None  # of a single question on paper, once it is counted
+    sheet: Data = field(default_factory=dict)  # of a secret vote, once it is counted
+    box_voters: set[str] = field(default_factory=set)
+    box_new_keys: set[str] = field(default_factory=set)  # whose last ballot a new key signed
+    opened_by: list[str] = field(default_factory=list)  # of the counting board, its box
+    secret_in_favour: int | None = None  # of a single question, once it is counted
     for_names: Sequence[int] = ()  # of an election, once it is counted; the highest first
     there: frozenset[str] = frozenset()  # present, or cut off
     cut_off: frozenset[str] = frozenset()  # of those there, at any time while it was open
@@ -55,8 +64,18 @@ class HeldVote:
 
     @property
     def title(self) -> str:
-        text = " ".join(str(self.proposal["text"]).split())
-        return text if len(text) <= TITLE_LENGTH else text[: TITLE_LENGTH - 1].rstrip() + "…"
+        return short_title(self.proposal["text"])
+
+    @property
+    def on_devices(self) -> bool:
+        return bool((self.opening.data or {}).get("box"))
+
+    @property
+    def secret_voters(self) -> frozenset[str]:
+        """Who put a ballot in the box. On paper, all who could."""
+        if self.on_devices:
+            return frozenset(self.box_voters)
+        return self.in_room if self.secret else frozenset()
 
     @property
     def result(self) -> Data:
@@ -92,7 +111,7 @@ class HeldVote:
 
     def could_change(self, people: Collection[str]) -> bool:
         """Whether the announced result could be the other one, had they been counted and voted."""
-        in_favour = self.paper_in_favour if self.secret else self.result["approve"]
+        in_favour = self.secret_in_favour if self.secret else self.result["approve"]
         outside = sum(one not in self.base.members or one in self.base.if_voting for one in people)
         needed = self.threshold.needed(self.result["base"] + outside)
         if in_favour is None:
@@ -187,6 +206,11 @@ def read_history(log: Sequence[VerifiedEntry]) -> History:
                 new = certified[key] > vote.opening.seq
                 cast = Cast(Choice(ballot["choice"]), entry.seq, key, new)
                 vote.casts.setdefault(ballot["member"], []).append(cast)
+            case "box-ballot":
+                vote, member = history.votes[data["motion"]], data["ballot"]["member"]
+                new = certified[data["ballot"]["device"]] > vote.opening.seq
+                vote.box_voters.add(member)
+                (vote.box_new_keys.add if new else vote.box_new_keys.discard)(member)
             case _ if data.get("motion") in history.votes:
                 _continue(history.votes[data["motion"]], entry, data, history)
             case _:
@@ -201,10 +225,15 @@ def _continue(vote: HeldVote, entry: VerifiedEntry, data: Data, history: History
             vote.casts.setdefault(data["person"], []).append(cast)
         case "hand-struck":
             vote.casts[data["person"]] = [one for one in vote.casts[data["person"]] if one.key]
-        case "count-entered" if (vote.opening.data or {})["slip"]["form"] == "question":
-            vote.paper_in_favour = int(data["sheet"]["marks"][0][0])
-        case "count-entered":
-            vote.for_names = sorted((int(row[0]) for row in data["sheet"]["marks"]), reverse=True)
+        case "box-share" if data["trustee"] in history.roll.people:
+            vote.opened_by.append(data["trustee"])
+        case "count-entered" | "box-counted":
+            vote.sheet = data["sheet"]
+            firsts = [int(row[0]) for row in vote.sheet["marks"]]
+            if (vote.opening.data or {})["slip"]["form"] == "question":
+                vote.secret_in_favour = firsts[0]
+            else:
+                vote.for_names = sorted(firsts, reverse=True)
         case "vote-closed" | "vote-voided":
             if vote.state == "open":
                 _end_voting(vote, entry.time, history)

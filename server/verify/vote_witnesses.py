@@ -28,6 +28,8 @@ def weigh_vote(
     missing = max(0, wanted - confirmed)
     tone: Tone = "open" if missing else "good"
     label = "Vẫn thông qua" if ballots.passed else "Vẫn không thông qua"
+    if vote.on_devices and vote.for_names:
+        label = "Vẫn giữ kết quả"
     if missing:
         label = f"Còn thiếu {missing}"
     if any(one.tone == "doubt" for one in grounds):
@@ -42,7 +44,7 @@ def weigh_vote(
         secret=vote.secret,
         base=ballots.base,
         needed=ballots.needed,
-        in_favour=(vote.paper_in_favour or 0) if vote.secret else len(in_favour),
+        in_favour=(vote.secret_in_favour or 0) if vote.secret else len(in_favour),
         signed=len(in_favour - ballots.hands),
         by_hand=len(in_favour & ballots.hands),
         replaced=len(vote.replaced),
@@ -104,7 +106,7 @@ class _Ballots:
     def confirmations(self) -> tuple[int, int]:
         """How many direct witnesses carry the result, and how many it needs."""
         if self.vote.secret:  # nobody's choice is known, so a majority must vouch for the count
-            voters = self.vote.in_room & set(self.vote.base.members)
+            voters = self.vote.secret_voters & set(self.vote.base.members)
             majority = Threshold.MORE_THAN_HALF.needed(self.base)
             return len(voters & self.direct), max(1, min(majority, len(voters)))
         if self.passed:
@@ -113,6 +115,9 @@ class _Ballots:
         return len(others & self.direct), self.base - self.needed + 1
 
     def grounds(self) -> Iterator[Ground]:
+        if self.vote.on_devices:
+            yield from self._in_box()
+            return
         if self.vote.secret:
             yield self._ground("info", "secret", "bỏ phiếu kín, số liệu do ban kiểm phiếu ký.")
             return
@@ -136,6 +141,17 @@ class _Ballots:
                 f"trong bản ghi; {self._without(decides)}."
             )
             yield self._ground("open" if decides else "info", "unseen", sentence)
+
+    def _in_box(self) -> Iterator[Ground]:
+        voters = self.vote.box_voters
+        sentence = f"bỏ phiếu kín trên máy, {len(voters)}/{self.base} đồng chí bỏ phiếu."
+        yield self._ground("info", "secret", sentence)
+        if new := self.vote.box_new_keys - self.direct:
+            sentence = (
+                f"{len(new)} phiếu kín đến từ máy mới vào trong lúc bỏ phiếu, như khi đổi máy hoặc "
+                f"vào muộn ({self.history.names(sorted(new))}); nên hỏi trực tiếp."
+            )
+            yield self._ground("open", "new_key", sentence)
 
     def _replaced(self) -> Ground:
         vote, unconfirmed = self.vote, self.changed

@@ -5,16 +5,26 @@ from collections.abc import Mapping
 from dataclasses import dataclass, field
 from typing import Any
 
+from server.verify.box_votes import BOX_ENTRY_TYPES, BoxVoteChecker
+from server.verify.boxes import LoggedBox
 from server.verify.chain import VerifiedEntry
-from server.verify.paper_ballots import PAPER_ENTRY_TYPES, PaperVoteChecker
+from server.verify.paper_ballots import PAPER_ENTRY_TYPES, PaperVoteChecker, slip_of
 from server.verify.people import AttendanceChecker
-from voting.ballot import Accepted, Ballot, Choice, DeviceKey, Motion, SignedBallot, accept
+from voting.ballot import (
+    Ballot,
+    Choice,
+    DeviceKey,
+    Motion,
+    Rejected,
+    SignedBallot,
+    accept,
+    accept_encrypted,
+)
 from voting.chain import chain_breaks
-from voting.decision import BallotForm, DecisionKind, bars_in, decision_rule
+from voting.decision import BallotForm, Content, DecisionKind, bars_in, decision_rule, device_bars
 from voting.electorate import Base, quorum, voting_base
 from voting.errors import VotingError
 from voting.methods import PaperBallot
-from voting.paper import Slip
 from voting.ruleset import RuleSet
 from voting.tally import Origin, Tally, Vote, device_vote, tally
 
@@ -26,7 +36,9 @@ class MotionState:
     text_hash: str
     decision: str
     matter: Mapping[str, Any]
-    box: PaperVoteChecker | None = None  # of a vote on paper
+    item: str
+    paper: PaperVoteChecker | None = None
+    box: BoxVoteChecker | None = None  # of a secret vote on devices
     opened: Motion | None = None
     open: bool = False
     hands: dict[str, Vote] = field(default_factory=dict)
@@ -70,6 +82,7 @@ class VoteChecker:
         self.ballots = 0
         self.announced = 0
         self.mode = "online"
+        self.contents: dict[str, tuple[str, ...]] = {}  # declared for each agenda item
         self.board: list[str] = []  # as elected last
         self.notes: list[str] = []
 
@@ -78,18 +91,27 @@ class VoteChecker:
         match line.type:
             case "convened":
                 self.mode = data["mode"]
+                congress = ("congress",) if data.get("kind") == "congress" else ()
+                for item in data["items"]:
+                    self.contents[item["id"]] = (*item.get("contents", ()), *congress)
+            case "box-requested":
+                self._requested(line, data)
             case "motion-proposed":
                 self._proposed(line, data)
             case "vote-opened":
                 self._opened(line, data)
-            case "ballot-cast":
+            case "ballot-cast" | "box-ballot":
                 self._cast(line, data)
             case "hand-entered":
                 self._hand(line, data)
             case "hand-struck":
                 self._struck(line, data)
             case "vote-closed" | "vote-voided":
-                self._closed(self.motions[data["motion"]], line.type == "vote-closed")
+                self._closed(line, data)
+            case "count-announced" if self.motions[data["motion"]].box:
+                self._of_box(line, data)
+            case kind if kind in BOX_ENTRY_TYPES:
+                self._of_box(line, data)
             case kind if kind in PAPER_ENTRY_TYPES:
                 self._counted(line, data)
             case "vote-announced":
@@ -112,8 +134,27 @@ class VoteChecker:
         if hashlib.sha256(covered.encode()).hexdigest() != data["hash"]:
             self.faults.append(f"Nội dung biểu quyết ở dòng {line.seq} không khớp với mã của nó.")
         self.motions[data["motion"]] = MotionState(
-            data["hash"], data["decision"], data.get("matter") or {}
+            data["hash"], data["decision"], data.get("matter") or {}, data["item"]
         )
+
+    def _requested(self, line: VerifiedEntry, data: Mapping[str, Any]) -> None:
+        put = self.motions[data["motion"]]
+        attempt = put.box.box.request["attempt"] if put.box else 0
+        logged = LoggedBox(self.roll.installation, self.session, put.text_hash, data)
+        put.box = BoxVoteChecker(logged, self.rules, self.roll)
+        late = "lập hòm phiếu khi đã bắt đầu biểu quyết" if put.opened else ""
+        self._box_fault(line, late or put.box.requested(attempt, self.board))
+
+    def _of_box(self, line: VerifiedEntry, data: Mapping[str, Any]) -> None:
+        put = self.motions[data["motion"]]
+        self._box_fault(line, put.box.read(line, data) if put.box else "không có hòm phiếu")
+        if put.box and put.box.result and not put.result:
+            put.result = put.box.result
+            self.announced += 1
+
+    def _box_fault(self, line: VerifiedEntry, fault: str) -> None:
+        if fault:
+            self.faults.append(f"Bỏ phiếu kín ở dòng {line.seq}: {fault}.")
 
     def _opened(self, line: VerifiedEntry, data: Mapping[str, Any]) -> None:
         put = self.motions[data["motion"]]
@@ -134,7 +175,10 @@ class VoteChecker:
         if not quorum(base, here, self.rules).can_pass(rule.threshold):
             self.faults.append(f"Biểu quyết ở dòng {line.seq} mở khi chưa đủ người.")
         secret = rule.ballot is BallotForm.SECRET
-        if bars_in(self.mode, kind, (), self.rules) or (secret and not data.get("slip")):
+        if data.get("box"):
+            if device_bars(kind, [*map(Content, self.contents.get(put.item, ()))], self.rules):
+                self._box_fault(line, "cấp trên chưa cho phép bỏ phiếu kín trên máy về việc này")
+        elif bars_in(self.mode, kind, (), self.rules) or (secret and not data.get("slip")):
             self.faults.append(f"Nội dung ở dòng {line.seq} không được biểu quyết trực tuyến.")
         put.opened = Motion(
             self.roll.installation,
@@ -147,28 +191,38 @@ class VoteChecker:
             logged_base,
             line.seq,
         )
-        if slip := data.get("slip"):
-            method = PaperBallot(Slip(**{**slip, "names": tuple(slip["names"])}), self.rules)
-            put.box = PaperVoteChecker(method, put.opened, data["board"], roll, self.ledger.heads)
-            put.box.note_voters_in_room()
-            if len(put.box.voters) < needed:
+        put.box = put.box if data.get("box") else None
+        if data.get("box"):
+            self._of_box(line, data)
+            if put.box:
+                put.box.opened = put.opened
+        elif slip := data.get("slip"):
+            method = PaperBallot(slip_of(slip), self.rules)
+            put.paper = PaperVoteChecker(method, put.opened, data["board"], roll, self.ledger.heads)
+            put.paper.note_voters_in_room()
+            if len(put.paper.voters) < needed:
                 self.faults.append(f"Phát phiếu ở dòng {line.seq} khi phòng họp chưa đủ người.")
             if not set(data["board"]) <= set(self.board):
                 self.faults.append(f"Ban kiểm phiếu ở dòng {line.seq} không do chi bộ bầu.")
-        put.open = put.box is None
+        put.open = put.paper is None
 
-    def _closed(self, put: MotionState, to_count: bool) -> None:
+    def _closed(self, line: VerifiedEntry, data: Mapping[str, Any]) -> None:
+        put, to_count = self.motions[data["motion"]], line.type == "vote-closed"
         put.open = False
-        if put.box:
-            put.box.note_voters_in_room()
-            put.box.counting = to_count
+        if put.paper:
+            put.paper.note_voters_in_room()
+            put.paper.counting = to_count
+        elif put.box and to_count:
+            self._of_box(line, data)
+        elif put.box:
+            put.box.stage = "over"
 
     def _counted(self, line: VerifiedEntry, data: Mapping[str, Any]) -> None:
         put = self.motions[data["motion"]]
-        if fault := put.box.read(line, data) if put.box else "không phải phiếu giấy":
+        if fault := put.paper.read(line, data) if put.paper else "không phải phiếu giấy":
             self.faults.append(f"Kiểm phiếu ở dòng {line.seq}: {fault}.")
-        elif put.box and put.box.result:
-            put.result = put.box.result
+        elif put.paper and put.paper.result:
+            put.result = put.paper.result
             self.announced += 1
             self.notes.append(
                 f"Kết quả ở dòng {line.seq} tính từ số liệu mà ban kiểm phiếu đã ký trên máy; "
@@ -186,6 +240,12 @@ class VoteChecker:
         if put is None or put.opened is None or not put.open or person is None:
             self.faults.append(f"Phiếu ở dòng {line.seq} nằm ngoài lúc biểu quyết.")
             return
+        if (line.type == "box-ballot") != bool(put.box):
+            self.faults.append(f"Phiếu ở dòng {line.seq} không theo hình thức của lần biểu quyết.")
+            return
+        if data.get("motion", ballot.motion) != ballot.motion:
+            self.faults.append(f"Phiếu ở dòng {line.seq} thuộc một nội dung biểu quyết khác.")
+            return
         if line.actor != ballot.member or ballot.ballot_hash != data["hash"]:
             self.faults.append(f"Phiếu ở dòng {line.seq} không khớp với mã của nó.")
             return
@@ -196,17 +256,20 @@ class VoteChecker:
             )
             return
         key = person.keys.get(ballot.device)
-        verdict = accept(
+        verdict = (accept_encrypted if put.box else accept)(
             SignedBallot(ballot, data["signature"]),
             self.ledger,
             put.opened,
             DeviceKey(ballot.member, key) if key else None,
             line.time,
         )
-        if not isinstance(verdict, Accepted) or verdict.repeated:
-            why = "lặp lại" if isinstance(verdict, Accepted) else verdict.code.text_vi
-            self.faults.append(f"Phiếu ở dòng {line.seq}: {why}")
+        if isinstance(verdict, Rejected) or verdict.repeated:
+            why = verdict.code.text_vi if isinstance(verdict, Rejected) else "lặp lại"
+            whose = f" của đồng chí {person.name}" if put.box else ""
+            self.faults.append(f"Phiếu{whose} ở dòng {line.seq}: {why}")
             return
+        if put.box:
+            self._box_fault(line, put.box.cast(ballot, data["credential"]))
         self.ballots += 1
         self.ledger.known[ballot.ballot_hash] = ballot
         self.ledger.last[ballot.member] = ballot
@@ -215,7 +278,8 @@ class VoteChecker:
     def _hand(self, line: VerifiedEntry, data: Mapping[str, Any]) -> None:
         put = self.motions.get(data["motion"])
         person = self.roll.people.get(data["person"])
-        if put is None or not put.open or person is None or not (person.here and person.in_room):
+        in_room = person is not None and person.here and person.in_room
+        if put is None or not put.open or put.box or not in_room:
             self.faults.append(f"Giơ tay ghi ở dòng {line.seq} không hợp lệ.")
             return
         vote = Vote(data["person"], Choice(data["choice"]), Origin.HAND, line.seq)
@@ -229,7 +293,7 @@ class VoteChecker:
     def _announced(self, line: VerifiedEntry, data: Mapping[str, Any]) -> None:
         motion = data["motion"]
         put = self.motions.get(motion)
-        if put is None or put.opened is None or put.open or put.box:
+        if put is None or put.opened is None or put.open or put.paper or put.box:
             self.faults.append(f"Kết quả ở dòng {line.seq} công bố khi biểu quyết chưa kết thúc.")
             return
         count = self._tally(motion, put, put.opened)

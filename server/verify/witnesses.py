@@ -4,6 +4,7 @@ from collections import Counter
 from collections.abc import Iterator, Mapping, Sequence
 
 from server.verify.answers import Answer, Ground, Outside, VoteWitnesses, worst_first
+from server.verify.box_grounds import pause_grounds
 from server.verify.presence import ROOM, Recorded
 from server.verify.vote_history import History
 from server.verify.vote_witnesses import weigh_vote
@@ -57,6 +58,7 @@ def witnesses_answer(
             *disputes(outside),
             *_presence(history, recorded, direct),
             *(ground for one in weighed for ground in one.grounds),
+            *pause_grounds(history),
             *more,
             state,
             *_indirect(outside),

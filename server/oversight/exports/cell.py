@@ -3,7 +3,7 @@
 import asyncio
 import shutil
 import zipfile
-from collections.abc import Sequence
+from collections.abc import Mapping, Sequence
 from dataclasses import asdict
 from datetime import datetime
 from typing import Any, BinaryIO
@@ -21,11 +21,13 @@ from server.recordings.storage.committee_copies import DISK_RESERVE
 from server.session.log.chain import Entry
 from server.session.view.signed import sign_head
 from server.store.blobs import BlobMissing, translate_os_errors
+from server.store.boxes import ballots
 from server.store.database import Connection
 from server.store.federation import peer_keys
 from server.store.meeting import events as event_store
 from server.store.meeting import sessions as store
 from server.store.meeting.rows import CheckpointRow
+from server.verify.boxes import ballot_file
 from voting.signing import canonical_bytes, to_base64url
 
 FORMAT = "chibo-export/1"
@@ -77,8 +79,20 @@ async def write_export(
         zipfile.ZipFile(file, "w") as archive,
     ):
         await in_long_task_pool(write, archive)
+        await add_ballots(archive, services, session_id)
         await add_recording(archive, services, session_id, with_recording)
     return file
+
+
+async def add_ballots(archive: zipfile.ZipFile, services: Services, session_id: str) -> None:
+    """The encrypted ballots of counted boxes, until their retention period has ended."""
+
+    def write(texts: Mapping[str, str]) -> None:
+        for digest, text in texts.items():
+            name = zipfile.ZipInfo(ballot_file(digest), EPOCH)
+            archive.writestr(name, text, zipfile.ZIP_DEFLATED)
+
+    await in_long_task_pool(write, await services.database.read(ballots.of_session, session_id))
 
 
 async def add_recording(

@@ -15,7 +15,7 @@ from server.base.scratch import scratch_file
 from server.base.threads import in_thread_pool
 from server.documents.reports.bundle import LOG, unpack_report
 from server.http.services import Services
-from server.oversight.exports.cell import EPOCH, add_recording
+from server.oversight.exports.cell import EPOCH, add_ballots, add_recording
 from server.recordings.committee.key_escrow import load_recorder_statements
 from server.store.blobs import BlobMissing, translate_os_errors
 from server.store.federation.rows import ReceivedReport
@@ -43,6 +43,7 @@ async def export(services: Services, row: ReceivedReport, with_recording: bool) 
             await asyncio.to_thread(_write, archive, STATEMENTS, statements)
         await asyncio.to_thread(_write, archive, LOG, package.files[LOG])
         await asyncio.to_thread(_write, archive, PACKAGE, data)
+        await add_ballots(archive, services, row.session_id)
         await add_recording(archive, services, row.session_id, with_recording)
     return file
 

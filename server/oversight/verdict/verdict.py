@@ -57,6 +57,7 @@ from server.recordings.committee.evidence import (
 from server.recordings.models import Verdict
 from server.session.law.replay import replay_findings
 from server.store.blobs import BlobMissing
+from server.store.boxes import ballots
 from server.store.core import CoreServices
 from server.store.documents import issuing
 from server.store.federation import dispatch_envelopes, dispatches, peer_keys
@@ -67,6 +68,7 @@ from server.store.federation.rows import KeyDirectoryRow, ReceivedReport
 from server.store.ops.downtime import Downtime, all_downtimes
 from server.verify.answering import answer
 from server.verify.answers import Answers, Outside
+from server.verify.box_proofs import BoxEvidence, check_boxes
 from server.verify.chain import VerifiedEntry, read_log
 from server.verify.findings import Finding, Findings, Level
 from server.verify.recordings import Manifest, read_manifest
@@ -106,6 +108,7 @@ class CommitteeEvidence:
     pages: str = ""  # SHA-256 of the web bundle that we serve ourselves
     permits: Sequence[Dispatch] = ()  # that we sent to its installation
     downtimes: Sequence[Downtime] = ()  # when we were not running
+    boxes: BoxEvidence = field(default_factory=BoxEvidence)  # of secret votes on devices
 
 
 def _key_event(row: KeyDirectoryRow) -> DeviceKeyEvent:
@@ -152,6 +155,13 @@ async def verify_received_report(
         pages,
         [dispatch_envelopes.parse_dispatch(one) for one in sent],
         downtimes=await read(all_downtimes),
+        boxes=BoxEvidence(
+            await read(ballots.of_session, row.session_id),
+            [PublicKey.from_text(spki) for spki in senders],
+            services.keys.public_keys,
+            now,
+            proved_on_arrival=True,
+        ),
     )
     ours = services.keys.public_keys
     checks = await in_long_task_pool(package_checks, data, row, known, ours)
@@ -295,6 +305,7 @@ def package_checks(
         more = Findings()
         more.found += check_documents_against_log(package, log)
         more.found += replay_findings(package.files[LOG])
+        check_boxes(log, known.boxes, more)
         try:
             _compare(log, known, ours, row.received_at, more)
             more.found += check_against_other_sessions(

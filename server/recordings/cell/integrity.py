@@ -19,12 +19,14 @@ from server.recordings.storage import segments
 from server.recordings.storage.disk import load_manifest_index, recording_directory
 from server.session.law.replay import replay_findings
 from server.session.log.chain import Entry
+from server.store.boxes import ballots
 from server.store.federation import peer_keys
 from server.store.meeting import events, sessions
 from server.store.meeting.rows import CheckpointRow
 from server.store.recordings import retention
 from server.verify.answering import answer
 from server.verify.answers import Answers
+from server.verify.box_proofs import BoxEvidence, check_boxes
 from server.verify.chain import VerifiedEntry, read_log
 from server.verify.findings import Findings
 from server.verify.recordings import (
@@ -61,7 +63,9 @@ async def verify_stored_session(services: Services, session_id: str, now: dateti
     elif services.config.recording_url:
         await _hash_stored_files(services, session_id, evidence)
     witnesses = [PublicKey.from_text(row.spki) for row in committees]
-    findings = await in_long_task_pool(verify_evidence, evidence, head, key, witnesses)
+    texts = await database.read(ballots.of_session, session_id)
+    boxes = BoxEvidence(texts, services.keys.public_keys, witnesses, now, proved_on_arrival=True)
+    findings = await in_long_task_pool(verify_evidence, evidence, head, key, witnesses, boxes)
     return Verdict(
         intact=findings.intact,
         erased=any(finding.level == "erased" for finding in findings.found)
@@ -146,6 +150,7 @@ def verify_evidence(
     head: tuple[int, str] | None,
     recorder: PublicKey | None,
     witnesses: list[PublicKey],
+    boxes: BoxEvidence | None = None,
 ) -> Findings:
     """Recomputes all; `head` is the one stored beside the log. Blocks: it reads all files."""
     findings = Findings()
@@ -155,6 +160,7 @@ def verify_evidence(
             findings.broken(say("verdict.head_differs"))
         read_session(log, findings)
         check_witness(log, witnesses, findings)
+        check_boxes(log, boxes or BoxEvidence(), findings)
     if any(entry.type in ("checkpointed", "recording-finished") for entry in log):
         if MANIFEST not in kept.names():
             findings.broken(say("verdict.recording_missing"))

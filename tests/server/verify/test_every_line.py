@@ -14,6 +14,7 @@ from server.session.log.chain import Entry
 from server.verify.authors import AUTHORS
 from server.verify.session import UNCOUNTED
 from tests.server.session.amending import amendment
+from tests.server.session.ballot_box import APPROVE, disciplined
 from tests.server.session.drafting import debated
 from tests.server.session.hall import classified
 from tests.server.session.meeting import START, Meeting, at_vote, convened
@@ -102,15 +103,19 @@ def reported() -> Meeting:
     return m.give("p01", "correct-report", text="Đã bổ sung")
 
 
+def voted_secretly() -> Meeting:
+    m = disciplined()
+    m.on_devices(*[APPROVE] * 4)
+    return m
+
+
 @cache
 def sessions() -> tuple[tuple[Entry, ...], ...]:
     """Logs that have every kind of line between them."""
     put_off = begun().give("p01", "adjourn", reason="Mất điện", until=LATER)
     broken_off = begun().give("p01", "abandon", reason="Không còn ai")
-    return tuple(
-        tuple(m.entries)
-        for m in (reported(), put_off, broken_off, worked(), classified(), debated())
-    )
+    held = (reported(), put_off, broken_off, worked(), classified(), debated(), voted_secretly())
+    return tuple(tuple(m.entries) for m in held)
 
 
 def with_kind(kind: str) -> list[Entry]:

@@ -9,7 +9,7 @@ from pathlib import Path
 from server.documents.issuing.log_check import verify_dossier_document
 from server.documents.signatures import isolation
 from server.session.law.replay import replay_findings
-from server.verify.answering import QUESTIONS, vote_sentence
+from server.verify.answering import QUESTIONS, vote_sentences
 from server.verify.command import verify_dossier
 from server.verify.dossier import DossierVerdict, Means, unknown_verdict
 from server.verify.findings import MARK
@@ -47,7 +47,7 @@ def _answers(verdict: DossierVerdict) -> list[dict[str, object]]:
         one = getattr(answers, topic)
         grounds = [] if topic == "intact" else [ground.sentence for ground in one.grounds]
         if topic == "witnesses":
-            grounds += [vote_sentence(vote) for vote in answers.votes if not vote.secret]
+            grounds += vote_sentences(answers)
         words = {"question": question, "headline": one.headline, "sentence": one.sentence}
         shown.append({**words, "tone": one.tone, "grounds": grounds})
     return shown

@@ -4,6 +4,8 @@ import absent from './absent.py?raw';
 import answering from './answering.py?raw';
 import apart from './apart.py?raw';
 import curve from './curve.py?raw';
+import edwards from './edwards.py?raw';
+import { check, product } from './group';
 import { byBrowser, confirmed, ecdsa, point } from './signatures';
 
 // scripts/verifier.js puts Pyodide's own scripts before this one.
@@ -31,12 +33,14 @@ async function start(parts: Question['parts']) {
     createPyodideModule: _createPyodideModule,
   });
   python.registerJsModule('signatures', { byBrowser, ecdsa, point });
+  python.registerJsModule('group', { check, product });
   for (const part of parts.program) python.unpackArchive(await part.arrayBuffer(), 'zip');
   const own = {
     absent,
     answering,
     'server/documents/signatures/isolation': apart,
     'voting/curve': curve,
+    'voting/edwards': edwards,
   };
   for (const [name, source] of Object.entries(own)) python.FS.writeFile(`${name}.py`, source);
   python.pyimport('absent').install();

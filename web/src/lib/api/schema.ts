@@ -8191,6 +8191,16 @@ export interface components {
             /** Session Id */
             session_id: string;
         };
+        /**
+         * BoxRow
+         * @description One row of a slip. `name` is empty for a single question.
+         */
+        BoxRow: {
+            /** Name */
+            name: string;
+            /** Figures */
+            figures: string;
+        };
         /** BoxShareBody */
         BoxShareBody: {
             /** Share */
@@ -14541,6 +14551,24 @@ export interface components {
             more: boolean;
         };
         /**
+         * SecretVote
+         * @description Turnout and result of a secret vote on devices, and what was checked of it.
+         */
+        SecretVote: {
+            /** Voted */
+            voted: number;
+            /** Invalid */
+            invalid: number;
+            /** Opened By */
+            opened_by: string;
+            /** Sentence */
+            sentence: string;
+            /** Rows */
+            rows: components["schemas"]["BoxRow"][];
+            /** Checks */
+            checks: components["schemas"]["Ground"][];
+        };
+        /**
          * SecretaryHandover
          * @description Who can become secretary, and what the present one leaves open.
          */
@@ -16088,6 +16116,8 @@ export interface components {
             tone: "good" | "info" | "open" | "doubt" | "bad";
             /** Label */
             label: string;
+            /** @default null */
+            box: components["schemas"]["SecretVote"] | null;
         };
         /**
          * WaitingMessage

@@ -1,0 +1,81 @@
+"""What the three answers say of secret votes on devices. Pure."""
+
+from collections.abc import Iterator, Sequence
+from dataclasses import replace
+
+from server.verify.answers import BoxRow, Ground, SecretVote, worst_first
+from server.verify.paper_ballots import VERDICT_WORDS, slip_of
+from server.verify.session_times import format_duration, slip_pauses, total_seconds
+from server.verify.vote_history import HeldVote, History
+from voting.paper import Slip
+
+LONG_PAUSE = 15 * 60  # seconds: nobody marks a slip for so long
+_COLUMNS = {
+    "approve": "tán thành",
+    "disapprove": "không tán thành",
+    "abstain": "không có ý kiến",
+    "votes": "phiếu",
+    "agree": "đồng ý",
+    "disagree": "không đồng ý",
+    "excellent": "xuất sắc",
+    "good": "tốt",
+    "fulfilled": "hoàn thành",
+    "unfulfilled": "không hoàn thành",
+}
+_ONE_OPERATOR = (
+    "Khóa hòm phiếu chia cho hai máy chủ và ban kiểm phiếu. Nếu một người quản trị cả hai máy "
+    "chủ thì chỉ còn ban kiểm phiếu giữ kín phiếu; hồ sơ không cho biết ai quản trị."
+)
+
+
+def box_grounds(history: History) -> Iterator[Ground]:
+    """Grounds of the first answer."""
+    votes = [vote for vote in history.votes.values() if vote.on_devices]
+    for vote in votes:
+        if vote.sheet and vote.state != "announced":
+            end = "bị hủy" if vote.state == "voided" else "không được công bố"
+            sentence = f"Hòm phiếu của “{vote.title}” đã mở và có kết quả, nhưng kết quả {end}."
+            yield Ground("doubt", "counted_unannounced", sentence, vote.last.seq)
+    if votes:
+        yield Ground("info", "one_operator", _ONE_OPERATOR)
+
+
+def pause_grounds(history: History) -> Iterator[Ground]:
+    """Grounds of the third answer: whom the recording lacks because their slip was open."""
+    for motion, by_person in slip_pauses(history.log).items():
+        vote, longest = history.votes[motion], max(map(total_seconds, by_person.values()))
+        sentence = (
+            f"“{vote.title}”: hình và tiếng của {len(by_person)} đồng chí tạm dừng trong lúc mở "
+            f"phiếu kín, lâu nhất {format_duration(longest)}. Bản ghi không cho biết lúc ấy có ai "
+            "ở bên cạnh không."
+        )
+        tone = "doubt" if longest > LONG_PAUSE else "info"
+        yield Ground(tone, "slip_pause", sentence, vote.opening.seq)
+
+
+def secret_vote(history: History, vote: HeldVote, checks: Sequence[Ground]) -> SecretVote | None:
+    """`checks` are those grounds of the second answer that concern it."""
+    if not vote.on_devices or not vote.sheet:
+        return None
+    slip = slip_of((vote.opening.data or {})["slip"])
+    names = [history.names([one]) for one in slip.names] or [""]
+    rows = zip(names, vote.sheet["marks"], vote.result["verdicts"], strict=False)
+    return SecretVote(
+        voted=len(vote.box_voters),
+        invalid=int(vote.sheet["invalid"]),
+        opened_by=history.names(vote.opened_by),
+        sentence=str(vote.result["sentence"]),
+        rows=tuple(BoxRow(name, _figures(slip, marks, verdict)) for name, marks, verdict in rows),
+        checks=worst_first(_untitled(one, vote) for one in checks),
+    )
+
+
+def _untitled(check: Ground, vote: HeldVote) -> Ground:
+    """Under its vote, a finding need not name it."""
+    rest = check.sentence.partition(f"“{vote.title}”: ")[2] or check.sentence
+    return replace(check, sentence=rest[0].upper() + rest[1:])
+
+
+def _figures(slip: Slip, marks: Sequence[int], verdict: str) -> str:
+    sums = (f"{int(n)} {_COLUMNS[name]}" for name, n in zip(slip.columns, marks, strict=False))
+    return f"{', '.join(sums)}: {VERDICT_WORDS[verdict]}"

@@ -1,0 +1,341 @@
+"""A secret vote on devices: an honest one verifies, and each way to falsify it is named."""
+
+import json
+from collections.abc import Callable
+from dataclasses import replace
+from datetime import timedelta
+from pathlib import Path
+from typing import Any
+
+import pytest
+
+from server.session.law.replay import replay_findings
+from server.session.log import events as e
+from server.session.log.boxes import text_digest
+from server.session.log.chain import Entry
+from server.verify import recount
+from server.verify.answering import answer
+from server.verify.answers import Answers, Outside, Statement
+from server.verify.boxes import ballot_file
+from server.verify.chain import read_log
+from server.verify.command import main, verify
+from server.verify.coverage import interruption_findings
+from server.verify.findings import Findings
+from server.verify.session_times import session_timeline
+from tests.server.session.ballot_box import BoxHall
+from tests.server.session.meeting import Meeting, convened
+from tests.server.verify.box_evidence import (
+    KEPT,
+    at_election,
+    checked,
+    counted_ballots,
+    elected,
+    exported,
+)
+from tests.server.verify.evidence import forged, lines
+from voting import belenios
+from voting.belenios.ballots import sign_ballot
+from voting.signing import PrivateKey, statement_hash
+
+Data = dict[str, Any]
+
+
+def told(findings: Findings, level: str = "broken") -> str:
+    return " ".join(one.sentence for one in findings.found if one.level == level)
+
+
+def answers(m: BoxHall, outside: Outside | None = None) -> Answers:
+    data = lines(m.entries)
+    found = [*checked(m).found, *replay_findings(data)]
+    return answer(read_log(data.splitlines(), Findings()), found, outside)
+
+
+def ballot_of(m: BoxHall, person: str) -> str:
+    (box,) = (one.box for one in m.state.motions.values() if one.box)
+    return box.ballots[person].ballot
+
+
+def smuggle(m: BoxHall, person: str, text: str, credential: str = "", **change: Any) -> BoxHall:
+    """A ballot that the server should have refused."""
+    signed = m.ballot(person, text_digest(text), m.motion.id, **change)
+    credential = credential or belenios.credential_of(text)
+    fields = signed["ballot"], signed["signature"], statement_hash(signed["ballot"]), credential
+    m.stored[text_digest(text)] = text
+    m.append([e.BoxBallot(m.motion.id, *fields)], person)
+    return m
+
+
+def test_an_honest_election_verifies_and_is_recounted(tmp_path: Path, capsys) -> None:
+    path = exported(tmp_path, elected(), counted_ballots(elected()))
+    assert main([str(path)], replay_findings) == 0
+    said = capsys.readouterr().out
+    assert "cả 4 phiếu đều đúng mẫu; cộng lại thì khớp" in said
+    assert "cần 3/5 phiếu; bỏ phiếu kín trên máy, 4 phiếu." in said
+    assert "không thuộc bản xuất" not in said
+    assert recount.main(path) == 0
+    said = capsys.readouterr().out
+    assert "Đảng viên 01: 3 phiếu, trúng cử" in said
+    assert "cả 4 phiếu đều đúng mẫu" in said
+
+
+def test_the_officer_is_told_method_turnout_result_and_checks() -> None:
+    found = answers(elected())
+    assert (found.lawful.tone, found.intact.tone) == ("good", "good")
+    box = found.votes[-1].box
+    assert box
+    assert (box.voted, box.invalid, box.opened_by) == (4, 1, "Đảng viên 04, Đảng viên 05")
+    assert [row.figures for row in box.rows] == [
+        *["3 phiếu: trúng cử"] * 2,
+        "0 phiếu: không trúng cử",
+    ]
+    assert [(one.tone, one.sentence[:10]) for one in box.checks] == [("good", "Cả 4 phiếu")]
+    assert found.votes[0].box is None
+    assert "one_operator" in [one.code for one in found.lawful.grounds]
+
+
+def test_only_those_who_voted_can_vouch_for_the_count() -> None:
+    def missing(*who: str) -> int:
+        statements = dict.fromkeys(who, Statement("confirmed", "device"))
+        return answers(elected(), Outside(statements=statements)).votes[-1].missing
+
+    assert missing("p01", "p02", "p03") == 0
+    assert missing("p01", "p02", "p05") == 1
+
+
+@pytest.mark.parametrize(
+    ("change", "says"),
+    [
+        (lambda _: None, "thiếu phiếu của đồng chí Đảng viên 02"),
+        (lambda text: text + b"\n", "phiếu của đồng chí Đảng viên 02 khác với"),
+        (lambda _: b"\xff\xfe", "phiếu của đồng chí Đảng viên 02 khác với"),
+    ],
+)
+def test_a_dropped_or_changed_file_is_named_by_its_voter(
+    tmp_path: Path, capsys, change: Callable[[bytes], bytes | None], says: str
+) -> None:
+    m = elected()
+    file = exported(tmp_path, m, counted_ballots(m)) / ballot_file(ballot_of(m, "p02"))
+    other = change(file.read_bytes())
+    file.unlink() if other is None else file.write_bytes(other)
+    findings = verify(tmp_path)
+    assert says in told(findings)
+    assert "đều đúng mẫu" not in told(findings, "ok")
+    assert recount.main(tmp_path) == 1
+    assert says in capsys.readouterr().out
+
+
+def test_without_ballots_it_says_what_was_not_checked(tmp_path: Path) -> None:
+    m = elected()
+    lacking = "không kiểm lại được từng phiếu"
+    kept = checked(m, ballots={}, now=m.now + timedelta(days=364))
+    assert lacking in told(kept, "unchecked")
+    gone = checked(m, ballots={}, now=m.now + timedelta(days=367))
+    assert lacking in told(gone, "erased")
+    assert not told(gone, "unchecked")
+    log = read_log(lines(m.entries).splitlines(), Findings())
+    assert answer(log, gone.found).intact.headline == "Đã hủy một phần"
+    assert recount.main(exported(tmp_path, m, {})) == 2
+
+
+def test_a_file_that_is_not_checked_is_said_to_be_so(tmp_path: Path) -> None:
+    assert "không thuộc bản xuất" in told(
+        verify(exported(tmp_path, elected(), elected().stored)), "note"
+    )
+
+
+def changing(kind: str, change: Callable[[Data], object], **only: str) -> list[Entry]:
+    """The election's log with its first such entry changed, or dropped if `change` gives False."""
+    done = []
+
+    def apply(old: Entry, data: Data) -> bool:
+        if old.type != kind or done or not only.items() <= data.items():
+            return True
+        done.append(old.seq)
+        return change(data) is not False
+
+    return forged(elected().entries, apply)
+
+
+def first_ballot() -> str:
+    return next(iter(elected().stored))
+
+
+def one_more(data: Data) -> None:
+    data["sheet"]["marks"][2][0] += 1
+
+
+def other_result(data: Data) -> None:
+    one_more(data)
+    data["result"] = data["result"].replace("0]]", "1]]")
+
+
+def other_share(data: Data) -> None:
+    share = json.loads(data["share"])
+    share["decryption_factors"][0].reverse()
+    data["share"] = json.dumps(share, separators=(",", ":"))
+
+
+def signature_of(place: int) -> Callable[[Data], None]:
+    return lambda data: data["signatures"][place].update(
+        signature=data["signatures"][3]["signature"]
+    )
+
+
+FORGERIES: list[tuple[str, Callable[[Data], object], dict[str, str], str]] = [
+    ("box-requested", lambda d: d.update(attempt=2), {}, "mã hòm phiếu không phải"),
+    ("box-requested", lambda d: d.update(board=["p02", "p05"]), {}, "không do chi bộ bầu"),
+    ("box-requested", lambda d: d.update(threshold=1), {}, "cần để mở hòm phiếu không đúng"),
+    ("box-requested", lambda d: d["slip"]["names"].reverse(), {}, "mẫu phiếu trên máy không đúng"),
+    ("box-keyed", lambda d: d["signatures"].pop(1), {}, "không có đủ chữ ký"),
+    ("box-keyed", signature_of(0), {}, "chữ ký của máy chủ chi bộ"),
+    ("box-keyed", signature_of(1), {}, "chữ ký của máy chủ cấp trên"),
+    ("box-keyed", signature_of(2), {}, "chữ ký của đồng chí Đảng viên 04 trên khóa"),
+    ("box-keyed", lambda _: False, {}, "không đúng trình tự bỏ phiếu kín"),
+    ("vote-opened", lambda d: d["slip"]["names"].reverse(), {"motion": "m1"}, "mẫu phiếu khác"),
+    ("box-ballot", lambda d: d.update(signature="A" * 86), {}, "đồng chí Đảng viên 01 ở dòng"),
+    ("box-ballot", lambda _: False, {}, "Phiếu của đồng chí Đảng viên 01 ở dòng"),
+    ("box-closed", lambda d: d["counted"].pop(1), {}, "đồng chí Đảng viên 02 bị bỏ sót"),
+    ("box-closed", lambda d: d["counted"].append(d["counted"][0]), {}, "được tính hai lần"),
+    (
+        "box-closed",
+        lambda d: d["counted"].__setitem__(0, ["p01", first_ballot()]),
+        {},
+        "đồng chí Đảng viên 01 bị bỏ sót, thay",
+    ),
+    ("box-share", lambda _: False, {"trustee": "p05"}, "khi chưa đủ hai máy chủ và ban"),
+    ("box-share", lambda _: False, {"trustee": "committee"}, "khi chưa đủ hai máy chủ và ban"),
+    ("box-share", other_share, {"trustee": "p04"}, "chữ ký mở hòm phiếu của đồng chí Đảng viên 04"),
+    ("box-share", other_share, {"trustee": "cell"}, "không đúng với khóa của mình"),
+    ("box-share", lambda d: d.update(tally="0" * 64), {}, "đã mở một tổng số phiếu khác"),
+    ("box-counted", one_more, {}, "số phiếu ghi trong nhật ký khác"),
+    ("box-counted", other_result, {}, "kết quả ghi trong nhật ký khác"),
+    ("box-counted", lambda d: d.update(tally="[]"), {}, "đã mở một tổng số phiếu khác"),
+    ("box-counted", lambda d: d["sheet"].update(returned=5), {}, "số phiếu thu về khác"),
+    ("count-announced", lambda d: d["verdicts"].reverse(), {}, "kết quả công bố khác"),
+]
+
+
+@pytest.mark.parametrize(
+    ("kind", "change", "only", "says"), FORGERIES, ids=[one[0] for one in FORGERIES]
+)
+def test_a_log_rewritten_with_a_new_chain_is_named(
+    kind: str, change: Callable[[Data], object], only: dict[str, str], says: str
+) -> None:
+    assert says in told(checked(elected(), changing(kind, change, **only)))
+
+
+def test_a_sum_of_other_ballots_is_named_though_every_trustee_opened_it(tmp_path: Path) -> None:
+    m = at_election().opened().marked(KEPT, KEPT, KEPT).press()
+    texts = [m.encrypted([None, None, 0]) for _ in range(3)]
+    m.sum = lambda: belenios.add_up(m.key.public, texts)
+    m.counted().press()
+    for on_arrival in (False, True):
+        found = told(checked(m, proved_on_arrival=on_arrival))
+        assert found.endswith("tổng đã mở không phải tổng của các phiếu trong hòm.")
+    assert recount.main(exported(tmp_path, m, m.stored)) == 1
+
+
+def test_a_ballot_whose_proofs_fail_is_named_though_its_voter_signed_it() -> None:
+    m = at_election().opened().marked(KEPT, KEPT, KEPT)
+    stolen = json.loads(m.stored[ballot_of(m, "p01")])["answers"]
+    smuggle(m, "p04", sign_ballot(m.key.public, stolen, 7, m.random)).press()
+    m.counted().press()
+    assert not told(checked(m, proved_on_arrival=True)), "a server's own check leaves proofs out"
+    assert "phiếu của đồng chí Đảng viên 04 không đúng mẫu" in told(checked(m))
+
+
+def test_a_copy_of_a_replaced_ballot_is_named_under_any_credential() -> None:
+    def copied(credential: str) -> str:
+        m = at_election().opened().mark("p01", KEPT)
+        text = m.stored[ballot_of(m, "p01")]
+        smuggle(m.marked(KEPT, KEPT), "p04", text, credential).press()
+        return told(checked(m.counted()))
+
+    assert "Đảng viên 04 chép từ phiếu của đồng chí Đảng viên 01" in copied("")
+    assert "Đảng viên 04 mang mã khác" in copied("1" * 64)
+
+
+def test_a_secret_ballot_continues_the_chain_of_open_ones() -> None:
+    m = at_election().opened()
+    smuggle(m, "p02", m.encrypted(KEPT), previous=None)
+    assert "Đảng viên 02 ở dòng" in told(checked(m))
+
+
+def test_a_ballot_of_a_member_without_a_vote_is_named() -> None:
+    m = at_election().opened()
+    smuggle(m, "p06", m.encrypted(KEPT))
+    assert "không thuộc diện biểu quyết" in told(checked(m))
+
+
+def test_no_check_looks_good_under_a_vote_of_an_altered_log() -> None:
+    entries = changing("count-announced", lambda d: d["verdicts"].reverse())
+    log = read_log(lines(entries).splitlines(), Findings())
+    box = answer(log, checked(elected(), entries).found).votes[-1].box
+    assert box
+    assert [one.tone for one in box.checks] == ["open"]
+
+
+def test_a_box_opened_below_the_minimum_is_named() -> None:
+    m = at_election().opened().marked(KEPT, KEPT)
+    closing = [e.VoteClosed(m.motion.id, ()), e.BoxClosed(m.motion.id, m.box.id, m.box.counted)]
+    m.append(closing, "p01")
+    m.append([m.share_of("cell")], e.SYSTEM)
+    assert "mở hòm phiếu khi chỉ có 2 phiếu" in told(checked(m))
+
+
+def test_a_vote_that_no_ruling_allows_is_named() -> None:
+    m = elected()
+    barred = Meeting(convened(mode="online"))
+    rules = json.loads(barred.entries[0].body)["data"]
+    entries = changing(
+        "convened", lambda d: d.update({n: rules[n] for n in ("rules", "rule_version")})
+    )
+    assert "cấp trên chưa cho phép bỏ phiếu kín trên máy" in told(checked(m, entries))
+
+
+def test_the_committees_part_must_be_signed_by_the_committee() -> None:
+    other = [PrivateKey.generate().public]
+    assert "ghi là của máy chủ cấp trên" in told(checked(elected(), committee=other), "unchecked")
+    m = at_election()
+    m.committee_key = m.cell_key
+    assert "do chính máy chủ chi bộ giữ" in told(checked(m.opened()))
+
+
+def test_a_result_that_was_voided_is_a_doubt_and_its_repeat_opens_by_itself() -> None:
+    m = at_election().opened().marked(KEPT, KEPT, KEPT).press().counted()
+    m.give("p01", "void-vote", motion="m1", reason="Nhầm").give("p01", "repeat-vote", motion="m1")
+    m.on_devices(*[[None, 0, 0]] * 3)
+    found = answers(m.closed())
+    assert (found.intact.tone, found.lawful.tone) == ("good", "doubt")
+    assert "đã mở và có kết quả, nhưng kết quả bị hủy" in found.lawful.sentence
+
+
+def test_the_application_opens_no_vote_unless_the_chair_ordered_it() -> None:
+    m = elected()
+    entries = [replace(x, actor="system") if x.type == "vote-opened" else x for x in m.entries]
+    found = told(checked(m, forged(entries, lambda *_: True)))
+    assert found.count("(vote-opened) không do người có quyền ghi") == 2
+
+
+def test_a_pause_for_the_slip_is_no_gap_and_ends_with_its_vote() -> None:
+    def held(after: int) -> tuple[BoxHall, str]:
+        m = at_election().opened().marked(KEPT, KEPT, KEPT)
+        began = m.state.opened_at.timestamp()
+        heard = {"start_utc_ms": began * 1000, "duration_ms": (m.now.timestamp() - began) * 1000}
+        m.give("p04", "show-slip", motion="m1").wait(240).press().counted().press()
+        session = session_timeline(
+            read_log(lines(m.wait(after).closed().entries).splitlines(), Findings())
+        )
+        assert session
+        records = [
+            {"type": "segment", "track": "a", "kind": "audio", "participant": "p01.1", **heard}
+        ]
+        found = interruption_findings(session, records)
+        return m, " ".join(one.sentence for one in found)
+
+    m, found = held(0)
+    assert "không có hình, tiếng" not in found
+    assert "không có hình, tiếng" in held(100)[1]
+    (pause,) = (one for one in answers(m).witnesses.grounds if one.code == "slip_pause")
+    assert pause.tone == "info"
+    assert "4 đồng chí tạm dừng trong lúc mở phiếu kín, lâu nhất 4 phút" in pause.sentence
