@@ -44,8 +44,32 @@ function vote(
     stands_on_confirmed: !missing,
     tone: missing ? 'open' : 'good',
     label: missing ? `Còn thiếu ${missing}` : 'Vẫn thông qua',
+    box: null,
   };
 }
+
+const election = (): VoteWitnesses => ({
+  ...vote('Bầu chi ủy', '20:52:00', 0, 0, 22),
+  secret: true,
+  label: 'Vẫn giữ kết quả',
+  box: {
+    voted: 27,
+    invalid: 1,
+    opened_by: 'Lường Thị Sen, Quàng Văn Thịnh',
+    sentence: '2 đồng chí trúng cử (số cần bầu: 2), cần 16/30 phiếu',
+    rows: [
+      { name: 'Lò Văn Inh', figures: '24 phiếu: trúng cử' },
+      { name: 'Hà Thị Mến', figures: '19 phiếu: trúng cử' },
+      { name: 'Cầm Văn Pâng', figures: '8 phiếu: không trúng cử' },
+    ],
+    checks: [
+      ground(
+        'good',
+        'Cả 27 phiếu đều đúng mẫu (máy chủ này đã kiểm khi nhận); cộng lại thì khớp với số phiếu đã ghi. Việc kiểm tra không mở phiếu của ai.',
+      ),
+    ],
+  },
+});
 
 const CHECKED = [
   ground('good', 'Nhật ký buổi họp liền mạch: 318 dòng, không đứt dòng nào.'),
@@ -73,6 +97,7 @@ const usual = (): Answers => ({
   votes: [
     vote('Ưu tiên kinh phí nước sạch', '20:24:00', 9, 8, 14),
     vote('Nghị quyết tháng 12', '20:39:00', 12, 12, 20),
+    election(),
     vote('Biên bản buổi họp', '21:02:00', 13, 14, 22),
   ],
 });

@@ -4,6 +4,7 @@
   import { texts } from '$lib/i18n';
   import { clock } from '$lib/i18n/format';
   import { answers } from '$texts/vi/answers';
+  import SecretVote from './SecretVote.svelte';
   import ToneIcon from './ToneIcon.svelte';
 
   let { votes }: { votes: readonly VoteWitnesses[] } = $props();
@@ -11,14 +12,16 @@
   const COUNTS = ['in_favour', 'signed', 'by_hand', 'confirmed'] as const;
   const thresholds = $derived([...new Set(votes.map((one) => `${one.needed}/${one.base}`))]);
 
-  const count = (vote: VoteWitnesses, name: (typeof COUNTS)[number]) =>
-    vote.secret && (name === 'signed' || name === 'by_hand') ? '–' : vote[name];
+  function count(vote: VoteWitnesses, name: (typeof COUNTS)[number]) {
+    if (name === 'in_favour') return vote.box?.rows[0]?.name ? '–' : vote.in_favour;
+    return vote.secret && name !== 'confirmed' ? '–' : vote[name];
+  }
 
   const about = (vote: VoteWitnesses) =>
     [
-      t(`votes.${vote.outcome}`),
+      !vote.box?.rows[0]?.name && t(`votes.${vote.outcome}`),
       clock(vote.at),
-      vote.secret && t('votes.secret'),
+      vote.secret && t(vote.box ? 'box.method' : 'votes.secret'),
       thresholds.length > 1 && t('votes.needed', { of: `${vote.needed}/${vote.base}` }),
     ]
       .filter(Boolean)
@@ -68,6 +71,9 @@
               </span>
             </td>
           </tr>
+          {#if vote.box}
+            <tr><td colspan="6"><SecretVote box={vote.box} base={vote.base} /></td></tr>
+          {/if}
           {#if doubts(vote)}
             <tr class={['doubts', { falls: weight(vote) === 'falls' || vote.tone === 'doubt' }]}>
               <td colspan="6">{doubts(vote)}</td>
