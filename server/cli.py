@@ -48,7 +48,7 @@ def _run(argv: Sequence[str] | None) -> int:
     try:
         if options.run is not setup:  # which writes the file
             named = getattr(options, "settings", None)
-            by_default = options.run not in (demo, verify, recount, openapi)
+            by_default = options.run not in (demo, verify, recount, export_election, openapi)
             options.settings_read = apply(os.environ, named, by_default=by_default)
         return int(options.run(options))
     except ConfigError as error:
@@ -147,6 +147,13 @@ def parser(argv: Sequence[str] = ()) -> argparse.ArgumentParser:
     )
     verify_command.add_argument(
         "--trust", type=Path, metavar="THƯ_MỤC", help="các chứng thư gốc được tin cho chữ ký số"
+    )
+    election_command = add(
+        "export-election", export_election, "xuất các lần bỏ phiếu kín cho belenios-tool kiểm tra"
+    )
+    election_command.add_argument("path", type=Path, help="hồ sơ hoặc bản xuất của buổi họp")
+    election_command.add_argument(
+        "folder", type=Path, nargs="?", default=Path(), help="nơi ghi; mặc định là thư mục hiện tại"
     )
     backup_command = add("backup", backup, "sao lưu, kể cả khi đang họp")
     where = backup_command.add_mutually_exclusive_group(required=True)
@@ -411,6 +418,12 @@ def recount(options: argparse.Namespace) -> int:
     from server.verify.recount import main as recount_main
 
     return recount_main(options.path, options.sheets)
+
+
+def export_election(options: argparse.Namespace) -> int:
+    from server.verify.election_archives import main as export_main
+
+    return export_main(options.path, options.folder)
 
 
 def backup(options: argparse.Namespace) -> int:

@@ -161,9 +161,7 @@ def _on_paper(
     return found, [f"{ballot_counts}; cần {found['needed']}/{base}{columns}", *rows]
 
 
-def recount_lines(
-    lines: Sequence[bytes], ballots: Mapping[str, str] | None = None
-) -> list[RecountResult]:
+def intact_log(lines: Sequence[bytes]) -> list[VerifiedEntry]:
     """Raises Unreadable."""
     findings = Findings()
     if not lines:
@@ -171,6 +169,14 @@ def recount_lines(
     log = read_log(lines, findings)
     if broken := findings.first_break:
         raise Unreadable(broken.sentence)
+    return log
+
+
+def recount_lines(
+    lines: Sequence[bytes], ballots: Mapping[str, str] | None = None
+) -> list[RecountResult]:
+    """Raises Unreadable."""
+    log = intact_log(lines)
     if gone := next((x for x in log if x.data is None and x.type in _NEEDED), None):
         raise Unreadable(f"Nội dung dòng {gone.seq} đã hủy.")
     try:
@@ -179,7 +185,7 @@ def recount_lines(
         raise Unreadable("Nhật ký không đúng mẫu; chibo verify nêu dòng sai.") from None
 
 
-def _print_sanitised(words: str) -> None:
+def print_sanitised(words: str) -> None:
     """What others wrote does not move the terminal's cursor."""
     print("".join(letter if letter.isprintable() else " " for letter in words))
 
@@ -191,15 +197,15 @@ def main(path: Path, sheets: Path | None = None) -> int:
             export = export_in(source)
             results = recount_lines(read_lines(export, LOG), ballots_in(export))
         for one in results:
-            _print_sanitised(f"Dòng {one.seq}: {one.text}")
+            print_sanitised(f"Dòng {one.seq}: {one.text}")
             for result_line in one.told:
-                _print_sanitised(f"  {result_line}")
-            _print_sanitised(f"  {'Khớp' if one.agrees else 'KHÁC'} với công bố: {one.announced}")
+                print_sanitised(f"  {result_line}")
+            print_sanitised(f"  {'Khớp' if one.agrees else 'KHÁC'} với công bố: {one.announced}")
             if sheets and one.photo:
                 sheets.mkdir(parents=True, exist_ok=True)
                 file = sheets / f"kiem-phieu-dong-{one.seq}.jpg"
                 file.write_bytes(one.photo)
-                _print_sanitised(f"  Ảnh biên bản kiểm phiếu: {file}")
+                print_sanitised(f"  Ảnh biên bản kiểm phiếu: {file}")
     except (Unreadable, OSError, *DAMAGE) as error:
         print(f"chibo: không đếm lại được. {error}", file=sys.stderr)
         return 2

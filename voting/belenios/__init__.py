@@ -33,7 +33,7 @@ from voting.belenios.election import (
 from voting.belenios.encoding import digest
 from voting.belenios.group import Random
 from voting.belenios.keys import check_key, make_key, public_key
-from voting.belenios.public_data import archive
+from voting.belenios.public_data import archive, empty_archive
 
 __all__ = [
     "BOARD",
@@ -57,6 +57,7 @@ __all__ = [
     "credential_of",
     "description",
     "digest",
+    "empty_archive",
     "make_ballot",
     "make_cert",
     "make_credential",

@@ -16,6 +16,11 @@ def archive(box: Box, ballots: Sequence[str], shares: Mapping[int, str], timesta
     return pack(box, ballots, tally, shares, result(box, tally, shares, len(ballots)), timestamp)
 
 
+def empty_archive(box: Box, ballots: Sequence[str], timestamp: int) -> bytes:
+    """The same archive before its first ballot, against which the tool checks single ballots."""
+    return _set_up(box, ballots, timestamp).tar()
+
+
 def pack(
     box: Box,
     ballots: Sequence[str],
@@ -25,13 +30,7 @@ def pack(
     timestamp: int,
 ) -> bytes:
     """Writes what it is given, unchecked."""
-    chain = _Chain(timestamp)
-    setup = {
-        "election": chain.data(box.election),
-        "trustees": chain.data(box.trustees),
-        "credentials": chain.data(write(sorted({credential_of(one) for one in ballots}))),
-    }
-    chain.event("Setup", write(setup))
+    chain = _set_up(box, ballots, timestamp)
     for ballot in ballots:
         chain.event("Ballot", ballot)
     chain.event("EndBallots")
@@ -40,26 +39,41 @@ def pack(
     for owner, share in sorted(shares.items()):
         chain.event("PartialDecryption", write({"owner": owner, "payload": chain.data(share)}))
     chain.event("Result", result)
-    return b"".join(_member(name, text, timestamp) for name, text in chain.files.items())
+    return chain.tar()
 
 
 class _Chain:
     """Files named by their hashes; each event follows its payload and names the event before."""
 
     def __init__(self, timestamp: int) -> None:
-        self.files = {"BELENIOS": write({"version": 1, "timestamp": str(timestamp)})}
+        self._timestamp = timestamp
+        self._files = {"BELENIOS": write({"version": 1, "timestamp": str(timestamp)})}
         self._parent: dict[str, str] = {}
         self._height = 0
 
     def data(self, text: str) -> str:
-        self.files[f"{digest(text)}.data.json"] = text
+        self._files[f"{digest(text)}.data.json"] = text
         return digest(text)
 
     def event(self, kind: str, payload: str | None = None) -> None:
         named = {} if payload is None else {"payload": self.data(payload)}
         text = write({**self._parent, "height": self._height, "type": kind, **named})
-        self.files[f"{digest(text)}.event.json"] = text
+        self._files[f"{digest(text)}.event.json"] = text
         self._parent, self._height = {"parent": digest(text)}, self._height + 1
+
+    def tar(self) -> bytes:
+        return b"".join(_member(*file, self._timestamp) for file in self._files.items())
+
+
+def _set_up(box: Box, ballots: Sequence[str], timestamp: int) -> _Chain:
+    chain = _Chain(timestamp)
+    setup = {
+        "election": chain.data(box.election),
+        "trustees": chain.data(box.trustees),
+        "credentials": chain.data(write(sorted({credential_of(one) for one in ballots}))),
+    }
+    chain.event("Setup", write(setup))
+    return chain
 
 
 def _member(name: str, text: str, timestamp: int) -> bytes:
