@@ -8,6 +8,8 @@ from datetime import datetime
 from functools import lru_cache
 from typing import Any, ParamSpec, TypeVar
 
+import structlog
+
 from server.base.errors import BadInput, Conflict, NotFound
 from server.base.keys import Keyring
 from server.base.model import Done
@@ -35,6 +37,7 @@ PART = COMMITTEE_TRUSTEE  # also the name of our key part among a box's secrets
 MAX_BOXES = 300  # in one session
 UNWITNESSED_BALLOTS = 600  # that may arrive ahead of their log entries
 MALFORMED = (AttributeError, LookupError, TypeError, ValueError, RecursionError, VotingError)
+logger = structlog.get_logger()
 P = ParamSpec("P")
 T = TypeVar("T")
 
@@ -108,8 +111,8 @@ async def receive_ballots(call: Call[m.BoxBallots]) -> m.BallotsHeld:
     """Stores ballots whose proofs hold, so that the count need not check them."""
     database = call.services.database
     row = await database.read(_own_box, call)
-    if row.stage in ("keying", "void"):
-        raise Conflict("box_part_gone" if row.stage == "void" else "box_log_unusable")
+    if row.stage != "counted":
+        await database.read(_signed_part, call.services.keys, row)
     held = await database.read(ballots.hashes, row.id)
     sent = {belenios.digest(text): text for text in call.body.ballots}
     new = {digest: text for digest, text in sent.items() if digest not in held}
@@ -176,9 +179,7 @@ async def _count(
 ) -> tuple[m.BoxCount, list[str]]:
     """The answer, and the hashes of the ballots in its sum."""
     database, seal = call.services.database, call.services.keys.seal
-    secret = await database.read(_part, call.services.keys, row)
-    if row.stage != "signed":
-        raise Conflict("box_log_unusable")
+    secret = await database.read(_signed_part, call.services.keys, row)
     texts = await database.read(ballots.of_box, row.id)
     rules, cell_keys = await database.read(_rules, call, row.created_at), await _cell_keys(call)
 
@@ -233,6 +234,13 @@ def _part(conn: Connection, keys: Keyring, row: CommitteeBox) -> str:
     return secret
 
 
+def _signed_part(conn: Connection, keys: Keyring, row: CommitteeBox) -> str:
+    secret = _part(conn, keys, row)
+    if row.stage != "signed":
+        raise Conflict("box_key_differs")
+    return secret
+
+
 def _rules(conn: Connection, call: Call[Any], at: datetime) -> RuleSet:
     """The rules of the body that oversees the cell, whatever rulings the cell has entered."""
     peer_id, session_id, _ = _subject(call)
@@ -261,5 +269,6 @@ async def _judged(work: Callable[P, T], *args: P.args, **kwargs: P.kwargs) -> T:
     """Runs a check off the event loop. A log that is not what a session writes is refused."""
     try:
         return await in_thread_pool(work, *args, **kwargs)
-    except MALFORMED:
+    except MALFORMED as error:
+        logger.warning("box_log_unusable", error=type(error).__name__)
         raise BadInput("box_log_unusable") from None

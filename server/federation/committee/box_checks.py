@@ -76,8 +76,8 @@ def read_request(log: WitnessedLog, installation: str, session: str, box: str) -
 
 def require_allowed(log: WitnessedLog, request: Request, rules: RuleSet) -> None:
     """`rules` are the committee's own. The rulings that the log cites count for nothing here."""
-    [item] = (one for one in log.convened.items if one.id == request.motion.item)
-    contents = {Content(name) for name in item.contents}
+    items = (one for one in log.convened.items if one.id == request.motion.item)
+    contents = {Content(name) for item in items for name in item.contents}
     if log.convened.kind == "congress":
         contents.add(Content.CONGRESS)
     if device_bars(request.kind, contents, rules):

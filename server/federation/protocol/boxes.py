@@ -15,7 +15,6 @@ KEY_ENTRIES = frozenset(
     {
         "convened",
         "summons-amended",
-        "rescheduled",
         "standing-noted",
         "motion-proposed",
         "box-requested",

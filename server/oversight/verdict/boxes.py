@@ -1,10 +1,12 @@
 """Compares the secret votes that the committee's server counted with the reported log."""
 
 from collections.abc import Iterator, Sequence
+from contextlib import suppress
 
 from server.base.texts import say
 from server.base.times import stamp_vi
 from server.federation.protocol.boxes import BoxCount
+from server.recordings.committee.evidence import MALFORMED_DATA_ERRORS
 from server.store.boxes import committee as store
 from server.store.boxes.committee import CommitteeBox
 from server.store.core import CoreServices
@@ -55,7 +57,9 @@ def compare_counts(log: Sequence[VerifiedEntry], boxes: Sequence[CommitteeBox]) 
 
 
 def _figures(log: Sequence[VerifiedEntry], box: CommitteeBox, result: str) -> str:
-    slip, names = box.read_slip(), names_of(log)
+    slip, names = box.read_slip(), {}
+    with suppress(*MALFORMED_DATA_ERRORS):  # other checks say so
+        names = names_of(log)
     rows = [
         ", ".join(
             f"{say(f'ballots.column.{column}').lower()} {votes}"

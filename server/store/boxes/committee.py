@@ -72,12 +72,12 @@ def ballots_by_report(conn: Connection, peer_id: str) -> dict[str, int]:
     """How many counted ballots there are of each session that this peer has reported."""
     counted = (box_ballot.c.session_id == inbox.c.session_id) & box_ballot.c.counted
     query = (
-        select(inbox.c.session_id, func.count(box_ballot.c.hash))
+        select(inbox.c.session_id, func.count(box_ballot.c.hash).label("held"))
         .select_from(inbox.outerjoin(box_ballot, counted))
         .where(inbox.c.peer_id == peer_id)
         .group_by(inbox.c.session_id)
     )
-    return dict(conn.execute(query).tuples().all())
+    return {row.session_id: row.held for row in conn.execute(query)}
 
 
 def witnessed_headers(conn: Connection, peer_id: str, session_id: str) -> list[str]:

@@ -1,7 +1,7 @@
 """What the committee's server refuses to count, whatever a cell writes into its log."""
 
 import copy
-from collections.abc import Callable
+from collections.abc import Callable, Iterator
 from dataclasses import replace
 from functools import cache
 
@@ -16,6 +16,7 @@ from server.federation.protocol.models import KeyPayload
 from server.oversight.confirmations.statement import statement_of
 from server.session.log import events as e
 from tests.server.federation.secret_vote import MARKS, MOTION, RULING, VOTERS, SecretVote
+from tests.server.session.ballot_box import APPROVE, BoxHall, online
 from tests.server.session.meeting import meeting
 from voting import belenios
 from voting.signing import PrivateKey
@@ -60,6 +61,34 @@ def test_the_last_ballot_of_each_voter_counts(vote: SecretVote) -> None:
     again = vote.encrypted("p01", [None, None, 0])
     counted = judge(vote.open().cast_all().cast("p01", again).close().share())
     assert (len(counted), counted[-1]) == (4, belenios.digest(again))
+
+
+def lawful_votes() -> Iterator[BoxHall]:
+    """Each is closed, and has the shares of cell and board."""
+
+    def shared(m: BoxHall, *marks: belenios.Marks) -> BoxHall:
+        return m.opened().marked(*marks).press().shared("cell", *m.box.board)
+
+    m = online("elect_committee", 6, kind="congress", mode="hybrid", excused=("p06",), exempt=1)
+    m.propose("secretary", "p01", "p02", seats=1).board("p03", "p04", "p05")
+    yield shared(m, *[[0, None]] * 6)
+    m = online("classify_member", 4).propose("classify", "p01").board("p02", "p03", "p04")
+    yield shared(m, *[APPROVE] * 4)
+    first = m.motion.id
+    m.give("p01", "void-vote", motion=first, reason="Nhầm danh sách")
+    m.give("p01", "repeat-vote", motion=first)
+    yield shared(m, *[APPROVE] * 4)
+
+
+def test_what_the_law_of_a_session_allows_is_counted() -> None:
+    for m in lawful_votes():
+        shown = [KeyPayload(seq=one.seq, salt=one.salt, body=one.body) for one in m.entries]
+        log = read_witnessed([header_of(one) for one in m.entries], shown, COUNT_ENTRIES)
+        request, box = checks.read_request(log, "installation1", "s1", m.box.id), m.key.public
+        checks.require_allowed(log, request, m.state.rules)
+        counted = checks.counted_ballots(log, request, box, m.stored, m.state.rules)
+        assert counted == [digest for _, digest in m.box.counted]
+        assert len(checks.other_shares(log, request, box, m.sum(), [m.cell_key.public])) > 2
 
 
 def lists_a_subset(vote: SecretVote) -> None:

@@ -2,6 +2,7 @@
 
 import json
 from collections.abc import AsyncIterator, Awaitable
+from contextlib import asynccontextmanager
 from dataclasses import dataclass, replace
 from datetime import timedelta
 from pathlib import Path
@@ -23,6 +24,7 @@ from server.oversight.verdict.boxes import compare_counts
 from server.session.log import events as e
 from server.store.boxes import ballots, secrets
 from server.store.boxes import committee as store
+from server.store.composition import build_core
 from server.store.meeting import events
 from server.verify.chain import VerifiedEntry
 from tests.server.federation.installations import (
@@ -36,7 +38,7 @@ from tests.server.federation.installations import (
     signed_post,
 )
 from tests.server.federation.secret_vote import MOTION, RULING, SecretVote
-from tests.server.federation.test_witness import Pair, say, told
+from tests.server.federation.test_witness import say, told
 from tests.voting.boxes import chance
 from voting import belenios
 
@@ -84,11 +86,26 @@ class Both:
 
 
 @pytest.fixture
-async def both(pair: Pair) -> AsyncIterator[Both]:
-    services = pair[0].services
-    vote = SecretVote(meeting_of(pair[0], rules=RULING), services.keys.seal).request()
+async def both(committee: Installation, tmp_path: Path) -> AsyncIterator[Both]:
+    """The cell's application does not run, or it would log that nobody is connected."""
+    cell = Installation.prepare(tmp_path / "cell", "cell", "Chi bộ bản Thử", "installation1")
+    services = cell.services = build_core(cell.config)
+    await introduce(cell, committee)
+    vote = SecretVote(meeting_of(cell, rules=RULING), services.keys.seal).request()
     async with PeerClient(services.keys, services.clock) as client:
-        yield Both(*pair, client, vote)
+        yield Both(cell, committee, client, vote)
+    services.database.close()
+
+
+@asynccontextmanager
+async def running(site: Installation) -> AsyncIterator[None]:
+    core = site.services
+    await site.start()
+    try:
+        yield
+    finally:
+        await site.stop()
+        site.services = core
 
 
 async def refused(request: Awaitable[object]) -> str:
@@ -139,7 +156,8 @@ async def test_the_officer_sees_a_voided_count_and_lost_ballots_come_again(both:
     vote.log(e.VoteVoided(MOTION, "Lỗi đường truyền")).m.give("p01", "abandon", reason="Mất điện")
     await both.trustee()
     await both.cell.services.database.write(ballots.keep_counted, vote.id, list(vote.texts))
-    await report_delivered(both.cell)
+    async with running(both.cell):
+        await report_delivered(both.cell)
     async with await both.committee.officer() as officer:
         verdict = ok(await officer.get(f"/api/officer/sessions/{SESSION}/verdict"))
     grounds = {one["code"]: one for one in verdict["answers"]["intact"]["grounds"]}
@@ -157,11 +175,12 @@ async def test_only_its_own_ruling_allows_a_key(both: Both, monkeypatch: pytest.
     async def alarmed() -> bool:
         services = both.cell.services
         await send_once(services, "secret_ballots")
-        seen = await check_health(services, ProbeState())
+        seen = await check_health(services, ProbeState(), services.clock())
         return "ruling_missing" in [one.code for one in evaluate_alarms(seen, services.clock())]
 
     trustee = await both.trustee()
-    await enter_ruling(both.cell)
+    async with running(both.cell):
+        await enter_ruling(both.cell)
     assert await refused(trustee.key()) == "box_not_allowed"
     await enter_ruling(both.committee, {"online.secret_ballot_allowed": True})
     assert await refused(trustee.key()) == "box_not_allowed"  # elections are still barred
@@ -201,11 +220,9 @@ async def test_bad_ballots_and_other_peers_change_nothing(both: Both, tmp_path: 
         assert problem["params"]["ballot"] == belenios.digest(bad)
 
     other = Installation.prepare(tmp_path / "other", "cell", "Chi bộ bản Khác")
-    await other.start()
-    try:
-        await introduce(other, both.committee)
-    finally:
-        await other.stop()
+    other.services = build_core(other.config)
+    await introduce(other, both.committee)
+    other.services.database.close()
     for route, fields, code in (
         ("key", {"entries": []}, "headers_missing"),
         ("ballots", {"ballots": [good]}, "box_part_gone"),
