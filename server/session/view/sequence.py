@@ -13,9 +13,10 @@ from server.session.law.scoring import score_outdated
 from server.session.law.secrets import secret_item_of
 from server.session.log.stages import COUNTED
 from server.session.log.state import ItemStage, State
+from server.session.view.acts import make_act
 from server.session.view.closing_items import is_only_minutes, minutes_item, time_to_score
 from server.session.view.models import Act, NextStep
-from server.session.view.next_step import make_act, next_step
+from server.session.view.next_step import next_step
 from voting.kinds import MONTHLY
 
 

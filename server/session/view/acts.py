@@ -1,0 +1,48 @@
+"""Builds the acts that a next step consists of."""
+
+from collections.abc import Callable
+from typing import Any
+
+from server.session.law.case import CommandContext
+from server.session.law.refusal import Unlawful
+from server.session.log.state import State
+from server.session.view.models import Act, NextStep, Refusal
+from voting.matter import Purpose
+
+
+def make_act(code: str, command: str, body: dict[str, Any] | None = None, **params: Any) -> Act:
+    return Act(code=code, command=command, body=body or {}, params=params)
+
+
+def as_refusal(refused: Unlawful) -> Refusal:
+    return Refusal(
+        code=refused.code,
+        reason=refused.reason,
+        arithmetic=refused.arithmetic,
+        remedy=refused.remedy,
+    )
+
+
+def checked_step(
+    case: CommandContext, shown: Act, others: list[Act], obstacle: Callable[[], None]
+) -> NextStep:
+    try:
+        obstacle()
+    except Unlawful as refused:
+        round_it = _switching_off(refused)
+        return NextStep(act=shown, blocked=as_refusal(refused), others=[*round_it, *others])
+    return NextStep(act=shown, blocked=None, others=others)
+
+
+def _switching_off(refused: Unlawful) -> list[Act]:
+    """No device that sends nothing holds everybody up: the chair may switch it off and go on."""
+    if refused.code not in ("camera_not_recorded", "voice_not_recorded"):
+        return []
+    params = refused.params
+    body = {"person": params["person"], "source": params["source"]}
+    return [make_act(f"mute_{params['source']}", "mute", body, name=params["name"])]
+
+
+def matter_act(state: State, purpose: Purpose, **body: str) -> Act:
+    asked = {"item": state.current, "purpose": purpose.value, **body}
+    return make_act(f"propose_{purpose}", "propose-matter", asked)

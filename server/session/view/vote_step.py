@@ -1,0 +1,144 @@
+"""Chooses the chair's step for a motion: how its vote opens, closes and is announced."""
+
+from server.session.law import boxes, motions
+from server.session.law import votes as decide_votes
+from server.session.law.case import CommandContext
+from server.session.law.opening import abbreviate_names
+from server.session.log.attendance import not_voted_and_dropped
+from server.session.log.state import Motion, MotionStage, Place, State
+from server.session.view.acts import checked_step, make_act, matter_act
+from server.session.view.boxes import exposure_warning
+from server.session.view.models import Act, NextStep
+from voting.matter import Purpose
+from voting.paper import CONFIRMATIONS
+
+_REMEDIES = {
+    "board_without_devices": Purpose.BOARD,
+    "list_too_short": Purpose.NOMINATE,
+    "list_too_long": Purpose.WITHDRAW,
+}
+
+
+def pending_step(case: CommandContext, motion: Motion) -> NextStep:
+    state, body = case.state, {"motion": motion.id}
+    void = make_act("void_vote", "void-vote", body)
+    if motion.stage is MotionStage.CLOSED:
+        code = "announce_box" if motion.box else "announce_paper" if motion.slip else "announce"
+        shown = make_act(code, "announce", body, objections=len(motion.objections))
+        return checked_step(
+            case, shown, [void], lambda: decide_votes.require_announceable(case, motion)
+        )
+    if motion.on_paper:
+        return NextStep(
+            act=make_act("close_paper", "close-vote", body), blocked=None, others=[void]
+        )
+    gone = not_voted_and_dropped(state, motion)
+    here = [
+        state.name(p)
+        for p in (motion.base.members if motion.base else ())
+        if not motion.has_voted(p) and state.members[p].present
+    ]
+    shown = make_act(
+        "close_box" if motion.box else "close_vote",
+        "close-vote",
+        {**body, "despite_disconnected": bool(gone)},
+        disconnected=len(gone),
+        not_voted=len(here),
+        names=", ".join(here),
+    )
+    extend = make_act("extend_vote", "extend-vote", {**body, "seconds": 60})
+    if (box := motion.box) is None:
+        return NextStep(act=shown, blocked=None, others=[extend, void])
+    shown.params.update(voted=len(box.ballots), minimum=boxes.minimum(state, motion))
+    if warning := exposure_warning(state, motion):
+        shown.params["exposure"] = warning
+    return checked_step(
+        case, shown, [extend, void], lambda: boxes.require_closable(state, motion, box)
+    )
+
+
+def vote_step(case: CommandContext, motion: Motion, others: list[Act]) -> NextStep:
+    """Where a secret vote can be taken in two ways, the other one is a second button."""
+    state = case.state
+    if motion.slip is None or not motions.devices_allowed(state, motion.kind, motion.item):
+        return _opening_step(case, motion, others)
+    if not boxes.paper_possible(state, motion):
+        return _box_step(case, motion, others)
+    method = boxes.method_for(state, motion)
+    afar = any(state.members[p].place is Place.REMOTE for p in boxes.present_voters(state, motion))
+    ways = [_box_step(case, motion, others), _opening_step(case, motion, others)]
+    step, other = ways if method == "devices" or (method == "either" and afar) else ways[::-1]
+    if other.act and other.blocked is None and other.act.command != "propose-matter":
+        step.others.insert(0, other.act)
+    return step
+
+
+def _box_step(case: CommandContext, motion: Motion, others: list[Act]) -> NextStep:
+    state, body = case.state, {"motion": motion.id}
+    if motion.stage is MotionStage.PROPOSED and motion.box is None:
+        shown = make_act("request_box", "request-box", body)
+        return _with_remedy(
+            state, checked_step(case, shown, others, lambda: _require_key(state, motion))
+        )
+    verb = "repeat" if motion.stage is MotionStage.VOID else "open"
+    without = abbreviate_names([state.name(p) for p in boxes.without_device(state, motion)])
+    chosen = {**body, "on_devices": True, "despite_without_device": bool(without)}
+    number = state.items[motion.item].line.number
+    shown = make_act(f"{verb}_box", f"{verb}-vote", chosen, number=number)
+    step = checked_step(
+        case, shown, others, lambda: decide_votes.require_openable(case, motion, True)
+    )
+    if step.blocked is None:
+        asked = {"without_device": without, "exposure": exposure_warning(state, motion)}
+        asked = opening_questions(state, motion) | asked | {"recount": ""}
+        shown.params.update({key: words for key, words in asked.items() if words})
+    if verb == "open":
+        able = len(boxes.trustees_of_board(state, motion)) >= CONFIRMATIONS
+        rekey = make_act("rekey_box", "request-box", body)
+        step.others.insert(0, rekey if able else matter_act(state, Purpose.BOARD))
+    return _with_remedy(state, step)
+
+
+def _require_key(state: State, motion: Motion) -> None:
+    boxes.require_requestable(state, motion)
+    boxes.request(state, motion)
+
+
+def _with_remedy(state: State, step: NextStep) -> NextStep:
+    code = step.blocked.code if step.blocked else ""
+    if code in ("board_missing", "box_board_missing"):
+        board = matter_act(state, Purpose.BOARD)
+        return NextStep(act=board, blocked=None, others=[a for a in step.others if a != board])
+    if code == "box_too_large":
+        step.others.insert(0, make_act("propose_matter", "propose-matter", {"item": state.current}))
+    if code in _REMEDIES:
+        step.others.insert(0, matter_act(state, _REMEDIES[code]))
+    return step
+
+
+def _opening_step(case: CommandContext, motion: Motion, others: list[Act]) -> NextStep:
+    """Of a vote by name or on paper."""
+    state, number = case.state, case.state.items[motion.item].line.number
+    verb = "repeat" if motion.stage is MotionStage.VOID else "open"
+    code = f"{verb}_paper" if motion.slip else f"{verb}_vote"
+    shown = make_act(code, f"{verb}-vote", {"motion": motion.id}, number=number)
+    if motion.boxes_requested:
+        shown.body["on_devices"] = False
+        if warning := exposure_warning(state, motion):
+            shown.params["exposure"] = warning
+    step = checked_step(case, shown, others, lambda: decide_votes.require_openable(case, motion))
+    if step.blocked is None:
+        shown.params.update(opening_questions(state, motion))
+    return _with_remedy(state, step)
+
+
+def opening_questions(state: State, motion: Motion) -> dict[str, str]:
+    """What the chair is asked before this vote opens."""
+    warning = decide_votes.unexplained_wording_warning(state, motion)
+    names = decide_votes.voters_to_confirm_in_room(state, motion)
+    asked = {
+        "recount": abbreviate_names(names) if names else "",
+        "doubt": warning.reason if warning else "",
+        "unheard": motions.queued_speaker_names(state),
+    }
+    return {key: words for key, words in asked.items() if words}
