@@ -37,7 +37,7 @@ NOT_EDITS = """
     FinishItem GiveTask ItemCommand MakePetition MarkAbsent MarkInRoom MotionCommand MutePerson
     NameSecretary NoteStanding Objection OpenVote PersonCommand PetitionCommand PhotographSheet
     PostponeItem ProposeMatter ProposeMotion Reason RemovePerson ReserveOpinion RevokeDevice Say
-    TaskCommand VoidVote AmendmentCommand EnterHands MarkAllInRoom ShowPaper
+    TaskCommand VoidVote AmendmentCommand EnterHands MarkAllInRoom ShowPaper RequestBox
 """
 OTHERWISE_GUARDED = {
     "CommentBody",  # only its author writes a comment

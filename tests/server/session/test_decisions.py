@@ -13,6 +13,8 @@ from server.session.law.refusal import Unlawful
 from server.session.log.decided import board_of, elected
 from server.session.minutes.minutes import minutes_to_read_out
 from server.session.view.paper_ballots import matter_offers
+from tests.server.session import test_box_decisions
+from tests.server.session.ballot_box import RULING
 from tests.server.session.hall import Hall, hall, people
 from tests.server.session.meeting import START, Meeting, convened
 from voting.matter import KINDS, Purpose
@@ -27,8 +29,10 @@ def test_the_page_and_these_tests_name_each_other():
     text = PAGE.read_text("utf-8")
     last = re.findall(r"^\|.*\|([^|\n]*)\|$", text, re.MULTILINE)
     rows = [f"test_{cell.strip(' `')}" for cell in last if cell.strip() not in ("test", "---")]
-    assert rows == [name for name in globals() if name.startswith("test_")][1:]
+    names = [*globals(), *vars(test_box_decisions)]
+    assert rows == [name for name in names if name.startswith("test_")][2:]
     cautious = {rule.key for rule in BALLOTS if rule.to_be_confirmed and rule.adjustable}
+    cautious |= set(RULING)
     assert set(re.findall(r"`([\w.]+)`, cautious", text)) == cautious
 
 

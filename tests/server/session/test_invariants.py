@@ -25,14 +25,15 @@ from server.session.log.fold import fold
 from server.session.log.stages import ENDED, TRANSITIONS, Stage
 from server.session.log.state import MotionStage
 from server.session.view.view import view_of
+from tests.server.session.ballot_box import RULING, BoxHall
 from tests.server.session.hall import Hall
-from tests.server.session.meeting import AGENDA, START, Meeting, meeting
+from tests.server.session.meeting import AGENDA, START, Meeting, convened, meeting
 from tests.server.session.reader import Reader, Showing, still
 from tests.server.session.walk import Walk, decided_once
 from tests.server.session.working import BROUGHT, full_marks
 from tests.server.verify.evidence import faults
 from voting.kinds import PARTIAL, SessionKind
-from voting.signing import statement_hash
+from voting.signing import PrivateKey, statement_hash
 
 PEOPLE = st.sampled_from([f"p{n:02}" for n in range(1, 6)])
 ITEMS = st.sampled_from(["i1", "i2", "i3"])
@@ -92,6 +93,9 @@ BODIES: dict[str, tuple[str, ...]] = {
     "reserve-opinion": ("text",),
     "propose-motion": ("item", "text"),
     "open-vote": ("motion",),
+    "request-box": ("motion",),
+    "show-slip": ("motion",),
+    "hide-slip": ("motion",),
     "extend-vote": ("motion",),
     "enter-hand": ("motion", "person", "choice"),
     "enter-hands": ("motion", "hands"),
@@ -133,7 +137,7 @@ class Sessions(RuleBasedStateMachine):
     dies: bool | None = None  # at the next command: whether that is written before
 
     @initialize(
-        far=st.sampled_from(["paper", "waiting", "items", "vote", "minutes", "ended"]),
+        far=st.sampled_from(["paper", "box", "waiting", "items", "vote", "minutes", "ended"]),
         kind=st.sampled_from(get_args(SessionKind)),
         mode=st.sampled_from(["hybrid", "in_room", "online"]),
         seed=st.integers(0, 2**32),
@@ -146,6 +150,9 @@ class Sessions(RuleBasedStateMachine):
         if far == "paper" and mode != "online" and kind not in PARTIAL:
             self.m = _counting(self.m.state.convened)
             self.on_paper(seed, 4 + seed % 6)
+        elif far == "box" and mode != "in_room" and kind not in PARTIAL:
+            self.m = _keying(held)
+            self.on_paper(seed, seed % 6)
         elif far != "waiting":
             self.m.open().roll_call().to_items()
         if far == "vote":
@@ -297,6 +304,14 @@ class Sessions(RuleBasedStateMachine):
         assert len(pending) <= 1
 
     @invariant()
+    def a_box_has_figures_only_with_enough_ballots_and_shares(self) -> None:
+        for motion in self.m.state.motions.values():
+            if (box := motion.box) and motion.counting.sheet:
+                assert motion.counting.sheet.returned == len(box.ballots) >= 3
+                assert len(box.shares) == box.threshold + 2
+            assert not (box and (motion.ballots or motion.hands or motion.counting.confirmed))
+
+    @invariant()
     def present_are_no_more_than_the_base(self) -> None:
         count, members = quorum_now(self.m.state), self.m.state.members.values()
         left = 4 - sum(one.barred is not None and one.line.official for one in members)
@@ -381,6 +396,15 @@ def _counting(first: e.Convened) -> Hall:
     m.give("p01", "finish-roll-call").to_items().item("i1")
     m.propose("secretary", "p01", "p02").board("p03", "p04").collected()
     return m.entered([2], [2]).confirm("p03")
+
+
+def _keying(held: dict[str, Any]) -> BoxHall:
+    """An election on devices, whose key has been asked for."""
+    seal = PrivateKey.generate()
+    m = BoxHall(convened(official=4, probationary=1, rules=RULING, seal=seal, **held))
+    m.cell_key = seal
+    m.gather().open().roll_call().to_items().item("i1")
+    return m.propose("secretary", "p01", "p02").board("p03", "p04", "p05")
 
 
 def _casts(m: Meeting) -> dict[str, Any]:

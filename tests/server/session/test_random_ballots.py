@@ -8,6 +8,7 @@ from hypothesis import given, settings
 from hypothesis import strategies as st
 
 from server.session.log.fold import fold
+from tests.server.session.ballot_box import online
 from tests.server.session.hall import Hall, hall
 from tests.server.session.walk import Walk, decided_once
 from tests.server.verify.evidence import faults
@@ -61,3 +62,20 @@ def test_whatever_is_pressed_the_log_holds_and_the_session_can_close(kind: str, 
     decided_once(m)
     assert fold("s1", (line.logged() for line in m.entries)) == m.state
     assert faults(m.entries[: random.Random(seed).randint(1, len(m.entries))]) == []
+
+
+@pytest.mark.timeout(3600)
+@pytest.mark.parametrize("mode", ["online", "hybrid"])
+@settings(max_examples=1 if settings().derandomize else 200, deadline=None)
+@given(seed=st.integers(0, 2**32))
+def test_the_same_where_secret_ballots_on_devices_are_allowed(mode: str, seed: int) -> None:
+    chance = random.Random(seed)
+    decision = chance.choice(["resolution", "elect_committee", "classify_member", "discipline"])
+    m = online(decision, chance.choice([7, 9]), afar=("p05",), absent=("p07",), mode=mode)
+    walk = Walk(m, chance)
+    for _ in range(50):
+        walk.step()
+    close(m)
+    m.holds()
+    decided_once(m)
+    assert fold("s1", (line.logged() for line in m.entries)) == m.state

@@ -4,6 +4,7 @@ Commands drawn blindly seldom get as far as a count, so this leans towards the n
 """
 
 import random
+from contextlib import suppress
 from dataclasses import asdict
 from typing import Any
 
@@ -12,10 +13,21 @@ from server.session.log import events as e
 from server.session.log.decided import elected, standing_matters, voters_now
 from server.session.log.state import Motion, MotionStage
 from server.session.view.paper_ballots import matter_offers
+from tests.server.session.ballot_box import BoxHall, Marks
 from tests.server.session.hall import confirmation, photo, recounted
 from tests.server.session.meeting import Meeting
 from tests.voting.test_methods import filled_in
 from voting.matter import ELECTIONS, LEADERS, Purpose
+from voting.paper import Slip
+
+_BOX_WAITS = ("box_keying", "box_too_few", "box_not_opened", "box_counting")
+
+
+def _marks(chance: random.Random, slip: Slip) -> Marks:
+    if slip.columns == ("votes",):
+        kept = chance.sample(range(slip.rows), slip.seats)
+        return [0 if row in kept else None for row in range(slip.rows)]
+    return [chance.choice([0, 0, 0, 1]) for _ in range(slip.rows)]
 
 
 class Walk:
@@ -50,8 +62,11 @@ class Walk:
         assert shown.blocked is None or shown.blocked.remedy
         if chance.random() < 0.15:
             self.disturb()
-        elif motion and shown.blocked and shown.blocked.code == "board_gone":
+        elif motion and shown.blocked and shown.blocked.code.endswith("board_gone"):
             self.attempt(chair, "void-vote", motion=motion.id, reason="Thiếu người kiểm phiếu")
+        elif isinstance(m, BoxHall) and shown.blocked and shown.blocked.code in _BOX_WAITS:
+            with suppress(Unlawful):
+                self.work_on_box(m)
         elif motion and shown.blocked and motion.slip:
             self.count(motion)
         elif shown.act.command == "propose-matter":
@@ -89,6 +104,23 @@ class Walk:
             self.attempt(person, "photograph-sheet", motion=motion.id, jpeg=photo(self.m.state.seq))
         elif person in self.m.keys:
             self.attempt(person, "confirm-count", **confirmation(self.m, person))
+
+    def work_on_box(self, m: BoxHall) -> None:
+        """What phones and servers do while the chair waits. Raises Unlawful."""
+        box, chance = m.box, self.chance
+        if box.stage == "keying" and set(box.board) <= set(m.keys):
+            m.keyed()
+        elif box.stage == "open":
+            for person in voters_now(m.state, m.motion):
+                if person in m.keys and chance.random() < 0.8:
+                    m.mark(person, _marks(chance, box.slip))
+        elif e.COMMITTEE_TRUSTEE in box.shares:
+            m.report(m.count_of())
+        elif box.stage != "keying":
+            able = [one for one in box.all_trustees if one in m.keys or one not in box.board]
+            for trustee in chance.sample(able, len(able)):
+                with suppress(Unlawful):
+                    m.shared(trustee)
 
     def disturb(self) -> None:
         m, person, chair = self.m, self.anybody(), self.m.state.chair
