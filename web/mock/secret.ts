@@ -66,6 +66,7 @@ export function slipView(kind: keyof typeof slips): SessionView {
       opens_when_ready: false,
       exposure_warning: '',
       my_ballot: null,
+      my_slip_shown: false,
     },
   };
   const act = { code: 'mark_slip', command: 'show-slip', body: { motion: motion.id }, params: {} };

@@ -222,6 +222,25 @@ test.each<[string | undefined, string, boolean]>([
   expect(posts.at(-1)).toMatchObject({ name: 'object', body: { motion: 'bq1' } });
 });
 
+test('a slip that is open on another device pauses this one, until its owner ends that', async () => {
+  await enter('dong-y', { asked: false, onopened() {} });
+  change({ box: { ...live.view!.motion!.box!, my_slip_shown: true } });
+  await sees('Camera và micro đang tạm dừng');
+  expect(held).toBe(true);
+  await press('Bật lại');
+  await until(() => expect(sentNames()).toEqual(['hide-slip']));
+  change({ box: { ...live.view!.motion!.box!, my_slip_shown: false } });
+  await until(() => expect(held).toBe(false));
+});
+
+test('a ballot from another device closes the slip here', async () => {
+  await enter('dong-y');
+  await mark(0);
+  change({ box: { ...live.view!.motion!.box!, my_ballot: 'h7' } });
+  await sees('phiếu gửi từ máy khác');
+  expect([boxes(), held]).toEqual([[], false]);
+});
+
 test.each(['a console', 'a shared screen'])('on %s no slip opens by itself', async (where) => {
   media.sharing = where === 'a shared screen';
   await enter('gach-ten', media.sharing ? undefined : { asked: false, onopened() {} });

@@ -117,17 +117,18 @@
 {:else if !live.view}
   <main class="page" aria-busy="true"><p>{t('console.loading')}</p></main>
 {:else}
-  {#if live.view.motions.some((one) => one.box)}
-    {@const console = {
-      asked: casting && !!live.view.motion?.box,
-      onopened: () => (casting = false),
-    }}
-    <Lazy
-      of={() => import('../secret/Secret.svelte')}
-      given={{ live, media: media.room, above, onfactor, console }}
-    />
-  {/if}
-  <Frame {controller} {live} media={media.room} {secretary} onleave={() => (leaving = true)} />
+  <Frame {controller} {live} media={media.room} {secretary} onleave={() => (leaving = true)}>
+    {#if live.view.motions.some((one) => one.box)}
+      {@const console = {
+        asked: casting && !!live.view.motion?.box,
+        onopened: () => (casting = false),
+      }}
+      <Lazy
+        of={() => import('../secret/Secret.svelte')}
+        given={{ live, media: media.room, above, onfactor, console }}
+      />
+    {/if}
+  </Frame>
   {#if controller.asking}
     {@const { kind } = controller.asking}
     {@const Ask = kind in DIALOGS ? DIALOGS[kind as keyof typeof DIALOGS] : AskDialog}

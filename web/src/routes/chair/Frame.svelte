@@ -1,5 +1,6 @@
 <!-- The console's frame: header, two rails, the stage with at most one panel, and the bar. -->
 <script lang="ts">
+  import type { Snippet } from 'svelte';
   import { MediaQuery } from 'svelte/reactivity';
   import type { MediaRoom } from '$lib/media/room.svelte';
   import KeyChange from '$lib/session/KeyChange.svelte';
@@ -32,8 +33,10 @@
     media: MediaRoom | null;
     secretary: boolean;
     onleave: () => void;
+    /** Further notices, under the header. */
+    children: Snippet;
   }
-  let { controller, live, media, secretary, onleave }: Props = $props();
+  let { controller, live, media, secretary, onleave, children }: Props = $props();
   const narrow = new MediaQuery('max-width: 56em');
   // svelte-ignore state_referenced_locally
   const notebook = new Notebook(live.outbox);
@@ -74,6 +77,7 @@
   <ConsoleHeader {controller} onleave={ended ? undefined : onleave} />
   <Warnings {controller} {live} />
   <KeyChange {live} />
+  {@render children()}
   <Guests {view} onanswer={(body) => controller.send('answer-guest', body)} />
   <ReadOut {controller} />
   <main>

@@ -310,7 +310,7 @@
       }}
     />
   {/if}
-  {#if voting && voting === motionKey && view.motion}
+  {#if voting && voting === motionKey && view.motion && !view.motion.paper}
     {#key voting}
       <VoteSheet
         {live}

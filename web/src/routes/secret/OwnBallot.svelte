@@ -29,14 +29,18 @@
 
 {#snippet acts()}
   {#if doubt && mayObject}
-    <Button small wide kind="primary" busy={action.busy} onclick={() => object(doubt)}>
+    <Button
+      small
+      wide
+      kind={doubt === 'elsewhere' ? 'second' : 'primary'}
+      busy={action.busy}
+      onclick={() => object(doubt)}
+    >
       {t('object')}
     </Button>
   {/if}
   {#if mayBeMine}
-    <Button small wide kind="quiet" onclick={() => (voter.answer.value = 'mine')}
-      >{t('mine')}</Button
-    >
+    <Button small wide onclick={() => (voter.answer.value = 'mine')}>{t('mine')}</Button>
   {/if}
 {/snippet}
 

@@ -53,7 +53,12 @@
       checked = await checkElection(live, motion.id);
       marks = unmarked(checked.slip);
     });
-  $effect(() => untrack(() => void check()));
+  // Again when the connection is back, unless the slip is already there.
+  const connected = $derived(live.link === 'open');
+  $effect(() => {
+    void connected;
+    untrack(() => checked || void check());
+  });
 
   const slip = $derived(unwatched && !live.broken ? checked?.slip : undefined);
   const kind = $derived(slip && kindOf(slip));

@@ -21,7 +21,11 @@
   const said = $derived.by((): { tone: keyof typeof ICONS; title: string; why?: string } => {
     const earlier = voter.voted ? ` ${t('earlier')}` : '';
     if (motion.state === 'void')
-      return { tone: 'warn', title: t('voided'), why: motion.void_reason };
+      return {
+        tone: 'warn',
+        title: t('voided'),
+        why: t('voidedWhy', { reason: motion.void_reason }),
+      };
     if (voter.doubt) return { tone: 'warn', title: t('tooLate') };
     if (voter.interrupted)
       return { tone: 'warn', title: t('tooLate'), why: t('tooLateWhy') + earlier };

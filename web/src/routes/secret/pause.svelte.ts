@@ -10,7 +10,13 @@ export function pauseForSlip(voter: Voter, room: () => MediaRoom | null) {
   const motion = voter.motion.id;
   /** In the meeting room a phone sends no picture, and the room's camera goes on. */
   const inRoom = !!loadJoinOptions(live.session)?.here;
-  const tell = (name: string) => void live.give(name, { motion }).catch(() => {});
+  /** The log entry that this device's last command made; the view may not show it yet. */
+  let told = $state(0);
+  const tell = (name: string) =>
+    void live.give(name, { motion }).then(
+      ({ seq }) => (told = seq),
+      () => {},
+    );
 
   const marking = $derived(voter.marking);
   $effect(() => {
@@ -20,9 +26,7 @@ export function pauseForSlip(voter: Voter, room: () => MediaRoom | null) {
   });
 
   // The member's other devices pause too: one of them may look at this screen, or share it.
-  const logged = $derived(
-    voter.motion.state === 'open' && voter.motion.box.marking.includes(live.view?.me ?? ''),
-  );
+  const logged = $derived(voter.motion.state === 'open' && !!voter.motion.box.my_slip_shown);
   const paused = $derived(marking || logged);
   const media = $derived(room());
   let held = $state.raw<MediaRoom | null>(null);
@@ -45,7 +49,8 @@ export function pauseForSlip(voter: Voter, room: () => MediaRoom | null) {
       return held === media;
     },
     get elsewhere() {
-      return logged && !marking && !inRoom && !voter.reading && !live.outbox.has('hide-slip');
+      const behind = live.outbox.has('hide-slip') || told > (live.view?.head.seq ?? 0);
+      return logged && !marking && !inRoom && !behind;
     },
     resume: () => tell('hide-slip'),
   };

@@ -120,7 +120,15 @@ export class Voter {
   }
 
   get reading(): boolean {
-    return this.#screen.value === 'receipt' && this.atHand && this.#loaded;
+    return this.#screen.value === 'receipt' && this.atHand && this.#loaded && !this.#opensBox;
+  }
+
+  /** The counting board's sheet comes first, and the receipt must not cover it. */
+  get #opensBox(): boolean {
+    const { state, box } = this.motion;
+    const me = this.live.view?.me ?? '';
+    const owed = box.board.includes(me) && !box.opened_by.includes(me);
+    return state === 'closed' && box.stage === 'closed' && owed;
   }
 
   /** After the close: what became of this member's ballot. */

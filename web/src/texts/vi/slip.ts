@@ -68,6 +68,7 @@ export const slip = {
   notCast: 'Đồng chí chưa bỏ phiếu',
   fromElsewhere: 'Theo hệ thống, phiếu được tính là phiếu gửi từ máy khác.',
   result: 'Kết quả bỏ phiếu kín',
+  voidedWhy: 'Lý do: {reason}. Nếu bỏ phiếu lại, phiếu mới sẽ hiện trên máy này.',
   voided: 'Cuộc bỏ phiếu đã hủy',
   resultLater: 'Kết quả sẽ hiện ở đây khi được công bố.',
   hidden: 'Để giữ kín, máy không hiện lại lựa chọn của đồng chí.',
@@ -75,7 +76,7 @@ export const slip = {
   back: 'Về phòng họp',
 
   open: 'Mở phiếu kín',
-  see: 'Xem hoặc bỏ lại',
+  see: 'Xem biên nhận',
   pausedElsewhere: 'Camera và micro đang tạm dừng.',
   pausedElsewhereWhy: 'Phiếu kín của đồng chí đang mở ở máy hoặc cửa sổ khác.',
   resume: 'Bật lại',

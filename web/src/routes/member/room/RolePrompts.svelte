@@ -43,7 +43,7 @@
   /** Whoever leads asks for this ballot: a sheet put aside comes back, a phone on the table is felt. */
   const reminded = $derived(view.reminded_at);
   $effect(() => {
-    if (!reminded) return;
+    if (!reminded || untrack(() => view.motion?.box?.my_slip_shown)) return;
     navigator.vibrate?.(400);
     untrack(onvote);
   });
