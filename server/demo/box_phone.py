@@ -144,6 +144,12 @@ class BoxPhone:
         raise TimeoutError(f"{path} got no answer")
 
 
+def box_motion(view: dict[str, Any], stage: str) -> Motion | None:
+    """The motion whose box is at that stage."""
+    boxed = (one for one in view["motions"] if one.get("box") and one["state"] != "void")
+    return next((one for one in boxed if one["box"]["stage"] == stage), None)
+
+
 def random_marks(slip: Slip, chance: Random) -> list[int | None]:
     """A valid slip that favours the first names and the first column."""
     if slip.columns == ("votes",):

@@ -13,7 +13,7 @@ import structlog
 
 from recording import synthetic
 from server.config import Config
-from server.demo.box_phone import BoxPhone, random_marks
+from server.demo.box_phone import BoxPhone, box_motion, random_marks
 from server.demo.headless import Account, HeadlessMember, ServerRefused
 from server.demo.people import PEOPLE, FictionalPerson
 from server.demo.seed import signed_in
@@ -129,8 +129,7 @@ async def _take_part(
     spoken: set[str] = set()
     phone = BoxPhone(member)
     while member.view["stage"] not in ("closed", "abandoned", "adjourned"):
-        box = (member.view.get("motion") or {}).get("box") or {}
-        keying = box.get("stage") == "keying"  # a phone does that unasked
+        keying = box_motion(member.view, "keying")  # a phone does that unasked
         await asyncio.sleep(0.5 if keying else chance.uniform(1.0, 3.0))  # nobody presses at once
         floor = member.view.get("floor")
         picture.mute(not floor or floor["person"] != member.view["me"])
