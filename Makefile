@@ -167,6 +167,7 @@ honest: system .venv/installed-dev web/dist/index.html native
 # Half an hour of pictures and sound, then as long of sessions in which processes are killed.
 soak: ahead fuzz honest web/dist/index.html build/bench-load
 	$(BIN)/python -m tests.bench soak --minutes $(MINUTES)
+	$(BIN)/python -m tests.faults.secret_vote
 	$(BIN)/python -m tests.faults --soak $(MINUTES) $(ARGS)
 
 # On a bare Debian of its own, under systemd and without a network; as root, some minutes.

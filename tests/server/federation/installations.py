@@ -51,6 +51,7 @@ class Installation:
     _server: uvicorn.Server | None = None
     _task: asyncio.Task[None] | None = None
     tokens: dict[str, str] = field(default_factory=dict)
+    env: dict[str, str] = field(default_factory=dict)
 
     @classmethod
     def prepare(cls, folder: Path, kind: str, name: str, keep_id: str = "") -> "Installation":
@@ -71,7 +72,7 @@ class Installation:
         if keep_id:
             (config.keys_dir / "installation.id").write_text(keep_id, "ascii")
         with_schema(config.database_url)
-        return cls(config, port)
+        return cls(config, port, env=env)
 
     @property
     def url(self) -> str:

@@ -14,6 +14,7 @@ from server.ops.backup.backup import make_backup, restore_backup
 from server.ops.backup.reader import BackupFailed
 from server.ops.backup.restored_copy import take_over
 from server.store import schema
+from server.store.boxes import ballots, secrets
 from server.store.database import Database
 from server.store.federation import receipts
 from server.store.tables.main import account
@@ -67,6 +68,9 @@ async def test_what_was_backed_up_while_running_comes_back(
     site, archive = Site(tmp_path / "old", addresses[0]), tmp_path / "backup.tar"
     async with site.running():
         await fill(site)
+        write, now = site.services.database.write, site.clock()
+        await write(secrets.put, site.services.keys, "s1", "box", "part", "123", now)
+        await write(ballots.add, "s1", "box", "hash", "ballot", now)
         site.config.signing.trust_dir.mkdir()
         (tmp_path / "root").write_bytes(b"root")
         (site.config.signing.trust_dir / "Gốc.CER").symlink_to(tmp_path / "root")
@@ -87,6 +91,8 @@ async def test_what_was_backed_up_while_running_comes_back(
         ).startswith("BN 0001/")
         assert "Lò Văn Chung" in names(restored.config.database_url)
         assert await restored.services.blobs.get("documents/one") == b"%PDF-1.7 ..."
+        assert await restored.services.database.read(ballots.of_box, "box") == {"hash": "ballot"}
+        assert not await restored.services.database.read(secrets.has, "box", "part")
         # The keys came back too: second factors open, and the seal is the same.
         restored.secrets = site.secrets
         await restored.signed_in("0900000101")

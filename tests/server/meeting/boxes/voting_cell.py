@@ -5,7 +5,7 @@ import secrets
 from collections.abc import AsyncIterator, Iterable, Mapping
 from contextlib import AsyncExitStack, asynccontextmanager
 from dataclasses import dataclass, replace
-from datetime import UTC, date, datetime
+from datetime import UTC, date, datetime, timedelta
 from pathlib import Path
 from random import Random
 from typing import Any
@@ -27,6 +27,7 @@ from server.store.core import CoreServices
 from server.store.database import Connection
 from server.store.tables.main import installation
 from tests.server.federation.installations import Installation, introduce
+from tests.server.federation.restoring import backed_up, restored
 from tests.server.meeting.live.town import SESSION, enter, recorder
 from tests.server.session.meeting import convened
 from voting.belenios import Marks
@@ -57,6 +58,7 @@ class VotingCell:
     committee: Installation
     phones: dict[str, BoxPhone]
     board: tuple[str, ...]
+    _recording: AsyncExitStack
 
     @property
     def chair(self) -> HeadlessMember:
@@ -103,6 +105,12 @@ class VotingCell:
         async with self.job() as job:
             await job.run()
         await self.settled()
+
+    async def restore(self, site: Installation) -> None:
+        """From a backup of this moment."""
+        await self._recording.aclose()
+        await restored(site, await backed_up(site, timedelta()))
+        _record(self.cell, self._recording)
 
     async def status(self) -> dict[str, Any]:
         return await self.phones["p01"].status(self.motion)
@@ -157,28 +165,38 @@ class VotingCell:
 
 @asynccontextmanager
 async def voting_cell(
-    folder: Path, members: int = 5, decision: str = "classify_member", allowed_above: bool = True
+    folder: Path,
+    members: int = 5,
+    decision: str = "classify_member",
+    allowed_above: bool = True,
+    kind: type[Installation] = Installation,
 ) -> AsyncIterator[VotingCell]:
     """At the only item, with the last three members elected as the counting board."""
-    cell = Installation.prepare(folder / "cell", "cell", "Chi bộ bản Thử", "installation1")
-    committee = Installation.prepare(folder / "committee", "committee", "Đảng ủy xã Thử")
+    cell = kind.prepare(folder / "cell", "cell", "Chi bộ bản Thử", "installation1")
+    committee = kind.prepare(folder / "committee", "committee", "Đảng ủy xã Thử")
     async with AsyncExitStack() as leaving:
         for site in (cell, committee):
-            await site.start()
             leaving.push_async_callback(site.stop)
+        await asyncio.gather(cell.start(), committee.start())
         await introduce(cell, committee)
         if allowed_above:
             await committee.services.database.write(rule, ALLOWED)
         tokens = await _convene(cell, members, decision)
-        recording = build_services(cell.config)  # outlives a restart of the application
-        leaving.callback(recording.database.close)
-        leaving.enter_context(recorder(recording))
+        recording = await leaving.enter_async_context(AsyncExitStack())
+        _record(cell, recording)
         joining = (_join(cell, token, n, leaving) for n, token in enumerate(tokens.values()))
         phones = dict(zip(tokens, await asyncio.gather(*joining), strict=True))
-        found = VotingCell(cell, committee, phones, tuple(tokens)[-3:])
+        found = VotingCell(cell, committee, phones, tuple(tokens)[-3:], recording)
         await _to_the_item(found)
         await found.elect_board()
         yield found
+
+
+def _record(cell: Installation, until: AsyncExitStack) -> None:
+    """With services of its own, which outlast a restart of the application."""
+    services = build_services(cell.config)
+    until.callback(services.database.close)
+    until.enter_context(recorder(services))
 
 
 async def _convene(cell: Installation, members: int, decision: str) -> dict[str, str]:

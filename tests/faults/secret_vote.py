@@ -1,0 +1,94 @@
+"""A secret vote in which the real processes of both servers are killed; as a program, always."""
+
+import asyncio
+import os
+import sys
+import tempfile
+import time
+from collections.abc import Collection, Mapping
+from dataclasses import dataclass, field
+from pathlib import Path
+
+import httpx
+
+from server.app import build_services
+from tests.server.federation.installations import Installation, until
+from tests.server.meeting.boxes.interrupted import STEPS, Check, interrupted_vote
+from tests.server.meeting.boxes.voting_cell import PATIENCE, voting_cell
+
+ROLES = ("app", "worker", "upper app")
+
+
+@dataclass
+class Processes(Installation):
+    """Application and, at a cell, worker as processes. `services` only read and prepare."""
+
+    running: dict[str, asyncio.subprocess.Process] = field(default_factory=dict)
+
+    async def start(self) -> None:
+        self.services = build_services(self.config)
+        is_cell = self.config.installation_kind == "cell"
+        await asyncio.gather(*map(self.restart, ("app", "worker") if is_cell else ("app",)))
+
+    async def stop(self) -> None:
+        for role in list(self.running):
+            await self._kill(role)
+        if self.services:
+            self.services.database.close()
+
+    async def restart(self, role: str) -> None:
+        """With the seat that the supervisor would give it, so that a worker leads at once."""
+        await self._kill(role)
+        env = os.environ | self.env | {"CHIBO_SEAT": role}
+        with self.config.data_dir.with_suffix(".log").open("ab") as log:
+            self.running[role] = await asyncio.create_subprocess_exec(
+                Path(sys.executable).with_name("chibo"), role, env=env, stdout=log, stderr=log
+            )
+        await until(self._answers, PATIENCE)
+
+    async def _kill(self, role: str) -> None:
+        if (process := self.running.pop(role, None)) and process.returncode is None:
+            process.kill()
+            await process.wait()
+
+    async def _answers(self) -> bool:
+        try:
+            async with httpx.AsyncClient(trust_env=False) as http:
+                return (await http.get(f"{self.url}/healthz")).is_success
+        except httpx.TransportError:
+            return False
+
+
+async def vote_with_kills(folder: Path, kills: Mapping[str, Collection[str]]) -> None:
+    """`kills` names the roles that die before each step, while the worker may be in mid-step."""
+    async with voting_cell(folder, kind=Processes) as cell:
+        ours, theirs = cell.cell, cell.committee
+        assert isinstance(ours, Processes)
+        assert isinstance(theirs, Processes)
+
+        async def interrupt(step: str) -> None:
+            await asyncio.gather(
+                *(
+                    theirs.restart("app") if role == "upper app" else ours.restart(role)
+                    for role in kills.get(step, ())
+                )
+            )
+            await cell.settled()
+
+        async def work_until(done: Check) -> None:
+            await until(done, PATIENCE)
+            await cell.settled()
+
+        await interrupted_vote(cell, interrupt, work_until)
+
+
+def main() -> None:
+    for role in ROLES:
+        begun = time.monotonic()
+        with tempfile.TemporaryDirectory(prefix="chibo-faults-") as folder:
+            asyncio.run(vote_with_kills(Path(folder), dict.fromkeys(STEPS, (role,))))
+        print(f"{role}: killed {len(STEPS)} times, right result, {time.monotonic() - begun:.0f} s")
+
+
+if __name__ == "__main__":
+    main()

@@ -1,0 +1,78 @@
+"""Encrypted ballots go after their term unless held, and leftovers of unfinished votes sooner."""
+
+from contextlib import AsyncExitStack
+from dataclasses import replace
+from datetime import UTC, datetime, timedelta
+from pathlib import Path
+
+from server.archive.ballot_retention import destroy_old_ballots
+from server.federation.protocol.client import PeerClient
+from server.store.archive import disposals
+from server.store.boxes import ballots, secrets, unfinished
+from server.store.database import Connection
+from server.store.tables.federation import inbox
+from tests.server.federation.installations import Installation, introduce
+from tests.server.meeting.boxes.voting_cell import rule
+
+CAST = datetime(2027, 1, 5, 3, tzinfo=UTC)
+HOLD = {"hold": {"name": "Cán bộ", "reason": "Có khiếu nại"}}
+
+
+async def stocked(site: Installation) -> None:
+    def write(conn: Connection) -> None:
+        for box in ("counted", "forgotten", "under way"):
+            ballots.add(conn, "s1", box, "hash", "ballot", CAST)
+        ballots.keep_counted(conn, "counted", ["hash"])
+        unfinished.add(conn, "s1", "under way")
+        secrets.put(conn, site.services.keys, "s1", "forgotten", "part", "1", CAST)
+
+    await site.services.database.write(write)
+
+
+async def left(site: Installation, days: int) -> set[str]:
+    """What the job leaves so many days after the vote."""
+    services = replace(site.services, clock=lambda: CAST + timedelta(days=days))
+    async with PeerClient(services.keys, site.services.clock) as client:
+        await destroy_old_ballots(services, client)
+
+    def read(conn: Connection) -> set[str]:
+        boxes = {box for box in ("counted", "forgotten", "under way") if ballots.hashes(conn, box)}
+        return boxes | set(secrets.of_box(conn, services.keys, "forgotten"))
+
+    return await services.database.read(read)
+
+
+async def test_each_server_keeps_counted_ballots_for_their_term_and_while_held(
+    tmp_path: Path,
+) -> None:
+    cell = Installation.prepare(tmp_path / "cell", "cell", "Chi bộ bản Thử", "installation1")
+    committee = Installation.prepare(tmp_path / "committee", "committee", "Đảng ủy xã Thử")
+    async with AsyncExitStack() as leaving:
+        for site in (cell, committee):
+            await site.start()
+            leaving.push_async_callback(site.stop)
+            await stocked(site)
+        await introduce(cell, committee)
+        above = committee.services.database
+        for site in (cell, committee):
+            assert await left(site, 1) == {"counted", "forgotten", "under way", "part"}
+            assert await left(site, 3) == {"counted", "under way"}
+            assert "counted" in await left(site, 365)
+
+        await above.write(_receive_report)
+        await above.write(disposals.change, "s1", "documents", HOLD)
+        assert "counted" in await left(committee, 366) & await left(cell, 366)
+        await above.write(disposals.change, "s1", "documents", {"hold": None})
+        await above.write(rule, {"archive.ballots_months": 24})
+        assert "counted" in await left(committee, 366)
+        assert await left(committee, 800) == set()
+
+        await committee.stop()
+        assert "counted" in await left(cell, 366)
+        await committee.start()
+        assert await left(cell, 366) == set()
+
+
+def _receive_report(conn: Connection) -> None:
+    report = {"number": 1, "sha256": "0" * 64, "blob": "none", "receipt": "{}", "received_at": CAST}
+    conn.execute(inbox.insert().values(peer_id="installation1", session_id="s1", **report))

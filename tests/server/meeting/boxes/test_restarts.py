@@ -1,0 +1,69 @@
+"""A vote outlasts a worker that dies after any of its acts, and servers that start anew."""
+
+import asyncio
+from collections.abc import Callable
+from dataclasses import replace
+from itertools import count
+from pathlib import Path
+from typing import Any
+
+from server.store.database import Database
+from tests.server.federation.installations import Installation
+from tests.server.meeting.boxes.interrupted import Check, interrupted_vote
+from tests.server.meeting.boxes.voting_cell import voting_cell
+
+
+class Died(Exception):
+    pass
+
+
+def dying_after(acts: int) -> Callable[[Any], Any]:
+    """Wraps functions so that the call of that number takes effect, and its answer is lost."""
+    calls = count(1)
+
+    def wrap(function: Any) -> Any:
+        async def wrapped(*args: Any, **more: Any) -> Any:
+            answer = await function(*args, **more)
+            if next(calls) >= acts:
+                raise Died
+            return answer
+
+        return wrapped
+
+    return wrap
+
+
+async def restart(site: Installation) -> None:
+    await site.stop()
+    await site.start()
+
+
+async def test_a_vote_ends_in_its_result_whenever_worker_and_servers_stop(tmp_path: Path) -> None:
+    deaths = 0
+    async with voting_cell(tmp_path) as cell:
+        database = Database(cell.cell.config.database_url)
+        write = database.write
+
+        async def work_until(done: Check) -> None:
+            nonlocal deaths
+            for acts in range(1, 20):
+                if await done():
+                    return
+                wrap = dying_after(acts)
+                database.write = wrap(write)
+                async with cell.job(replace(cell.cell.services, database=database)) as job:
+                    job.app.append_event = wrap(job.app.append_event)
+                    job.client.post_model = wrap(job.client.post_model)
+                    try:
+                        await job.run()
+                    except Died:
+                        deaths += 1
+            raise AssertionError((await cell.status())["problem"])
+
+        async def interrupt(_step: str) -> None:
+            await asyncio.gather(restart(cell.cell), restart(cell.committee))
+            await cell.settled()
+
+        await interrupted_vote(cell, interrupt, work_until)
+        database.close()
+    assert deaths > 10
