@@ -6,12 +6,13 @@ from dataclasses import dataclass
 from server.base.texts import say
 from server.session.log.boxes import BoxStage
 from server.session.log.state import Motion, State
+from voting.decision import DecisionKind
 
 
 @dataclass(frozen=True, slots=True)
 class BoxFacts:
     id: str
-    ruling: str  # the document that allows the method
+    ruling: str  # the documents that allow the method for this kind of decision
     stage: str  # BoxStage: how far it came
     board: tuple[str, ...]  # names
     opened_by: tuple[str, ...]
@@ -25,13 +26,23 @@ def box_facts(state: State, motion: Motion) -> BoxFacts | None:
         return None
     return BoxFacts(
         id=box.id,
-        ruling=state.rules.rule("online.secret_ballot_allowed").source,
+        ruling=_ruling(state, motion),
         stage=box.stage.value,
         board=tuple(map(state.name, box.board)),
         opened_by=tuple(map(state.name, box.opened_by)),
         voted=len(box.ballots),
         paused=len(box.paused),
     )
+
+
+def _ruling(state: State, motion: Motion) -> str:
+    """A later document may have lifted the bar on this kind."""
+    keys = ["online.secret_ballot_allowed"]
+    if motion.rule.contents:
+        keys.append("online.barred_contents")
+    if motion.kind is DecisionKind.CLASSIFY_MEMBER:
+        keys.append("online.paper_only")
+    return "; ".join(dict.fromkeys(state.rules.rule(key).source for key in keys))
 
 
 def box_text(key: str, **params: object) -> str:

@@ -1,0 +1,71 @@
+"""What minutes and report say of a secret ballot on devices."""
+
+import json
+import re
+
+import pytest
+
+from server.documents.reports.bundle import build_signed_report
+from server.session.log import events as e
+from server.session.minutes.document import plain
+from server.session.minutes.vote_facts import vote_facts
+from server.session.minutes.vote_wording import vote_paragraphs
+from tests.server.session.ballot_box import APPROVE, DISAPPROVE, BoxHall, disciplined
+
+OF_PAPER = re.compile("phiếu giấy|phát ra|thu về|ảnh biên bản|ở phòng họp", re.IGNORECASE)
+
+
+def voided(m: BoxHall) -> str:
+    """Voids the vote at hand, and gives the minutes' words on it."""
+    motion = m.motion.id
+    m.give("p01", "void-vote", motion=motion, reason="Máy hết pin")
+    return " ".join(map(plain, vote_paragraphs(vote_facts(m.state, m.state.motions[motion]))))
+
+
+@pytest.fixture(scope="module")
+def sealed() -> tuple[BoxHall, dict[str, bytes]]:
+    """The first attempt is counted and voided. In the second, one member does not vote."""
+    m = disciplined()
+    m.opened().marked(*[DISAPPROVE] * 5).press()
+    voided(m.counted())
+    m.press().on_devices(APPROVE, APPROVE, APPROVE, DISAPPROVE)
+    return m, build_signed_report("s1", m.closed().entries, m.cell_key).files
+
+
+@pytest.mark.parametrize("name", ["minutes.html", "report.html"])
+def test_method_ruling_board_and_pause_are_named_and_paper_is_not(sealed, name):
+    m, files = sealed
+    page, ruling = files[name].decode(), m.state.rules.rule("online.secret_ballot_allowed").source
+    for words in (
+        "Chi bộ bỏ phiếu kín trên máy",
+        f"được cho phép tại văn bản số {ruling}.",
+        "Ban kiểm phiếu gồm các đồng chí Đảng viên 03, Đảng viên 04, Đảng viên 05.",
+        "4 đã bỏ phiếu; 1 không bỏ phiếu, vẫn tính trong tổng số",
+        "Các đồng chí Đảng viên 03, Đảng viên 04 đã mở hòm phiếu",
+        "hình và tiếng của 4 đồng chí tạm dừng",
+    ):
+        assert words in page
+    assert not OF_PAPER.search(page)
+
+
+@pytest.mark.parametrize("name", ["minutes.html", "report.html"])
+def test_a_count_that_was_voided_stays_on_record(sealed, name):
+    page = sealed[1][name].decode()
+    assert "đã có khi mở hòm phiếu, sau đó bị hủy nên không phải là kết quả" in page
+    assert "tán thành 0 phiếu; không tán thành 5 phiếu" in page
+
+
+def test_only_votes_on_devices_have_a_box_in_the_data(sealed):
+    votes = json.loads(sealed[1]["report.json"])["items"][0]["votes"]
+    assert ["box" in vote for vote in votes] == [False, True, True]
+    assert votes[2]["box"]["opened_by"] == ["Đảng viên 03", "Đảng viên 04"]
+
+
+def test_a_voided_vote_says_how_far_the_box_was_opened_and_has_no_figures():
+    m = disciplined()
+    early = voided(m.opened().marked(APPROVE))
+    assert "khi hủy đã nhận 1 phiếu. Hòm phiếu chưa được mở." in early
+    m.press().opened().marked(*[APPROVE] * 3).press()
+    late = voided(m.shared(e.CELL_TRUSTEE, "p03", "p05"))
+    assert "Đảng viên 03, Đảng viên 05 đã bấm mở hòm phiếu, nhưng" in late
+    assert "tán thành" not in early + late
