@@ -17,7 +17,7 @@
   import { isConfirmed } from '../chair/thresholds.svelte';
   import Loaded from '$lib/ui/Loaded.svelte';
   import RulingDialog, { type Paper } from './RulingDialog.svelte';
-  import { BARS_RULE, METHOD_RULE } from './secret-ruling';
+  import { BAR_RULES, METHOD_RULE } from './secret-ruling';
 
   let { readonly = false }: { readonly?: boolean } = $props();
 
@@ -28,7 +28,7 @@
   let paper = $state<Paper>({ issuer: '', number: '', date: '', since: '' });
   const all = $derived(rules.value?.rules ?? []);
   const bars = $derived(
-    deciding?.key === METHOD_RULE ? all.find((one) => one.key === BARS_RULE) : undefined,
+    deciding?.key === METHOD_RULE ? all.filter((one) => BAR_RULES.includes(one.key)) : [],
   );
   /** Four rules make one kind of decision and share its note: which of the four this is. */
   const aspect = (rule: RuleListed) =>
@@ -92,7 +92,7 @@
   <RulingDialog
     rule={deciding}
     {bars}
-    unsure={all.filter((one) => !isConfirmed(one) && one !== deciding && one !== bars)}
+    unsure={all.filter((one) => !isConfirmed(one) && one !== deciding && !bars.includes(one))}
     {aspect}
     bind:paper
     onruled={(answer) => {

@@ -30,8 +30,8 @@
 
   interface Props {
     rule: RuleListed;
-    /** With the rule on secret ballots on devices: what is barred online, decided with it. */
-    bars?: RuleListed;
+    /** With the rule on secret ballots on devices: the rules that bar kinds, decided with it. */
+    bars: RuleListed[];
     /** Other rules that nobody has confirmed; the same document may. */
     unsure: RuleListed[];
     /** Which of the four rules of one kind of decision this is; empty for others. */
@@ -45,7 +45,7 @@
   const action = new Action({ stepUp: true });
   let value = $state(untrack(() => rule.value));
   let ticked = $state(untrack(() => rule.value.split(',').filter(Boolean)));
-  let lifted = $state(untrack(() => (bars ? liftedBy(bars) : [])));
+  let lifted = $state(untrack(() => liftedBy(bars)));
   let also = $state<string[]>([]);
   const choices = $derived(rule.choices.map((one) => ({ value: one.value, label: one.words })));
   const others = $derived(
@@ -67,7 +67,7 @@
     const body: RulingBody = {
       settings: [
         { key: rule.key, value: decided },
-        ...(bars ? barSettings(bars, lifted) : []),
+        ...barSettings(bars, lifted),
         ...confirmed.map(({ key, value }) => ({ key, value })),
       ],
       effective_from: paper.since || paper.date,
@@ -116,7 +116,7 @@
   >
     <p><b>{rule.note}</b></p>
     <p>{aspect(rule) || t('ruling.now')}: <b>{rule.words}</b></p>
-    {#if bars}
+    {#if bars.length}
       <SecretRuling {bars} bind:value bind:lifted />
     {:else if rule.open_to === 'number'}
       <Field

@@ -7,7 +7,7 @@
   import { secretRuling, t } from '$texts/vi/secret-ruling';
 
   interface Props {
-    bars: RuleListed;
+    bars: RuleListed[];
     value: string;
     lifted: string[];
   }
@@ -18,10 +18,12 @@
     label: t(`method.${one}`),
   }));
   const kinds = $derived(
-    bars.choices.map((one) => ({
-      value: one.value,
-      label: lookUp(secretRuling, `lifted.${one.value}`) ?? one.words,
-    })),
+    bars
+      .flatMap((rule) => rule.choices)
+      .map((one) => ({
+        value: one.value,
+        label: lookUp(secretRuling, `lifted.${one.value}`) ?? one.words,
+      })),
   );
 </script>
 

@@ -2,16 +2,24 @@
 import type { RuleListed, RulingBody } from '$lib/api/types';
 
 export const METHOD_RULE = 'online.secret_ballot_allowed';
-export const BARS_RULE = 'online.barred_contents';
+/** Each lists kinds that stay barred. */
+export const BAR_RULES = ['online.barred_contents', 'online.paper_only'];
 
-/** The rule lists what is barred; a document says what is allowed. */
-export const liftedBy = (bars: RuleListed): string[] =>
-  bars.choices.map((one) => one.value).filter((kind) => !bars.value.split(',').includes(kind));
+const kindsOf = (rule: RuleListed) => rule.choices.map((one) => one.value);
 
-/** Nothing if the bars stay as they are, so that the document is not cited for them. */
-export function barSettings(bars: RuleListed, lifted: string[]): RulingBody['settings'] {
+/** The rules say what is barred; a document says what is allowed. */
+export const liftedBy = (bars: RuleListed[]): string[] =>
+  bars.flatMap((rule) => kindsOf(rule).filter((kind) => !rule.value.split(',').includes(kind)));
+
+/** Only the rules that change, so that the document is not cited for the others. */
+export function barSettings(bars: RuleListed[], lifted: string[]): RulingBody['settings'] {
   const before = liftedBy(bars);
-  if (before.length === lifted.length && before.every((kind) => lifted.includes(kind))) return [];
-  const barred = bars.choices.map((one) => one.value).filter((kind) => !lifted.includes(kind));
-  return [{ key: bars.key, value: barred.join(',') }];
+  return bars
+    .filter((rule) => kindsOf(rule).some((kind) => before.includes(kind) !== lifted.includes(kind)))
+    .map((rule) => ({
+      key: rule.key,
+      value: kindsOf(rule)
+        .filter((kind) => !lifted.includes(kind))
+        .join(','),
+    }));
 }

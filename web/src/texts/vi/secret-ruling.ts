@@ -8,6 +8,7 @@ export const secretRuling = {
   lifted: 'Việc mà văn bản cho phép tiến hành trực tuyến',
   'lifted.election': 'Bầu cử',
   'lifted.personnel': 'Nhân sự: xóa tên, công nhận tiến bộ; gõ bản tự kiểm điểm',
+  'lifted.classify_member': 'Xếp loại đảng viên',
   'lifted.discipline': 'Kỷ luật',
   'lifted.congress': 'Đại hội chi bộ',
   'lifted.help': 'Việc không đánh dấu vẫn không được tiến hành trực tuyến.',
