@@ -26,7 +26,7 @@ import * as desk from './desk.ts';
 import * as register from './register.ts';
 import { rosterAnswers } from './roster.ts';
 import { keeping, keepings } from './retention.ts';
-import { boxScenes, boxStatus } from './box-console.ts';
+import { boxStatus } from './box-console.ts';
 import { board, copy, dossier, rules } from './officer.ts';
 import { brokenVerdict, disputedVerdict, openVerdict, verdict } from './verdicts.ts';
 import { disputedWitnesses, linkedStatement, witnesses } from './witnesses.ts';
@@ -131,7 +131,6 @@ export const scenes: Record<string, () => SessionView> = {
   'thao-luan': baseView,
   'dang-bieu-quyet': votingView,
   'bieu-quyet-truc-tuyen': onlineVoteView,
-  ...boxScenes,
   'phat-bieu': discussionView,
   'mot-phong': oneRoomView,
   'ghi-chep': writingView,
@@ -224,7 +223,6 @@ const bySession: Record<string, (id: string) => unknown> = {
     session.includes('du-thao') ? draftsInSession() : preparedDrafts(session),
   'resolutions/m5/versions/1': () => ({ ...draft(), version: 1 }),
   '': (id) => ({ ...detail(stages[id] ?? 'convened'), i_lead: !id.startsWith('dang-vien') }),
-  'boxes/hom': boxStatus,
   'task-reports': notebook.taskReports,
   'draft-sources': draftSources,
   absences,
@@ -284,8 +282,9 @@ export function answer(path: string, page: string): unknown {
   );
   if (slip && path === '/api/me') return { ...me(), installation: withCommittee() };
   if (slip && path.endsWith('/view')) return slip.view;
+  if (slip && path.endsWith('/projection')) return { seq: 1, view: slip.view };
   if (slip && /\/(boxes\/\w+|chain)$/.test(path))
-    return { entries: slip.entries, headers: slip.entries };
+    return { ...boxStatus, entries: slip.entries, headers: slip.entries };
   if (path === '/api/me') return open ? null : room ? { ...me(), installation: null } : me();
   const fixed = plain[path];
   if (fixed) return fixed();

@@ -25,7 +25,8 @@ function election(state: Motion['state'], box: Partial<Box>, step: Step): Sessio
   const view = onlineVoteView();
   const present = view.people.filter((one) => one.votes && one.attendance === 'present');
   const ids = present.map((one) => one.id);
-  const voters = box.voters ?? (state === 'proposed' ? [] : ids);
+  // After the close the chair's device would look for a ballot of its own in the log.
+  const voters = box.voters ?? (state === 'proposed' ? [] : ids.filter((id) => id !== view.me));
   const counted = box.stage === 'counted';
   const motion: Motion = {
     ...view.motion!,
@@ -54,7 +55,7 @@ function election(state: Motion['state'], box: Partial<Box>, step: Step): Sessio
       confirmed_by: [],
       confirmations: 2,
       sheet: counted
-        ? { issued: 16, returned: 16, valid: 16, invalid: 0, marks: [[14], [12], [11], [11]] }
+        ? { issued: 16, returned: 15, valid: 15, invalid: 0, marks: [[14], [12], [11], [11]] }
         : null,
       photo: '',
       rows: (counted ? ['elected', 'elected', 'tied', 'tied'] : []).map((verdict) => ({
@@ -78,11 +79,13 @@ function election(state: Motion['state'], box: Partial<Box>, step: Step): Sessio
       opens_when_ready: false,
       exposure_warning: '',
       my_ballot: voters.includes('p01') ? 'c'.repeat(64) : null,
+      my_slip_shown: false,
       ...box,
     },
   };
   return {
     ...view,
+    mode: 'online',
     motion,
     motions: [motion],
     next: { act: null, first: null, blocked: null, others: [], ...step },
@@ -141,13 +144,4 @@ export const boxScenes: Record<string, () => SessionView> = {
 };
 
 /** One phone of the board has not answered. */
-export const boxStatus = () => ({
-  entries: [],
-  round: 'cert',
-  waiting: ['p12'],
-  problem: null,
-  certs: [],
-  polynomials: [],
-  election: null,
-  trustees: null,
-});
+export const boxStatus = { round: 'cert', waiting: ['p12'], problem: null };

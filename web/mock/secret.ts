@@ -3,6 +3,7 @@ import type { Motion, SessionView } from '../src/lib/api/types.ts';
 import { boxId, makeElection } from '../src/lib/secret/belenios/election.ts';
 import { G, writePoint } from '../src/lib/secret/belenios/group.ts';
 import type { Slip } from '../src/lib/secret/slip.ts';
+import { boxScenes } from './box-console.ts';
 import { at } from './clock.ts';
 import { installation } from './me.ts';
 import { sha256, signedLog, signer } from './signed-log.ts';
@@ -96,10 +97,9 @@ function trusteesOf(board: string[]): string {
 }
 
 /** The scene with a log in which every trustee has signed the box's key. */
-function keyed(session: string, kind: keyof typeof slips) {
-  const view = slipView(kind);
+function keyed(session: string, view: SessionView) {
   const { id: motion, hash: motionHash, box: shown } = view.motion!;
-  const { form, names, seats } = slips[kind];
+  const { form, names, seats } = view.motion!.paper!;
   const [slip, { board }] = [{ form, names, seats }, shown!];
   const place = { installation: installation.id, session, motion };
   const terms = { ...place, motionHash, attempt: 1, slip, size: board.length };
@@ -112,6 +112,7 @@ function keyed(session: string, kind: keyof typeof slips) {
     const by = { trustee, device: key.key_id };
     return { ...by, signature: sign({ purpose: 'box-key', ...place, box, ...hashes, ...by }) };
   });
+  const closed = view.motion!.state === 'closed';
   const { entries, head } = signedLog(session, view.now, [
     ...board.map((person): [string, object] => [
       'device-certified',
@@ -119,16 +120,17 @@ function keyed(session: string, kind: keyof typeof slips) {
     ]),
     ['box-requested', { motion, box, attempt: 1, format: 'belenios/1', slip, board }],
     ['box-keyed', { motion, box, election, trustees, signatures }],
+    ...(closed ? [['box-closed', { motion, box, counted: [] }] as [string, object]] : []),
   ]);
   return { view: { ...view, id: session, head }, entries };
 }
 
 const made = new Map<string, ReturnType<typeof keyed>>();
 
-/** The scenes `phieu-kin-<kind of slip>`. */
+/** The scenes `phieu-kin-<kind of slip>`, and those of the chair's console. */
 export function slipScene(session: string) {
   const kind = /^phieu-kin-(.+)/.exec(session)?.[1] ?? '';
-  if (kind in slips && !made.has(session))
-    made.set(session, keyed(session, kind as keyof typeof slips));
+  const view = kind in slips ? () => slipView(kind as keyof typeof slips) : boxScenes[session];
+  if (view && !made.has(session)) made.set(session, keyed(session, view()));
   return made.get(session);
 }

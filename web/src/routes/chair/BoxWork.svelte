@@ -53,7 +53,7 @@
     {#if motion.disconnected.length}
       <p class="warn">{t('disconnected', { names: names(motion.disconnected) })}</p>
     {/if}
-  {:else if state === 'closed' && controller.chairs}
+  {:else if state === 'closed' && controller.chairs && box.stage !== 'counted'}
     <Banner kind="quiet" title={t('ask')}>{t('ask.help')}</Banner>
   {/if}
   {#if atServers}{#key box.id}<BoxAwaited {controller} {motion} {box} />{/key}{/if}

@@ -51,8 +51,11 @@
       : '',
   );
   let writing = $derived(!urgent && secretary);
-  /** On a phone the writing page, the minutes and the names need the room of the faces too. */
-  const alone = $derived(narrow.current && (writing || work === 'minutes' || work === 'names'));
+  /** On a phone these need the room of the faces too. */
+  const long = $derived(
+    work === 'minutes' || work === 'names' || (work === 'paper' && !!view.motion?.box),
+  );
+  const alone = $derived(narrow.current && (writing || long));
   const hasMedia = $derived(!ended && view.mode !== 'in_room');
   let more = $state(false);
 

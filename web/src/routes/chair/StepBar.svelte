@@ -6,7 +6,7 @@
   import Button from '$lib/ui/Button.svelte';
   import NextStepBar from '$lib/ui/NextStepBar.svelte';
   import { t } from '$texts/vi/chair';
-  import { barOf } from './bar';
+  import { barOf, isUnderWay } from './bar';
   import type { ConsoleController } from './controller.svelte';
   import { labelsOf } from './labels';
 
@@ -89,7 +89,7 @@
 <NextStepBar
   title={blocked?.reason ?? words?.head ?? t('step.following')}
   {detail}
-  refused={!!blocked && !!main}
+  refused={!!blocked && !!main && !isUnderWay(blocked)}
   {others}
   {step}
 />

@@ -22,6 +22,10 @@ export function barOf(view: SessionView): Bar {
   };
 }
 
+/** Others are at work on the box as they should be: the step waits, and nothing is wrong. */
+export const isUnderWay = (blocked: Bar['blocked']) =>
+  /^box_(keying|not_opened|counting)$/.test(blocked?.code ?? '');
+
 /** What does not stand in the bar is among the other acts. */
 function standsBeside(act: Act, main: Act | null, view: SessionView): boolean {
   switch (act.command) {
@@ -36,7 +40,7 @@ function standsBeside(act: Act, main: Act | null, view: SessionView): boolean {
     case 'void-vote':
       return view.motion?.state !== 'open' || view.next.blocked?.code === 'box_too_few';
     case 'request-box':
-      return act.code !== 'rekey_box';
+      return act.code !== 'rekey_box' || view.next.blocked?.code === 'box_key_holders_gone';
     default:
       return true;
   }

@@ -7,7 +7,7 @@
   import Button from '$lib/ui/Button.svelte';
   import { t } from '$texts/vi/paper';
   import ResultSheet from '../member/room/ResultSheet.svelte';
-  import { elected, forMe, paperAtHand } from './paper';
+  import { elected, forMe, paperAtHand, stateOf } from './paper';
 
   let { live, view, above }: { live: LiveSession; view: SessionView; above: Snippet } = $props();
   const motion = $derived(paperAtHand(view));
@@ -20,7 +20,7 @@
 
 <!-- An open vote on devices has the slip's own banner. -->
 {#if motion && motion.state !== 'void' && !(motion.box && motion.state === 'open')}
-  <Banner kind={counts ? 'warn' : 'quiet'} title="{t(`state.${motion.state}`)}: {motion.text}.">
+  <Banner kind={counts ? 'warn' : 'quiet'} title="{stateOf(motion)}: {motion.text}.">
     {forMe(motion, view.me)}
     {#if names}{t('elected', { names })}{/if}
     {#snippet action()}

@@ -10,7 +10,7 @@
   import { secondsUntil } from '../chair/clock';
   import type { ConsoleController } from '../chair/controller.svelte';
   import Panel from '../chair/panels/Panel.svelte';
-  import { paperAtHand } from './paper';
+  import { paperAtHand, stateOf } from './paper';
   import PaperVote from './PaperVote.svelte';
 
   let { controller, live }: { controller: ConsoleController; live: LiveSession } = $props();
@@ -28,7 +28,7 @@
 </script>
 
 {#if motion && controller.view.stage === 'items'}
-  <Panel title="{t(`state.${motion.state}`)}: {motion.text}" note={time}>
+  <Panel title="{stateOf(motion)}: {motion.text}" note={time}>
     <PaperVote {live} {motion}><BoxWork {controller} {motion} /></PaperVote>
     {#if motion.objections.length}
       <h3>{chair('vote.objections')}</h3>

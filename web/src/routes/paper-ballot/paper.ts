@@ -1,4 +1,4 @@
-/** Selects the paper vote that a screen shows, and what it means for the user. */
+/** Selects the secret ballot that a screen shows, and what it means for the user. */
 import type { Motion, PaperVote, SessionView } from '$lib/api/types';
 import { t } from '$texts/vi/paper';
 
@@ -22,6 +22,7 @@ export function forMe(motion: OnPaper, me: string | null): string {
   if (state === 'announced') return `${motion.arithmetic}.`;
   if (state === 'void') return motion.void_reason;
   if (state === 'closed') {
+    if (motion.box?.stage === 'counted') return t('mine.opened');
     if (paper.confirmed_by.length >= paper.confirmations) return t('mine.counted');
     return among(paper.board) ? t('mine.board') : t('mine.wait');
   }
@@ -30,6 +31,10 @@ export function forMe(motion: OnPaper, me: string | null): string {
   if (among(paper.without)) return t('mine.afar', { base: motion.base });
   return among(paper.voters) ? t('mine.voter') : t('mine.outside');
 }
+
+/** Where the vote stands, in two or three words. */
+export const stateOf = ({ state, box }: Motion): string =>
+  t(state === 'closed' && box?.stage === 'counted' ? 'state.counted' : `state.${state}`);
 
 export const elected = ({ state, paper }: OnPaper): string[] =>
   paper.names.filter((_, at) => state === 'announced' && paper.rows[at]?.verdict === 'elected');

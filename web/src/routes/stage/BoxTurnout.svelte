@@ -3,6 +3,7 @@
   import type { LiveSession } from '$lib/session/live.svelte';
   import { t } from '$texts/vi/box';
   import { t as p } from '$texts/vi/paper';
+  import { stateOf } from '../paper-ballot/paper';
   import Turnout from '../secret/Turnout.svelte';
 
   let { live, passive = false }: { live: LiveSession; passive?: boolean } = $props();
@@ -14,7 +15,7 @@
   <!-- svelte-ignore a11y_no_noninteractive_tabindex -->
   <section class={{ passive }} tabindex="0" aria-label={p('title')}>
     <div>
-      <p class="second">{p(`state.${motion.state}`)}</p>
+      <p class="second">{stateOf(motion)}</p>
       <h2>{motion.text}</h2>
       <Turnout {motion} />
       {#if motion.box.stage !== 'counted'}<p class="second">{t('later')}</p>{/if}

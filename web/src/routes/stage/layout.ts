@@ -160,8 +160,9 @@ export function standing(view: SessionView, { person }: Spot): Standing | '' {
   const { motion } = view;
   // Names are told to those who lead while the vote is open, and to all after it.
   const leads = view.my_roles.includes('chair') || view.my_roles.includes('secretary');
-  if (leads && motion?.state === 'open' && person.votes) {
-    return motion.ballots.some((one) => one.person === person.id) ? 'voted' : 'notVoted';
+  if (leads && motion?.state === 'open' && person.votes && (motion.box || !motion.paper)) {
+    const voters = motion.box?.voters ?? motion.ballots.map((one) => one.person);
+    return voters.includes(person.id) ? 'voted' : 'notVoted';
   }
   return person.attendance === 'dropped' ? 'droppedNow' : '';
 }

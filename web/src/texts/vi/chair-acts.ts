@@ -141,7 +141,7 @@ export const acts: Record<string, { button: string; head: string; line: string }
   open_box: {
     button: 'Bắt đầu bỏ phiếu',
     head: 'Bỏ phiếu kín mục {number}',
-    line: 'Mời đồng chí đọc nội dung trên phiếu cho chi bộ nghe. Bắt đầu rồi thì không sửa được.',
+    line: 'Đọc nội dung phiếu cho chi bộ nghe. Bắt đầu rồi thì không sửa được.',
   },
   repeat_box: {
     button: 'Bỏ phiếu lại',
@@ -166,7 +166,7 @@ export const acts: Record<string, { button: string; head: string; line: string }
   announce_box: {
     button: 'Công bố kết quả',
     head: 'Công bố kết quả kiểm phiếu',
-    line: 'Mời đồng chí đọc số phiếu. Không ai đề nghị xem lại thì công bố.',
+    line: 'Hỏi có máy nào báo thiếu phiếu không. Không ai đề nghị xem lại thì công bố.',
   },
   open_vote: {
     button: 'Bắt đầu biểu quyết',

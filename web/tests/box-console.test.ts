@@ -1,0 +1,125 @@
+// @vitest-environment happy-dom
+/** The consoles in a secret ballot on devices, and the ruling that allows one. */
+import { mount, unmount, type Component } from 'svelte';
+import { afterEach, expect, test, vi } from 'vitest';
+import { boxScenes, boxStatus } from '../mock/box-console';
+import { rules } from '../mock/officer';
+import type { SessionView } from '../src/lib/api/types';
+import { BAR_RULES, barSettings, liftedBy } from '../src/routes/admin/secret-ruling';
+import { promptFor } from '../src/routes/chair/acts';
+import { barOf } from '../src/routes/chair/bar';
+import { ConsoleController } from '../src/routes/chair/controller.svelte';
+import { groupPeople } from '../src/routes/chair/groups';
+import { labelsOf } from '../src/routes/chair/labels';
+import PaperPanel from '../src/routes/paper-ballot/PaperPanel.svelte';
+import { settle, stubServer } from './server';
+
+let shown: object[] = [];
+afterEach(async () => {
+  for (const one of shown) await unmount(one);
+  shown = [];
+  vi.unstubAllGlobals();
+});
+
+const scene = (name: string) => boxScenes[name]!();
+const text = () => document.body.textContent ?? '';
+const button = (words: string) =>
+  [...document.querySelectorAll('button')].find((one) => one.textContent?.includes(words));
+
+function consoleOf(view: SessionView) {
+  const give = vi.fn(async () => undefined);
+  const controller = new ConsoleController({ view, give, now: () => Date.parse(view.now) });
+  const live = { view, name: (id: string) => controller.name(id), may: () => true };
+  return { controller, live, give };
+}
+
+async function panel(view: SessionView, status: object = boxStatus) {
+  const requests = stubServer();
+  const { give, ...props } = consoleOf(view);
+  shown.push(mount(PaperPanel as Component<any>, { target: document.body, props }));
+  await settle();
+  await requests[0]?.answer(status);
+  return give;
+}
+
+function withSilentPhone(view: SessionView) {
+  view.people.find((one) => one.id === 'p12')!.connected = false;
+  return view;
+}
+
+test.each(Object.keys(boxScenes))(
+  '%s speaks of no paper, and has figures only once counted',
+  async (name) => {
+    const view = scene(name);
+    await panel(view);
+    const said =
+      text() + Object.values(labelsOf(consoleOf(view).controller, view.next.act!)).join();
+    expect(said).toContain('Bầu 3 chi ủy viên');
+    expect(said).not.toMatch(/giấy|phòng họp|Phát ra|Thu về|phát phiếu|biên bản|In \d/i);
+    expect(said.includes('Được bầu')).toBe(name === 'hom-da-kiem');
+  },
+);
+
+test('the chair goes on without a phone that is gone', async () => {
+  const give = await panel(withSilentPhone(scene('hom-chuan-bi')));
+  button('Không chờ đồng chí Giàng Thị Mỷ')!.click();
+  await settle();
+  expect(give).toHaveBeenCalledWith('request-box', { motion: 'bq1', without: ['p12'] });
+});
+
+test('a phone that is merely at work is not named', async () => {
+  await panel(scene('hom-chuan-bi'));
+  expect(text()).not.toContain('Đang chờ');
+});
+
+test('a board of two cannot lose one: another is elected', async () => {
+  const view = withSilentPhone(scene('hom-chuan-bi'));
+  view.motion!.box!.board = ['p08', 'p12'];
+  await panel(view);
+  expect(button('Không chờ')).toBeUndefined();
+  expect(button('Bầu lại ban kiểm phiếu')).toBeDefined();
+});
+
+test('the chair reads why the committee does not take part', async () => {
+  const problem = 'Máy chủ của cấp trên không trả lời.';
+  await panel(scene('hom-chuan-bi'), { ...boxStatus, waiting: ['committee'], problem });
+  expect(text()).toContain(problem);
+});
+
+test('panel, bar and people column agree on who has not voted', async () => {
+  const view = scene('hom-dang-mo');
+  await panel(view);
+  expect(text()).toContain('Cầm Bá Lợi, Sùng A Tủa (đang ghi phiếu), Mùa Thị Dua, Đinh Thị Thắm.');
+  expect(labelsOf(consoleOf(view).controller, view.next.act!).line).toBe(
+    'Chưa bỏ phiếu: đồng chí Lợi, đồng chí Tủa, đồng chí Dua, đồng chí Thắm.',
+  );
+  expect(groupPeople(view).find((one) => one.key === 'not_voted')?.people).toHaveLength(4);
+});
+
+test.each([
+  ['open_box', 'open-vote', {}, 'nothing'],
+  ['open_box', 'open-vote', { without_device: 'Mùa Thị Dua' }, 'seconds'],
+  ['repeat_box', 'repeat-vote', { exposure: 'Có thể lộ.' }, 'nothing'],
+  ['close_box', 'close-vote', { not_voted: 0, disconnected: 0 }, 'nothing'],
+  ['close_box', 'close-vote', { not_voted: 0, disconnected: 0, exposure: 'Lộ.' }, 'confirm'],
+])('%s (%s) with %o asks for %s', (code, command, params, asked) => {
+  expect(promptFor({ code, command, params, body: { motion: 'bq1' } })).toBe(asked);
+});
+
+test('below the minimum the bar offers to void the vote', () => {
+  const view = scene('hom-dang-mo');
+  const beside = () => barOf(view).others.map((act) => act.command);
+  expect(beside()).not.toContain('void-vote');
+  view.next.blocked = { code: 'box_too_few', reason: '', arithmetic: '', remedy: '' };
+  expect(beside()).toContain('void-vote');
+});
+
+test('a ruling lifts the ticked kinds, and is cited only for rules that it changes', () => {
+  const bars = rules().rules.filter((one) => BAR_RULES.includes(one.key));
+  expect(liftedBy(bars)).toEqual([]);
+  expect(barSettings(bars, [])).toEqual([]);
+  expect(barSettings(bars, ['election'])).toEqual([
+    { key: 'online.barred_contents', value: 'congress,discipline,personnel' },
+  ]);
+  expect(barSettings(bars, ['classify_member'])).toEqual([{ key: 'online.paper_only', value: '' }]);
+});
