@@ -30,7 +30,7 @@ def main(path: Path, folder: Path) -> int:
     except (AttributeError, LookupError, TypeError, ValueError, VotingError):
         return _fail(_MALFORMED)
     if any(written):
-        print("Ai được bỏ phiếu và kết quả đã công bố do chibo verify kiểm tra.")
+        print("Ai được bỏ phiếu kín và kết quả đã công bố do chibo verify kiểm tra.")
     return int(not all(written))
 
 
@@ -73,6 +73,6 @@ def _export(
     (target / BALLOTS).mkdir(parents=True, exist_ok=True)
     for file, content in files.items():
         (target / file).write_bytes(content)
-    void = " (lần bỏ phiếu này đã bị hủy)" if box.voided else ""
+    void = " (lần bỏ phiếu kín này đã bị hủy)" if box.voided else ""
     print_sanitised(f"  {len(texts)} phiếu{void}: {target / name}")
     return True
