@@ -6,10 +6,11 @@ from itertools import combinations
 import pytest
 
 from tests.voting.bad_ballots import ORDER_TWO
-from tests.voting.boxes import QUESTION, SURPLUS, VOTES, keyed, refused, slip_name
+from tests.voting.boxes import QUESTION, SURPLUS, VOTES, chance, keyed, refused, slip_name
 from voting import belenios
+from voting.belenios.counting import decrypt, partial_decryption
 from voting.belenios.encoding import write
-from voting.belenios.group import G, Q, hash_to_scalar, multiply, power, product
+from voting.belenios.group import G, Q, hash_to_scalar, multiply, product
 from voting.paper import mismatches
 
 HELD = keyed(QUESTION)
@@ -91,15 +92,32 @@ def test_a_result_has_the_shape_of_its_slip(rows):
         belenios.sheet(SURPLUS, f'{{"result":{rows}}}', 5, 4)
 
 
-def test_a_false_factor_with_a_fitting_proof_gives_no_result():
-    """Format 1 does not hash the factor, so a trustee can solve for one that it cannot choose."""
-    share, alpha = json.loads(SHARES[3]), json.loads(TALLY)[0][0]["alpha"]
-    commitments = f"{power(G, 5)},{power(G, 6)}"
-    challenge = hash_to_scalar("decrypt", BOX.fingerprint, BOX.keys[2], commitments)
-    response = (5 - int(HELD.secrets[3]) * challenge) % Q
-    factor = power(product((G, 6), (alpha, -response)), pow(challenge, -1, Q))
-    share["decryption_factors"][0][0] = factor
-    share["decryption_proofs"][0][0] = {"challenge": str(challenge), "response": str(response)}
-    belenios.check_share(BOX, TALLY, 3, write(share))
-    with refused("sum"):
-        belenios.result(BOX, TALLY, SHARES | {3: write(share)}, 4)
+def test_a_trustee_and_the_last_voter_cannot_choose_the_result():
+    """The voter picks its randomness to fit proofs that the trustee made beforehand."""
+    secret, moves, earlier = int(HELD.secrets[1]), (4, -4, 0), HELD.ballots([[1]] * 4)
+    randomness, proofs = [], []
+    for one, move in zip(json.loads(belenios.add_up(BOX, earlier))[0], moves, strict=True):
+        commitments = f"{G},{multiply([one['alpha'], G])}"
+        challenge = hash_to_scalar("decrypt", BOX.fingerprint, BOX.keys[0], commitments)
+        randomness.append(((1 + move * challenge) % Q).to_bytes(64))
+        proofs.append({"challenge": str(challenge), "response": str((1 - secret * challenge) % Q)})
+    draw = chance("last")
+    last = belenios.make_ballot(BOX, [0], "7", lambda n: (randomness or [draw(n)]).pop(0))
+    belenios.check_ballot(BOX, last)
+    tally = belenios.add_up(BOX, [*earlier, last])
+    shares = HELD.shares(tally)
+    assert belenios.result(BOX, tally, shares, 5) == '{"result":[[1,4,0]]}'
+
+    false = json.loads(shares[1]) | {"decryption_proofs": [proofs]}
+    true = zip(false["decryption_factors"][0], moves, strict=True)
+    false["decryption_factors"] = [[product((factor, 1), (G, -move)) for factor, move in true]]
+    shares[1] = write(false)
+    specified = {owner: partial_decryption(share) for owner, share in shares.items()}
+    assert decrypt(BOX, tally, specified, 5, bound=False) == '{"result":[[5,0,0]]}'
+    for share, reason in (
+        (shares[1], "share"),
+        (write(false | {"bound_proofs": [proofs]}), "share"),
+        (specified[1], "malformed"),
+    ):
+        with refused(reason):
+            belenios.result(BOX, tally, shares | {1: share}, 5)

@@ -11,7 +11,7 @@ from tests.belenios_tool import Archive, Refused, run
 from tests.voting.bad_ballots import BAD_BALLOTS, honest
 from tests.voting.boxes import DESCRIPTION, QUESTION, SURPLUS, VOTES, keyed, slip_name
 from voting import belenios
-from voting.belenios import public_data
+from voting.belenios import counting, public_data
 from voting.belenios.encoding import write
 from voting.belenios.group import G, multiply
 from voting.paper import Slip
@@ -183,8 +183,9 @@ def test_we_verify_the_tools_election(slip, tmp_path):
     assert belenios.digest(tally) == archive.objects("EncryptedTally")[0]["encrypted_tally"]
     owned = archive.objects("PartialDecryption")
     shares = {one["owner"]: archive.data[one["payload"]] for one in owned}
-    result = belenios.result(box, tally, shares, len(ballots))
+    result = counting.decrypt(box, tally, shares, len(ballots), bound=False)
     assert [result] == archive.payloads("Result")
     assert belenios.sheet(slip, result, 5, 4) == sheet
     started = int(json.loads(archive.data["BELENIOS"])["timestamp"])
-    assert Archive(belenios.archive(box, ballots, shares, started)).events == archive.events
+    ours = public_data.pack(box, ballots, tally, shares, result, started)
+    assert Archive(ours).events == archive.events

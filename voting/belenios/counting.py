@@ -8,8 +8,13 @@ from voting.belenios.ballots import Ciphertext, combine, read_ballot
 from voting.belenios.election import BOARD, CELL, COMMITTEE, Box, has_surplus, questions
 from voting.belenios.encoding import any_point, natural, read, require, secret_scalar, write
 from voting.belenios.group import IDENTITY, G, Q, Random, multiply, power, product
-from voting.belenios.proofs import PROOF, logarithm_holds, prove_logarithm
+from voting.belenios.proofs import PROOF, Proof, logarithm_holds, prove_logarithm
 from voting.paper import Sheet, Slip
+
+# The specification's proof of a share hashes neither the sum nor the factor, so that a trustee
+# and the last voter together could choose the result. A share therefore has each proof twice: as
+# specified, and with both in the hash.
+BOUND = "bound_proofs"
 
 
 def add_up(box: Box, ballots: Iterable[str]) -> str:
@@ -29,20 +34,38 @@ def add_up(box: Box, ballots: Iterable[str]) -> str:
 def make_share(box: Box, tally: str, secret: str, random: Random) -> str:
     """A trustee's partial decryption. A trustee passes only a tally that it added up itself."""
     context, key = _context(box, box.owner_of(secret)), secret_scalar(secret)
-    alphas = [[one.alpha for one in row] for row in _read_tally(box, tally)]
-    factors = [[power(alpha, key) for alpha in row] for row in alphas]
-    proofs = [[prove_logarithm(context, [G, one], key, random) for one in row] for row in alphas]
-    return write({"decryption_factors": factors, "decryption_proofs": proofs})
+    rows = [[(one, power(one.alpha, key)) for one in row] for row in _read_tally(box, tally)]
+
+    def prove(context: str, one: Ciphertext) -> Proof:
+        return prove_logarithm(context, [G, one.alpha], key, random)
+
+    return write(
+        {
+            "decryption_factors": [[factor for _, factor in row] for row in rows],
+            "decryption_proofs": [[prove(context, one) for one, _ in row] for row in rows],
+            BOUND: [[prove(_bound(context, one, its), one) for one, its in row] for row in rows],
+        }
+    )
 
 
 def check_share(box: Box, tally: str, owner: int, share: str) -> None:
-    _factors(box, _read_tally(box, tally), owner, share)
+    _factors(box, _read_tally(box, tally), owner, share, bound=True)
+
+
+def partial_decryption(share: str) -> str:
+    """A checked share as the specification has it: without its bound proofs."""
+    return write({name: rows for name, rows in read(share).items() if name != BOUND})
 
 
 def result(box: Box, tally: str, shares: Mapping[int, str], ballots: int) -> str:
     """Checks the shares, by trustee's number, and decrypts the tally of that many ballots."""
+    return decrypt(box, tally, shares, ballots, bound=True)
+
+
+def decrypt(box: Box, tally: str, shares: Mapping[int, str], ballots: int, *, bound: bool) -> str:
+    """Without `bound`, for the partial decryptions of other programs."""
     sums = _read_tally(box, tally)
-    factors = {owner: _factors(box, sums, owner, share) for owner, share in shares.items()}
+    factors = {owner: _factors(box, sums, owner, one, bound=bound) for owner, one in shares.items()}
     board = sorted(owner for owner in shares if owner >= BOARD)[: box.threshold]
     require({CELL, COMMITTEE} <= set(shares) and len(board) == box.threshold, "shares_missing")
     weights = {CELL: 1, COMMITTEE: 1} | {owner: _lagrange(owner, board) for owner in board}
@@ -81,17 +104,24 @@ def _context(box: Box, owner: int) -> str:
     return f"decrypt|{box.fingerprint}|{box.keys[owner - 1]}"
 
 
-def _factors(box: Box, sums: list[list[Ciphertext]], owner: int, share: str) -> list[list[str]]:
+def _bound(context: str, one: Ciphertext, factor: str) -> str:
+    return f"chibo|{context}|{one.alpha},{one.beta}|{factor}"
+
+
+def _factors(
+    box: Box, sums: list[list[Ciphertext]], owner: int, share: str, *, bound: bool
+) -> list[list[str]]:
     require(CELL <= owner <= len(box.keys), "share")
-    shape = {
-        "decryption_factors": _for_each_sum(box, any_point),
-        "decryption_proofs": _for_each_sum(box, PROOF),
-    }
-    value, context, key = read(share, shape), _context(box, owner), box.keys[owner - 1]
+    kinds = ("decryption_proofs", BOUND) if bound else ("decryption_proofs",)
+    shape = {"decryption_factors": _for_each_sum(box, any_point)}
+    value = read(share, shape | dict.fromkeys(kinds, _for_each_sum(box, PROOF)))
+    context, key = _context(box, owner), box.keys[owner - 1]
     factors: list[list[str]] = value["decryption_factors"]
-    for row in zip(sums, factors, value["decryption_proofs"], strict=True):
-        for one, factor, proof in zip(*row, strict=True):
-            require(logarithm_holds(context, [(G, key), (one.alpha, factor)], proof), "share")
+    for kind in kinds:
+        for row in zip(sums, factors, value[kind], strict=True):
+            for one, factor, proof in zip(*row, strict=True):
+                hashed = _bound(context, one, factor) if kind == BOUND else context
+                require(logarithm_holds(hashed, [(G, key), (one.alpha, factor)], proof), "share")
     return factors
 
 

@@ -3,7 +3,7 @@
 from collections.abc import Mapping, Sequence
 
 from voting.belenios.ballots import credential_of
-from voting.belenios.counting import add_up, result
+from voting.belenios.counting import add_up, partial_decryption, result
 from voting.belenios.election import Box
 from voting.belenios.encoding import digest, write
 
@@ -37,7 +37,8 @@ def pack(
     sizes = {"num_tallied": len(ballots), "total_weight": len(ballots)}
     chain.event("EncryptedTally", write({**sizes, "encrypted_tally": chain.data(tally)}))
     for owner, share in sorted(shares.items()):
-        chain.event("PartialDecryption", write({"owner": owner, "payload": chain.data(share)}))
+        payload = chain.data(partial_decryption(share))
+        chain.event("PartialDecryption", write({"owner": owner, "payload": payload}))
     chain.event("Result", result)
     return chain.tar()
 

@@ -55,21 +55,30 @@ export function addUp(
   );
 }
 
-/** The partial decryption's text. */
+/**
+ * The share's text. The specified proof hashes neither the sum nor the factor, so each is made a
+ * second time with both in the hash.
+ */
 export function makeShare(election: string, tally: string, secret: string, random: Random): string {
   const x = readScalar(secret);
   const prefix = `decrypt|${fingerprint(election)}|${writePoint(power(G, x))}`;
   const parts = (JSON.parse(tally) as Ciphertext[][]).map((row) =>
     row.map((sum) => {
       const alpha = readPoint(sum.alpha);
-      const w = randomScalar(random);
-      const commitments = [power(G, w), power(alpha, w)].map(writePoint);
-      const challenge = hashToScalar(`${prefix}|${commitments.join()}`);
-      return { factor: writePoint(power(alpha, x)), proof: proof(challenge, w - x * challenge) };
+      const prove = (context: string) => {
+        const w = randomScalar(random);
+        const commitments = [power(G, w), power(alpha, w)].map(writePoint);
+        const challenge = hashToScalar(`${context}|${commitments.join()}`);
+        return proof(challenge, w - x * challenge);
+      };
+      const factor = writePoint(power(alpha, x));
+      const bound = prove(`chibo|${prefix}|${sum.alpha},${sum.beta}|${factor}`);
+      return { factor, proof: prove(prefix), bound };
     }),
   );
   return JSON.stringify({
     decryption_factors: parts.map((row) => row.map((part) => part.factor)),
     decryption_proofs: parts.map((row) => row.map((part) => part.proof)),
+    bound_proofs: parts.map((row) => row.map((part) => part.bound)),
   });
 }
