@@ -126,6 +126,9 @@
   {/if}
   <p>{words.line}</p>
   {#if exposure && exposure !== words.line}<p class="warn"><b>{exposure}</b></p>{/if}
+  {#if command === 'void-vote' && motion?.box?.stage === 'counted'}
+    <p class="warn"><b>{box('void.counted')}</b></p>
+  {/if}
   {#if without_device}
     <p class="warn"><b>{box('no_device', { names: without_device })}</b> {box('no_device.help')}</p>
   {/if}

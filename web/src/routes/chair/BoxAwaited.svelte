@@ -6,6 +6,7 @@
   import { resource } from '$lib/resource.svelte';
   import Button from '$lib/ui/Button.svelte';
   import { t } from '$texts/vi/box';
+  import { acts } from '$texts/vi/chair';
   import type { ConsoleController } from './controller.svelte';
 
   /** A box is usually ready sooner, and then nobody needs to be named. */
@@ -63,6 +64,12 @@
         {t('board.again')}
       </Button>
     {/if}
+  </div>
+{:else if status.value?.problem && box.stage === 'keying' && controller.may('request-box')}
+  <div>
+    <Button small kind="quiet" onclick={() => controller.do('request-box', { motion: motion.id })}>
+      {acts.rekey_box?.button}
+    </Button>
   </div>
 {/if}
 

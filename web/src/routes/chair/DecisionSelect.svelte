@@ -3,6 +3,7 @@
 <script lang="ts">
   import { post } from '$lib/api/client';
   import type { SessionView } from '$lib/api/types';
+  import { self } from '$lib/me.svelte';
   import { resource } from '$lib/resource.svelte';
   import Button from '$lib/ui/Button.svelte';
   import ErrorText from '$lib/ui/ErrorText.svelte';
@@ -63,6 +64,11 @@
   {options}
   hint={chosen ? chosen.note + (chosen.uncertain ? ` ${t('decision.uncertain')}` : '') : ''}
 />
+{#if mode === 'online' && secret && chosen?.secret}
+  <p class={{ needs: self.installation?.witness }} role="status">
+    {t(self.installation?.witness ? 'decision.devices' : 'decision.devices.alone')}
+  </p>
+{/if}
 <ErrorText text={thresholds.error || proposal.outage} />
 {#if proposed?.decision && proposed.decision !== value}
   {@const { decision, words } = proposed}
@@ -82,5 +88,9 @@
   p {
     padding-bottom: 4px;
     color: var(--warn);
+  }
+  .needs {
+    font-size: 1rem;
+    color: var(--ink-2);
   }
 </style>

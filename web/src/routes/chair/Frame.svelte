@@ -9,6 +9,7 @@
   import ReadOut from '../dues/ReadOut.svelte';
   import Guests from '../guest/Guests.svelte';
   import { isOver } from '../member/sessions';
+  import { paperAtHand } from '../paper-ballot/paper';
   import { Notebook } from '../secretary/notebook.svelte';
   import Writing from '../secretary/Writing.svelte';
   import Content from '../stage/Content.svelte';
@@ -53,7 +54,7 @@
   let writing = $derived(!urgent && secretary);
   /** On a phone these need the room of the faces too. */
   const long = $derived(
-    work === 'minutes' || work === 'names' || (work === 'paper' && !!view.motion?.box),
+    work === 'minutes' || work === 'names' || (work === 'paper' && !!paperAtHand(view)?.box),
   );
   const alone = $derived(narrow.current && (writing || long));
   const hasMedia = $derived(!ended && view.mode !== 'in_room');

@@ -28,6 +28,8 @@ export const box = {
   cast: 'Bỏ phiếu kín',
   ask: 'Mời đồng chí hỏi chi bộ: “Có máy nào báo thiếu phiếu không?”',
   'ask.help': 'Nếu có, mời đồng chí hủy lần này và cho bỏ phiếu lại.',
+  'void.counted':
+    'Hòm phiếu đã mở nên số phiếu vẫn được ghi vào biên bản. Bỏ phiếu lại mà khác người dự thì có thể lộ lựa chọn.',
   opening: 'Mở hòm phiếu: cần {needed} trong {of} đồng chí ban kiểm phiếu',
   opened: '{name}: đã mở',
   unopened: '{name}: chưa mở',

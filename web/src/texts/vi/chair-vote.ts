@@ -86,6 +86,10 @@ export const chairVote = {
   'decision.needs': '{name}, cần {needs}',
   'decision.secret': '{name}, phiếu kín, cần {needs}',
   'decision.proposed': 'Nội dung có chữ “{words}”: có thể thuộc loại việc “{name}”.',
+  'decision.devices':
+    'Bỏ phiếu kín trên máy: mỗi người cần một máy, và máy chủ của cấp trên phải hoạt động trong giờ họp.',
+  'decision.devices.alone':
+    'Chưa kết nối với máy chủ của cấp trên nên chưa bỏ phiếu kín trên máy được. Mời đồng chí báo người quản trị trước ngày họp.',
   'decision.paper': 'Việc đó phải bỏ phiếu kín.',
   'decision.take': 'Chọn “{name}”',
   'decision.uncertain': 'Mức này cần cán bộ tổ chức xác nhận.',
