@@ -4,6 +4,7 @@ import { makeElection } from '$lib/secret/belenios/election';
 import { addUp } from '$lib/secret/belenios/tally';
 import { checkElection, countedBallots, fetchBox } from '$lib/secret/check';
 import { PartElsewhere, answerRound } from '$lib/secret/key-rounds';
+import { eraseAtSignOut, eraseAtVisit } from '$lib/secret/left-behind';
 import { addUpBox, decryptOnce } from '$lib/secret/opening';
 import * as parts from '$lib/secret/parts';
 import { BoardPhone } from '$lib/secret/trustee.svelte';
@@ -20,6 +21,9 @@ vi.mock('$lib/secret/worker?worker', async () => {
   };
 });
 vi.setConfig({ testTimeout: 60_000, hookTimeout: 60_000 });
+
+const local = new Map<string, string>();
+vi.stubGlobal('localStorage', { getItem: local.get.bind(local), setItem: local.set.bind(local) });
 
 const PLACE = { account: 'p01', session: 's1', box: BOX };
 const refusal = (check: string) => ({ code: 'box_untrusted', check });
@@ -315,18 +319,18 @@ describe('the part is erased', () => {
   test('at a later visit, by the session or else by its age', async () => {
     const view = await viewWith({}, { state: 'void' });
     vi.stubGlobal('fetch', async () => Response.json(view));
-    await parts.eraseStaleParts('somebody else');
+    await eraseAtVisit('somebody else');
     expect(await parts.readPart(PLACE)).toBeDefined();
-    await parts.eraseStaleParts('p01');
+    await eraseAtVisit('p01');
     expect(await parts.readPart(PLACE)).toBeUndefined();
 
     await parts.changePart(PLACE, () => ({ ...part, made: part.made - 25 * 3600_000 }));
-    await parts.eraseStaleParts(undefined);
+    await eraseAtVisit(undefined);
     expect(await parts.readPart(PLACE)).toBeUndefined();
   });
 
   test('at sign-out, which leaves the device keys', async () => {
-    await parts.eraseAllParts();
+    await eraseAtSignOut();
     expect(await parts.readPart(PLACE)).toBeUndefined();
     expect(await storedKey('s1', 'p01')).toBeDefined();
   });

@@ -3,7 +3,7 @@
   import { untrack } from 'svelte';
   import { self } from '$lib/me.svelte';
   import { router } from '$lib/router.svelte';
-  import { eraseAllParts, eraseStaleParts } from '$lib/secret/parts';
+  import { eraseAtSignOut, eraseAtVisit } from '$lib/secret/left-behind';
   import Banner from '$lib/ui/Banner.svelte';
   import Button from '$lib/ui/Button.svelte';
   import { t } from '$texts/vi/app';
@@ -25,7 +25,7 @@
     refreshed = Date.now();
     // No download may compete with a session's sound. What fails is repeated at the next contact.
     device.refresh(!!self.me && !openSessions.size).catch(() => {});
-    eraseStaleParts(self.me?.account_id).catch(() => {});
+    void eraseAtVisit(self.me?.account_id);
   }
 
   $effect(() => {
@@ -47,7 +47,7 @@
   });
 
   addEventListener('signed-out', () => void device.forget());
-  addEventListener('signed-out', () => void eraseAllParts().catch(() => {}));
+  addEventListener('signed-out', eraseAtSignOut);
   document.addEventListener('visibilitychange', refresh);
   addEventListener('offline', () => (cutOff = device.offline && !openSessions.size));
   addEventListener('online', () => {

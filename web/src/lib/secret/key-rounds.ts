@@ -5,6 +5,7 @@ import { certifiedKey, sign } from '$lib/session/keys';
 import { boxUrl, keyFields, statementOf, type Requested } from './check';
 import { work } from './client';
 import type { Live } from './entries';
+import { heldParts } from './left-behind';
 import { changePart, erasePart, readPart, type Place, type Rounds } from './parts';
 import { insist } from './trust';
 
@@ -37,6 +38,7 @@ async function begin(live: Live, { box, board }: Requested): Promise<Rounds | un
   await deviceKey(live);
   const place = placeOf(live, box);
   const rounds = await work('cert', [board.indexOf(live.view!.me!), board.length]);
+  heldParts().value = true;
   const made = { ...place, made: Date.now(), seq: live.seen!.seq, rounds };
   return (await changePart(place, (kept) => kept ?? made))?.rounds;
 }

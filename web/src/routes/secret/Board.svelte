@@ -9,8 +9,10 @@
     live: LiveSession;
     above: Snippet;
     onfactor: (then: () => void) => void;
+    /** By motion: the member's own ballot is in doubt. */
+    doubted: Record<string, boolean>;
   }
-  let { live, above, onfactor }: Props = $props();
+  let { live, above, onfactor, doubted }: Props = $props();
   const motions = $derived(live.view ? needingMe(live.view) : []);
   const boxes = $derived(motions.map(({ box }) => box?.id).join());
 
@@ -25,5 +27,8 @@
 </script>
 
 {#each motions as motion (`${motion.box?.id}/${motion.box?.stage}`)}
-  <Lazy of={() => import('./BoardSeat.svelte')} given={{ live, motion, above, onfactor }} />
+  <Lazy
+    of={() => import('./BoardSeat.svelte')}
+    given={{ live, motion, above, onfactor, doubted: !!doubted[motion.id] }}
+  />
 {/each}

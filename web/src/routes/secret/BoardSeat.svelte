@@ -16,13 +16,16 @@
     motion: Motion;
     above: Snippet;
     onfactor: (then: () => void) => void;
+    doubted: boolean;
   }
-  let { live, motion, above, onfactor }: Props = $props();
+  let { live, motion, above, onfactor, doubted }: Props = $props();
   const t = texts(board);
   const { id, stage } = untrack(() => motion.box!);
   const phone = untrack(() => new BoardPhone(live, motion.id, id, stage, onfactor));
   const { action } = phone;
-  let putAside = $state(false);
+  // The sheet must not cover the warning about the member's own ballot.
+  const warned = $derived(doubted);
+  let putAside = $derived(warned);
 
   /** In the roster's order, which is the one that people know. */
   const named = (people: string[]) =>
@@ -55,6 +58,12 @@
 {:else if stage === 'closed' && phone.holds}
   <Sheet label={t('board')} title apart {above} onclose={() => (putAside = true)}>
     <p class="motion">{motion.text}</p>
+    {#if motion.objections.length}
+      <div class="objections" role="alert">
+        <b>{t('objections')}</b>
+        {#each motion.objections as objection, at (at)}<p>{objection}</p>{/each}
+      </div>
+    {/if}
     {#if phone.sum}
       {@const { voters, silent } = phone.sum}
       <h3>{t('voted', { count: voters.length })}</h3>
@@ -87,6 +96,13 @@
   .foot p {
     color: var(--ink-2);
   }
+  .objections {
+    margin-top: 12px;
+    padding: 12px;
+    border-radius: var(--r-small);
+    background: var(--warn-tint);
+    overflow-wrap: anywhere;
+  }
   h3,
   label {
     display: block;
@@ -112,5 +128,7 @@
   .foot {
     display: grid;
     gap: 8px;
+    padding-top: 8px;
+    border-top: 1px solid var(--line);
   }
 </style>

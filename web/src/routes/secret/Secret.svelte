@@ -17,9 +17,18 @@
   }
   let { live, media, above, onfactor, console }: Props = $props();
   const motions = $derived(live.view?.me ? live.view.motions.filter(boxed) : []);
+  const doubted = $state<Record<string, boolean>>({});
 </script>
 
 {#each motions as motion (`${motion.id}/${motion.attempt}`)}
-  <SecretVote {live} {motion} {media} {above} {onfactor} {console} />
+  <SecretVote
+    {live}
+    {motion}
+    {media}
+    {above}
+    {onfactor}
+    {console}
+    ondoubt={(is) => (doubted[motion.id] = is)}
+  />
 {/each}
-<Board {live} {above} {onfactor} />
+<Board {live} {above} {onfactor} {doubted} />

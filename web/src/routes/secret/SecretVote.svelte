@@ -20,8 +20,10 @@
     above: Snippet;
     onfactor: (then: () => void) => void;
     console?: { asked: boolean; onopened: () => void };
+    /** Told whether the member's own ballot is in doubt. */
+    ondoubt: (doubted: boolean) => void;
   }
-  let { live, motion, media, above, onfactor, console }: Props = $props();
+  let { live, motion, media, above, onfactor, console, ondoubt }: Props = $props();
   // svelte-ignore state_referenced_locally
   const voter = new Voter(live, () => motion);
   const pause = pauseForSlip(voter, () => media);
@@ -36,6 +38,7 @@
     if (!console?.asked || !voter.atHand) return;
     untrack(() => (voter.mark(), console.onopened()));
   });
+  $effect(() => ondoubt(!!voter.doubt));
   // Whoever leads asks for this ballot: a slip put aside comes back.
   const reminded = $derived(live.view?.reminded_at);
   $effect(() => {

@@ -12,11 +12,11 @@ export const board = {
   preparing: 'Máy đang chuẩn bị hòm phiếu.',
   stay: 'Đồng chí ở ban kiểm phiếu, xin giữ nguyên trang này.',
   elsewhere: 'Máy này không mở được hòm phiếu.',
-  useOther:
-    'Mời đồng chí dùng máy đã vào họp lúc chuẩn bị hòm phiếu. Nếu không còn máy ấy, xin báo chủ trì.',
+  useOther: 'Mời đồng chí dùng máy đã vào họp lúc trước, hoặc báo chủ trì.',
   notReady: 'Máy chưa sẵn sàng cho việc kiểm phiếu.',
   due: 'Hòm phiếu đang chờ ban kiểm phiếu mở.',
   show: 'Kiểm phiếu',
+  objections: 'Có ý kiến cần làm rõ trước khi mở hòm:',
   checking: 'Máy đang soát phiếu…',
   voted: '{count} đồng chí đã bỏ phiếu',
   notVoted: '{count} đồng chí không bỏ phiếu',
