@@ -29,7 +29,7 @@ from server.store.database import Connection
 from server.store.federation import peer_keys, peers
 from server.store.oversight.register import body_of
 from voting import belenios
-from voting.errors import VotingError
+from voting.errors import BoxInvalid, VotingError
 from voting.rules import RuleSet
 from voting.signing import PublicKey
 
@@ -189,7 +189,11 @@ async def _count(
         tally = belenios.add_up(box, (texts[digest] for digest in counted))
         shares = checks.other_shares(log, request, box, tally, cell_keys)
         share = belenios.make_share(box, tally, secret, os.urandom)
-        result = belenios.result(box, tally, {**shares, belenios.COMMITTEE: share}, len(counted))
+        shares[belenios.COMMITTEE] = share
+        try:
+            result = belenios.result(box, tally, shares, len(counted))
+        except BoxInvalid:  # a share can have valid proofs and still give no number
+            raise BadInput("box_sum_differs") from None
         said = request.address.share_statement(belenios.digest(tally), share, PART, seal.key_id)
         answer = m.BoxCount(
             tally=tally, share=share, device=seal.key_id, signature=seal.sign(said), result=result

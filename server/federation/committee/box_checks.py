@@ -203,7 +203,8 @@ def other_shares(
     for seq, one in log.each(e.BoxShare):
         if one.box != box.id or one.trustee not in owners:
             continue
-        _require(one.tally == digest, "box_sum_differs", trustee=one.trustee)
+        first = owners[one.trustee] not in shares
+        _require(first and one.tally == digest, "box_sum_differs", trustee=one.trustee)
         key = _trustee_key(log, one.trustee, one.device, seq, cell_keys)
         said = request.address.share_statement(digest, one.share, one.trustee, one.device)
         _require(key and key.verify(said, one.signature), "box_signature", trustee=one.trustee)

@@ -154,6 +154,10 @@ def keeps_its_own_share(vote: SecretVote) -> None:
     vote.open().cast_all().close().share("p04", "p05")
 
 
+def gives_a_second_share(vote: SecretVote) -> None:
+    vote.open().cast_all().close().share().share("cell")
+
+
 def voids_first(vote: SecretVote) -> None:
     vote.open().cast_all().close().share().log(e.VoteVoided(MOTION, "Bỏ phiếu lại"))
 
@@ -182,6 +186,7 @@ def logs_another_key(vote: SecretVote) -> None:
         (counts_two_ballots, "box_too_few"),
         (asks_before_the_board, "box_shares_missing"),
         (keeps_its_own_share, "box_shares_missing"),
+        (gives_a_second_share, "box_sum_differs"),
         (voids_first, "box_over"),
         (logs_another_key, "box_key_differs"),
     ],
