@@ -22,7 +22,7 @@ const statement = (name: string): MemberStatement => ({
   place: 'remote',
   came_at: '2026-12-03T12:30:00.000Z',
   left_at: '2026-12-03T14:05:00.000Z',
-  votes: [vote('13:24'), vote('13:39')],
+  votes: [vote('13:24'), { ...vote('13:39'), own: 'secret' }],
 });
 
 const member = (name: string, more: Partial<Witness> = {}): Witness => ({

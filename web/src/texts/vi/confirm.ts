@@ -26,7 +26,7 @@ export const confirm = {
   'outcome.void': 'Lần biểu quyết này đã bị hủy',
   'outcome.unfinished': 'Chưa công bố kết quả',
   figures: '{outcome}, {n}/{base} tán thành',
-  bare: 'Nội dung và lựa chọn của đồng chí chỉ hiện trên máy đã đăng ký với cấp trên.',
+  bare: 'Nội dung và ý kiến biểu quyết công khai chỉ hiện trên máy đã đăng ký với cấp trên.',
   unlock: 'Mở khóa để xem đầy đủ',
   direct: 'Câu trả lời của đồng chí gửi thẳng tới cấp trên, không qua chi bộ.',
   yes: 'Đúng như vậy',
