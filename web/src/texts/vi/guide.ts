@@ -6,6 +6,7 @@ export const guide = {
   'chu-tri': 'Chủ trì',
   'thu-ky': 'Thư ký',
   'can-bo': 'Cán bộ cấp trên',
+  'phieu-kin': 'Phiếu kín',
   'su-co': 'Khi gặp sự cố',
   address: 'Địa chỉ trang: {address}',
   helper: 'Người hỗ trợ: {name}, {phone}',
