@@ -438,11 +438,11 @@ ROUTES: list[Route] = [
     # the upper committee as trustee of a secret vote
     Route("POST", "/api/peer/boxes/{box}/key", pb.BoxEntries, pb.BoxKey, Who.PEER, committee_boxes.make_key, max_body=pb.MAX_REQUEST_BYTES, rate=PEER_RATE),
     Route("POST", "/api/peer/boxes/{box}/election", pb.BoxElection, pb.TrusteeSignature, Who.PEER, committee_boxes.sign_election, max_body=pb.MAX_REQUEST_BYTES, rate=PEER_RATE),
-    Route("POST", "/api/peer/boxes/{box}/ballots", pb.BoxBallots, pb.BallotsHeld, Who.PEER, committee_boxes.receive_ballots, max_body=pb.MAX_REQUEST_BYTES, rate=PEER_RATE),
+    Route("POST", "/api/peer/boxes/{box}/ballots", pb.SentBallots, pb.BallotsHeld, Who.PEER, committee_boxes.receive_ballots, max_body=pb.MAX_REQUEST_BYTES, rate=PEER_RATE),
     Route("POST", "/api/peer/boxes/{box}/count", pb.BoxEntries, pb.BoxCount, Who.PEER, committee_boxes.count, max_body=pb.MAX_REQUEST_BYTES, rate=PEER_RATE),
     Route("POST", "/api/peer/boxes/{box}/void", pb.BoxRequest, Done, Who.PEER, committee_boxes.void, rate=PEER_RATE),
-    Route("GET", "/api/peer/boxes", None, pb.BoxStatus, Who.PEER, box_status.show_status, rate=HEAVY_RATE),
-    Route("POST", "/api/peer/boxes", pb.BoxBallots, Done, Who.PEER, box_status.restore_ballots, max_body=pb.MAX_REQUEST_BYTES, rate=PEER_RATE),
+    Route("GET", "/api/peer/boxes", None, pb.TrusteeStatus, Who.PEER, box_status.show_status, rate=HEAVY_RATE),
+    Route("POST", "/api/peer/boxes", pb.SentBallots, Done, Who.PEER, box_status.restore_ballots, max_body=pb.MAX_REQUEST_BYTES, rate=PEER_RATE),
     # notices
     Route("GET", "/api/me/notices", None, nt.Notices, Who.SIGNED_IN, own_notices.list_unread),
     Route("GET", "/api/me/notices/all", None, nt.Notices, Who.SIGNED_IN, own_notices.list_all),

@@ -24,10 +24,10 @@ def box_status_kind(services: CoreServices, client: PeerClient) -> Kind[None]:
         database, now = services.database, services.clock()
         ours = m.allowed_kinds(await database.read(rules_on, now.astimezone(VIETNAM).date()))
         voted = await database.read(ballots.sessions)
-        theirs = m.BoxStatus(allowed=[], ballots={}, wanted_since=now)
+        theirs = m.TrusteeStatus(allowed=[], ballots={}, wanted_since=now)
         try:
             if ours or voted:
-                theirs = await client.get(address(to), "/api/peer/boxes", m.BoxStatus)
+                theirs = await client.get(address(to), "/api/peer/boxes", m.TrusteeStatus)
         except PeerRefused as refusal:
             if not refusal.is_unknown_route:
                 raise
@@ -41,7 +41,7 @@ def box_status_kind(services: CoreServices, client: PeerClient) -> Kind[None]:
         if held < await services.database.read(ballots.count_of_session, session_id):
             texts = await services.database.read(ballots.of_session, session_id)
             for batch in m.batches(texts.values()):
-                body = m.BoxBallots(session_id=session_id, ballots=batch)
+                body = m.SentBallots(session_id=session_id, ballots=batch)
                 await client.post_model(address(to), "/api/peer/boxes", body, Done)
 
     return poll("secret_ballots", compare, INTERVAL)

@@ -150,7 +150,7 @@ class CommitteeTrustee:
             after = status.seq
 
     async def _post_ballots(self, texts: list[str], log: Sequence[Entry]) -> m.BallotsHeld:
-        body = m.BoxBallots(session_id=self.session, ballots=texts)
+        body = m.SentBallots(session_id=self.session, ballots=texts)
         return await self._witnessed("ballots", body, m.BallotsHeld, log)
 
     async def _log(self) -> list[Entry]:

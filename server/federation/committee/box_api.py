@@ -107,7 +107,7 @@ async def sign_election(call: Call[m.BoxElection]) -> m.TrusteeSignature:
     return m.TrusteeSignature(trustee=PART, device=device, signature=keys.seal.sign(statement))
 
 
-async def receive_ballots(call: Call[m.BoxBallots]) -> m.BallotsHeld:
+async def receive_ballots(call: Call[m.SentBallots]) -> m.BallotsHeld:
     """Stores ballots whose proofs hold, so that the count need not check them."""
     database = call.services.database
     row = await database.read(_own_box, call)

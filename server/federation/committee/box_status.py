@@ -25,17 +25,17 @@ from voting import belenios
 SHORTEST_MONTH = timedelta(days=28)
 
 
-async def show_status(call: Call) -> m.BoxStatus:
+async def show_status(call: Call) -> m.TrusteeStatus:
     read = call.services.database.read
     rules = await read(rules_on, call.now.astimezone(VIETNAM).date())
-    return m.BoxStatus(
+    return m.TrusteeStatus(
         allowed=m.allowed_kinds(rules),
         ballots=await read(store.ballots_by_report, call.principal.peer_id or ""),
         wanted_since=call.now - rules.number("archive.ballots_months") * SHORTEST_MONTH,
     )
 
 
-async def restore_ballots(call: Call[m.BoxBallots]) -> Done:
+async def restore_ballots(call: Call[m.SentBallots]) -> Done:
     """Takes back ballots that a reported log counts. Their term runs from the vote."""
     peer_id, session_id = call.principal.peer_id or "", call.body.session_id
     row = await call.services.database.read(peers.inbox_row, peer_id, session_id)

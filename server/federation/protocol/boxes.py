@@ -61,7 +61,7 @@ class BoxElection(BoxEntries):
     signatures: list[TrusteeSignature] = Field(max_length=50)
 
 
-class BoxBallots(BoxRequest):
+class SentBallots(BoxRequest):
     """Encrypted ballots. An empty list only asks which ones the committee has."""
 
     ballots: list[str] = Field(max_length=MAX_BATCH)
@@ -81,7 +81,7 @@ class BoxCount(Model):
     result: str
 
 
-class BoxStatus(Model):
+class TrusteeStatus(Model):
     """What the committee allows today, and which of the cell's ballots it holds."""
 
     allowed: list[Name]  # kinds of decision

@@ -8120,18 +8120,8 @@ export interface components {
             /** Choice */
             choice: string;
         };
-        /**
-         * BoxBallots
-         * @description Encrypted ballots. An empty list only asks which ones the committee has.
-         */
-        "BoxBallots-Input": {
-            /** Session Id */
-            session_id: string;
-            /** Ballots */
-            ballots: string[];
-        };
         /** BoxBallots */
-        "BoxBallots-Output": {
+        BoxBallots: {
             /** Entries */
             entries: components["schemas"]["WholeEntry"][];
             /** Ballots */
@@ -8211,6 +8201,28 @@ export interface components {
             device: string;
             /** Signature */
             signature: string;
+        };
+        /** BoxStatus */
+        BoxStatus: {
+            /** Entries */
+            entries: components["schemas"]["WholeEntry"][];
+            /**
+             * Round
+             * @enum {string}
+             */
+            round: "cert" | "polynomial" | "verification_key" | "signature" | "done";
+            /** Waiting */
+            waiting: string[];
+            /** Problem */
+            problem: string | null;
+            /** Certs */
+            certs: string[];
+            /** Polynomials */
+            polynomials: string[];
+            /** Election */
+            election: string | null;
+            /** Trustees */
+            trustees: string | null;
         };
         /**
          * BoxVote
@@ -14646,6 +14658,16 @@ export interface components {
             /** File */
             file?: string;
         };
+        /**
+         * SentBallots
+         * @description Encrypted ballots. An empty list only asks which ones the committee has.
+         */
+        SentBallots: {
+            /** Session Id */
+            session_id: string;
+            /** Ballots */
+            ballots: string[];
+        };
         /** SentNotice */
         SentNotice: {
             /** Id */
@@ -15898,6 +15920,23 @@ export interface components {
             signature: string;
         };
         /**
+         * TrusteeStatus
+         * @description What the committee allows today, and which of the cell's ballots it holds.
+         */
+        TrusteeStatus: {
+            /** Allowed */
+            allowed: string[];
+            /** Ballots */
+            ballots: {
+                [key: string]: number;
+            };
+            /**
+             * Wanted Since
+             * Format: date-time
+             */
+            wanted_since: string;
+        };
+        /**
          * UnusualReading
          * @description `dossiers`: of a night all, else the most within the minutes of the limit.
          */
@@ -16420,23 +16459,6 @@ export interface components {
                 [key: string]: string;
             };
         };
-        /**
-         * BoxStatus
-         * @description What the committee allows today, and which of the cell's ballots it holds.
-         */
-        server__federation__protocol__boxes__BoxStatus: {
-            /** Allowed */
-            allowed: string[];
-            /** Ballots */
-            ballots: {
-                [key: string]: number;
-            };
-            /**
-             * Wanted Since
-             * Format: date-time
-             */
-            wanted_since: string;
-        };
         /** HeldSession */
         server__federation__protocol__recovery_models__HeldSession: {
             /** Session Id */
@@ -16447,28 +16469,6 @@ export interface components {
             reports: string[];
             /** Documents */
             documents: string[];
-        };
-        /** BoxStatus */
-        server__meeting__boxes__models__BoxStatus: {
-            /** Entries */
-            entries: components["schemas"]["WholeEntry"][];
-            /**
-             * Round
-             * @enum {string}
-             */
-            round: "cert" | "polynomial" | "verification_key" | "signature" | "done";
-            /** Waiting */
-            waiting: string[];
-            /** Problem */
-            problem: string | null;
-            /** Certs */
-            certs: string[];
-            /** Polynomials */
-            polynomials: string[];
-            /** Election */
-            election: string | null;
-            /** Trustees */
-            trustees: string | null;
         };
         /** HeldSession */
         server__notebook__home__HeldSession: {
@@ -19927,7 +19927,7 @@ export interface operations {
                     [name: string]: unknown;
                 };
                 content: {
-                    "application/json": components["schemas"]["server__meeting__boxes__models__BoxStatus"];
+                    "application/json": components["schemas"]["BoxStatus"];
                 };
             };
             /** @description Refused */
@@ -19963,7 +19963,7 @@ export interface operations {
                     [name: string]: unknown;
                 };
                 content: {
-                    "application/json": components["schemas"]["server__meeting__boxes__models__BoxStatus"];
+                    "application/json": components["schemas"]["BoxStatus"];
                 };
             };
             /** @description Refused */
@@ -19995,7 +19995,7 @@ export interface operations {
                     [name: string]: unknown;
                 };
                 content: {
-                    "application/json": components["schemas"]["BoxBallots-Output"];
+                    "application/json": components["schemas"]["BoxBallots"];
                 };
             };
             /** @description Refused */
@@ -27096,7 +27096,7 @@ export interface operations {
         };
         requestBody: {
             content: {
-                "application/json": components["schemas"]["BoxBallots-Input"];
+                "application/json": components["schemas"]["SentBallots"];
             };
         };
         responses: {
@@ -27205,7 +27205,7 @@ export interface operations {
                     [name: string]: unknown;
                 };
                 content: {
-                    "application/json": components["schemas"]["server__federation__protocol__boxes__BoxStatus"];
+                    "application/json": components["schemas"]["TrusteeStatus"];
                 };
             };
             /** @description Refused */
@@ -27228,7 +27228,7 @@ export interface operations {
         };
         requestBody: {
             content: {
-                "application/json": components["schemas"]["BoxBallots-Input"];
+                "application/json": components["schemas"]["SentBallots"];
             };
         };
         responses: {
