@@ -29,7 +29,7 @@ def weigh_vote(
     tone: Tone = "open" if missing else "good"
     label = "Vẫn thông qua" if ballots.passed else "Vẫn không thông qua"
     if vote.on_devices and vote.for_names:
-        label = "Vẫn giữ kết quả"
+        label = "Đủ xác nhận"
     if missing:
         label = f"Còn thiếu {missing}"
     if any(one.tone == "doubt" for one in grounds):

@@ -51,7 +51,7 @@ function vote(
 const election = (): VoteWitnesses => ({
   ...vote('Bầu chi ủy', '20:52:00', 0, 0, 22),
   secret: true,
-  label: 'Vẫn giữ kết quả',
+  label: 'Đủ xác nhận',
   box: {
     voted: 27,
     invalid: 1,

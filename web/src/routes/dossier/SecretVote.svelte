@@ -33,7 +33,7 @@
     font-weight: 600;
   }
   summary {
-    padding: 10px 0;
+    padding: 14px 0;
     font-weight: 600;
     color: var(--ink-2);
     cursor: pointer;

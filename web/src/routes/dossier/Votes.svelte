@@ -63,7 +63,10 @@
           <tr>
             <th scope="row"><b>{vote.title}</b>{about(vote)}</th>
             {#each COUNTS as name (name)}
-              <td class="n {name}" data-label={t(`votes.${name}`)}>{count(vote, name)}</td>
+              {@const figure = count(vote, name)}
+              <td class={['n', name, { unknown: figure === '–' }]} data-label={t(`votes.${name}`)}>
+                {figure}
+              </td>
             {/each}
             <td data-label={t('votes.result')}>
               <span class="label tone-{vote.tone}">
@@ -218,6 +221,9 @@
       justify-content: space-between;
       gap: 0 12px;
       font-size: 1rem;
+    }
+    tbody tr > td.unknown[data-label] {
+      display: none;
     }
     td[data-label]::before {
       content: attr(data-label);
