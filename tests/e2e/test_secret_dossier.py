@@ -1,0 +1,47 @@
+"""The offline page checks a secret vote's ballots as the command does, with another library."""
+
+import asyncio
+from pathlib import Path
+
+import pytest
+from playwright.async_api import async_playwright
+
+from server.session.law.replay import replay_findings
+from server.verify.command import verify_dossier
+from server.verify.dossier import Means
+from server.verify.findings import MARK
+from tests.server.archive.forger import files_in, zipped
+from tests.server.archive.secret_vote import secret_vote_reported
+from tests.server.meeting.boxes.voting_cell import voting_cell
+from tests.server.meeting.live.town import SESSION
+
+pytestmark = pytest.mark.browser
+
+
+async def test_the_page_adds_the_ballots_up_and_names_a_changed_one(tmp_path: Path) -> None:
+    async with voting_cell(tmp_path) as held:
+        await secret_vote_reported(held)
+        http = held.chair.account.http
+        dossier = (await http.get(f"/api/sessions/{SESSION}/dossier")).content
+        (tmp_path / "page.html").write_bytes((await http.get("/api/verifier")).content)
+        hashes = dict((await held.state()).motions[held.motion["id"]].box.counted)
+    files = files_in(dossier)
+    first, second = (next(n for n in files if hashes[one] in n) for one in ("p01", "p02"))
+    cases = (
+        ("whole.zip", dossier, "cả 4 phiếu đều đúng mẫu"),
+        ("changed.zip", zipped(files | {second: files[first]}), "Đảng viên 02 khác với phiếu"),
+    )
+    async with async_playwright() as playwright:
+        browser = await playwright.chromium.launch(executable_path="/usr/bin/chromium")
+        page = await browser.new_page(offline=True)
+        await page.goto((tmp_path / "page.html").as_uri())
+        for name, data, says in cases:
+            (tmp_path / name).write_bytes(data)
+            await page.set_input_files("#files", tmp_path / name)
+            card = page.locator("article[data-word]", has_text=name)
+            assert says in await card.text_content(timeout=200_000)
+            means = Means(replay_findings)
+            verdict = await asyncio.to_thread(verify_dossier, tmp_path / name, means)
+            checks = [f"{MARK[one.level]}: {one.sentence}" for one in verdict.findings.found]
+            assert await card.locator("> details li").all_text_contents() == checks
+        await browser.close()

@@ -1,0 +1,26 @@
+"""A secret vote on both real servers, up to the committee's receipt for its report."""
+
+from server.store.documents import reports
+from tests.server.federation.installations import until
+from tests.server.meeting.boxes.voting_cell import VotingCell
+
+
+async def secret_vote_reported(held: VotingCell) -> None:
+    """Four members classify p01, and the committee receives the report."""
+    await held.propose("classify", "p01")
+    await held.make_key()
+    await held.on_motion("open-vote")
+    await held.vote([[0], [1], [1], [1]])
+    await held.count()
+    await held.on_motion("announce")
+    await held.give("finish-item", item="i1")
+    await held.give("conclude", text="Xong.")
+    await held.give("read-minutes")
+    await held.give("agree-minutes", minutes_hash=(await held.state()).minutes_hash)
+    await held.give("close")
+
+    async def acknowledged() -> bool:
+        return not await held.cell.services.database.read(reports.unreported)
+
+    async with held.cell.worker():
+        await until(acknowledged)

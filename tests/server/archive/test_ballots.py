@@ -1,0 +1,64 @@
+"""A secret vote's verdicts and dossiers on both real servers, within its term and after."""
+
+import asyncio
+import zipfile
+from dataclasses import replace
+from datetime import UTC, datetime, timedelta
+from pathlib import Path
+
+from server.archive.ballot_retention import destroy_old_ballots
+from server.federation.protocol.client import PeerClient
+from server.session.law.replay import replay_findings
+from server.verify import recount
+from server.verify.command import verify_dossier
+from server.verify.dossier import DossierVerdict, Means
+from tests.server.archive.secret_vote import secret_vote_reported
+from tests.server.federation.installations import ok
+from tests.server.meeting.boxes.voting_cell import voting_cell
+from tests.server.meeting.live.town import SESSION
+from voting import belenios
+
+ADDED_UP = "cộng lại thì khớp"
+
+
+def of_box(verdict: DossierVerdict) -> list[str]:
+    """The levels of the findings about the vote, and about any file of a ballot."""
+    found = verdict.findings.found
+    return [one.level for one in found if one.code.startswith("box:") or "ballots/" in one.sentence]
+
+
+def names_in(path: Path) -> list[str]:
+    with zipfile.ZipFile(path) as file:
+        return file.namelist()
+
+
+async def test_both_sides_can_recount_until_the_term_ends(tmp_path: Path, monkeypatch) -> None:
+    later, path = datetime.now(UTC) + timedelta(days=400), tmp_path / "ho-so.zip"
+    async with voting_cell(tmp_path) as held, await held.committee.officer() as officer:
+        await secret_vote_reported(held)
+        sides = (
+            (held.cell, held.chair.account.http, f"/api/sessions/{SESSION}"),
+            (held.committee, officer, f"/api/officer/sessions/{SESSION}"),
+        )
+        for _, http, base in sides:
+            with monkeypatch.context() as patch:
+                patch.delattr(belenios, "check_ballot")  # a view repeats no proof of a ballot
+                shown = ok(await http.get(f"{base}/verdict"))
+            box = shown["answers"]["votes"][-1]["box"]
+            assert (box["voted"], box["rows"][0]["figures"][:17]) == (4, "1 xuất sắc, 3 tốt")
+            assert any(one["ok"] and ADDED_UP in one["sentence"] for one in shown["checks"])
+
+            path.write_bytes((await http.get(f"{base}/dossier")).content)
+            assert sum("/evidence/ballots/" in name for name in names_in(path)) == 4
+            verdict = await asyncio.to_thread(verify_dossier, path, Means(replay_findings))
+            assert of_box(verdict) == ["ok"]
+            assert await asyncio.to_thread(recount.main, path) == 0
+
+        for site, http, base in sides:
+            async with PeerClient(site.services.keys, site.services.clock) as client:
+                await destroy_old_ballots(replace(site.services, clock=lambda: later), client)
+            path.write_bytes((await http.get(f"{base}/dossier")).content)
+            assert not any("ballots/" in name for name in names_in(path))
+            for now, level in ((datetime.now(UTC), "unchecked"), (later, "erased")):
+                verdict = await asyncio.to_thread(verify_dossier, path, Means(now=now))
+                assert of_box(verdict) == [level]
