@@ -1,6 +1,6 @@
 /** A board phone's answers in the rounds that make a box's key. Each is stored before it is sent. */
 import { post } from '$lib/api/client';
-import type { components } from '$lib/api/schema';
+import type { ResponseOf } from '$lib/api/routes';
 import { certifiedKey, sign } from '$lib/session/keys';
 import { boxUrl, keyFields, statementOf, type Requested } from './check';
 import { work } from './client';
@@ -9,7 +9,7 @@ import { heldParts } from './left-behind';
 import { changePart, erasePart, readPart, type Place, type Rounds } from './parts';
 import { insist } from './trust';
 
-export type Status = components['schemas']['BoxStatus'];
+export type Status = ResponseOf<'get', ReturnType<typeof boxUrl>>;
 
 /** Another device of this member has taken the seat, or this one has erased its part. */
 export class PartElsewhere extends Error {}
