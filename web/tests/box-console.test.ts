@@ -5,6 +5,7 @@ import { afterEach, expect, test, vi } from 'vitest';
 import { boxScenes, boxStatus } from '../mock/box-console';
 import { rules } from '../mock/officer';
 import type { SessionView } from '../src/lib/api/types';
+import RulesPart from '../src/routes/admin/RulesPart.svelte';
 import { BAR_RULES, barSettings, liftedBy } from '../src/routes/admin/secret-ruling';
 import { promptFor } from '../src/routes/chair/acts';
 import { barOf } from '../src/routes/chair/bar';
@@ -122,4 +123,39 @@ test('a ruling lifts the ticked kinds, and is cited only for rules that it chang
     { key: 'online.barred_contents', value: 'congress,discipline,personnel' },
   ]);
   expect(barSettings(bars, ['classify_member'])).toEqual([{ key: 'online.paper_only', value: '' }]);
+});
+
+test('one form sends the method and the lifted kinds with one document', async () => {
+  const requests = stubServer();
+  shown.push(mount(RulesPart, { target: document.body }));
+  await settle();
+  await requests[0]!.answer(rules());
+  button('Có được bỏ phiếu kín')!.click();
+  await settle();
+  const labelled = (words: string) =>
+    [...document.querySelectorAll('label')].find((one) => one.textContent?.includes(words))!
+      .control as HTMLInputElement;
+  async function fill(words: string, value: string) {
+    labelled(words).value = value;
+    for (const type of ['input', 'change'])
+      labelled(words).dispatchEvent(new Event(type, { bubbles: true }));
+    await settle();
+  }
+  await fill('Bỏ phiếu kín trên máy', 'true');
+  expect(text()).toContain('chưa được chuyên gia mật mã thẩm định');
+  labelled('Bầu cử').click();
+  labelled('Xếp loại đảng viên').click();
+  await fill('Số văn bản', '12-QĐ/ĐU');
+  await fill('Cơ quan ban hành', 'Đảng ủy xã');
+  await fill('Ngày ban hành', '05/12/2026');
+  document.querySelector('form')!.dispatchEvent(new Event('submit', { bubbles: true }));
+  await settle();
+  expect(requests[1]?.body).toMatchObject({
+    number: '12-QĐ/ĐU',
+    settings: [
+      { key: 'online.secret_ballot_allowed', value: 'true' },
+      { key: 'online.paper_only', value: '' },
+      { key: 'online.barred_contents', value: 'congress,discipline,personnel' },
+    ],
+  });
 });

@@ -2,9 +2,12 @@
 
 import json
 import re
+from dataclasses import replace
 
 import pytest
 
+from server.documents.issuing.drafting import VersionInput, draft_document
+from server.documents.issuing.kinds import fold_history
 from server.documents.reports.bundle import build_signed_report
 from server.session.log import events as e
 from server.session.minutes.document import plain
@@ -53,6 +56,22 @@ def test_a_count_that_was_voided_stays_on_record(sealed, name):
     page = sealed[1][name].decode()
     assert "đã có khi mở hòm phiếu, sau đó bị hủy nên không phải là kết quả" in page
     assert "tán thành 0 phiếu; không tán thành 5 phiếu" in page
+
+
+def test_the_annex_of_votes_names_the_method_too(sealed):
+    m = sealed[0]
+    issue = VersionInput("tally", 1, None, m.now, (), {})
+    annex = repr(draft_document(fold_history(m.entries), issue).blocks)
+    assert "bỏ phiếu kín trên máy lần 2" in annex
+    assert not OF_PAPER.search(annex)
+
+
+def test_the_document_that_lifted_the_bar_is_cited_beside_that_for_the_method():
+    m = disciplined().opened()
+    rules = m.state.rules.adjusted({"online.secret_ballot_allowed": True}, "12-QĐ/ĐU")
+    rules = rules.adjusted({"online.barred_contents": ()}, "15-QĐ/ĐU")
+    state = replace(m.state, rules=rules)
+    assert vote_facts(state, m.motion).box.ruling == "12-QĐ/ĐU; 15-QĐ/ĐU"
 
 
 def test_only_votes_on_devices_have_a_box_in_the_data(sealed):

@@ -15,11 +15,12 @@ export const secretRuling = {
   both: 'Văn bản cần được ghi ở cả máy chủ của chi bộ và máy chủ của cấp trên.',
   limits: 'Trước khi cho phép, cấp ủy cần biết',
   promise:
-    'Máy chủ không nhận lựa chọn của từng người ở dạng đọc được. Mở hòm phiếu cần cả hai máy chủ và ban kiểm phiếu.',
+    'Máy chủ không nhận lựa chọn của từng người ở dạng đọc được. Có những điều không bảo đảm:',
   'limit.page': 'Người vận hành máy chủ nếu sửa trang bỏ phiếu thì có thể đọc hoặc đổi lựa chọn.',
   'limit.watched': 'Không ngăn được người đứng cạnh nhìn hoặc ép buộc.',
   'limit.unanimous': 'Ai đã bỏ phiếu được ghi lại. Mọi phiếu giống nhau thì lựa chọn cũng lộ.',
-  'limit.operator': 'Nếu một người vận hành cả hai máy chủ, chỉ còn ban kiểm phiếu giữ kín.',
+  'limit.operator':
+    'Hai máy chủ thông đồng, hoặc do cùng một người vận hành, thì lựa chọn có thể bị lộ.',
   'limit.review': 'Cách làm này chưa được chuyên gia mật mã thẩm định.',
 } as const;
 
