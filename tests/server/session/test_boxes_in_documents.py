@@ -6,13 +6,14 @@ from dataclasses import replace
 
 import pytest
 
-from server.documents.issuing.drafting import VersionInput, draft_document
+from server.documents.issuing.drafting import draft_document
 from server.documents.issuing.kinds import fold_history
 from server.documents.reports.bundle import build_signed_report
 from server.session.log import events as e
 from server.session.minutes.document import plain
 from server.session.minutes.vote_facts import vote_facts
 from server.session.minutes.vote_wording import vote_paragraphs
+from tests.server.documents.issuing.voted import version_of
 from tests.server.session.ballot_box import APPROVE, DISAPPROVE, BoxHall, disciplined
 
 OF_PAPER = re.compile("phiếu giấy|phát ra|thu về|ảnh biên bản|ở phòng họp", re.IGNORECASE)
@@ -59,9 +60,8 @@ def test_a_count_that_was_voided_stays_on_record(sealed, name):
 
 
 def test_the_annex_of_votes_names_the_method_too(sealed):
-    m = sealed[0]
-    issue = VersionInput("tally", 1, None, m.now, (), {})
-    annex = repr(draft_document(fold_history(m.entries), issue).blocks)
+    course = fold_history(sealed[0].entries)
+    annex = repr(draft_document(course, version_of(course, {}, "tally")).blocks)
     assert "bỏ phiếu kín trên máy lần 2" in annex
     assert not OF_PAPER.search(annex)
 
