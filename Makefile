@@ -122,7 +122,7 @@ interop: .venv/installed-dev build/livekit-server build/pion-client build/minio
 	tests/run --numprocesses 2 --dist loadfile --part interop
 
 # Browsers that send or play pictures need the machine; the others run two at a time.
-WITH_MEDIA := $(patsubst %,tests/e2e/test_%.py,camera in_step media_returns real_use spoken trouble two_months whole_path)
+WITH_MEDIA := $(patsubst %,tests/e2e/test_%.py,camera in_step media_returns real_use secret_ballots spoken trouble two_months whole_path)
 browser: .venv/installed-dev web/dist/index.html native build/belenios-tool
 	code=0
 	tests/run --numprocesses 2 --dist loadfile --part browser $(addprefix --ignore=,$(WITH_MEDIA)) || code=1
@@ -136,7 +136,7 @@ web: web/node_modules/.installed .venv/installed-dev web/dist/index.html
 	npm test --silent
 	npm run --silent size
 
-bench: .venv/installed-dev web/dist/index.html build/livekit-server build/bench-load native
+bench: .venv/installed-dev web/dist/index.html build/belenios-tool build/livekit-server build/bench-load native
 	$(BIN)/python -m tests.bench $(ARGS)
 
 faults: .venv/installed-dev web/dist/index.html
