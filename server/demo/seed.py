@@ -195,7 +195,9 @@ async def _authorise(secretary: Account, cell_id: str) -> None:
         )
 
 
-async def session_of_today(secretary: Account, cell_id: str, *, election: bool = False) -> str | None:
+async def session_of_today(
+    secretary: Account, cell_id: str, *, election: bool = False
+) -> str | None:
     """Convenes a session for a few minutes from now and returns its path.
 
     None if one is still to be held.
