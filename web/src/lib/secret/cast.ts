@@ -1,26 +1,23 @@
-/** Encrypts a voter's marks and sends the ballot through the chain of signed ballots. */
+/** Sends an encrypted ballot through the chain of signed ballots. */
 import type { Motion } from '$lib/api/types';
 import type { LiveSession } from '$lib/session/live.svelte';
 import { receiptOf } from '$lib/session/receipts';
 import { keepBallot, signBallot } from '$lib/session/signed-commands';
 import type { Checked } from './check';
-import { makeBallot } from './client';
-import type { Marks } from './marks';
+import type { Encrypted } from './client';
 import { acknowledged } from './own-ballot';
 
 /**
  * Resolves once the encrypted ballot is kept on this device. The outbox then sends these same bytes
- * until they are answered, also after a reload. The marks are stored nowhere.
+ * until they are answered, also after a reload.
  */
 export async function castSecretBallot(
   live: LiveSession,
   installation: string,
   motion: Motion,
-  { box, election, slip, motionHash }: Checked,
-  marks: Marks,
-  onProgress?: (done: number) => void,
+  { box, motionHash }: Checked,
+  { ballot, hash }: Encrypted,
 ) {
-  const { ballot, hash } = await makeBallot(election, slip, [...marks], onProgress);
   const earlier = acknowledged(await receiptOf(live.account, live.session, motion));
   const signed = await signBallot(live, installation, { ...motion, hash: motionHash }, hash);
   const { statement, signature } = signed;

@@ -53,13 +53,19 @@ export function work<Job extends keyof Jobs>(
   });
 }
 
-/** The encrypted ballot's text, and its hash for the signed statement. Progress runs from 0 to 1. */
+/** An encrypted ballot's text, and its hash for the signed statement. */
+export interface Encrypted {
+  ballot: string;
+  hash: string;
+}
+
+/** Progress runs from 0 to 1. */
 export async function makeBallot(
   election: string,
   slip: Slip,
   marks: Marks,
   onProgress?: (done: number) => void,
-): Promise<{ ballot: string; hash: string }> {
+): Promise<Encrypted> {
   const ballot = await work('ballot', [election, slip, marks], onProgress);
   return { ballot, hash: await textHash(ballot) };
 }

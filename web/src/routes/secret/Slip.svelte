@@ -8,6 +8,7 @@
   import { self } from '$lib/me.svelte';
   import { castSecretBallot } from '$lib/secret/cast';
   import { checkElection, type Checked } from '$lib/secret/check';
+  import { makeBallot, type Encrypted } from '$lib/secret/client';
   import { examine, kindOf, press, unmarked, type Marks } from '$lib/secret/marks';
   import { LogNotLoaded } from '$lib/session/signed-commands';
   import Banner from '$lib/ui/Banner.svelte';
@@ -70,7 +71,19 @@
     slip && finding && (reviewing ? reviewWarning : markingHint)(slip, finding),
   );
 
+  // Encrypting begins with the review, so that a slow phone works while its owner reads.
+  let encrypted: Promise<Encrypted> | null = null;
+  function encrypt({ election, slip }: Checked) {
+    progress = 0;
+    const made: Promise<Encrypted> = makeBallot(election, slip, [...marks], (done) => {
+      if (encrypted === made) progress = done;
+    });
+    made.catch(() => encrypted === made && (encrypted = null)); // sending tries again
+    return (encrypted = made);
+  }
+
   async function turn(toReview: boolean) {
+    if (toReview && checked) void encrypt(checked);
     reviewing = tooSoon = toReview;
     casting.error = '';
     await tick();
@@ -87,10 +100,9 @@
   const send = () =>
     casting.run(async () => {
       if (!checked || !self.installation || !voter.marking) return;
-      progress = 0;
       const { id } = self.installation;
-      const shown = (done: number) => (progress = done);
-      voter.cast(await castSecretBallot(live, id, motion, checked, marks, shown));
+      const ballot = await (encrypted ?? encrypt(checked));
+      voter.cast(await castSecretBallot(live, id, motion, checked, ballot));
     });
 </script>
 
