@@ -23,8 +23,8 @@ _COLUMNS = {
     "unfulfilled": "không hoàn thành",
 }
 _ONE_OPERATOR = (
-    "Khóa hòm phiếu chia cho hai máy chủ và ban kiểm phiếu. Nếu một người quản trị cả hai máy "
-    "chủ thì chỉ còn ban kiểm phiếu giữ kín phiếu; hồ sơ không cho biết ai quản trị."
+    "Nếu hai máy chủ thông đồng, hoặc do cùng một người quản trị, thì lựa chọn của từng người có "
+    "thể bị lộ, dù ban kiểm phiếu làm đúng. Hồ sơ không cho biết ai quản trị."
 )
 
 
@@ -34,7 +34,10 @@ def box_grounds(history: History) -> Iterator[Ground]:
     for vote in votes:
         if vote.sheet and vote.state != "announced":
             end = "bị hủy" if vote.state == "voided" else "không được công bố"
-            sentence = f"Hòm phiếu của “{vote.title}” đã mở và có kết quả, nhưng kết quả {end}."
+            sentence = (
+                f"Hòm phiếu của “{vote.title}” đã mở và có kết quả, nhưng kết quả {end}. "
+                f"Số phiếu đã kiểm: {_all_figures(history, vote)}."
+            )
             yield Ground("doubt", "counted_unannounced", sentence, vote.last.seq)
     if votes:
         yield Ground("info", "one_operator", _ONE_OPERATOR)
@@ -76,6 +79,17 @@ def _untitled(check: Ground, vote: HeldVote) -> Ground:
     return replace(check, sentence=rest[0].upper() + rest[1:])
 
 
+def _all_figures(history: History, vote: HeldVote) -> str:
+    slip = slip_of((vote.opening.data or {})["slip"])
+    names = [f"{history.names([one])}: " for one in slip.names] or [""]
+    rows = zip(names, vote.sheet["marks"], strict=False)
+    return "; ".join(name + _sums(slip, marks) for name, marks in rows)
+
+
 def _figures(slip: Slip, marks: Sequence[int], verdict: str) -> str:
-    sums = (f"{int(n)} {_COLUMNS[name]}" for name, n in zip(slip.columns, marks, strict=False))
-    return f"{', '.join(sums)}: {VERDICT_WORDS[verdict]}"
+    return f"{_sums(slip, marks)}: {VERDICT_WORDS[verdict]}"
+
+
+def _sums(slip: Slip, marks: Sequence[int]) -> str:
+    sums = zip(slip.columns, marks, strict=False)
+    return ", ".join(f"{int(n)} {_COLUMNS[name]}" for name, n in sums)

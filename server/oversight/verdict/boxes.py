@@ -27,7 +27,8 @@ async def count_grounds(
 def compare_counts(log: Sequence[VerifiedEntry], boxes: Sequence[CommitteeBox]) -> Iterator[Ground]:
     """The committee gives the last share, so it has every result that the cell can have seen.
 
-    A lost answer followed by a void looks like a hidden result, so that is only a doubt.
+    A lost answer followed by a void looks like a hidden result, so that is only a doubt. A logged
+    count that was voided or never announced is reported by the first answer, from the log.
     """
     agreed = 0
     for box in boxes:
@@ -41,10 +42,8 @@ def compare_counts(log: Sequence[VerifiedEntry], boxes: Sequence[CommitteeBox]) 
         tone: Tone = "doubt"
         if counted and (logged.get("tally"), logged.get("result")) != (ours.tally, ours.result):
             tone, code = "bad", "changed"
-        elif voided:
-            code = "voided"
-        elif not (counted and "count-announced" in entries):
-            code = "unannounced"
+        elif not counted:
+            code = "voided" if voided else "unannounced"
         else:
             agreed += 1
             continue

@@ -141,7 +141,9 @@ async def test_it_decrypts_one_sum_once_and_remembers_the_result(both: Both):
     assert grounds(("box-counted", true), announced) == [("good", "box_same")]
     false = true | {"result": '{"result":[[0,4,1,3]]}'}
     assert grounds(("box-counted", false), announced) == [("bad", "box_changed")]
-    assert grounds(("box-counted", true)) == grounds() == [("doubt", "box_unannounced")]
+    assert grounds() == [("doubt", "box_unannounced")]
+    # The log admits this count, so the first answer reports its void.
+    assert grounds(("box-counted", true), ("vote-voided", {})) == [("good", "box_same")]
 
     some = vote.last_ballots()[:3]
     vote.close(some).share(of=some)

@@ -90,7 +90,8 @@ def test_the_officer_is_told_method_turnout_result_and_checks() -> None:
     ]
     assert [(one.tone, one.sentence[:10]) for one in box.checks] == [("good", "Cả 4 phiếu")]
     assert found.votes[0].box is None
-    assert "one_operator" in [one.code for one in found.lawful.grounds]
+    (caveat,) = (one for one in found.lawful.grounds if one.code == "one_operator")
+    assert "có thể bị lộ, dù ban kiểm phiếu làm đúng" in caveat.sentence
 
 
 def test_only_those_who_voted_can_vouch_for_the_count() -> None:
@@ -308,6 +309,7 @@ def test_a_result_that_was_voided_is_a_doubt_and_its_repeat_opens_by_itself() ->
     found = answers(m.closed())
     assert (found.intact.tone, found.lawful.tone) == ("good", "doubt")
     assert "đã mở và có kết quả, nhưng kết quả bị hủy" in found.lawful.sentence
+    assert "Đảng viên 02: 3 phiếu; Đảng viên 03: 0 phiếu" in found.lawful.sentence
 
 
 def test_the_application_opens_no_vote_unless_the_chair_ordered_it() -> None:
