@@ -176,5 +176,6 @@ export function baseView(): SessionView {
     shown: null,
     shown_at: null,
     all_muted: null,
+    my_mutes: {},
   };
 }

@@ -163,6 +163,7 @@ test('a microphone that a telephone call takes is said to be unheard, until it i
 
 const ordered = (seq: number, spared = ['p01']) => ({
   all_muted: { seq, spared },
+  my_mutes: {},
   me: 'p04',
   floor: null,
 });
@@ -241,6 +242,32 @@ test('a secret slip pauses camera, microphone and screen, and they come back as 
   await room.hold(false);
   await vi.waitFor(() => expect(sending()).toEqual([true, true]));
   expect(screen.enabled).toBe(true);
+});
+
+test.each([
+  ['microphone', [true, false, true]],
+  ['camera', [false, true, true]],
+  ['screen', [true, true, false]],
+])('a %s that the chair mutes during a slip stays off after it', async (source, after) => {
+  const seen = engine();
+  await enter({ ...listening, camera: true, microphone: true });
+  await room.share(true);
+  await vi.waitFor(() => expect(sending()).toEqual([true, true]));
+  const screen = seen.senders.at(-1)!.track as Source;
+  const muted = (seq: number) => ({ ...ordered(0), my_mutes: { [source]: seq } });
+  const pause = async (order: number) => {
+    await room.hold(true);
+    await vi.waitFor(() => expect(sending()).toEqual([false, false]));
+    room.obey(muted(order));
+    await room.hold(false);
+  };
+  const sent = () => [...sending(), room.sharing && screen.enabled];
+  room.obey(muted(5));
+  await pause(5);
+  await vi.waitFor(() => expect(sent(), 'an order from before').toEqual([true, true, true]));
+  await pause(9);
+  await vi.waitFor(() => expect(sent()).toEqual(after));
+  expect([room.wantsCamera, room.wantsMicrophone]).toEqual(after.slice(0, 2));
 });
 
 test('a slip that is open before the room sends nothing, and switches on nothing that was off', async () => {

@@ -46,8 +46,8 @@ def apply_item_event(state: State, logged: LoggedEvent) -> State | None:
             return remove_from_floor(state, person, now)
         case e.AllMuted() as order:
             return replace(state, all_muted=(logged.seq, order))
-        case e.Muted():
-            return state  # the engine mutes; the fold keeps no switches of other people's devices
+        case e.Muted(person, source):
+            return replace(state, muted={**state.muted, (person, source): logged.seq})
         case _:
             return None
 

@@ -295,6 +295,8 @@ class SessionView(Model):
     shown: ShownPlace | None = None
     shown_at: datetime | None = None  # when the chair last chose that place
     all_muted: MuteOrder | None = None
+    # By source: the entry of the chair's last `mute` of me. The engine cannot mute what is paused.
+    my_mutes: dict[str, int] = Field(default_factory=dict)
     room_code: str | None  # rotating check-in code, only to the room's screen, chair and secretary
     minutes_draft: str  # plain text shown and read out
     minutes_hash: str

@@ -55,6 +55,7 @@ def view_of(parts: SharedViewParts, viewer: Viewer) -> m.SessionView:
         minutes_hash=text_hash(text) if text else "",
         next=step_in_sequence(case) if me else m.NextStep(act=None, blocked=None, others=[]),
         may=allowed_commands(case) if me else [],
+        my_mutes={source: seq for (person, source), seq in state.muted.items() if person == me},
         my_counter=_my_counter(state, me),
         my_last_ballot=_my_last_ballot(state, me),
         reminded_at=_reminded_at(state, me, around),

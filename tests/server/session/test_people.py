@@ -523,6 +523,15 @@ def test_the_chair_lowers_only_the_hand_of_a_member_who_is_cut_off():
     assert [one.type for one in breaches(m)] == ["hand-lowered"]
 
 
+def test_a_muted_member_and_nobody_else_gets_the_last_order_for_each_source():
+    m = at_vote()
+    for source in ("microphone", "camera", "microphone"):
+        m.give("p01", "mute", person="p04", source=source)
+    last = m.entries[-1].seq
+    assert m.view("p04").my_mutes == {"camera": last - 1, "microphone": last}
+    assert m.view("p05").my_mutes == {}
+
+
 def test_muting_all_spares_the_chair_the_speaker_and_the_room_that_she_speaks_from():
     m = at_vote()
 

@@ -15066,6 +15066,10 @@ export interface components {
             shown_at: string | null;
             /** @default null */
             all_muted: components["schemas"]["MuteOrder"] | null;
+            /** My Mutes */
+            my_mutes?: {
+                [key: string]: number;
+            };
             /** Room Code */
             room_code: string | null;
             /** Minutes Draft */

@@ -101,6 +101,8 @@ export class MediaRoom {
   #told = 0;
   /** The log entry of the last order to mute all that this device knows. */
   #obeyed: number | undefined;
+  /** The same for orders to mute this member, by source. */
+  #mutes: SessionView['my_mutes'] | undefined;
   #failures = 0;
   #failure: Failure = null;
   /** When sound and picture were last there, or first wanted. */
@@ -182,10 +184,12 @@ export class MediaRoom {
   }
 
   /**
-   * Obeys an order to mute all that is new since the last call. The engine mutes only what it has
-   * already, and so misses a microphone that is opening or reconnecting.
+   * Obeys the orders to mute that are new since the last call. The engine mutes only what it
+   * receives, and so misses a microphone that is opening, reconnecting or paused for a slip.
    */
-  obey({ all_muted: order, me, floor }: Pick<SessionView, 'all_muted' | 'me' | 'floor'>) {
+  obey(view: Pick<SessionView, 'all_muted' | 'my_mutes' | 'me' | 'floor'>) {
+    this.#obeyDuringPause(view.my_mutes);
+    const { all_muted: order, me, floor } = view;
     const known = this.#obeyed;
     this.#obeyed = order?.seq ?? 0;
     if (!order || known === undefined || order.seq <= known || !this.#wanted.microphone) return;
@@ -193,6 +197,19 @@ export class MediaRoom {
     if (!me || order.spared.includes(me) || floor?.person === me) return;
     void this.setMicrophone(false);
     this.#tellSilenced();
+  }
+
+  #obeyDuringPause(mutes: SessionView['my_mutes']) {
+    const known = this.#mutes;
+    this.#mutes = mutes;
+    if (!known || !(this.held || this.#holds)) return;
+    const ordered = (source: string) => (mutes[source] ?? 0) > (known[source] ?? 0);
+    if (ordered('camera')) void this.setCamera(false);
+    if (ordered('screen')) void this.share(false);
+    if (ordered('microphone') && this.#wanted.microphone) {
+      void this.setMicrophone(false);
+      this.#tellSilenced();
+    }
   }
 
   async #switchMicrophone() {
