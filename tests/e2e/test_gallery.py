@@ -5,6 +5,7 @@ What other tests meet by playing a session is met here at once, at the sizes tha
 """
 
 import asyncio
+import os
 import re
 from collections.abc import Awaitable, Callable
 from typing import Literal
@@ -165,7 +166,8 @@ async def opened(page: Page, label: str | re.Pattern[str], sheet: bool) -> None:
 async def fits(page: Page, name: str, size: ViewportSize) -> list[str]:
     await page.set_viewport_size(size)
     await settled(page)
-    await picture(page, f"g-{name}")
+    if not os.environ.get("CI"):  # nobody looks at them there, and they take minutes
+        await picture(page, f"g-{name}")
     found = [*await flaws(page), *await out_of_reach(page)]
     await page.evaluate("scrollTo(0, 0)")
     return [f"{name}: {each}" for each in found]
