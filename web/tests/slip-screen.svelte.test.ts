@@ -13,7 +13,7 @@ import { makeBallot } from '../src/lib/secret/client';
 import { statementHash } from '../src/lib/session/canonical';
 import { makeKey, saveKey } from '../src/lib/session/keys';
 import { LiveSession } from '../src/lib/session/live.svelte';
-import { settle } from '../src/lib/session/receipts';
+import { receiptOf, saveReceipt, settle } from '../src/lib/session/receipts';
 import { castBallot } from '../src/lib/session/signed-commands';
 import * as storage from '../src/lib/session/storage';
 import SecretVote from '../src/routes/secret/SecretVote.svelte';
@@ -72,6 +72,7 @@ async function enter(kind: Parameters<typeof slipView>[0], console?: object) {
     above,
     console: console as undefined,
     onfactor() {},
+    ondoubt() {},
     get motion() {
       return live.view!.motion as Boxed;
     },
@@ -125,8 +126,8 @@ test('too many names cannot be sent, nor a slip by a double tap; the camera wait
   await mark(0);
   await press('Xem lại phiếu');
   await press('Gửi phiếu kín');
-  expect(makeBallot).not.toHaveBeenCalled();
   await vi.advanceTimersByTimeAsync(700);
+  expect(sentNames()).not.toContain('ballots');
   await press('Gửi phiếu kín');
   await sees('Đã bỏ phiếu kín');
   expect(vi.mocked(makeBallot).mock.calls[0]![2]).toEqual([null, 0, null, 0]);
@@ -144,6 +145,18 @@ test('empty rows are sent only after a warning', async () => {
   expect(marked()).toHaveLength(2);
   await send('Vẫn gửi phiếu kín');
   await sees('Đã bỏ phiếu kín');
+});
+
+test('what is changed after the review is what is sent', async () => {
+  await enter('cau-hoi');
+  await mark(0);
+  await press('Xem lại phiếu');
+  await press('Sửa lại');
+  await mark(1);
+  await send();
+  await sees('Đã bỏ phiếu kín');
+  expect(vi.mocked(makeBallot).mock.calls.map((call) => call[2])).toEqual([[0], [1]]);
+  expect(posts.find((post) => post.name === 'ballots')!.body.ballot).toBe('b2');
 });
 
 test('a reload sends the same bytes, keeps no choice, and later ballots continue the chain', async () => {
@@ -239,6 +252,20 @@ test('a ballot from another device closes the slip here', async () => {
   change({ box: { ...live.view!.motion!.box!, my_ballot: 'h7' } });
   await sees('phiếu gửi từ máy khác');
   expect([boxes(), held]).toEqual([[], false]);
+});
+
+test('a ballot from another tab is this device’s own, and raises no alarm', async () => {
+  vi.mocked(countedBallots).mockResolvedValue(new Map([['p03', 'h7']]));
+  await enter('dong-y');
+  await mark(0);
+  await send();
+  await sees('Đã bỏ phiếu kín');
+  await until(() => expect([sentNames().at(-1), live.outbox.pending]).toEqual(['hide-slip', []]));
+  const first = (await receiptOf(live.account, 's1', live.view!.motion!))!;
+  await saveReceipt({ ...first, command_id: 'other', encrypted: { box: 'b', hash: 'h7' } });
+  change({ state: 'closed', box: { ...live.view!.motion!.box!, my_ballot: 'h7' } }, ['object']);
+  await sees('Phiếu của đồng chí có trong số phiếu được kiểm');
+  expect(text()).not.toMatch(/máy khác|Báo với chi bộ/);
 });
 
 test.each(['a console', 'a shared screen'])('on %s no slip opens by itself', async (where) => {

@@ -42,8 +42,14 @@ export class Voter {
     this.#screen = new Remembered(`slip:${place}`, '', 'tab');
     this.answer = new Remembered(`slip-answer:${place}`, '');
 
+    // A ballot that this page does not know may be another tab's, which stores its answer soon.
+    const unknownAt = $derived.by(() => {
+      const { my_ballot } = this.motion.box;
+      return !!my_ballot && my_ballot !== this.#receipt?.encrypted?.hash && live.view?.head.seq;
+    });
     // The outbox writes each answer into the stored receipt, also one that comes after a reload.
     $effect(() => {
+      void unknownAt;
       const { pending, resumed } = live.outbox;
       let latest = true;
       void receiptOf(live.account, live.session, { id, attempt })
