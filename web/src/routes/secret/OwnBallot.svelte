@@ -28,24 +28,25 @@
 </script>
 
 {#snippet acts()}
-  {#if doubt && mayObject}
-    <Button
-      small
-      wide
-      kind={doubt === 'elsewhere' ? 'second' : 'primary'}
-      busy={action.busy}
-      onclick={() => object(doubt)}
-    >
-      {t('object')}
-    </Button>
-  {/if}
-  {#if mayBeMine}
-    <Button small wide onclick={() => (voter.answer.value = 'mine')}>{t('mine')}</Button>
-  {/if}
+  <div class="acts">
+    {#if doubt && mayObject}
+      <Button
+        small
+        kind={doubt === 'elsewhere' ? 'second' : 'primary'}
+        busy={action.busy}
+        onclick={() => object(doubt)}
+      >
+        {t('object')}
+      </Button>
+    {/if}
+    {#if mayBeMine}
+      <Button small onclick={() => (voter.answer.value = 'mine')}>{t('mine')}</Button>
+    {/if}
+  </div>
 {/snippet}
 
 {#if doubt}
-  <Banner urgent title={t(`own.${doubt}`)} action={acts}>
+  <Banner urgent title={t(`own.${doubt}`)} action={mayObject || mayBeMine ? acts : undefined}>
     {#snippet icon()}<TriangleAlert size={24} />{/snippet}
     {#if !voter.atHand}{motion.text}.{/if}
     {#if objected}{t('objected')}
@@ -59,3 +60,16 @@
 {:else if own === 'checking' || own === 'failed'}
   <Banner kind="quiet" title={t(`own.${own}`)} />
 {/if}
+
+<style>
+  /* A phone's whole width; beside the words on a console. */
+  .acts {
+    display: flex;
+    flex: 0 1 26rem;
+    flex-wrap: wrap;
+    gap: 12px;
+  }
+  .acts > :global(.button) {
+    flex: 1 1 auto;
+  }
+</style>
