@@ -329,6 +329,16 @@ describe('the part is erased', () => {
     expect(await parts.readPart(PLACE)).toBeUndefined();
   });
 
+  test('sign-out is warned of only while the box needs the part, or that is unknown', async () => {
+    const [open, voided] = [await viewWith({}, {}), await viewWith({}, { state: 'void' })];
+    vi.stubGlobal('fetch', async () => Response.json(open));
+    expect(await parts.holdsPart('p01')).toBe(true);
+    vi.stubGlobal('fetch', async () => Response.json({}, { status: 403 }));
+    expect(await parts.holdsPart('p01')).toBe(true);
+    vi.stubGlobal('fetch', async () => Response.json(voided));
+    expect(await parts.holdsPart('p01')).toBe(false);
+  });
+
   test('at sign-out, which leaves the device keys', async () => {
     await eraseAtSignOut();
     expect(await parts.readPart(PLACE)).toBeUndefined();

@@ -103,3 +103,9 @@ export async function eraseStaleParts(account: string | undefined) {
     await eraseUnneeded(account!, await get(`/api/sessions/${session}/view`));
   }
 }
+
+/** Whether a box may still wait for a part that signing out would erase. */
+export async function holdsPart(account: string | undefined): Promise<boolean> {
+  await eraseStaleParts(account).catch(() => {});
+  return (await readParts()).length > 0;
+}

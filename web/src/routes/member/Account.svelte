@@ -15,6 +15,8 @@
   import { phone } from '$lib/i18n/phone';
   import { self } from '$lib/me.svelte';
   import { go } from '$lib/router.svelte';
+  import { holdsPart } from '$lib/secret/parts';
+  import { board } from '$texts/vi/board';
   import { member } from '$texts/vi/member';
   import { entry } from '$texts/vi/entry';
   import ThisDevice from './app/ThisDevice.svelte';
@@ -23,8 +25,10 @@
 
   const t = texts(member);
   const e = texts(entry);
+  const b = texts(board);
   const signIns = resource(() => get('/api/me/sign-ins'));
   const list = $derived(signIns.value?.sign_ins ?? []);
+  const onBoard = resource(() => holdsPart(self.me?.account_id));
   const signingOut = new Action({ concurrent: true });
   const saving = new Action();
   const trouble = $derived(signingOut.error || signIns.error);
@@ -126,6 +130,7 @@
     <p class="second">{t('factorsLead')}</p>
     <Factors ondone={(said) => (done = said)} />
   </section>
+  {#if onBoard.value}<Banner title={b('holdsPart')}>{b('holdsPartWhy')}</Banner>{/if}
   <Button kind="quiet" wide onclick={leave}>{t('signOut')}</Button>
 </main>
 

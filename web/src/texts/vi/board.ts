@@ -13,6 +13,8 @@ export const board = {
   stay: 'Đồng chí ở ban kiểm phiếu, xin giữ nguyên trang này.',
   elsewhere: 'Máy này không mở được hòm phiếu.',
   useOther: 'Mời đồng chí dùng máy đã vào họp lúc trước, hoặc báo chủ trì.',
+  holdsPart: 'Ban kiểm phiếu còn cần máy này để mở hòm phiếu.',
+  holdsPartWhy: 'Xin đồng chí chưa đăng xuất, để chi bộ không phải bỏ phiếu lại.',
   notReady: 'Máy chưa sẵn sàng cho việc kiểm phiếu.',
   due: 'Hòm phiếu đang chờ ban kiểm phiếu mở.',
   show: 'Kiểm phiếu',
