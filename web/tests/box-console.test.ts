@@ -159,3 +159,31 @@ test('one form sends the method and the lifted kinds with one document', async (
     ],
   });
 });
+
+test('withdrawing the method also withdraws what its document lifted', async () => {
+  const requests = stubServer();
+  const ruled = rules();
+  const ruling = (id: string, source: string) => ({
+    id,
+    source,
+    words: '',
+    effective_from: '2026-12-05',
+  });
+  const rule = (key: string) => ruled.rules.find((one) => one.key === `online.${key}`)!;
+  rule('secret_ballot_allowed').rulings = [ruling('method', '12-QĐ/ĐU')];
+  rule('barred_contents').rulings = [ruling('other', '7-QĐ/ĐU'), ruling('lifted', '12-QĐ/ĐU')];
+  shown.push(mount(RulesPart, { target: document.body }));
+  await settle();
+  await requests[0]!.answer(ruled);
+  for (const words of ['Có được bỏ phiếu kín', 'Ghi nhầm, rút lại']) {
+    button(words)!.click();
+    await settle();
+  }
+  document.querySelector('form')!.dispatchEvent(new Event('submit', { bubbles: true }));
+  await settle();
+  await requests[1]!.answer(ruled);
+  expect(requests.slice(1).map((one) => one.url)).toEqual([
+    '/api/admin/rulings/lifted/withdraw',
+    '/api/admin/rulings/method/withdraw',
+  ]);
+});

@@ -78,8 +78,22 @@
     onruled(await post('/api/admin/rulings', body));
   }
 
-  const withdraw = async () =>
-    onruled(await post(`/api/admin/rulings/${mistaken?.id}/withdraw`, { reason }));
+  /** What the same document lifted goes with it. The method goes last, so a retry finds the rest. */
+  const alongside = $derived(
+    bars.flatMap((bar) =>
+      bar.rulings.filter((one) => one.source === mistaken?.source).map((one) => ({ bar, one })),
+    ),
+  );
+  const withdrawn: string[] = [];
+  async function withdraw() {
+    const send = (id?: string) => post(`/api/admin/rulings/${id}/withdraw`, { reason });
+    for (const { one } of alongside) {
+      if (withdrawn.includes(one.id)) continue;
+      await send(one.id);
+      withdrawn.push(one.id);
+    }
+    onruled(await send(mistaken?.id));
+  }
   const line = (ruling: RulingListed) =>
     t('ruling.line', {
       value: ruling.words,
@@ -101,6 +115,10 @@
   >
     <p><b>{rule.note}</b></p>
     <p>{line(mistaken)}</p>
+    {#each alongside as { bar, one } (one.id)}
+      <p><b>{bar.note}</b></p>
+      <p>{line(one)}</p>
+    {/each}
     <p class="second">{t('ruling.withdraw.help')}</p>
     <Field label={t('ruling.reason')} bind:value={reason} maxlength={500} />
   </FormDialog>
