@@ -8,19 +8,28 @@
   import DateField from '$lib/ui/DateField.svelte';
   import Field from '$lib/ui/Field.svelte';
   import FormDialog from '$lib/ui/FormDialog.svelte';
+  import Select from '$lib/ui/Select.svelte';
   import { t } from '$texts/vi/review';
-  import { bodyOf, localTime, usualAgenda } from '../convene/agenda';
-  import type { YearReview } from './review';
+  import { thresholds } from '../chair/thresholds.svelte';
+  import { bodyOf, localTime, usualAgenda, type Draft } from '../convene/agenda';
+  import { reviewModes, type YearReview } from './review';
 
   const AFTER_DEADLINE_MS = 3 * 24 * 3600_000;
 
   let { review, onmade }: { review: YearReview; onmade: () => unknown } = $props();
-  let form = $state<{ starts: string; place: string } | null>(null);
+  let form = $state<{ starts: string; place: string; mode: Draft['mode'] } | null>(null);
+  thresholds.load();
+  const modes = $derived(
+    reviewModes((key) => thresholds.valueOf(key)).map((value) => ({
+      value,
+      label: t(`session.mode.${value}`),
+    })),
+  );
 
   function begin() {
     const due = Math.max(Date.now(), review.due_on ? Date.parse(review.due_on) : 0);
     const date = localTime(new Date(due + AFTER_DEADLINE_MS)).slice(0, 10);
-    form = { starts: `${date}T19:30`, place: '' };
+    form = { starts: `${date}T19:30`, place: '', mode: 'in_room' };
   }
 
   async function create() {
@@ -30,7 +39,6 @@
     const body = bodyOf({
       ...form,
       title,
-      mode: 'in_room',
       kind: 'review',
       participants: [],
       lines,
@@ -65,6 +73,9 @@
     onclose={() => (form = null)}
   >
     <DateField label={t('session.when')} hour required bind:value={form.starts} />
+    {#if modes.length > 1}
+      <Select label={t('session.mode')} options={modes} bind:value={form.mode} />
+    {/if}
     <Field label={t('session.place')} required maxlength={200} bind:value={form.place} />
   </FormDialog>
 {/if}
