@@ -32,15 +32,23 @@ def box_grounds(history: History) -> Iterator[Ground]:
     """Grounds of the first answer."""
     votes = [vote for vote in history.votes.values() if vote.on_devices]
     for vote in votes:
-        if vote.sheet and vote.state != "announced":
-            end = "bị hủy" if vote.state == "voided" else "không được công bố"
+        if vote.sheet and vote.state not in ("announced", "voided"):
             sentence = (
-                f"Hòm phiếu của “{vote.title}” đã mở và có kết quả, nhưng kết quả {end}. "
-                f"Số phiếu đã kiểm: {_all_figures(history, vote)}."
+                f"Hòm phiếu của “{vote.title}” đã mở và có kết quả, nhưng kết quả không được công "
+                f"bố. Số phiếu đã kiểm: {_all_figures(history, vote)}."
             )
             yield Ground("doubt", "counted_unannounced", sentence, vote.last.seq)
     if votes:
         yield Ground("info", "one_operator", _ONE_OPERATOR)
+
+
+def with_count(history: History, vote: HeldVote, void: Ground) -> Ground:
+    """The ground of a voided vote, which is a doubt if its box had been counted."""
+    if not (vote.on_devices and vote.sheet):
+        return void
+    sentence = f"{void.sentence} Khi hủy, hòm phiếu đã mở: {_all_figures(history, vote)}."
+    code = void.code if void.tone == "doubt" else "counted_unannounced"
+    return Ground("doubt", code, sentence, void.seq)
 
 
 def pause_grounds(history: History) -> Iterator[Ground]:

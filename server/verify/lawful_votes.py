@@ -4,7 +4,7 @@ import re
 from collections.abc import Iterator, Sequence
 
 from server.verify.answers import Ground
-from server.verify.box_grounds import box_grounds
+from server.verify.box_grounds import box_grounds, with_count
 from server.verify.missing_ballots import missing_ballot_grounds
 from server.verify.vote_history import HeldVote, History
 
@@ -18,7 +18,7 @@ def vote_grounds(history: History) -> Iterator[Ground]:
     for place, vote in enumerate(votes):
         later = [one for one in votes[place + 1 :] if one.state == "announced"]
         if vote.state == "voided":
-            yield _voided(vote, _repeat_of(vote, later, history))
+            yield with_count(history, vote, _voided(vote, _repeat_of(vote, later, history)))
         elif vote.state == "announced":
             yield from _asked_again(vote, later)
     yield from box_grounds(history)

@@ -308,7 +308,8 @@ def test_a_result_that_was_voided_is_a_doubt_and_its_repeat_opens_by_itself() ->
     m.on_devices(*[[None, 0, 0]] * 3)
     found = answers(m.closed())
     assert (found.intact.tone, found.lawful.tone) == ("good", "doubt")
-    assert "đã mở và có kết quả, nhưng kết quả bị hủy" in found.lawful.sentence
+    assert "Khi hủy, hòm phiếu đã mở" in found.lawful.sentence
+    assert sum("bị hủy" in one.sentence for one in found.lawful.grounds) == 1
     assert "Đảng viên 02: 3 phiếu; Đảng viên 03: 0 phiếu" in found.lawful.sentence
 
 
