@@ -61,6 +61,7 @@ export function votingView(): SessionView {
     my_ballot_seq: 190,
     my_ballot_at: at('20:30:10'),
     paper: null,
+    box: null,
     draft: null,
   };
   return {

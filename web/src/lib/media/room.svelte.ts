@@ -203,7 +203,7 @@ export class MediaRoom {
     const known = this.#mutes;
     this.#mutes = mutes;
     if (!known || !(this.held || this.#holds)) return;
-    const ordered = (source: string) => (mutes[source] ?? 0) > (known[source] ?? 0);
+    const ordered = (source: string) => (mutes?.[source] ?? 0) > (known[source] ?? 0);
     if (ordered('camera')) void this.setCamera(false);
     if (ordered('screen')) void this.share(false);
     if (ordered('microphone') && this.#wanted.microphone) {
