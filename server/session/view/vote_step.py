@@ -17,6 +17,7 @@ _REMEDIES = {
     "list_too_short": Purpose.NOMINATE,
     "list_too_long": Purpose.WITHDRAW,
 }
+_DURATIONS = (120, 180, 300, 600)  # seconds; among those that the console lists
 
 
 def pending_step(case: CommandContext, motion: Motion) -> NextStep:
@@ -81,8 +82,10 @@ def _box_step(case: CommandContext, motion: Motion, others: list[Act]) -> NextSt
             state, checked_step(case, shown, others, lambda: _require_key(state, motion))
         )
     verb = "repeat" if motion.stage is MotionStage.VOID else "open"
-    without = abbreviate_names([state.name(p) for p in boxes.without_device(state, motion)])
+    borrowers = boxes.without_device(state, motion)
+    without = abbreviate_names([state.name(p) for p in borrowers])
     chosen = {**body, "on_devices": True, "despite_without_device": bool(without)}
+    chosen["seconds"] = _seconds_for(motion.slip.rows if motion.slip else 1, len(borrowers))
     number = state.items[motion.item].line.number
     shown = make_act(f"{verb}_box", f"{verb}-vote", chosen, number=number)
     step = checked_step(
@@ -97,6 +100,12 @@ def _box_step(case: CommandContext, motion: Motion, others: list[Act]) -> NextSt
         rekey = make_act("rekey_box", "request-box", body)
         step.others.insert(0, rekey if able else matter_act(state, Purpose.BOARD))
     return _with_remedy(state, step)
+
+
+def _seconds_for(rows: int, borrowers: int) -> int:
+    """Time for a slow reader to mark every row, and for others to sign in on lent phones."""
+    needed = 60 + 20 * rows + (180 if borrowers else 0)
+    return next((one for one in _DURATIONS if one >= needed), _DURATIONS[-1])
 
 
 def _require_key(state: State, motion: Motion) -> None:

@@ -1,6 +1,7 @@
 """A test for each row of "Secret ballots on devices" in docs/reference/decisions.md."""
 
 from dataclasses import replace
+from datetime import timedelta
 from typing import Any
 
 import pytest
@@ -153,6 +154,14 @@ def test_chair_chooses():
     assert m.view("p05").motion.paper.without == ["p05"]
     m.holds()
     assert hybrid(afar=("p02", "p03", "p04", "p05")).box
+
+
+@pytest.mark.parametrize(("names", "minutes"), [(2, 2), (5, 3), (12, 5), (14, 10)])
+def test_time_for_the_slip(names: int, minutes: int):
+    m = online("classify_member", 14, probationary=0).propose("classify", *people(1, names))
+    motion = m.board().keyed().press().view("p02").motion
+    assert motion.closes_at - m.view("p02").now > timedelta(minutes=minutes, seconds=-10)
+    assert motion.closes_at - m.view("p02").now <= timedelta(minutes=minutes)
 
 
 def test_never_mixed():

@@ -37,7 +37,7 @@
   }
 
   let text = $state(untrack(firstText));
-  let seconds = $state('120');
+  let seconds = $state(untrack(() => String(asking.act.body.seconds ?? 120)));
   let until = $state('');
   let decision = $state(
     untrack(() => String(asking.act.body.decision ?? controller.current?.decision ?? 'ordinary')),
