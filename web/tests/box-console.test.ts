@@ -1,6 +1,6 @@
 // @vitest-environment happy-dom
 /** The consoles in a secret ballot on devices, and the ruling that allows one. */
-import { mount, unmount, type Component } from 'svelte';
+import { createRawSnippet, mount, unmount, type Component } from 'svelte';
 import { afterEach, expect, test, vi } from 'vitest';
 import { boxScenes, boxStatus } from '../mock/box-console';
 import { rules } from '../mock/officer';
@@ -8,10 +8,12 @@ import type { SessionView } from '../src/lib/api/types';
 import RulesPart from '../src/routes/admin/RulesPart.svelte';
 import { BAR_RULES, barSettings, liftedBy } from '../src/routes/admin/secret-ruling';
 import { promptFor } from '../src/routes/chair/acts';
+import AskDialog from '../src/routes/chair/AskDialog.svelte';
 import { barOf } from '../src/routes/chair/bar';
 import { ConsoleController } from '../src/routes/chair/controller.svelte';
 import { groupPeople } from '../src/routes/chair/groups';
 import { labelsOf } from '../src/routes/chair/labels';
+import LeaveSheet from '../src/routes/member/room/LeaveSheet.svelte';
 import PaperPanel from '../src/routes/paper-ballot/PaperPanel.svelte';
 import { settle, stubServer } from './server';
 
@@ -186,4 +188,36 @@ test('withdrawing the method also withdraws what its document lifted', async () 
     '/api/admin/rulings/lifted/withdraw',
     '/api/admin/rulings/method/withdraw',
   ]);
+});
+
+test('the opening dialog proposes the time that the slip needs', async () => {
+  const view = scene('hom-san-sang');
+  const act = view.next.act!;
+  act.body.seconds = 300;
+  const props = { controller: consoleOf(view).controller, asking: { act, kind: 'seconds' } };
+  shown.push(mount(AskDialog as Component<any>, { target: document.body, props }));
+  await settle();
+  expect(document.querySelector('select')!.value).toBe('300');
+});
+
+test.each([
+  ['in_room', false, true],
+  ['in_room', true, false],
+  ['remote', false, false],
+] as const)('passing a phone on: %s, on the board %s', async (place, onBoard, offered) => {
+  const view = scene('hom-dang-mo');
+  const { board } = view.motion!.box!;
+  const me = view.people.find((one) => board.includes(one.id) === onBoard)!;
+  Object.assign(me, { place, attendance: 'present' });
+  view.me = me.id;
+  const requests = stubServer();
+  const onleave = vi.fn();
+  const above = createRawSnippet(() => ({ render: () => '<p></p>' }));
+  const props = { view, above, busy: false, onleave, onclose: () => {} };
+  shown.push(mount(LeaveSheet as Component<any>, { target: document.body, props }));
+  await settle();
+  button('Chuyển máy cho người khác')?.click();
+  await settle();
+  expect(requests.map((one) => one.url)).toEqual(offered ? ['/api/sign-out'] : []);
+  expect(onleave).not.toHaveBeenCalled();
 });

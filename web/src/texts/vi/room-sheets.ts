@@ -32,6 +32,8 @@ export const roomSheets = {
   objections: 'Đề nghị xem lại đã nêu',
   leaveTitle: 'Đồng chí rời họp?',
   leaveWhy: 'Biên bản sẽ ghi giờ đồng chí rời họp. Khi chưa bế mạc, đồng chí vẫn vào lại được.',
+  lend: 'Chuyển máy cho người khác',
+  lendWhy: 'Nếu chỉ chuyển máy cho người khác bỏ phiếu, đồng chí vẫn được ghi có mặt.',
   stay: 'Ở lại',
   inRoomScanned: 'Đã nhận mã của phòng họp. Mời đồng chí bấm một lần nữa để ghi có mặt.',
   hereTitle: 'Đồng chí đang ở phòng họp',
