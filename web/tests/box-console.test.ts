@@ -221,3 +221,21 @@ test.each([
   expect(requests.map((one) => one.url)).toEqual(offered ? ['/api/sign-out'] : []);
   expect(onleave).not.toHaveBeenCalled();
 });
+
+test('a secret vote on a draft is asked for with one confirmation, outside the bar', async () => {
+  const view = scene('hom-san-sang');
+  const matter = { item: 'i1', purpose: 'secret', of: 'm9' };
+  const ask = { code: 'propose_secret', command: 'propose-matter', body: matter, params: {} };
+  const body = { item: 'i1', version: 1, open: false };
+  const act = { code: 'secret_draft', command: 'put-draft', body, params: {}, then: [ask] };
+  view.next.others = [act];
+  expect(barOf(view).others).toEqual([]);
+  const { controller, give } = consoleOf(view);
+  controller.press(act);
+  expect(controller.asking?.kind).toBe('confirm');
+  await controller.answer(body);
+  expect(give.mock.calls).toEqual([
+    ['put-draft', body],
+    ['propose-matter', matter],
+  ]);
+});

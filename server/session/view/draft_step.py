@@ -2,13 +2,15 @@
 
 from dataclasses import dataclass
 
-from server.session.law import draft_votes, matters
+from server.session.law import draft_votes, matters, motions
 from server.session.law.drafts import require_revisable
 from server.session.law.refusal import Unlawful
 from server.session.log.drafts import Draft, DraftAmendment
 from server.session.log.state import Motion, MotionStage, State
 from server.session.minutes.draft_places import place_at
+from server.session.view.acts import make_act, matter_act
 from server.session.view.models import Act
+from voting.matter import Purpose
 
 
 @dataclass(frozen=True, slots=True)
@@ -36,7 +38,17 @@ def draft_offers(state: State) -> list[Offer]:
     body = {"item": draft.item, "version": version}
     put = Act(code="put_draft", command="put-draft", body=body, params={"version": version})
     # On paper the press only proposes it; the steps of a paper ballot follow.
-    return [Offer(put, None if motion.slip else motion), *map(Offer, editing_acts(state))]
+    others = [*editing_acts(state), *_secret_acts(state, motion, put)]
+    return [Offer(put, None if motion.slip else motion), *map(Offer, others)]
+
+
+def _secret_acts(state: State, motion: Motion, put: Act) -> list[Act]:
+    """Putting a draft opens its vote, which leaves no moment to ask for a secret one."""
+    if motion.slip or not motions.devices_allowed(state, motion.kind, motion.item):
+        return []
+    act = make_act("secret_draft", "put-draft", {**put.body, "open": False}, **put.params)
+    act.then.append(matter_act(state, Purpose.SECRET, of=motion.id))
+    return [act]
 
 
 def _goes_first(waiting: Motion, draft: Draft) -> bool:

@@ -217,8 +217,10 @@ def test_a_session_that_breaks_off_leaves_no_key_and_no_figures():
 def test_a_draft_is_voted_in_secret_and_repeated():
     m = online("resolution", 5)
     m.give("p01", "edit-draft", item="i1", version=0, text=asdict(TEXT))
-    m.give("p01", "put-draft", item="i1", version=1, open=False)
-    m.propose("secret", of=m.motion.id).openly()
+    (offered,) = (one for one in m.view("p01").next.others if one.code == "secret_draft")
+    for act in (offered, *offered.then):
+        m.give("p01", act.command, **act.body)
+    m.openly()
     m.board("p04", "p05").opened()
     m.give("p01", "void-vote", motion=m.motion.id, reason="Phải làm lại")
     assert m.press().on_devices(APPROVE, APPROVE, APPROVE).passed

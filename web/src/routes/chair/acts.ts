@@ -57,6 +57,8 @@ function isPlain({ command, code, params }: Asked): boolean {
   switch (command) {
     case 'finish-item':
       return code !== 'conclude_item';
+    case 'propose-matter':
+      return code === 'propose_secret';
     case 'open-vote':
     case 'repeat-vote':
     case 'put-draft':
@@ -77,6 +79,7 @@ export const plainBody = ({ command, body }: Asked): Record<string, unknown> =>
 /** An act that already names its person or reason goes straight through; texts are always shown. */
 export function promptFor(act: Asked): PromptKind {
   if (isPlain(act)) return 'nothing';
+  if (act.code === 'secret_draft') return 'confirm';
   const wanted = ASKS[act.command] ?? 'nothing';
   const field = FIELD[wanted];
   const always = wanted === 'conclusion' || wanted === 'seconds' || wanted === 'motion';

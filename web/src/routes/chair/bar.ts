@@ -32,6 +32,8 @@ function standsBeside(act: Act, main: Act | null, view: SessionView): boolean {
     case 'give-floor':
     case 'recess':
       return false;
+    case 'put-draft':
+      return act.code !== 'secret_draft';
     case 'end-floor':
       return !main?.command.endsWith('-floor');
     case 'postpone-item':

@@ -178,6 +178,11 @@ export const acts: Record<string, { button: string; head: string; line: string }
     head: 'Biểu quyết bản số {version}',
     line: 'Chi bộ thông qua bản nào thì ký đúng bản ấy. Cần {needed}/{base} tán thành.',
   },
+  secret_draft: {
+    button: 'Đề nghị bỏ phiếu kín',
+    head: 'Đề nghị bỏ phiếu kín về bản số {version}',
+    line: 'Chi bộ biểu quyết công khai trước về việc có dùng phiếu kín không.',
+  },
   edit_draft: { button: 'Sửa tiếp', head: 'Sửa dự thảo', line: 'Mỗi lần lưu là một bản mới.' },
   take_amendment: {
     button: 'Tiếp thu',
