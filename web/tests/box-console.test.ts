@@ -89,6 +89,12 @@ test('the chair reads why the committee does not take part', async () => {
   expect(text()).toContain(problem);
 });
 
+test.each(['hom-san-sang', 'hom-dang-mo'])('%s: the chair reads of a lost key', async (name) => {
+  const problem = 'Máy chủ không còn giữ khóa của hòm phiếu này.';
+  await panel(scene(name), { ...boxStatus, waiting: [], problem });
+  expect(text()).toContain(problem);
+});
+
 test('panel, bar and people column agree on who has not voted', async () => {
   const view = scene('hom-dang-mo');
   await panel(view);

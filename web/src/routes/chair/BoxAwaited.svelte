@@ -16,12 +16,14 @@
   interface Props {
     controller: ConsoleController;
     motion: Motion;
-    /** The component is made anew for another box. */
+    /** The component is made anew for another box or stage. */
     box: NonNullable<Motion['box']>;
   }
   let { controller, motion, box }: Props = $props();
   const url = untrack(() => `/api/sessions/${controller.view.id}/boxes/${box.id}` as const);
-  const status = resource(() => get(url)).poll(2000);
+  /** Nothing is awaited then, but a restored server may have lost the key. */
+  const idle = untrack(() => box.stage === 'ready' || box.stage === 'open');
+  const status = resource(() => get(url)).poll(idle ? 20_000 : 2000);
   const since = untrack(() => controller.now);
 
   const waiting = $derived(box.stage === 'keying' ? (status.value?.waiting ?? []) : []);

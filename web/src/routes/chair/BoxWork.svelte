@@ -26,8 +26,7 @@
       .join(', '),
   );
   const atServers = $derived(
-    (state === 'proposed' && box?.stage === 'keying') ||
-      (state === 'closed' && box?.stage !== 'counted'),
+    state === 'proposed' || state === 'open' || (state === 'closed' && box?.stage !== 'counted'),
   );
 </script>
 
@@ -56,7 +55,11 @@
   {:else if state === 'closed' && controller.chairs && box.stage !== 'counted'}
     <Banner kind="quiet" title={t('ask')}>{t('ask.help')}</Banner>
   {/if}
-  {#if atServers}{#key box.id}<BoxAwaited {controller} {motion} {box} />{/key}{/if}
+  {#if atServers}{#key `${box.id} ${box.stage}`}<BoxAwaited
+        {controller}
+        {motion}
+        {box}
+      />{/key}{/if}
   {#if box.without_device.length && (state === 'proposed' || state === 'open')}
     <p class="warn">
       <b>{t('no_device', { names: names(box.without_device) })}</b>
