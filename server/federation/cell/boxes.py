@@ -173,6 +173,8 @@ def _own_refusal(code: str, **params: str) -> BoxRefused:
 
 def _refused(refusal: PeerRefused) -> BoxRefused:
     """The sentence is our own for that code, so that a peer cannot put text on our screens."""
+    if refusal.code == "history_differs":
+        return _own_refusal(refusal.code)
     try:
         if refusal.code.startswith("box_"):
             return BoxRefused(refusal.code, say(f"refused.{refusal.code}"))
