@@ -100,7 +100,9 @@ def require_allowed(state: State, motion: Motion) -> None:
         raise Unlawful("box_not_allowed")
     voters, most = _base(state, motion).size, most_voters(motion.slip, state.rules)
     if voters > most:
-        raise Unlawful("box_too_large", voters=voters, most=most, names=motion.slip.rows)
+        rows = motion.slip.rows
+        fitting = max(1, rows * most // voters)
+        raise Unlawful("box_too_large", voters=voters, most=most, names=rows, fitting=fitting)
 
 
 def request(state: State, motion: Motion, without: list[str] | None = None) -> e.BoxRequested:

@@ -198,6 +198,7 @@ def test_size_limit():
     m = proposed(61)
     assert (m.motion.box, blocked(m)) == (None, "box_too_large")
     assert "nhiều nhất 61 người; ở đây có 62" in m.not_opened().reason
+    assert "mỗi lần khoảng 60 dòng" in m.not_opened().remedy
     assert "propose_matter" in acts(m)
     assert m.propose("classify", *people(1, 60)).box
 
