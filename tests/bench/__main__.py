@@ -11,6 +11,7 @@ from typing import Any
 from signaling.native import build
 from tests.bench import (
     ballots,
+    boxes,
     day03,
     desk,
     fanout,
@@ -32,6 +33,7 @@ from tests.bench.results import keep
 
 PARTS: dict[str, Callable[[argparse.Namespace], dict[str, Any]]] = {
     ballots.NAME: lambda options: ballots.measure(options.members),
+    boxes.NAME: lambda options: boxes.measure(options.voters or boxes.SIZES),
     receipt.NAME: lambda options: receipt.measure(options.members, options.sessions),
     flood.NAME: lambda options: flood.measure(options.members),
     screens.NAME: lambda _options: screens.measure(),
@@ -60,6 +62,7 @@ def main() -> int:
     parser.add_argument("parts", nargs="*", help=f"of {', '.join(PARTS)}; all if none is given")
     parser.add_argument("--members", type=int, default=ballots.MEMBERS)
     parser.add_argument("--sessions", type=int, default=receipt.SESSIONS, help="of receipt")
+    parser.add_argument("--voters", type=int, action="append", help="of boxes")
     parser.add_argument("--seconds", type=float, default=media.SECONDS)
     parser.add_argument("--rounds", type=int, default=media.ROUNDS)
     parser.add_argument(

@@ -18,7 +18,7 @@ from tests.e2e.stack import Stack
 from tests.faults.meeting import Keeper
 from tests.faults.proof import check_acknowledged, check_verified, exported, read_log
 
-SIGNING_IN_AT_ONCE = 4  # password hashing is costly by intent
+SIGNING_IN_AT_ONCE = 4
 CHAIR, SECRETARY = "chung", "duyen"
 RECEIPT_SECONDS = 120  # a bound, not a target
 

@@ -5,6 +5,7 @@ from typing import Any
 
 from tests.bench import (
     ballots,
+    boxes,
     day03,
     desk,
     fanout,
@@ -27,6 +28,7 @@ DOCUMENT = ROOT / "docs/development/benchmarks.md"
 TABLES: dict[str, Callable[[Mapping[str, Any]], str]] = {
     table.NAME: table.as_table,
     ballots.NAME: ballots.as_table,
+    boxes.NAME: boxes.as_table,
     receipt.NAME: receipt.as_table,
     flood.NAME: flood.as_table,
     screens.NAME: screens.as_table,

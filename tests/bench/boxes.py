@@ -1,0 +1,222 @@
+"""A secret election of seven among nine, with two slow phones as voters and counting board."""
+
+import asyncio
+import json
+import os
+import tempfile
+import time
+from collections.abc import Awaitable, Mapping, Sequence
+from contextlib import AsyncExitStack
+from datetime import UTC, datetime, timedelta
+from pathlib import Path
+from random import Random
+from typing import Any
+
+from playwright.async_api import Browser, Page, expect
+
+from server.demo.box_phone import BoxPhone, box_motion, random_marks
+from server.demo.election import ELECTION
+from server.demo.headless import Account, HeadlessMember
+from tests import belenios_tool
+from tests.bench.cell import CHAIR, SECRETARY, Cell, large_cell
+from tests.bench.slow_browser import computing_time, slowed
+from tests.e2e.drive import everyone, press_next
+from tests.e2e.screens import PHONE, chromium
+from tests.voting.boxes import keyed
+from voting import belenios
+
+NAME = "boxes"
+SIZES = (50, 150, 300)
+SLOWER, NAMES, SEATS = 10, 9, 7
+BOARD = ("sen", "loi")
+LONGEST = 300  # seconds; a guard
+# Timed inside the page, because Playwright's own searches are slowed down with it.
+PRESS_AND_WAIT = """button => new Promise(done => {
+  const begun = performance.now();
+  new MutationObserver(() => {
+    const heading = document.querySelector('dialog[open] h1');
+    if (heading?.textContent.includes('Đã bỏ phiếu kín')) done(performance.now() - begun);
+  }).observe(document.body, { childList: true, subtree: true, characterData: true });
+  button.click();
+})"""
+
+
+def measure(sizes: Sequence[int] = SIZES) -> dict[str, Any]:
+    found: dict[str, Any] = {"elections": []}
+    for voters in sizes:
+        with tempfile.TemporaryDirectory(prefix="chibo-bench-") as name:
+            found["elections"].append(asyncio.run(_election(Path(name), voters)))
+        print(as_table(found), flush=True)
+    return found
+
+
+async def _election(folder: Path, voters: int) -> dict[str, Any]:
+    async with large_cell(folder, voters) as cell, chromium() as browser, AsyncExitStack() as stack:
+        session = await _convene(cell.accounts[CHAIR])
+        members = {
+            slug: HeadlessMember(account, session)
+            for slug, account in cell.accounts.items()
+            if slug not in BOARD
+        }
+        for member in members.values():
+            stack.push_async_callback(member.leave)
+            await member.join()
+        pages = [await _phone(browser, cell, slug, session) for slug in BOARD]
+        chair = members[CHAIR]
+        await _elect_board(cell, members, pages)
+        normal = await computing_time(pages[0])
+        async with slowed(browser, SLOWER):
+            found = await _vote(chair, list(members.values()), pages)
+            found["slower"] = round(await computing_time(pages[0]) / normal, 1)
+        box = await BoxPhone(chair).election()
+    return {"voters": voters, **found, **_check_beside_peer(box, voters)}
+
+
+async def _convene(secretary: Account) -> str:
+    cell_id = (await secretary.get("/api/cells"))["cells"][0]["id"]
+    (own,) = (await secretary.get("/api/sessions"))["sessions"]
+    await secretary.post(f"/api/sessions/{own['id']}/cancel", reason="Họp trực tuyến")
+    draft = await secretary.post(
+        f"/api/cells/{cell_id}/sessions",
+        title="Bầu cử",
+        starts_at=(datetime.now(UTC) + timedelta(minutes=3)).isoformat(),
+        place="Trực tuyến",
+        mode="online",
+        items=[ELECTION],
+    )
+    await secretary.post(f"/api/sessions/{draft['id']}/convene")
+    return str(draft["id"])
+
+
+async def _phone(browser: Browser, cell: Cell, slug: str, session: str) -> Page:
+    """In the room without picture or sound."""
+    account = cell.accounts[slug]
+    context = await browser.new_context(viewport=PHONE, locale="vi-VN", reduced_motion="reduce")
+    context.set_default_timeout(LONGEST * 1000)
+    cookies = account.http.cookies.jar
+    await context.add_cookies(
+        [{"name": one.name, "value": one.value or "", "url": account.origin} for one in cookies]
+    )
+    await context.route("**/media-token", lambda _: None)
+    how = json.dumps({"camera": False, "microphone": False, "pictures": False, "here": False})
+    await context.add_init_script(f"sessionStorage.setItem('join:{session}', '{how}')")
+    page = await context.new_page()
+    await page.goto(f"{account.origin}/phien/{session}/phong")
+    return page
+
+
+async def _press(page: Page, label: str) -> None:
+    await page.get_by_role("button", name=label, exact=True).click()
+
+
+async def _give(chair: HeadlessMember, command: str, **body: Any) -> None:
+    seq = (await chair.command(command, **body))["seq"]
+    await chair.until(lambda view: view["head"]["seq"] >= seq, LONGEST)
+
+
+async def _elect_board(cell: Cell, members: dict[str, HeadlessMember], pages: list[Page]) -> None:
+    """From the opening until the board's vote is closed."""
+    chair, others = members[CHAIR], [one for slug, one in members.items() if slug != CHAIR]
+    await press_next(chair)
+    await press_next(chair, person=members[SECRETARY].view["me"])
+    if chair.view["stage"] != "roll_call":
+        await press_next(chair)
+    await everyone(others, "check_in")
+    await chair.check_in()
+    for page in pages:
+        await _press(page, "Có mặt")
+        await page.get_by_text("Đã ghi nhận: đồng chí có mặt").wait_for()
+    while await press_next(chair) != "start_item":
+        pass
+    board = [(await cell.accounts[slug].get(f"{chair.path}/view"))["me"] for slug in BOARD]
+    item, names = chair.view["current_item"], [one.view["me"] for one in others[:NAMES]]
+    await _give(chair, "propose-matter", item=item, purpose="committee", names=names, seats=SEATS)
+    await _give(chair, "propose-matter", item=item, purpose="board", names=board)
+    await press_next(chair)
+    await everyone(others, "cast_ballot")
+    await _give(chair, "close-vote", motion=chair.view["motion"]["id"])
+
+
+async def _seconds(work: Awaitable[Any]) -> float:
+    begun = time.monotonic()
+    await work
+    return round(time.monotonic() - begun, 1)
+
+
+async def _vote(
+    chair: HeadlessMember, members: list[HeadlessMember], pages: list[Page]
+) -> dict[str, Any]:
+    async def stage(wanted: str, member: HeadlessMember = chair) -> None:
+        await member.until(lambda view: bool(box_motion(view, wanted)), LONGEST)
+
+    await _give(chair, "announce", motion=chair.view["motion"]["id"])
+    key = await _seconds(stage("ready"))
+    motion, chance = chair.view["motions"][0]["id"], Random(1)
+    await _give(chair, "open-vote", motion=motion, seconds=1800)
+    box = await BoxPhone(chair).election()
+
+    async def cast(member: HeadlessMember) -> None:
+        await stage("open", member)
+        await BoxPhone(member).send(await asyncio.to_thread(_ballot, box, chance))
+
+    async def others_vote() -> None:
+        for member in members:
+            await cast(member)
+
+    *presses, _ = await asyncio.gather(*map(_send_slip, pages), others_vote())
+    await _give(chair, "close-vote", motion=motion)
+    closed = time.monotonic()
+    for page in pages:
+        await page.get_by_role("button", name="Mở hòm phiếu").wait_for()
+    opening = asyncio.gather(*(_press(page, "Mở hòm phiếu") for page in pages), stage("counted"))
+    count = await _seconds(opening)
+    since_close = round(time.monotonic() - closed, 1)
+    assert chair.view["motion"]["box"]["voted"] == len(members) + len(pages)
+    return {"key": key, "ballot": max(presses), "count": count, "since_close": since_close}
+
+
+def _ballot(box: belenios.Box, chance: Random) -> str:
+    credential = belenios.make_credential(os.urandom)
+    return belenios.make_ballot(box, random_marks(box.slip, chance), credential, os.urandom)
+
+
+async def _send_slip(page: Page) -> float:
+    for row in range(NAMES - SEATS):
+        await page.get_by_role("checkbox").nth(row).click()
+    await _press(page, "Xem lại phiếu")
+    send = page.get_by_role("button", name="Gửi phiếu kín", exact=True)
+    await expect(send).to_be_enabled()
+    return round(float(await send.evaluate(PRESS_AND_WAIT)) / 1000, 1)
+
+
+def _check_beside_peer(like: belenios.Box, voters: int) -> dict[str, float]:
+    """Seconds to check every ballot of such an election, by chibo and by belenios-tool."""
+    chance, made = Random(2), keyed(like.slip)
+    ballots = [_ballot(made.box, chance) for _ in range(voters)]
+    begun = time.monotonic()
+    for ballot in ballots:
+        belenios.check_ballot(made.box, ballot)
+    shares = made.shares(belenios.add_up(made.box, ballots))
+    ours = time.monotonic() - begun
+    archive = belenios_tool.Archive(belenios.archive(made.box, ballots, shares, 0))
+    with archive.folder() as folder:
+        begun = time.monotonic()
+        belenios_tool.run(folder, "election", "verify")
+        return {"check": round(ours, 1), "peer": round(time.monotonic() - begun, 1)}
+
+
+def as_table(found: Mapping[str, Any]) -> str:
+    """Markdown; seconds."""
+    columns = {
+        "voters": "voters",
+        "slower": "phones slowed by",
+        "key": "making the key",
+        "ballot": "press to acknowledgement",
+        "count": "opening the box to result",
+        "since_close": "close to result",
+        "check": "checking all ballots",
+        "peer": "`belenios-tool election verify`",
+    }
+    rows = [columns.values(), *([str(one[key]) for key in columns] for one in found["elections"])]
+    lines = [f"| {' | '.join(row)} |" for row in rows]
+    return "\n".join([lines[0], "|---" * len(columns) + "|", *lines[1:]])
