@@ -73,7 +73,6 @@ async function enter(kind: Parameters<typeof slipView>[0], console?: object) {
     console: console as undefined,
     onfactor() {},
     ondoubt() {},
-    ondoubt() {},
     get motion() {
       return live.view!.motion as Boxed;
     },
