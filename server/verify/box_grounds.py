@@ -3,7 +3,7 @@
 from collections.abc import Iterator, Sequence
 from dataclasses import replace
 
-from server.verify.answers import BoxRow, Ground, SecretVote, worst_first
+from server.verify.answers import BoxRow, Ground, SecretVote, Tone, worst_first
 from server.verify.paper_ballots import VERDICT_WORDS, slip_of
 from server.verify.session_times import format_duration, slip_pauses, total_seconds
 from server.verify.vote_history import HeldVote, History
@@ -60,7 +60,7 @@ def pause_grounds(history: History) -> Iterator[Ground]:
             f"phiếu kín, lâu nhất {format_duration(longest)}. Bản ghi không cho biết lúc ấy có ai "
             "ở bên cạnh không."
         )
-        tone = "doubt" if longest > LONG_PAUSE else "info"
+        tone: Tone = "doubt" if longest > LONG_PAUSE else "info"
         yield Ground(tone, "slip_pause", sentence, vote.opening.seq)
 
 
