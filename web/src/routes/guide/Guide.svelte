@@ -9,7 +9,15 @@
   import Loaded from '$lib/ui/Loaded.svelte';
   import { guide } from '$texts/vi/guide';
 
-  const NAMES = ['dang-vien', 'bi-thu', 'chu-tri', 'thu-ky', 'can-bo', 'phieu-kin', 'su-co'] as const;
+  const NAMES = [
+    'dang-vien',
+    'bi-thu',
+    'chu-tri',
+    'thu-ky',
+    'can-bo',
+    'phieu-kin',
+    'su-co',
+  ] as const;
   const written = import.meta.glob<{ html: string }>('../../../../docs/guide/[a-z]*.md');
 
   let { page = '' }: { page?: string } = $props();
