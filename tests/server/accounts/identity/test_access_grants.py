@@ -287,4 +287,5 @@ def test_whatever_answers_with_a_secret_hands_it_to_its_own_prover_or_stands_in_
     }
     # A cell's number in the Party's lists; a code that opens nothing until a key is confirmed.
     harmless = {"POST /api/cells", "PUT /api/cells/{cell_id}", "POST /api/admin/peers/code"}
+    harmless.add("POST /api/peer/boxes/{box}/key")  # the public half of a trustee's key
     assert giving - redeemed - harmless <= {way.route for way in access_grants.PRIVILEGE_GRANTS}

@@ -31,7 +31,7 @@ from tests.server.oversight.desk.conftest import exchange, of_cell
 from tests.server.oversight.portal.test_officer import Pair, delivered
 
 WORDS = "Tôi không tán thành mà"
-FRESH = {"signature", "checked_at", "challenge"}  # made anew for every answer
+FRESH = {"signature", "checked_at", "challenge", "wanted_since"}  # made anew for every answer
 
 
 async def on_board(pair: Pair) -> int:
