@@ -9,9 +9,9 @@ import httpx
 import pyotp
 import structlog
 import typst
+from argon2 import PasswordHasher, profiles
 
 from server.accounts.identity import codes
-from server.accounts.identity.passwords import hash_blocking
 from server.accounts.identity.sign_in import add_factor, secret_of
 from server.base.keys import Keyring, new_id
 from server.base.times import VIETNAM
@@ -28,6 +28,8 @@ from server.store.database import Connection, Database
 CELL = {"name": "Chi bộ bản Nà Lúa", "committee": "Đảng ủy xã Mường Tha", "code": "MT-07"}
 TRIES = 5  # at a code that somebody else may take first
 OVER = ("closed", "abandoned", "adjourned")
+# The start page shows these passwords to everybody, so a slow hash would only delay the start.
+HASHER = PasswordHasher.from_parameters(profiles.CHEAPEST)
 log = structlog.get_logger()
 
 DOCUMENTS = {
@@ -310,7 +312,7 @@ def _give_accounts(config: Config, wanted: list[FictionalPerson]) -> None:
             with database.engine.connect() as conn:
                 known = people.account_by_phone(conn, person.phone)
             if known is None or known.password_hash is None:
-                hashed = hash_blocking(person.password)
+                hashed = HASHER.hash(person.password)
                 database.write_blocking(_give_account, keys, person, hashed)
     finally:
         database.close()

@@ -10,8 +10,6 @@ from collections.abc import Mapping
 from pathlib import Path
 from string import ascii_lowercase, ascii_uppercase
 
-from argon2 import PasswordHasher, profiles
-
 from server.demo import seed
 from server.demo.people import PEOPLE, FictionalPerson
 from server.demo.run import make_plans, show_addresses
@@ -42,8 +40,6 @@ def plans_from(env: Mapping[str, str]) -> list[Plan]:
 
 async def main() -> int:
     vars(seed)["PEOPLE"] = people_of(int(os.environ["BENCH_MEMBERS"]))
-    # No benchmark times the sign-in, and real hashes for hundreds of people take minutes.
-    vars(seed)["hash_blocking"] = PasswordHasher.from_parameters(profiles.CHEAPEST).hash
     plans = plans_from(os.environ)
     for plan in plans:
         prepare_database(plan.config)
