@@ -26,9 +26,6 @@ STOP_SECONDS = 2  # for requests under way; live sockets reconnect by themselves
 # has not fetched half a minute after the end of this is cut off. Load balancers keep theirs for 60
 # seconds: were ours the shorter, they would now and then ask on one that we have just closed.
 KEEP_ALIVE_SECONDS = 75
-GC_THRESHOLD = (
-    20_000  # new objects between garbage collections: most of a request's are gone by then
-)
 PING_SECONDS = 10.0  # a connection that is silent this long twice is dead
 
 
@@ -76,7 +73,6 @@ def run_app(config: Config) -> None:
     # uvicorn, having stopped, raises the signal again; what our caller does at its end comes then.
     signal.signal(signal.SIGTERM, lambda *_: sys.exit(0))
     gc.freeze()  # scanning all imported objects would stall every session for a while
-    gc.set_threshold(GC_THRESHOLD)
     with redirect_temporary_files(config.data_dir):
         server.run()
     if not server.started:

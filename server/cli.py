@@ -5,6 +5,7 @@ Each subcommand imports only what it needs.
 
 import argparse
 import asyncio
+import gc
 import json
 import os
 import select
@@ -17,6 +18,9 @@ from server.base.release import VERSION
 from server.config import Config, ConfigError
 
 PROGRAM = "Sinh hoạt chi bộ trực tuyến"
+# New objects between garbage collections. Most of a request's are gone by then, and collecting
+# more often slows down the imports.
+GC_THRESHOLD = 20_000
 
 
 def main(argv: Sequence[str] | None = None) -> int:
@@ -45,6 +49,8 @@ def _run(argv: Sequence[str] | None) -> int:
 
     options = parser(sys.argv[1:] if argv is None else argv).parse_args(argv)
     os.umask(0o077)  # what we write holds people's opinions and keys
+    if options.run is not media:  # which needs short pauses
+        gc.set_threshold(GC_THRESHOLD)
     try:
         if options.run is not setup:  # which writes the file
             named = getattr(options, "settings", None)
