@@ -93,6 +93,8 @@ test.each(['hom-san-sang', 'hom-dang-mo'])('%s: the chair reads of a lost key', 
   const problem = 'Máy chủ không còn giữ khóa của hòm phiếu này.';
   await panel(scene(name), { ...boxStatus, waiting: [], problem });
   expect(text()).toContain(problem);
+  // A vote that is not open cannot be voided, so the chair needs a new key.
+  expect(!!button('Chuẩn bị lại hòm phiếu')).toBe(name === 'hom-san-sang');
 });
 
 test('panel, bar and people column agree on who has not voted', async () => {

@@ -101,6 +101,17 @@ class CommitteeTrustee:
             if not refusal.is_unknown_route:  # such a committee has no part
                 raise _refused(refusal) from None
 
+    async def require_same_log(self) -> None:
+        """Refuses if the committee witnessed other entries than ours, as after a restore."""
+        log = await self._log()
+        try:
+            try:
+                await self._send_headers(log, len(log) - 1)
+            except PeerRefused as refusal:
+                await self._send_missing_headers(log, refusal)
+        except PeerRefused as refusal:
+            raise _refused(refusal) from None
+
     def _entries(self, entries: list[KeyPayload]) -> m.BoxEntries:
         return m.BoxEntries(session_id=self.session, entries=entries)
 
@@ -121,6 +132,7 @@ class CommitteeTrustee:
             try:
                 return await self._witnessed(route, body(entries), answer, log)
             except PeerRefused as refusal:
+                await self.require_same_log()  # else the refusal would name only a consequence
                 if refusal.code not in ("box_entry_missing", "headers_missing"):
                     raise _refused(refusal) from None
         raise PeerUnavailable("the log keeps growing")
@@ -130,14 +142,18 @@ class CommitteeTrustee:
         try:
             return await self._post(route, body, answer)
         except PeerRefused as refusal:
-            seq = refusal.params.get("seq")
-            if refusal.code != "headers_missing" or not isinstance(seq, int):
-                raise
-        await self._send_headers(log, max(seq, 0))
+            await self._send_missing_headers(log, refusal)
         return await self._post(route, body, answer)
 
+    async def _send_missing_headers(self, log: Sequence[Entry], refusal: PeerRefused) -> None:
+        """Raises the refusal again, unless it asks for headers."""
+        seq = refusal.params.get("seq")
+        if refusal.code != "headers_missing" or not isinstance(seq, int):
+            raise refusal
+        await self._send_headers(log, max(seq, 0))
+
     async def _send_headers(self, log: Sequence[Entry], after: int) -> None:
-        """The periodic witnessing would take up to ten seconds. It logs the countersignature."""
+        """Ahead of the periodic witnessing, which alone logs a countersignature."""
         if await self.services.database.read(restores.not_to_witness, [self.session]):
             raise _own_refusal("restored")
         state = await in_thread_pool(lambda: fold(self.session, (e.logged() for e in log)))

@@ -2,6 +2,7 @@
 
 import os
 from dataclasses import dataclass
+from typing import NoReturn
 
 from server.base.errors import Conflict
 from server.base.threads import in_thread_pool
@@ -17,7 +18,7 @@ from server.session.log.events_box import CELL_TRUSTEE, COMMITTEE_TRUSTEE, KeySi
 from server.store.boxes import ballots, secrets
 from server.store.core import CoreServices
 from server.store.database import Connection
-from server.store.federation import peer_keys, peers
+from server.store.federation import peer_keys, peers, restores
 from voting import belenios
 from voting.signing import PublicKey
 
@@ -53,8 +54,14 @@ class CellTrustee:
         services = self.services
         part = await services.database.read(secrets.get, services.keys, self.current.box.id, PART)
         if part is None:  # restored from a backup, which never has it
-            raise Conflict("box_key_lost")
+            await self._refuse_lost_key()
         return part
+
+    async def _refuse_lost_key(self) -> NoReturn:
+        """Advises a new key only if the committee still follows this log."""
+        await self.committee.require_same_log()
+        unopened = self.current.box.stage in (BoxStage.KEYING, BoxStage.READY)
+        raise Conflict("box_key_lost_unopened" if unopened else "box_key_lost")
 
     async def _rounds(self, new: dict[str, str] | None = None) -> KeyRounds:
         """As stored, after storing what is `new`."""
@@ -72,6 +79,11 @@ class CellTrustee:
     async def _make_key(self) -> None:
         rounds = await self._rounds()
         if PART not in rounds.stored:
+            # The committee may have witnessed this request and then entries that a restore lost.
+            # It would make the key and refuse the count. A new request shows the fork at once.
+            done = await self.services.database.read(restores.own)
+            if any(one.restored_at >= self.current.box.requested_at for one in done):
+                await self._refuse_lost_key()
             part, key = belenios.make_key(os.urandom)
             rounds = await self._rounds({PART: part, CELL_KEY: key})
         if COMMITTEE_KEY not in rounds.stored:

@@ -22,6 +22,7 @@ async def backed_up(site: Installation, ago: timedelta = BEFORE_THE_SESSION) -> 
             return datetime.now(tz) - ago
 
     target = site.config.data_dir.with_suffix(".tar")
+    target.unlink(missing_ok=True)
     with patch.object(backup, "datetime", Earlier):
         await asyncio.to_thread(backup.make_backup, site.config, target, None)
     return target

@@ -5,7 +5,6 @@ import os
 from collections.abc import Awaitable
 from pathlib import Path
 from typing import Any
-from unittest.mock import patch
 
 import pytest
 from sqlalchemy import update
@@ -13,7 +12,6 @@ from sqlalchemy import update
 from server.base.texts import say
 from server.demo.headless import ServerRefused
 from server.federation.cell import boxes as committee_client
-from server.federation.protocol.client import PeerRefused
 from server.federation.protocol.formats import RELEASE_0_2_0
 from server.store.boxes import ballots, secrets, unfinished
 from server.store.tables.boxes import box_ballot
@@ -202,17 +200,6 @@ async def test_the_chair_is_told_what_holds_a_box_up_and_an_ended_one_leaves_not
         await cell.give("abandon", reason="Mất điện")
         await assert_erased(cell.box)
         assert await cell.cell.services.database.read(unfinished.all_boxes) == []
-
-
-async def test_a_restore_that_lost_witnessed_entries_sends_the_vote_to_a_new_session(
-    tmp_path: Path,
-) -> None:
-    async with voting_cell(tmp_path) as cell:
-        await cell.propose("classify", "p01", "p02")
-        differs = PeerRefused(409, "history_differs", {})
-        with patch.object(committee_client.CommitteeTrustee, "_post", side_effect=differs):
-            await cell.work()
-        assert "đưa việc này ra buổi họp mới" in (await cell.status())["problem"]
 
 
 async def test_a_restored_server_has_no_key_part_and_the_vote_is_repeated(tmp_path: Path) -> None:

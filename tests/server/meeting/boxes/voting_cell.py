@@ -106,10 +106,10 @@ class VotingCell:
             await job.run()
         await self.settled()
 
-    async def restore(self, site: Installation) -> None:
-        """From a backup of this moment."""
+    async def restore(self, site: Installation, backup: Path | None = None) -> None:
+        """Without `backup`, from one of this moment."""
         await self._recording.aclose()
-        await restored(site, await backed_up(site, timedelta()))
+        await restored(site, backup or await backed_up(site, timedelta()))
         _record(self.cell, self._recording)
 
     async def status(self) -> dict[str, Any]:

@@ -67,7 +67,7 @@
       </Button>
     {/if}
   </div>
-{:else if status.value?.problem && box.stage === 'keying' && controller.may('request-box')}
+{:else if status.value?.problem && motion.state === 'proposed' && controller.may('request-box')}
   <div>
     <Button small kind="quiet" onclick={() => controller.do('request-box', { motion: motion.id })}>
       {acts.rekey_box?.button}

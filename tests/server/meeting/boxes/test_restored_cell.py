@@ -1,0 +1,81 @@
+"""A cell's server that is restored in mid-vote: what the chair reads, and what then works."""
+
+import os
+from contextlib import AsyncExitStack
+from datetime import timedelta
+from pathlib import Path
+
+from server.base.texts import say
+from server.demo.box_phone import BoxPhone
+from server.demo.headless import HeadlessMember
+from server.federation.cell.witness import LogHeadSender
+from server.store.boxes import secrets
+from tests.server.federation.installations import send_once
+from tests.server.federation.restoring import backed_up
+from tests.server.meeting.boxes.voting_cell import VotingCell, voting_cell
+from tests.server.meeting.live.town import SESSION
+
+
+async def witness(cell: VotingCell) -> None:
+    async with cell.job() as job:
+        await LogHeadSender(job.services, job.app, job.client).send(SESSION)
+
+
+async def restore(cell: VotingCell, backup: Path | None = None) -> None:
+    await cell.restore(cell.cell, backup)
+    await send_once(cell.cell.services, "restore")
+
+
+async def on_new_devices(cell: VotingCell, leaving: AsyncExitStack) -> None:
+    """A device that saw the lost entries signs nothing more."""
+    for person, phone in cell.phones.items():
+        await phone.member.leave()
+        member = HeadlessMember(phone.member.account, SESSION)
+        leaving.push_async_callback(member.leave)
+        cell.phones[person] = BoxPhone(await member.join(), os.urandom)
+
+
+async def problem(cell: VotingCell) -> str | None:
+    await cell.work()
+    found: str | None = (await cell.status())["problem"]
+    return found
+
+
+async def test_after_witnessed_entries_were_lost_no_box_opens_and_the_chair_reads_why(
+    tmp_path: Path,
+) -> None:
+    async with voting_cell(tmp_path) as cell, AsyncExitStack() as leaving:
+        await cell.propose("classify", "p01", "p02")
+        await cell.make_key()
+        await cell.on_motion("open-vote")
+        first, backup = cell.box, await backed_up(cell.cell, timedelta())
+        for _ in range(3):  # so that the committee's copy stays the longer one
+            await cell.vote([[1, 1]] * 5)
+        await witness(cell)
+        await restore(cell, backup)
+        await on_new_devices(cell, leaving)
+
+        assert await problem(cell) == say("trustee.history_differs")
+        await cell.on_motion("void-vote", reason="Máy chủ vừa khôi phục")
+        await cell.on_motion("repeat-vote")
+        assert await problem(cell) == say("trustee.history_differs")
+        assert cell.motion["box"]["stage"] == "keying"
+
+        await cell.give("abandon", reason="Máy chủ vừa khôi phục")
+        await cell.work()
+        above = cell.committee.services
+        assert await above.database.read(secrets.of_box, above.keys, first) == {}
+
+
+async def test_a_box_that_was_not_open_yet_is_prepared_again(tmp_path: Path) -> None:
+    """A key for the old request would hide a lost history until the count."""
+    async with voting_cell(tmp_path) as cell:
+        await cell.propose("classify", "p01", "p02")
+        for stage in ("keying", "ready"):
+            await (cell.work() if stage == "keying" else cell.make_key())
+            await restore(cell)
+            assert await problem(cell) == say("refused.box_key_lost_unopened")
+            assert cell.motion["box"]["stage"] == stage
+            await cell.on_motion("request-box")
+        await cell.make_key()
+        assert await problem(cell) is None
