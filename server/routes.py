@@ -295,12 +295,12 @@ ROUTES: list[Route] = [
     Route("POST", "/api/room-device/paper/text", projector.HallPaperBody, PaperText, Who.ANYONE, projector.show_hall_paper_text),
     Route("POST", "/api/room-device/paper/page", projector.HallPaperBody, projector.HallPicture, Who.ANYONE, projector.show_hall_paper_page),
     Route("GET", "/api/sessions/{session_id}/projection", None, Projection, Who.PARTICIPANT, projector.show_projection, rehearsed=True),
-    # Encrypted ballots. The handlers of the key, the count and the shares demand a seat on the board.
+    # encrypted ballots
     Route("GET", "/api/sessions/{session_id}/boxes/{box}", None, bx.BoxStatus, Who.PARTICIPANT, boxes.show_box),
-    Route("POST", "/api/sessions/{session_id}/boxes/{box}/key", bx.KeyRoundBody, bx.BoxStatus, Who.PARTICIPANT, boxes.send_key_round, rate=COMMAND_RATE),
+    Route("POST", "/api/sessions/{session_id}/boxes/{box}/key", bx.KeyRoundBody, bx.BoxStatus, Who.COUNTING_BOARD, boxes.send_key_round, rate=COMMAND_RATE),
     Route("POST", "/api/sessions/{session_id}/boxes/{box}/ballots", bx.BoxBallotBody, s.Ack, Who.PARTICIPANT, boxes.cast_ballot, max_body=bx.MAX_BALLOT_BODY, rate=HEAVY_RATE),
-    Route("GET", "/api/sessions/{session_id}/boxes/{box}/ballots", None, bx.BoxBallots, Who.PARTICIPANT, boxes.list_ballots, rate=HEAVY_RATE),
-    Route("POST", "/api/sessions/{session_id}/boxes/{box}/shares", bx.BoxShareBody, s.Ack, Who.PARTICIPANT, boxes.send_share, max_body=bx.MAX_BALLOT_BODY, rate=HEAVY_RATE),
+    Route("GET", "/api/sessions/{session_id}/boxes/{box}/ballots", None, bx.BoxBallots, Who.COUNTING_BOARD, boxes.list_ballots, rate=HEAVY_RATE),
+    Route("POST", "/api/sessions/{session_id}/boxes/{box}/shares", bx.BoxShareBody, s.Ack, Who.COUNTING_BOARD, boxes.send_share, max_body=bx.MAX_BALLOT_BODY, rate=HEAVY_RATE),
     *starmap(command_route, LAWS.items()),
     # transcription
     Route("POST", "/api/scribe/jobs", transcription_protocol.ScribeTroubles, transcription_protocol.ScribeJobs, Who.WORKER, recogniser.list_jobs),

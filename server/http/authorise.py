@@ -160,6 +160,19 @@ async def participant(
     return replace(principal, member_id=standing.member_id, cell_id=standing.cell_id)
 
 
+async def counting_board(
+    s: CoreServices, path: Path, principal: Principal, now: datetime
+) -> Principal:
+    principal = await participant(s, path, principal, now)
+    asked = path["session_id"], path["box"], principal.account_id or ""
+    on_board = await s.database.read(permissions.is_on_board, *asked)
+    if on_board is None:
+        raise NotFound("box_unknown")
+    if not on_board:
+        raise Forbidden("box_board_only")
+    return principal
+
+
 async def signer(s: CoreServices, path: Path, principal: Principal, now: datetime) -> Principal:
     try:
         return await participant(s, path, principal, now)
@@ -370,6 +383,7 @@ CHECKS: dict[Who, Check] = {
     Who.CELL_KEEPER: cell_keeper,
     Who.PARTICIPANT: participant,
     Who.PARTICIPANT_STEPPED_UP: _with_step_up(participant, step_up_lifetime),
+    Who.COUNTING_BOARD: counting_board,
     Who.SIGNER: signer,
     Who.SIGNER_STEPPED_UP: _with_step_up(signer, step_up_lifetime),
     Who.SESSION_LEADER: session_leader,

@@ -21,6 +21,7 @@ class Who(Enum):
     CELL_KEEPER = "cell_keeper"  # leader of {cell_id}, or an administrator
     PARTICIPANT = "participant"  # on the roster of {session_id}, not removed
     PARTICIPANT_STEPPED_UP = "participant_stepped_up"  # and proved the second factor lately
+    COUNTING_BOARD = "counting_board"  # a participant who holds a part of the key of {box}
     # A participant, or one who has transferred away. The latter gets only what waits for their
     # signature, which the handler finds in the session's log.
     SIGNER = "signer"

@@ -1,6 +1,7 @@
 """Every route, called by everybody: who may reach the handler is exactly what the table says."""
 
 import datetime as dt
+import json
 from collections.abc import AsyncIterator
 from dataclasses import replace
 from pathlib import Path
@@ -52,6 +53,7 @@ MAY: dict[Who, set[str]] = {
     Who.CELL_KEEPER: LEADERS | ADMINISTRATORS,
     Who.PARTICIPANT: ON_ROSTER,
     Who.PARTICIPANT_STEPPED_UP: ON_ROSTER,
+    Who.COUNTING_BOARD: {"member"},
     Who.SIGNER: ON_ROSTER | {"former"},
     Who.SIGNER_STEPPED_UP: ON_ROSTER | {"former"},
     Who.SESSION_LEADER: LEADERS,
@@ -141,6 +143,14 @@ class World(Site):
         conn.execute(t.event.insert().values(session_id="held", seq=1, **header, **hashes))
         body = '{"person":"p99","reason":"thử"}'
         conn.execute(t.event_payload.insert().values(session_id="held", seq=1, salt="", body=body))
+        seats = {member: f"p{n:02d}" for n, member in enumerate(on_roster["held"], 1)}
+        boards = {"1": [seats["member a"], seats["former a"], "p99"], "2": [seats["deputy a"]]}
+        for seq, (box, board) in enumerate(boards.items(), 2):
+            entry = {"session_id": "held", "seq": seq}
+            requested = header | {"type": "box-requested"}
+            conn.execute(t.event.insert().values(**entry, **requested, **hashes))
+            body = json.dumps({"data": {"box": box, "board": board}})
+            conn.execute(t.event_payload.insert().values(**entry, salt="", body=body))
 
     def _member(self, conn: Connection, name: str, cell: str, phone: str, now: dt.datetime) -> None:
         values = {
@@ -304,6 +314,7 @@ def address(route: Route, session: str = "held", cell: str = "a") -> str:
         "approval_id",
         "proposal_id",
         "group_id",
+        "box",
     ):
         path = path.replace("{" + other + "}", "1")
     return path.replace("{kind}.{form}", "report.pdf").replace("{kind}", "report")
@@ -331,6 +342,15 @@ async def test_everybody_gets_where_the_table_says_and_nowhere_else(world: World
     expected = {f"{r.method} {r.path}": MAY[r.who] for r in STATELESS}
     assert found == expected
     assert await world.services.database.read(everything) == before
+
+
+async def test_key_rounds_ballots_and_shares_are_for_the_board_of_that_box(world: World) -> None:
+    at = "/api/sessions/{session_id}/boxes/{box}"
+    asked = {("POST", f"{at}/key"), ("GET", f"{at}/ballots"), ("POST", f"{at}/shares")}
+    routes = [r for r in ROUTES if (r.method, r.path) in asked]
+    for box, board in (("1", {"member"}), ("2", {"deputy"}), ("3", set())):
+        named = [replace(r, path=r.path.replace("{box}", box)) for r in routes]
+        assert list((await let_in_by(world, named)).values()) == [board] * 3
 
 
 async def test_a_draft_is_only_for_those_who_lead_the_cell(world: World) -> None:

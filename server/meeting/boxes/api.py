@@ -4,7 +4,7 @@ from collections.abc import Callable
 from datetime import datetime
 from typing import Any
 
-from server.base.errors import BadInput, Conflict, Forbidden, NotFound
+from server.base.errors import BadInput, Conflict, NotFound
 from server.base.threads import BoundedThreadPool
 from server.http.call import Call
 from server.meeting.boxes import entries
@@ -44,13 +44,6 @@ async def _find(call: Call) -> tuple[CurrentBox, str]:
     current = CurrentBox.find(await session.state(session_id), call.path["box"])
     if current is None:
         raise NotFound("box_unknown")
-    return current, me
-
-
-async def _find_for_board(call: Call) -> tuple[CurrentBox, str]:
-    current, me = await _find(call)
-    if me not in current.box.board:
-        raise Forbidden("box_board_only")
     return current, me
 
 
@@ -96,7 +89,7 @@ def _owing_shares(box: Box) -> list[str]:
 
 async def send_key_round(call: Call[m.KeyRoundBody]) -> m.BoxStatus:
     """A member's first message of a round stays; one that is sent again changes nothing."""
-    current, me = await _find_for_board(call)
+    current, me = await _find(call)
     services, body, box = call.services, call.body, current.box
     if box.stage is not BoxStage.KEYING:
         return await show_box(call)
@@ -144,7 +137,7 @@ async def cast_ballot(call: Call[m.BoxBallotBody]) -> Ack:
 
 
 async def list_ballots(call: Call) -> m.BoxBallots:
-    current, _ = await _find_for_board(call)
+    current, _ = await _find(call)
     if current.box.stage in _BEFORE_CLOSE:
         raise Conflict("box_still_open")
     if not current.is_live and current.box.stage is not BoxStage.COUNTED:
@@ -157,7 +150,7 @@ async def list_ballots(call: Call) -> m.BoxBallots:
 
 async def send_share(call: Call[m.BoxShareBody]) -> Ack:
     """Once enough of the board have given theirs, a further share is acknowledged and not kept."""
-    current, me = await _find_for_board(call)
+    current, me = await _find(call)
     services, body, box = call.services, call.body, current.box
     signed = body.device, body.tally, body.share, body.signature
     share = e.BoxShare(current.motion.id, box.id, me, *signed)

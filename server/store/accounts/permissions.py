@@ -1,5 +1,6 @@
 """Queries for authorisation: a caller's sign-in, roles and relation to a resource."""
 
+import json
 from collections.abc import Iterable
 from dataclasses import dataclass
 from datetime import datetime
@@ -50,16 +51,17 @@ _SUMMONED = (
     .where(summons.c.session_id == bindparam("session"))
     .where(member.c.account_id == bindparam("account"), _STAYS)
 )
-_EXCLUSION_EVENTS = (
+_EVENTS = (
     select(event.c.type, event_payload.c.body)
     .join(
         event,
         and_(event.c.session_id == event_payload.c.session_id, event.c.seq == event_payload.c.seq),
     )
     .where(event.c.session_id == bindparam("session"))
-    .where((event.c.type == REMOVED) | (event.c.type == STANDING))
     .order_by(event.c.seq)
 )
+_EXCLUSION_EVENTS = _EVENTS.where((event.c.type == REMOVED) | (event.c.type == STANDING))
+_BOX_REQUESTS = _EVENTS.where(event.c.type == "box-requested")
 
 
 @dataclass(frozen=True, slots=True)
@@ -152,6 +154,15 @@ def session_relation(conn: Connection, session_id: str, account_id: str) -> Sess
     mine = on_roster.id if on_roster else member_in(conn, account_id, cell_id) if leads else None
     out = exclusion_reason(conn, session_id, on_roster.person) if on_roster else ""
     return SessionRelation(cell_id, stage, mine, leads, out)
+
+
+def is_on_board(conn: Connection, session_id: str, box: str, account_id: str) -> bool | None:
+    """Whether the account holds a part of that box's key. None when the log has no such box."""
+    for _, body in conn.execute(_BOX_REQUESTS, {"session": session_id}).all():
+        if box in body and (request := json.loads(body)["data"])["box"] == box:
+            summoned = conn.execute(_SUMMONED, {"session": session_id, "account": account_id})
+            return any(one.person in request["board"] for one in summoned.all())
+    return None
 
 
 def is_former_signer(conn: Connection, session_id: str, account_id: str) -> bool:
