@@ -18,6 +18,7 @@ from signaling.shared.connection_limits import (
     ProxiedConnection,
     raise_file_limit,
 )
+from signaling.shared.socket_protocol import SocketProtocol
 from signaling.tls_reload import ReloadingServer
 
 MAX_FRAME = 64 * 1024  # bytes; nothing a member's client sends on the live socket is larger
@@ -48,7 +49,7 @@ def uvicorn_config(app: ASGIApp, config: Config) -> uvicorn.Config:
         port=config.port,
         loop="uvloop",
         http=ProxiedConnection if config.trusted_proxies else LimitedConnection,
-        ws="websockets-sansio",
+        ws=SocketProtocol,
         ws_max_size=MAX_FRAME,
         ws_ping_interval=PING_SECONDS,
         ws_ping_timeout=PING_SECONDS,

@@ -11,7 +11,6 @@ import logging
 from collections.abc import Sequence
 from typing import Any
 
-from uvicorn.protocols.websockets.websockets_sansio_impl import WebSocketsSansIOProtocol
 from websockets.extensions.base import Extension
 from websockets.extensions.permessage_deflate import (
     PerMessageDeflate,
@@ -20,6 +19,8 @@ from websockets.extensions.permessage_deflate import (
 from websockets.frames import Frame
 from websockets.server import ServerProtocol
 from websockets.typing import ExtensionParameter
+
+from signaling.shared.socket_protocol import SocketProtocol
 
 MIN_COMPRESSED = 600  # bytes of a message; most are smaller, and all of them fit into one packet
 WINDOW_BITS = 12  # repetition in a description is never farther than 4 kB away
@@ -54,7 +55,7 @@ class Compression(ServerPerMessageDeflateFactory):
         )
 
 
-class CompressingProtocol(WebSocketsSansIOProtocol):
+class CompressingProtocol(SocketProtocol):
     """uvicorn's, with this extension in place of its own."""
 
     def __init__(self, *args: Any, **kwargs: Any) -> None:

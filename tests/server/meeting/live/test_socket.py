@@ -186,7 +186,9 @@ async def test_nothing_is_sent_while_nothing_changes(town: Town):
     assert updates < 6
 
 
-async def test_a_removed_member_is_cut_off_and_stays_out(town: Town):
+async def test_a_removed_member_is_cut_off_and_stays_out(
+    town: Town, caplog: pytest.LogCaptureFixture
+):
     chair, removed = town["p01"], town["p05"]
     async with chair.live() as one, removed.live() as socket:
         await heard(one, "snapshot")
@@ -203,6 +205,7 @@ async def test_a_removed_member_is_cut_off_and_stays_out(town: Town):
     for path in ("commands/ask-floor", "media-token"):
         response = await removed.post(path, {"command_id": "command-9"})
         assert response.status_code == 403
+    assert [one.message for one in caplog.records if one.levelname == "ERROR"] == []
 
 
 async def test_who_is_noted_as_suspended_is_cut_off_until_the_note_is_taken_back(town: Town):
