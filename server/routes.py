@@ -298,6 +298,7 @@ ROUTES: list[Route] = [
     # encrypted ballots
     Route("GET", "/api/sessions/{session_id}/boxes/{box}", None, bx.BoxStatus, Who.PARTICIPANT, boxes.show_box),
     Route("POST", "/api/sessions/{session_id}/boxes/{box}/key", bx.KeyRoundBody, bx.BoxStatus, Who.COUNTING_BOARD, boxes.send_key_round, rate=COMMAND_RATE),
+    Route("POST", "/api/sessions/{session_id}/boxes/{box}/part", bx.KeyPartBody, Done, Who.COUNTING_BOARD, boxes.report_part, rate=COMMAND_RATE),
     Route("POST", "/api/sessions/{session_id}/boxes/{box}/ballots", bx.BoxBallotBody, s.Ack, Who.PARTICIPANT, boxes.cast_ballot, max_body=bx.MAX_BALLOT_BODY, rate=HEAVY_RATE),
     Route("GET", "/api/sessions/{session_id}/boxes/{box}/ballots", None, bx.BoxBallots, Who.COUNTING_BOARD, boxes.list_ballots, rate=HEAVY_RATE),
     Route("POST", "/api/sessions/{session_id}/boxes/{box}/shares", bx.BoxShareBody, s.Ack, Who.COUNTING_BOARD, boxes.send_share, max_body=bx.MAX_BALLOT_BODY, rate=HEAVY_RATE),

@@ -28,7 +28,7 @@ NOT_EDITS = """
     AbsenceAnswerBody PhonedReplyBody PrepareMonthBody
     RecordAnswerBody RecordEntryBody TaskReportBody
     CallAnswerBody ReleaseDisputeBody SettleDisputeBody InviteBody RevocationBody RevokeDeviceBody
-    BoxBallotBody BoxShareBody KeyRoundBody
+    BoxBallotBody BoxShareBody KeyPartBody KeyRoundBody
     ConfirmChangeBody DismissChangeBody SuccessorBody
     PassBody RulingBody SeenKeyBody SendBody SignBody SpeechSearch VisitBody WithdrawalBody
 

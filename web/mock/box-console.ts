@@ -77,6 +77,8 @@ function election(state: Motion['state'], box: Partial<Box>, step: Step): Sessio
       marking: [],
       without_device: [],
       opens_when_ready: false,
+      board_away: [],
+      without_part: [],
       exposure_warning: '',
       my_ballot: voters.includes('p01') ? 'c'.repeat(64) : null,
       my_slip_shown: false,
@@ -126,6 +128,20 @@ export const boxScenes: Record<string, () => SessionView> = {
       {
         act: announcing,
         blocked: refusal('box_not_opened', 'Chờ ban kiểm phiếu mở hòm phiếu.', ''),
+        others: [VOID],
+      },
+    ),
+  'hom-mat-khoa': () =>
+    election(
+      'closed',
+      { stage: 'closed', without_part: ['p07'], board_away: ['p12'] },
+      {
+        act: announcing,
+        blocked: refusal(
+          'box_parts_lost_closed',
+          'Ban kiểm phiếu không còn đủ máy mở được hòm phiếu.',
+          'Chưa phiếu nào bị mở. Mời đồng chí hủy rồi bỏ phiếu lại.',
+        ),
         others: [VOID],
       },
     ),

@@ -65,6 +65,8 @@ export function slipView(kind: keyof typeof slips): SessionView {
       marking: [],
       without_device: [],
       opens_when_ready: false,
+      board_away: [],
+      without_part: [],
       exposure_warning: '',
       my_ballot: null,
       my_slip_shown: false,

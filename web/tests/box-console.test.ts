@@ -247,3 +247,21 @@ test('a secret vote on a draft is asked for with one confirmation, outside the b
     ['propose-matter', matter],
   ]);
 });
+
+test.each([
+  ['hom-san-sang', [], 'vẫn đủ người mở hòm'],
+  ['hom-san-sang', ['p08'], 'chuẩn bị lại hòm phiếu'],
+  ['hom-dang-mo', ['p08'], 'hủy rồi cho bỏ phiếu lại'],
+])('%s with a lost part and %o away: %s', async (name, board_away, words) => {
+  const view = scene(name);
+  Object.assign(view.motion!.box!, { without_part: ['p12'], board_away });
+  await panel(view);
+  expect(text()).toContain('Máy đồng chí Giàng Thị Mỷ đang dùng không mở được');
+  expect(text()).toContain(words);
+  expect(barOf(view).others.some((act) => act.code === 'void_vote')).toBe(name === 'hom-dang-mo');
+});
+
+test('after the close the board’s list says who cannot open, and why', async () => {
+  await panel(scene('hom-mat-khoa'));
+  expect(text()).toMatch(/: máy không mở được.*: chưa mở.*Giàng Thị Mỷ: đang vắng/s);
+});

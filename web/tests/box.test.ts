@@ -144,6 +144,7 @@ describe('making the key', () => {
   test('a phone gives way to the device that took the seat, and says so', async () => {
     cell.deaf = true;
     await round(cell).catch(() => {});
+    cell.deaf = false;
     Object.assign(cell.status, { round: 'polynomial', certs: signed.status.certs });
     expect((await started(cell, 'keying')).elsewhere).toBe(true);
     expect(await parts.readPart(PLACE)).toBeUndefined();
@@ -154,6 +155,13 @@ describe('making the key', () => {
 describe('opening the box', () => {
   beforeEach(() => void (cell = voted.fork()));
   const sum = async () => addUpBox(await cell.phone('closed'), 'm1');
+
+  test('a device says that it lacks the part, and only one with the part takes that back', async () => {
+    await (await started(cell, 'open')).claimPart();
+    await parts.eraseAllParts();
+    await (await started(cell, 'open')).claimPart();
+    expect(cell.posted).toEqual([{ held: true }, { held: false }]);
+  });
 
   test('the last ballots are added up unasked, and decrypted at the press', async () => {
     await cell.vote('p02');

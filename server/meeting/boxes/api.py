@@ -5,6 +5,7 @@ from datetime import datetime
 from typing import Any
 
 from server.base.errors import BadInput, Conflict, NotFound
+from server.base.model import Done
 from server.base.threads import BoundedThreadPool
 from server.http.call import Call
 from server.meeting.boxes import entries
@@ -101,6 +102,14 @@ async def send_key_round(call: Call[m.KeyRoundBody]) -> m.BoxStatus:
     if body.round == "cert" and not is_same_phone(kept, text):
         raise Conflict("box_other_phone")
     return await show_box(call)
+
+
+async def report_part(call: Call[m.KeyPartBody]) -> Done:
+    """Not logged: it only guides the chair, and the device with the part can take it back."""
+    current, me = await _find(call)
+    await call.services.database.write(unfinished.note_part, current.box.id, me, call.body.held)
+    await session_service(call.services).hub.gather_now(current.state.session)
+    return Done()
 
 
 async def cast_ballot(call: Call[m.BoxBallotBody]) -> Ack:

@@ -45,6 +45,10 @@ class KeyRoundBody(Model):
     device: str | None = None  # the key that made the signature
 
 
+class KeyPartBody(Model):
+    held: bool
+
+
 class BoxBallotBody(Model):
     ballot: str
     statement: BoxBallotStatement

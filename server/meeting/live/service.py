@@ -47,6 +47,7 @@ from server.session.view.editions import ViewVersion
 from server.session.view.shared_parts import SharedViewParts
 from server.session.view.signed import header_of, sign_ack, sign_device_certificate, sign_head
 from server.session.view.view import view
+from server.store.boxes import unfinished
 from server.store.caller import Actor, Principal
 from server.store.database import Connection, Database
 from server.store.meeting import events as event_store
@@ -424,6 +425,8 @@ def _external_facts(conn: Connection, asks: frozenset[Lookup], state: State) -> 
         facts = replace(facts, changed=changed, permit_revoked=revoked)
     if Lookup.EXCUSES in asks:
         facts = replace(facts, excuses=store.excuses(conn, state.session))
+    if Lookup.KEY_PARTS in asks:
+        facts = replace(facts, without_part=unfinished.without_part(conn, state.session))
     return facts
 
 

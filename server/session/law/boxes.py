@@ -8,6 +8,7 @@ from server.session.law.bodies import MotionCommand, RequestBox
 from server.session.law.case import (
     CommandContext,
     Events,
+    ExternalFacts,
     motion_of,
     present_member,
     require_no_pending_vote,
@@ -136,10 +137,33 @@ def require_ready(state: State, motion: Motion) -> None:
         raise Unlawful("box_key_holders_gone", needed=box.threshold, names=gone)
 
 
+def trustees_away(state: State, box: Box) -> list[str]:
+    """Those of its board who have yet to open it, and are absent, offline or signed out."""
+    able = with_device(state).union(box.opened_by)
+    return [person for person in box.board if person not in able]
+
+
+def trustees_without_part(box: Box, facts: ExternalFacts) -> list[str]:
+    """Those who have yet to open it, and whose device has said that it lacks their part."""
+    return [p for p in box.board if (box.id, p) in facts.without_part and p not in box.opened_by]
+
+
+def require_parts(case: CommandContext, motion: Motion) -> None:
+    """That lost parts leave enough of the board: all to make the key, the threshold to open."""
+    state, box = case.state, motion.box
+    if box is None or box.stage in (BoxStage.COUNTING, BoxStage.COUNTED):
+        return
+    lost = trustees_without_part(box, case.facts)
+    unable = {*lost, *trustees_away(state, box)}
+    needed = len(box.board) if box.stage is BoxStage.KEYING else box.threshold
+    if lost and len(box.board) - len(unable) < needed:
+        code = "box_parts_lost_closed" if motion.pending else "box_parts_lost"
+        raise Unlawful(code, names=", ".join(state.name(p) for p in box.board if p in unable))
+
+
 def _missing_trustees(state: State, box: Box) -> str:
     """The names of those who are away, if the others cannot open the box."""
-    able = with_device(state).union(box.opened_by)
-    gone = [state.name(person) for person in box.board if person not in able]
+    gone = [state.name(person) for person in trustees_away(state, box)]
     return ", ".join(gone) if len(box.board) - len(gone) < box.threshold else ""
 
 

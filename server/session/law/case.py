@@ -64,6 +64,7 @@ class ExternalFacts:
     changed: tuple[str, ...] = ()  # names: the roster counts them otherwise than the convening
     permit_revoked: bool = False  # the one that the summons cites
     excuses: Mapping[str, str] = field(default_factory=dict)  # answers to the summons: not coming
+    without_part: frozenset[tuple[str, str]] = frozenset()  # (box, board member), as devices say
 
 
 @dataclass(frozen=True, slots=True)
@@ -86,6 +87,7 @@ class Lookup(Enum):
     RECORDING = auto()  # the recorder's last statement
     ROSTER = auto()  # who is counted otherwise than when convened, and a revoked permit
     EXCUSES = auto()  # the answers to the summons
+    KEY_PARTS = auto()  # which of a counting board are on a device without their part
 
 
 @dataclass(frozen=True, slots=True)

@@ -57,6 +57,7 @@ def _only(*stages: Stage) -> frozenset[Stage]:
 _CHAIR, _BOTH, _ANY = RequiredRole.CHAIR, RequiredRole.CHAIR_OR_SECRETARY, RequiredRole.PARTICIPANT
 _RECORDING = frozenset({Lookup.RECORDING})
 _OPENING = frozenset({Lookup.RECORDING, Lookup.ROSTER})
+_VOTING = frozenset({Lookup.RECORDING, Lookup.KEY_PARTS})
 _EXCUSES = frozenset({Lookup.EXCUSES})
 
 LAWS: Laws = {
@@ -253,7 +254,7 @@ LAWS: Laws = {
     ),
     **DRAFT_LAWS,
     "open-vote": Law(
-        _CHAIR, _ITEMS, b.OpenVote, votes.open_vote, useful=use.motion_proposed, asks=_RECORDING
+        _CHAIR, _ITEMS, b.OpenVote, votes.open_vote, useful=use.motion_proposed, asks=_VOTING
     ),
     "extend-vote": Law(_CHAIR, _ITEMS, b.ExtendVote, votes.extend_vote, useful=use.vote_open),
     "cast-ballot": Law(

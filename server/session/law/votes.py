@@ -122,6 +122,7 @@ def require_openable(case: CommandContext, motion: Motion, on_devices: bool = Fa
     if on_devices and motion.stage is MotionStage.VOID:
         boxes.request(case.state, motion)
     elif on_devices:
+        boxes.require_parts(case, motion)
         boxes.require_ready(case.state, motion)
     elif motion.slip is not None:
         paper_ballots.require_board(case.state, motion)
@@ -371,6 +372,7 @@ def require_announceable(case: CommandContext, motion: Motion) -> None:
     if motion.stage is not MotionStage.CLOSED:
         raise Unlawful("nothing_to_announce")
     if motion.box is not None:
+        boxes.require_parts(case, motion)
         boxes.require_counted(case.state, motion.box)
     elif motion.slip is not None:
         paper_ballots.require_confirmed(case.state, motion)

@@ -13,6 +13,8 @@ class BoxVote(Model):
     board: list[str]
     threshold: int  # so many of the board open it
     opened_by: list[str]
+    board_away: list[str]  # yet to open it, and absent, offline or signed out
+    without_part: list[str]  # yet to open it, and on a device that lacks their part of the key
     voted: int
     voters: list[str]  # who voted: to all once closed; to chair and secretary while open
     minimum: int  # fewer ballots are never counted

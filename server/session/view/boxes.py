@@ -5,6 +5,7 @@ from datetime import datetime
 from server.base.texts import say
 from server.session.law import boxes
 from server.session.law.box_follow_up import order_holds
+from server.session.law.case import CommandContext
 from server.session.log.boxes import BoxStage
 from server.session.log.state import Motion, MotionStage, State
 from server.session.view.box_models import BoxVote
@@ -21,6 +22,8 @@ def box_view(state: State, motion: Motion, names: bool, now: datetime) -> BoxVot
         board=list(box.board),
         threshold=box.threshold,
         opened_by=list(box.opened_by),
+        board_away=boxes.trustees_away(state, box),
+        without_part=[],
         voted=len(box.ballots),
         voters=sorted(box.ballots) if names else [],
         minimum=boxes.minimum(state, motion),
@@ -31,11 +34,13 @@ def box_view(state: State, motion: Motion, names: bool, now: datetime) -> BoxVot
     )
 
 
-def own_box_view(state: State, motion: Motion, shown: BoxVote, me: str) -> BoxVote:
-    mine = motion.box.ballots.get(me) if motion.box else None
+def own_box_view(case: CommandContext, motion: Motion, shown: BoxVote) -> BoxVote:
+    state, me, box = case.state, case.actor, motion.box
+    mine = box.ballots.get(me) if box else None
     presides = me in (state.chair, state.secretary)
     own = {
         "my_ballot": mine.ballot if mine else None,
+        "without_part": boxes.trustees_without_part(box, case.facts) if box else [],
         "my_slip_shown": me in shown.marking,
         "exposure_warning": exposure_warning(state, motion) if presides else "",
     }

@@ -62,12 +62,19 @@ class ViewContext:
     changed: tuple[str, ...] = ()  # names: the roster counts them otherwise than the convening
     permit_revoked: bool = False  # the one that the summons cites
     switched_on: frozenset[tuple[str, str]] = frozenset()  # (person, camera|microphone)
+    without_part: frozenset[tuple[str, str]] = frozenset()  # (box, board member), as devices say
     media_down: bool = False
     trouble: str = ""  # why nothing can be written now: a code of `Database.trouble`
 
     def facts(self, factor_at: datetime | None = None) -> ExternalFacts:
         return ExternalFacts(
-            factor_at, False, self.recorder, self.switched_on, self.changed, self.permit_revoked
+            factor_at,
+            False,
+            self.recorder,
+            self.switched_on,
+            self.changed,
+            self.permit_revoked,
+            without_part=self.without_part,
         )
 
 

@@ -37,9 +37,7 @@ def view_of(parts: SharedViewParts, viewer: Viewer) -> m.SessionView:
     text = _minutes(parts, presides)
     case = CommandContext(state, None, me or "", parts.now, around.facts(viewer.factor_at))
     shown = [
-        with_own_ballot(
-            state, motion, parts.motion(motion, visibility_for(motion, me, presides)), me
-        )
+        with_own_ballot(case, motion, parts.motion(motion, visibility_for(motion, me, presides)))
         for motion in state.motions.values()
     ]
     return m.SessionView(

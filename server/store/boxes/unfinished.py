@@ -21,7 +21,7 @@ def add(conn: Connection, session_id: str, box: str) -> None:
 
 
 def all_boxes(conn: Connection) -> list[CellBoxRow]:
-    return fetch_all(conn, CellBoxRow, select(cell_box))
+    return fetch_all(conn, CellBoxRow, select(cell_box.c["id", "session_id", "problem"]))
 
 
 def problem(conn: Connection, box: str) -> str | None:
@@ -30,6 +30,20 @@ def problem(conn: Connection, box: str) -> str | None:
 
 def set_problem(conn: Connection, box: str, sentence: str) -> None:
     conn.execute(update(cell_box).where(cell_box.c.id == box).values(problem=sentence))
+
+
+def note_part(conn: Connection, box: str, person: str, held: bool) -> None:
+    """Records whether a board member's device holds their key part. The last report stands."""
+    row = cell_box.c.id == box
+    known = conn.scalar(select(cell_box.c.without_part).where(row).with_for_update()) or ""
+    people = set(known.split()) - {person} if held else {*known.split(), person}
+    conn.execute(update(cell_box).where(row).values(without_part=" ".join(sorted(people))))
+
+
+def without_part(conn: Connection, session_id: str) -> frozenset[tuple[str, str]]:
+    """Pairs of box and board member."""
+    query = select(cell_box.c.id, cell_box.c.without_part).filter_by(session_id=session_id)
+    return frozenset((box, one) for box, people in conn.execute(query) for one in people.split())
 
 
 def remove(conn: Connection, box: str) -> None:

@@ -40,4 +40,5 @@ cell_box = Table(  # cell: a box whose work is unfinished
     Id(),
     _session(),
     text("problem"),  # what holds it up, as a sentence for the chair
+    text("without_part"),  # board members whose device lacks their key part, separated by spaces
 )

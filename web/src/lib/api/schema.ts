@@ -1680,6 +1680,23 @@ export interface paths {
         patch?: never;
         trace?: never;
     };
+    "/api/sessions/{session_id}/boxes/{box}/part": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        get?: never;
+        put?: never;
+        /** report part */
+        post: operations["post_sessions_session_id_boxes_box_part"];
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
     "/api/sessions/{session_id}/boxes/{box}/ballots": {
         parameters: {
             query?: never;
@@ -8242,6 +8259,10 @@ export interface components {
             threshold: number;
             /** Opened By */
             opened_by: string[];
+            /** Board Away */
+            board_away: string[];
+            /** Without Part */
+            without_part: string[];
             /** Voted */
             voted: number;
             /** Voters */
@@ -11078,6 +11099,11 @@ export interface components {
             key_id: string;
             /** Signature */
             signature: string;
+        };
+        /** KeyPartBody */
+        KeyPartBody: {
+            /** Held */
+            held: boolean;
         };
         /**
          * KeyPayload
@@ -19968,6 +19994,42 @@ export interface operations {
                 };
                 content: {
                     "application/json": components["schemas"]["BoxStatus"];
+                };
+            };
+            /** @description Refused */
+            default: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["Problem"];
+                };
+            };
+        };
+    };
+    post_sessions_session_id_boxes_box_part: {
+        parameters: {
+            query?: never;
+            header?: never;
+            path: {
+                session_id: string;
+                box: string;
+            };
+            cookie?: never;
+        };
+        requestBody: {
+            content: {
+                "application/json": components["schemas"]["KeyPartBody"];
+            };
+        };
+        responses: {
+            /** @description OK */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["Done"];
                 };
             };
             /** @description Refused */

@@ -1,6 +1,6 @@
 /** A board member's phone during one stage of one box. Made anew, it carries on from its storage. */
 import { Action } from '$lib/action.svelte';
-import { ApiError, get } from '$lib/api/client';
+import { ApiError, get, post } from '$lib/api/client';
 import { boxUrl, fetchBox, type Requested } from './check';
 import { preload } from './client';
 import type { Live } from './entries';
@@ -67,17 +67,29 @@ export class BoardPhone {
       await this.#insisting(() => sendShare(this.live, sum.requested));
     });
 
+  /** Takes back another device's word that the member's part is lost, if it is here. */
+  async claimPart() {
+    const part = await readPart(placeOf(this.live, this.box));
+    if (part && !this.elsewhere) await this.#report(true);
+  }
+
   stop() {
     this.#stopped = true;
   }
 
   #run(work: () => Promise<unknown>) {
     return this.action.run(() =>
-      work().catch((error: unknown) => {
+      work().catch(async (error: unknown) => {
         if (!(error instanceof PartElsewhere)) throw error;
         this.elsewhere = true;
+        await this.#report(false);
       }),
     );
+  }
+
+  /** The chair sees who cannot open the box. */
+  #report(held: boolean) {
+    return this.#insisting(() => post(`${boxUrl(this.live, this.box)}/part`, { held }));
   }
 
   async #requested(): Promise<Requested> {

@@ -5,7 +5,7 @@
   import Chip from '$lib/ui/Chip.svelte';
   import { t } from '$texts/vi/box';
   import { t as chair } from '$texts/vi/chair';
-  import { yetToVote } from '../secret/box';
+  import { hindrance, tooFewToOpen, yetToVote } from '../secret/box';
   import BoxAwaited from './BoxAwaited.svelte';
   import type { ConsoleController } from './controller.svelte';
 
@@ -24,6 +24,12 @@
       .slice(0, MOST_NAMES)
       .map(({ id, name }) => (box?.marking.includes(id) ? t('marking', { name }) : name))
       .join(', '),
+  );
+  /** After the close the board's own list says it, and while the key is made `BoxAwaited`. */
+  const hindered = $derived(
+    box && (state === 'open' || (state === 'proposed' && box.stage === 'ready'))
+      ? box.board.filter((one) => hindrance(box, one))
+      : [],
   );
   const atServers = $derived(
     state === 'proposed' || state === 'open' || (state === 'closed' && box?.stage !== 'counted'),
@@ -54,6 +60,20 @@
     {/if}
   {:else if state === 'closed' && controller.chairs && box.stage !== 'counted'}
     <Banner kind="quiet" title={t('ask')}>{t('ask.help')}</Banner>
+  {/if}
+  {#if hindered.length}
+    <p class="warn" role="status">
+      {#each hindered as person (person)}
+        <b>{t(`hindered.${hindrance(box, person)!}`, { name: controller.name(person) })}</b>{' '}
+      {/each}
+      {t(
+        !tooFewToOpen(box)
+          ? 'hindered.enough'
+          : state === 'open'
+            ? 'hindered.repeat'
+            : 'hindered.rekey',
+      )}
+    </p>
   {/if}
   {#if atServers}{#key `${box.id} ${box.stage}`}<BoxAwaited
         {controller}

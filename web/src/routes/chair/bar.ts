@@ -1,6 +1,7 @@
 /** Chooses what the bar offers: one main act, and its alternatives in order of use. */
 import type { Act, SessionView } from '$lib/api/types';
 import { isSecret } from '../course/types';
+import { tooFewToOpen } from '../secret/box';
 
 export interface Bar {
   main: Act | null;
@@ -40,9 +41,13 @@ function standsBeside(act: Act, main: Act | null, view: SessionView): boolean {
     case 'adjourn':
       return !!view.next.blocked && !view.next.first;
     case 'void-vote':
+      if (view.motion?.box && tooFewToOpen(view.motion.box)) return true;
       return view.motion?.state !== 'open' || view.next.blocked?.code === 'box_too_few';
     case 'request-box':
-      return act.code !== 'rekey_box' || view.next.blocked?.code === 'box_key_holders_gone';
+      return (
+        act.code !== 'rekey_box' ||
+        /^box_(key_holders_gone|parts_lost)$/.test(view.next.blocked?.code ?? '')
+      );
     default:
       return true;
   }

@@ -31,6 +31,12 @@
   const named = (people: string[]) =>
     (live.view?.people ?? []).filter((one) => people.includes(one.id));
 
+  const saidLost = $derived(!!motion.box?.without_part.includes(live.view?.me ?? ''));
+  $effect(() => {
+    // If this fails, the chair asks a member who can in fact open the box.
+    if (saidLost) untrack(() => phone.claimPart().catch(() => {}));
+  });
+
   onMount(() => {
     void phone.start();
     return () => phone.stop();

@@ -8,6 +8,7 @@
   import Figures from '../paper-ballot/Figures.svelte';
   import Names from '../paper-ballot/Names.svelte';
   import type { OnPaper } from '../paper-ballot/paper';
+  import { hindrance } from './box';
   import Turnout from './Turnout.svelte';
 
   interface Props {
@@ -38,8 +39,9 @@
     <div class="steps" role="status">
       {#each board as person (person)}
         {@const done = box.opened_by.includes(person)}
-        <Chip kind={done ? 'ok' : undefined}>
-          {t(done ? 'opened' : 'unopened', { name: live.name(person) })}
+        {@const why = box.stage === 'closed' && hindrance(box, person)}
+        <Chip kind={done ? 'ok' : why ? 'warn' : undefined}>
+          {t(done ? 'opened' : why ? `unopened.${why}` : 'unopened', { name: live.name(person) })}
         </Chip>
       {/each}
     </div>

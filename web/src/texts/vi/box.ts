@@ -33,6 +33,14 @@ export const box = {
   opening: 'Mở hòm phiếu: cần {needed} trong {of} đồng chí ban kiểm phiếu',
   opened: '{name}: đã mở',
   unopened: '{name}: chưa mở',
+  'unopened.lost': '{name}: máy không mở được',
+  'unopened.away': '{name}: đang vắng',
+  'hindered.lost': 'Máy đồng chí {name} đang dùng không mở được hòm phiếu.',
+  'hindered.away': 'Đồng chí {name} (ban kiểm phiếu) đang vắng.',
+  'hindered.enough': 'Ban kiểm phiếu vẫn đủ người mở hòm.',
+  'hindered.rekey': 'Chưa đủ người mở hòm: mời đồng chí chờ, hoặc chuẩn bị lại hòm phiếu.',
+  'hindered.repeat':
+    'Chưa đủ người mở hòm: nếu họ không dùng lại được máy lúc trước, mời đồng chí hủy rồi cho bỏ phiếu lại.',
   opened_by: 'Mở hòm phiếu: {names}.',
   voters: 'Đã bỏ phiếu: {n} đồng chí',
 } as const;
