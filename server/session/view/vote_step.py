@@ -5,6 +5,7 @@ from server.session.law import votes as decide_votes
 from server.session.law.case import CommandContext
 from server.session.law.opening import abbreviate_names
 from server.session.log.attendance import not_voted_and_dropped
+from server.session.log.decided import board_of, with_device
 from server.session.log.state import Motion, MotionStage, Place, State
 from server.session.view.acts import checked_step, make_act, matter_act
 from server.session.view.boxes import exposure_warning
@@ -71,16 +72,25 @@ def vote_step(case: CommandContext, motion: Motion, others: list[Act]) -> NextSt
     step, other = ways if method == "devices" or (method == "either" and afar) else ways[::-1]
     if other.act and other.blocked is None and other.act.command != "propose-matter":
         step.others.insert(0, other.act)
+    elif board_of(state) and (remedy := _board_for(state, other, other is ways[0])):
+        step.others.insert(0, remedy)
     return step
+
+
+def _board_for(state: State, way: NextStep, on_devices: bool) -> Act | None:
+    """The election of another board, if the present one is what rules out this way to vote."""
+    board = matter_act(state, Purpose.BOARD)
+    if not any(act and act.body == board.body for act in (way.act, *way.others)):
+        return None
+    return make_act(f"board_for_{'devices' if on_devices else 'paper'}", board.command, board.body)
 
 
 def _box_step(case: CommandContext, motion: Motion, others: list[Act]) -> NextStep:
     state, body = case.state, {"motion": motion.id}
     if motion.stage is MotionStage.PROPOSED and motion.box is None:
         shown = make_act("request_box", "request-box", body)
-        return _with_remedy(
-            state, checked_step(case, shown, others, lambda: _require_key(state, motion))
-        )
+        step = checked_step(case, shown, others, lambda: _require_key(state, motion))
+        return _with_remedy(state, step)
     verb = "repeat" if motion.stage is MotionStage.VOID else "open"
     borrowers = boxes.without_device(state, motion)
     without = abbreviate_names([state.name(p) for p in borrowers])
@@ -117,7 +127,12 @@ def _with_remedy(state: State, step: NextStep) -> NextStep:
     code = step.blocked.code if step.blocked else ""
     if code in ("board_missing", "box_board_missing"):
         board = matter_act(state, Purpose.BOARD)
-        return NextStep(act=board, blocked=None, others=[a for a in step.others if a != board])
+        others, able = [act for act in step.others if act != board], with_device(state)
+        without = [state.name(person) for person in board_of(state) if person not in able]
+        if without and code == "box_board_missing":
+            names = ", ".join(without)
+            board = make_act("board_lacks_devices", board.command, board.body, names=names)
+        return NextStep(act=board, blocked=None, others=others)
     if code == "box_too_large":
         step.others.insert(0, make_act("propose_matter", "propose-matter", {"item": state.current}))
     if code in _REMEDIES:

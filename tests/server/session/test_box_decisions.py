@@ -154,6 +154,17 @@ def test_chair_chooses():
     assert m.view("p05").motion.paper.without == ["p05"]
     m.holds()
     assert hybrid(afar=("p02", "p03", "p04", "p05")).box
+    m = hybrid(afar=("p06",))  # of the board
+    assert acts(m)[:2] == ["request_box", "board_for_paper"]
+    assert acts(m.board("p05", "p07"))[:2] == ["request_box", "open_paper"]
+    assert acts(hybrid().drop("p07"))[:2] == ["open_paper", "board_for_devices"]
+
+
+def test_board_shares_a_phone():
+    m = online("discipline", 5).board("p03", "p04").drop("p04").propose("reprimand", "p02")
+    act = m.view("p01").next.act
+    assert (act.code, act.params) == ("board_lacks_devices", {"names": "Đảng viên 04"})
+    assert m.connect("p04").box.board == ("p03", "p04")
 
 
 @pytest.mark.parametrize(("names", "minutes"), [(2, 2), (5, 3), (12, 5), (14, 10)])

@@ -178,6 +178,21 @@ export const acts: Record<string, { button: string; head: string; line: string }
     head: 'Biểu quyết bản số {version}',
     line: 'Chi bộ thông qua bản nào thì ký đúng bản ấy. Cần {needed}/{base} tán thành.',
   },
+  board_for_paper: {
+    button: 'Bầu ban kiểm phiếu giấy',
+    head: 'Bầu ban kiểm phiếu tại phòng họp',
+    line: 'Phiếu giấy cần ít nhất hai đồng chí kiểm phiếu đang ở phòng họp.',
+  },
+  board_for_devices: {
+    button: 'Bầu ban kiểm phiếu trên máy',
+    head: 'Bầu ban kiểm phiếu có máy riêng',
+    line: 'Bỏ phiếu trên máy cần ít nhất hai đồng chí kiểm phiếu, mỗi người một máy.',
+  },
+  board_lacks_devices: {
+    button: 'Bầu lại ban kiểm phiếu',
+    head: 'Ban kiểm phiếu chưa đủ hai máy riêng',
+    line: 'Chưa vào họp bằng máy riêng: {names}. Không dùng chung một máy được. Mời đồng chí chờ, hoặc cho bầu lại.',
+  },
   secret_draft: {
     button: 'Đề nghị bỏ phiếu kín',
     head: 'Đề nghị bỏ phiếu kín về bản số {version}',
