@@ -1,8 +1,8 @@
 """Chooses the chair's step at an item with a draft: each open amendment, then the whole text."""
 
-from dataclasses import dataclass
+from dataclasses import dataclass, replace
 
-from server.session.law import draft_votes, matters, motions
+from server.session.law import boxes, draft_votes, matters, motions
 from server.session.law.drafts import require_revisable
 from server.session.law.refusal import Unlawful
 from server.session.log.drafts import Draft, DraftAmendment
@@ -10,7 +10,8 @@ from server.session.log.state import Motion, MotionStage, State
 from server.session.minutes.draft_places import place_at
 from server.session.view.acts import make_act, matter_act
 from server.session.view.models import Act
-from voting.matter import Purpose
+from voting.matter import Matter, Purpose
+from voting.paper import Slip
 
 
 @dataclass(frozen=True, slots=True)
@@ -44,11 +45,21 @@ def draft_offers(state: State) -> list[Offer]:
 
 def _secret_acts(state: State, motion: Motion, put: Act) -> list[Act]:
     """Putting a draft opens its vote, which leaves no moment to ask for a secret one."""
-    if motion.slip or not motions.devices_allowed(state, motion.kind, motion.item):
+    if motion.slip or not _secret_possible(state, motion):
         return []
     act = make_act("secret_draft", "put-draft", {**put.body, "open": False}, **put.params)
     act.then.append(matter_act(state, Purpose.SECRET, of=motion.id))
     return [act]
+
+
+def _secret_possible(state: State, motion: Motion) -> bool:
+    """On devices or on paper; either takes a counting board."""
+    try:
+        matters.require_in_order(state, Matter(Purpose.BOARD))
+    except Unlawful:
+        return False
+    on_paper = boxes.paper_possible(state, replace(motion, slip=Slip("question")))
+    return on_paper or motions.devices_allowed(state, motion.kind, motion.item)
 
 
 def _goes_first(waiting: Motion, draft: Draft) -> bool:

@@ -10,10 +10,11 @@ from server.session.law.refusal import Unlawful
 from server.session.law.replay import find_breaches
 from server.session.log import events as e
 from server.session.log.boxes import text_digest
-from server.session.log.decided import live_boxes
+from server.session.log.decided import live_boxes, voters_now
 from server.session.log.fold import fold
 from tests.server.session.ballot_box import APPROVE, DISAPPROVE, BoxHall, disciplined, online
 from tests.server.session.drafting import TEXT
+from tests.server.session.hall import hall
 from tests.server.session.meeting import at_vote
 from voting import belenios
 
@@ -212,6 +213,22 @@ def test_a_session_that_breaks_off_leaves_no_key_and_no_figures():
     assert refused(m, lambda: share_events(m.state, share)) == "box_replaced"
     m.holds()
     assert live_boxes(disciplined().give("p01", "abandon", reason="Mất điện").state) == []
+
+
+@pytest.mark.parametrize(
+    ("mode", "afar", "offered"),
+    [("in_room", 0, True), ("hybrid", 2, True), ("hybrid", 3, False), ("online", 0, False)],
+)
+def test_a_draft_can_be_voted_on_paper_where_the_room_can_decide(mode, afar, offered):
+    m = hall("resolution", 5, mode=mode, afar=("p02", "p03", "p04")[:afar])
+    m.give("p01", "edit-draft", item="i1", version=0, text=asdict(TEXT))
+    found = [one for one in m.view("p01").next.others if one.code == "secret_draft"]
+    assert bool(found) == offered
+    if offered:
+        for act in (found[0], *found[0].then):
+            m.give("p01", act.command, **act.body)
+        m.openly()
+        assert m.board("p04", "p05").on_paper([len(voters_now(m.state, m.motion)), 0, 0]).passed
 
 
 def test_a_draft_is_voted_in_secret_and_repeated():
