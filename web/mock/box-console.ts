@@ -50,6 +50,7 @@ function election(state: Motion['state'], box: Partial<Box>, step: Step): Sessio
       voters: ids,
       without: [],
       board: BOARD,
+      elected_board: BOARD,
       entered: counted,
       photographed: false,
       confirmed_by: [],

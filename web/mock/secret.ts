@@ -43,6 +43,7 @@ export function slipView(kind: keyof typeof slips): SessionView {
       voters: people(18, 1),
       without: [],
       board,
+      elected_board: board,
       entered: false,
       photographed: false,
       confirmed_by: [],

@@ -265,3 +265,10 @@ test('after the close the board’s list says who cannot open, and why', async (
   await panel(scene('hom-mat-khoa'));
   expect(text()).toMatch(/: máy không mở được.*: chưa mở.*Giàng Thị Mỷ: đang vắng/s);
 });
+
+test('a board member without a phone is named with the board', async () => {
+  const view = scene('hom-san-sang');
+  view.motion!.paper!.elected_board = [...view.motion!.paper!.board, 'p14'];
+  await panel(view);
+  expect(text()).toMatch(/Ban kiểm phiếu: .*Mỷ, Mùa Thị Dua\. Không mở hòm lần này: Mùa Thị Dua/);
+});

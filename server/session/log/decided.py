@@ -72,12 +72,12 @@ def standing_matters(state: State, *purposes: Purpose) -> Iterator[tuple[Motion,
             yield motion, motion.matter
 
 
-def board_of(state: State) -> tuple[str, ...]:
-    """The counting board that was elected last."""
+def board_of(state: State, before: int = 0) -> tuple[str, ...]:
+    """The counting board that was elected last, or last before that entry of the log."""
     boards = [
         (motion.opened_seq, matter.names)
         for motion, matter in standing_matters(state, Purpose.BOARD)
-        if motion.result and motion.result.passed
+        if motion.result and motion.result.passed and not 0 < before < motion.opened_seq
     ]
     return max(boards)[1] if boards else ()
 

@@ -2,8 +2,12 @@
 
 from collections.abc import Iterator, Sequence
 from dataclasses import dataclass
+from typing import Annotated
 
-from server.base.texts import say
+from pydantic import Field
+
+from server.base.texts import say, wording_before
+from server.session.log.decided import board_of
 from server.session.log.state import Motion, MotionStage, State
 from server.session.minutes.boxes import BoxFacts, box_text, opening_sentences
 from server.session.minutes.document import Paragraph, Run, Table, paragraph
@@ -44,6 +48,8 @@ class PaperFacts:
     effect: str
     photo: str  # SHA-256
     photo_seq: int  # the log entry that holds it
+    # Names of the whole board, if only some of it counted. Other votes' data lacks the key.
+    elected_board: Annotated[tuple[str, ...], Field(exclude_if=lambda names: not names)] = ()
 
 
 def matter_facts(state: State, motion: Motion) -> MatterFacts | None:
@@ -87,7 +93,14 @@ def paper_facts(state: State, motion: Motion, result: PaperResult) -> PaperFacts
         effect=effect_of(motion),
         photo=counting.photo,
         photo_seq=counting.photo_seq,
+        elected_board=_elected_board(state, motion),
     )
+
+
+def _elected_board(state: State, motion: Motion) -> tuple[str, ...]:
+    board = board_of(state, before=motion.opened_seq)
+    serving = motion.box.board if motion.box else motion.counting.board
+    return () if wording_before(2) or board == serving else tuple(map(state.name, board))
 
 
 def _text(key: str, **params: object) -> str:
@@ -152,8 +165,10 @@ def paper_paragraphs(paper: PaperFacts, box: BoxFacts | None) -> Iterator[Paragr
 def slip_count_paragraph(paper: PaperFacts, box: BoxFacts | None) -> Paragraph:
     words, voters = (box_text, box.voted) if box else (_text, paper.in_room)
     away = paper.base - voters
+    serving = ", ".join(box.board if box else paper.board)
     sentences = (
-        _text("board", names=", ".join(box.board if box else paper.board)),
+        _text("board", names=", ".join(paper.elected_board) or serving),
+        *([words("board_serving", names=serving)] if paper.elected_board else []),
         words("voters_away" if away else "voters", base=paper.base, here=voters, away=away),
         _papers(paper, bool(box)),
     )

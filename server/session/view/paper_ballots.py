@@ -9,7 +9,7 @@ from server.session.law.motions import devices_allowed
 from server.session.law.paper_ballots import CountSheet, counters
 from server.session.law.refusal import Unlawful
 from server.session.log.attendance import base_now
-from server.session.log.decided import paper_result, voters_now
+from server.session.log.decided import board_of, paper_result, voters_now
 from server.session.log.state import Motion, MotionStage, State
 from server.session.minutes.paper_ballots import effect_of
 from server.session.view.paper_models import MatterOffer, PaperRow, PaperVote
@@ -48,6 +48,7 @@ def paper_vote_view(state: State, motion: Motion, figures: bool) -> PaperVote | 
         voters=sorted(voters),
         without=[person for person in base.members if person not in voters],
         board=list(motion.box.board if motion.box else counting.board or able(state, motion)),
+        elected_board=list(board_of(state, before=motion.opened_seq)),
         entered=counting.sheet is not None,
         photographed=bool(counting.photo),
         confirmed_by=list(counting.confirmed),

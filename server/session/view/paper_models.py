@@ -25,7 +25,8 @@ class PaperVote(Model):
     columns: list[str]  # their heads
     voters: list[str]  # who are given a ballot
     without: list[str]  # in the base, and not in the room
-    board: list[str]
+    board: list[str]  # those of `elected_board` who count this vote
+    elected_board: list[str]
     entered: bool
     photographed: bool
     confirmed_by: list[str]

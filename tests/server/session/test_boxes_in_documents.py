@@ -14,7 +14,7 @@ from server.session.minutes.document import plain
 from server.session.minutes.vote_facts import vote_facts
 from server.session.minutes.vote_wording import vote_paragraphs
 from tests.server.documents.issuing.voted import version_of
-from tests.server.session.ballot_box import APPROVE, DISAPPROVE, BoxHall, disciplined
+from tests.server.session.ballot_box import APPROVE, DISAPPROVE, BoxHall, disciplined, online
 
 OF_PAPER = re.compile("phiếu giấy|phát ra|thu về|ảnh biên bản|ở phòng họp", re.IGNORECASE)
 
@@ -88,3 +88,24 @@ def test_a_voided_vote_says_how_far_the_box_was_opened_and_has_no_figures():
     late = voided(m.shared(e.CELL_TRUSTEE, "p03", "p05"))
     assert "Đảng viên 03, Đảng viên 05 đã bấm mở hòm phiếu, nhưng" in late
     assert "tán thành" not in early + late
+
+
+def test_the_whole_elected_board_is_named_though_one_has_no_phone():
+    m = disciplined().drop("p05").give("p01", "request-box", motion="m1")
+    shown = m.view("p01").motions[0].paper
+    assert (shown.elected_board, shown.board) == (["p03", "p04", "p05"], ["p03", "p04"])
+    m.on_devices(*[APPROVE] * 3)
+    m.board("p01", "p02")  # a later one
+    words = " ".join(map(plain, vote_paragraphs(vote_facts(m.state, m.state.motions["m1"]))))
+    assert (
+        "Ban kiểm phiếu gồm các đồng chí Đảng viên 03, Đảng viên 04, Đảng viên 05. "
+        "Trong đó, các đồng chí Đảng viên 03, Đảng viên 04 giữ khóa"
+    ) in words
+
+
+def test_on_paper_too_the_board_includes_a_member_afar():
+    m = online("elect_committee", 7, mode="hybrid", afar=("p05",)).propose("secretary", "p01")
+    m.board("p05", "p06", "p07").give("p01", "open-vote", motion="m1", on_devices=False)
+    m.press().entered([6, 0]).confirm().press()
+    words = " ".join(map(plain, vote_paragraphs(vote_facts(m.state, m.state.motions["m1"]))))
+    assert "05, Đảng viên 06, Đảng viên 07. Lần này các đồng chí Đảng viên 06, Đảng" in words

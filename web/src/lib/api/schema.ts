@@ -12426,6 +12426,8 @@ export interface components {
             without: string[];
             /** Board */
             board: string[];
+            /** Elected Board */
+            elected_board: string[];
             /** Entered */
             entered: boolean;
             /** Photographed */

@@ -10,7 +10,7 @@
   import Counting from './Counting.svelte';
   import Figures from './Figures.svelte';
   import Names from './Names.svelte';
-  import { photoOf, type OnPaper } from './paper';
+  import { boardSentence, photoOf, type OnPaper } from './paper';
   import PrintedForms from './PrintedForms.svelte';
 
   interface Props {
@@ -78,7 +78,7 @@
       </div>
     {/if}
     <p class="second">
-      {paper.board.length ? t('board', { names: names(paper.board) }) : t('board.none')}
+      {boardSentence(paper, (one) => live.name(one))}
     </p>
     {#if paper.without.length}
       <p class="second">

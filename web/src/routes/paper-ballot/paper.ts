@@ -39,6 +39,16 @@ export const stateOf = ({ state, box }: Motion): string =>
 export const elected = ({ state, paper }: OnPaper): string[] =>
   paper.names.filter((_, at) => state === 'announced' && paper.rows[at]?.verdict === 'elected');
 
+/** The whole elected board, and those of it who have no part in this count. */
+export function boardSentence(paper: PaperVote, name: (person: string) => string): string {
+  const { elected_board: all, board, method } = paper;
+  const names = (people: string[]) => ({ names: people.map(name).join(', ') });
+  if (!all.length) return t('board.none');
+  const idle = method === 'either' ? [] : all.filter((one) => !board.includes(one));
+  const why = method === 'devices' ? 'board.no_part' : 'board.idle';
+  return t('board', names(all)) + (idle.length ? ` ${t(why, names(idle))}` : '');
+}
+
 export const PAPERS = ['issued', 'returned', 'valid', 'invalid'] as const;
 
 export const photoOf = (session: string, paper: PaperVote) =>

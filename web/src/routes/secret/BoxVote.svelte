@@ -7,7 +7,7 @@
   import { t as p } from '$texts/vi/paper';
   import Figures from '../paper-ballot/Figures.svelte';
   import Names from '../paper-ballot/Names.svelte';
-  import type { OnPaper } from '../paper-ballot/paper';
+  import { boardSentence, type OnPaper } from '../paper-ballot/paper';
   import { hindrance } from './box';
   import Turnout from './Turnout.svelte';
 
@@ -50,7 +50,7 @@
   {/if}
   <p class="second">
     {#if state !== 'announced'}{p('needs', { needed: motion.needed, base: motion.base })}{/if}
-    {board.length ? p('board', { names: names(board) }) : p('board.none')}
+    {boardSentence(paper, (one) => live.name(one))}
     {#if box && paper.sheet}{t('opened_by', { names: names(box.opened_by) })}{/if}
   </p>
   {#if box?.voters.length && state !== 'open'}
