@@ -1,7 +1,6 @@
 """A secret election of seven among nine, with two slow phones as voters and counting board."""
 
 import asyncio
-import json
 import os
 import tempfile
 import time
@@ -16,12 +15,12 @@ from playwright.async_api import Browser, Page, expect
 
 from server.demo.box_phone import BoxPhone, box_motion, random_marks
 from server.demo.election import ELECTION
-from server.demo.headless import Account, HeadlessMember
+from server.demo.headless import HeadlessMember
 from tests import belenios_tool
 from tests.bench.cell import CHAIR, SECRETARY, Cell, large_cell
 from tests.bench.slow_browser import computing_time, slowed
-from tests.e2e.drive import everyone, press_next
-from tests.e2e.screens import PHONE, chromium
+from tests.e2e.drive import convene_online, everyone, give, press_next, start_roll_call
+from tests.e2e.screens import PHONE, chromium, without_media
 from tests.voting.boxes import keyed
 from voting import belenios
 
@@ -52,7 +51,10 @@ def measure(sizes: Sequence[int] = SIZES) -> dict[str, Any]:
 
 async def _election(folder: Path, voters: int) -> dict[str, Any]:
     async with large_cell(folder, voters) as cell, chromium() as browser, AsyncExitStack() as stack:
-        session = await _convene(cell.accounts[CHAIR])
+        soon = (datetime.now(UTC) + timedelta(minutes=3)).isoformat()
+        session = await convene_online(
+            cell.accounts[CHAIR], title="Bầu cử", starts_at=soon, items=[ELECTION]
+        )
         members = {
             slug: HeadlessMember(account, session)
             for slug, account in cell.accounts.items()
@@ -72,22 +74,6 @@ async def _election(folder: Path, voters: int) -> dict[str, Any]:
     return {"voters": voters, **found, **_check_beside_peer(box, voters)}
 
 
-async def _convene(secretary: Account) -> str:
-    cell_id = (await secretary.get("/api/cells"))["cells"][0]["id"]
-    (own,) = (await secretary.get("/api/sessions"))["sessions"]
-    await secretary.post(f"/api/sessions/{own['id']}/cancel", reason="Họp trực tuyến")
-    draft = await secretary.post(
-        f"/api/cells/{cell_id}/sessions",
-        title="Bầu cử",
-        starts_at=(datetime.now(UTC) + timedelta(minutes=3)).isoformat(),
-        place="Trực tuyến",
-        mode="online",
-        items=[ELECTION],
-    )
-    await secretary.post(f"/api/sessions/{draft['id']}/convene")
-    return str(draft["id"])
-
-
 async def _phone(browser: Browser, cell: Cell, slug: str, session: str) -> Page:
     """In the room without picture or sound."""
     account = cell.accounts[slug]
@@ -97,9 +83,7 @@ async def _phone(browser: Browser, cell: Cell, slug: str, session: str) -> Page:
     await context.add_cookies(
         [{"name": one.name, "value": one.value or "", "url": account.origin} for one in cookies]
     )
-    await context.route("**/media-token", lambda _: None)
-    how = json.dumps({"camera": False, "microphone": False, "pictures": False, "here": False})
-    await context.add_init_script(f"sessionStorage.setItem('join:{session}', '{how}')")
+    await without_media(context, session)
     page = await context.new_page()
     await page.goto(f"{account.origin}/phien/{session}/phong")
     return page
@@ -109,18 +93,10 @@ async def _press(page: Page, label: str) -> None:
     await page.get_by_role("button", name=label, exact=True).click()
 
 
-async def _give(chair: HeadlessMember, command: str, **body: Any) -> None:
-    seq = (await chair.command(command, **body))["seq"]
-    await chair.until(lambda view: view["head"]["seq"] >= seq, LONGEST)
-
-
 async def _elect_board(cell: Cell, members: dict[str, HeadlessMember], pages: list[Page]) -> None:
     """From the opening until the board's vote is closed."""
     chair, others = members[CHAIR], [one for slug, one in members.items() if slug != CHAIR]
-    await press_next(chair)
-    await press_next(chair, person=members[SECRETARY].view["me"])
-    if chair.view["stage"] != "roll_call":
-        await press_next(chair)
+    await start_roll_call(chair, members[SECRETARY].view["me"])
     await everyone(others, "check_in")
     await chair.check_in()
     for page in pages:
@@ -130,11 +106,11 @@ async def _elect_board(cell: Cell, members: dict[str, HeadlessMember], pages: li
         pass
     board = [(await cell.accounts[slug].get(f"{chair.path}/view"))["me"] for slug in BOARD]
     item, names = chair.view["current_item"], [one.view["me"] for one in others[:NAMES]]
-    await _give(chair, "propose-matter", item=item, purpose="committee", names=names, seats=SEATS)
-    await _give(chair, "propose-matter", item=item, purpose="board", names=board)
+    await give(chair, "propose-matter", item=item, purpose="committee", names=names, seats=SEATS)
+    await give(chair, "propose-matter", item=item, purpose="board", names=board)
     await press_next(chair)
     await everyone(others, "cast_ballot")
-    await _give(chair, "close-vote", motion=chair.view["motion"]["id"])
+    await give(chair, "close-vote", motion=chair.view["motion"]["id"])
 
 
 async def _seconds(work: Awaitable[Any]) -> float:
@@ -149,10 +125,10 @@ async def _vote(
     async def stage(wanted: str, member: HeadlessMember = chair) -> None:
         await member.until(lambda view: bool(box_motion(view, wanted)), LONGEST)
 
-    await _give(chair, "announce", motion=chair.view["motion"]["id"])
+    await give(chair, "announce", motion=chair.view["motion"]["id"])
     key = await _seconds(stage("ready"))
     motion, chance = chair.view["motions"][0]["id"], Random(1)
-    await _give(chair, "open-vote", motion=motion, seconds=1800)
+    await give(chair, "open-vote", motion=motion, seconds=1800)
     box = await BoxPhone(chair).election()
 
     async def cast(member: HeadlessMember) -> None:
@@ -164,7 +140,7 @@ async def _vote(
             await cast(member)
 
     *presses, _ = await asyncio.gather(*map(_send_slip, pages), others_vote())
-    await _give(chair, "close-vote", motion=motion)
+    await give(chair, "close-vote", motion=motion)
     closed = time.monotonic()
     for page in pages:
         await page.get_by_role("button", name="Mở hòm phiếu").wait_for()

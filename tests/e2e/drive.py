@@ -4,7 +4,7 @@ import asyncio
 from collections.abc import Awaitable, Callable
 from typing import Any
 
-from server.demo.headless import HeadlessMember, ServerRefused
+from server.demo.headless import Account, HeadlessMember, ServerRefused
 
 Hook = Callable[[HeadlessMember], Awaitable[None]]
 PATIENCE = 60.0  # seconds; a guard, not a claim
@@ -40,9 +40,33 @@ async def _press(chair: HeadlessMember, more: dict[str, Any]) -> str:
     except TimeoutError:
         raise TimeoutError(f"locked: {chair.view['next']}") from None
     act = step(chair)
-    ack = await chair.command(act["command"], **{**act["body"], **more})
-    await chair.until(lambda view: view["head"]["seq"] >= ack["seq"], PATIENCE)
+    await give(chair, act["command"], **{**act["body"], **more})
     return str(act["code"])
+
+
+async def give(member: HeadlessMember, command: str, /, **body: Any) -> None:
+    """Sends a command and waits until the member's view shows its effect."""
+    seq = (await member.command(command, **body))["seq"]
+    await member.until(lambda view: view["head"]["seq"] >= seq, PATIENCE)
+
+
+async def convene_online(secretary: Account, **session: Any) -> str:
+    """Cancels the demo's own session and convenes this one; its id."""
+    (own,) = (await secretary.get("/api/sessions"))["sessions"]
+    await secretary.post(f"/api/sessions/{own['id']}/cancel", reason="Họp trực tuyến")
+    draft = await secretary.post(
+        f"/api/cells/{own['cell_id']}/sessions", place="Trực tuyến", mode="online", **session
+    )
+    await secretary.post(f"/api/sessions/{draft['id']}/convene")
+    return str(draft["id"])
+
+
+async def start_roll_call(chair: HeadlessMember, secretary: str) -> None:
+    """Opens the session and names the person who takes the minutes."""
+    await press_next(chair)
+    await press_next(chair, person=secretary)
+    if chair.view["stage"] != "roll_call":
+        await press_next(chair)
 
 
 async def answer(member: HeadlessMember, choice: str = "approve") -> None:

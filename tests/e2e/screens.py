@@ -1,6 +1,7 @@
 """People at real browsers: what they press, and what they see and hear."""
 
 import contextlib
+import json
 import re
 from collections.abc import AsyncIterator
 from contextlib import asynccontextmanager
@@ -95,6 +96,13 @@ async def chromium(*more: str) -> AsyncIterator[Browser]:
             yield browser
         finally:
             await browser.close()
+
+
+async def without_media(context: BrowserContext, session: str, here: bool = False) -> None:
+    """Its pages enter that session's room at once, without picture or sound."""
+    await context.route("**/media-token", lambda _: None)  # stays unanswered
+    how = json.dumps({"camera": False, "microphone": False, "pictures": False, "here": here})
+    await context.add_init_script(f"sessionStorage.setItem('join:{session}', '{how}')")
 
 
 async def picture(page: Page, name: str) -> None:

@@ -5,7 +5,6 @@ No media flow here: a stand-in speaks for the recorder, and who has no screen ra
 
 import asyncio
 import io
-import json
 import random
 import re
 from collections.abc import AsyncIterator
@@ -22,7 +21,7 @@ from server.app import build_services
 from server.config import Config
 from server.session.law.replay import find_breaches
 from server.session.log.events import AgendaLine
-from tests.e2e.screens import DESKTOP, PATIENCE, PHONE, Screen, chromium, picture
+from tests.e2e.screens import DESKTOP, PATIENCE, PHONE, Screen, chromium, picture, without_media
 from tests.e2e.stack import DemoPerson
 from tests.server.meeting.live import town
 from tests.server.session.hall import people
@@ -124,11 +123,7 @@ async def seat(browser: Browser, person: town.Person) -> Screen:
     )
     context.set_default_timeout(PATIENCE)
     await context.add_cookies([{"name": "chibo", "value": person.token, "url": url}])
-    await context.route("**/media-token", lambda _: None)  # stays unanswered
-    how = {"camera": False, "microphone": False, "pictures": False, "here": person.id in BOARD}
-    await context.add_init_script(
-        f"sessionStorage.setItem('join:{town.SESSION}', '{json.dumps(how)}')"
-    )
+    await without_media(context, town.SESSION, here=person.id in BOARD)
     page = await context.new_page()
     screen = Screen(None, DemoPerson(person.id, "", url, "", ""), context, page)
     await page.goto(f"{url}/phien/{town.SESSION}/{'chu-tri' if chairs else 'phong'}")

@@ -20,7 +20,15 @@ from server.demo.box_phone import BoxPhone, box_motion
 from server.demo.headless import HeadlessMember
 from server.demo.people import PEOPLE
 from tests import belenios_tool
-from tests.e2e.drive import PATIENCE, everyone, press_next, run_session
+from tests.e2e.drive import (
+    PATIENCE,
+    convene_online,
+    everyone,
+    give,
+    press_next,
+    run_session,
+    start_roll_call,
+)
 from tests.e2e.meeting import CHAIR, LOI, SECRETARY, SEN
 from tests.e2e.months import Months, months_from
 from tests.e2e.screens import DESKTOP, PHONE, Screen
@@ -82,23 +90,19 @@ class Sitting:
         await expect(self.chair.step_bar().locator(".step")).to_have_text(re.compile(label))
         await self.chair.press_step()
 
-    async def give(self, command: str, **body: Any) -> None:
-        seq = (await self.desk.command(command, **body))["seq"]
-        await self.desk.until(lambda view: view["head"]["seq"] >= seq, PATIENCE)
-
     async def propose(self, purpose: str, names: Sequence[str] = (), **more: Any) -> None:
         item, people = self.desk.view["current_item"], [self.id_of(name) for name in names]
-        await self.give("propose-matter", item=item, purpose=purpose, names=people, **more)
+        await give(self.desk, "propose-matter", item=item, purpose=purpose, names=people, **more)
 
     async def pass_openly(self) -> None:
         await self.step("Bắt đầu biểu quyết")
         await everyone(self.members, "cast_ballot")
         await self.months[SEN].vote("Tán thành")  # her ballots form one chain, open or secret
-        await self.give("close-vote", motion=self.motion["id"])
-        await self.give("announce", motion=self.motion["id"])
+        await give(self.desk, "close-vote", motion=self.motion["id"])
+        await give(self.desk, "announce", motion=self.motion["id"])
 
     async def next_item(self) -> None:
-        await self.give("finish-item", item=self.desk.view["current_item"])
+        await give(self.desk, "finish-item", item=self.desk.view["current_item"])
         assert await press_next(self.desk) == "start_item"
 
     async def box_stage(self, stage: str) -> None:
@@ -247,23 +251,14 @@ async def question_taken_secretly(s: Sitting) -> None:
 
 
 async def convene(months: Months) -> None:
-    """In place of the demo's own session."""
     secretary = await months.stack.account(CHAIR)
-    (own,) = (await secretary.get("/api/sessions"))["sessions"]
-    await secretary.post(f"/api/sessions/{own['id']}/cancel", reason="Họp trực tuyến")
     items = [
         {"kind": "vote", "title": title, "minutes": 10, "motion": title, "decision": decision}
         for title, decision in AGENDA
     ]
-    draft = await secretary.post(
-        f"/api/cells/{own['cell_id']}/sessions",
-        title="Bầu cử và xếp loại",
-        starts_at="2026-12-03T19:35:00+07:00",
-        place="Trực tuyến",
-        mode="online",
-        items=items,
+    await convene_online(
+        secretary, title="Bầu cử và xếp loại", starts_at="2026-12-03T19:35:00+07:00", items=items
     )
-    await secretary.post(f"/api/sessions/{draft['id']}/convene")
     await secretary.close()
 
 
@@ -271,10 +266,7 @@ async def begin(s: Sitting) -> None:
     await s.chair.enter_as_chair()
     for name in (SEN, LOI):
         await s.months[name].enter_as_member()
-    await press_next(s.desk)
-    await press_next(s.desk, person=s.id_of(SECRETARY))
-    if s.desk.view["stage"] != "roll_call":
-        await press_next(s.desk)
+    await start_roll_call(s.desk, s.id_of(SECRETARY))
     await everyone(s.members, "check_in")
     for screen in s.screens:
         await screen.press(re.compile("^Có mặt$|^Tôi có mặt"))
