@@ -3,9 +3,9 @@
 import re
 from datetime import timedelta
 
-from sqlalchemy import Connection, bindparam, delete, insert, select, update
-from sqlalchemy.exc import IntegrityError
+from sqlalchemy import Connection, bindparam, delete, select, update
 
+from server.store.inserting import insert_if_absent
 from server.store.meeting.presence import database_now
 from server.store.tables.main import job_lease
 
@@ -48,12 +48,8 @@ def acquire(conn: Connection, name: str, holder: str, seconds: int, seat: str = 
     )
     if renewed.rowcount == 1:
         return True
-    try:
-        with conn.begin_nested():
-            conn.execute(insert(job_lease).values(name=name, holder=holder, expires_at=expires_at))
-    except IntegrityError:
-        return False
-    return True
+    row = {"name": name, "holder": holder, "expires_at": expires_at}
+    return insert_if_absent(conn, job_lease, row)
 
 
 def _starting_with(prefix: str) -> str:

@@ -1,12 +1,11 @@
 """Queries for the heads of access logs: our own, and the committee's that a cell holds."""
 
-from contextlib import suppress
 from typing import Any
 
 from sqlalchemy import Connection, delete, insert, select
-from sqlalchemy.exc import IntegrityError
 
 from server.store.accounts.rows import AccessLineRow
+from server.store.inserting import insert_if_absent
 from server.store.tables.federation import access_line
 from server.store.tables.recovery import access_head, held_access_head
 
@@ -28,8 +27,7 @@ def advance_access_head(conn: Connection, line: AccessLineRow) -> None:
     values: dict[str, Any] = {"seq": line.seq, "head": line.hash}
     moved = access_head.update().filter_by(**this, head=line.prev).values(**values)
     if not conn.execute(moved).rowcount:
-        with suppress(IntegrityError), conn.begin_nested():
-            conn.execute(insert(access_head).values(**this, **values))
+        insert_if_absent(conn, access_head, {**this, **values})
 
 
 # At the cell.

@@ -5,10 +5,10 @@ A key is the hash of a client address, or of an address and an account.
 
 from datetime import datetime
 
-from sqlalchemy import Connection, delete, insert, select, update
-from sqlalchemy.exc import IntegrityError
+from sqlalchemy import Connection, delete, select, update
 
 from server.store.accounts.rows import ThrottleRow
+from server.store.inserting import insert_if_absent
 from server.store.rows import fetch_first
 from server.store.tables.main import throttle
 
@@ -17,11 +17,8 @@ def lock_row(conn: Connection, key: str, now: datetime) -> ThrottleRow:
     """The key's row, made if there is none; parallel attempts wait for each other here."""
     query = select(throttle).where(throttle.c.key == key).with_for_update()
     while (row := fetch_first(conn, ThrottleRow, query)) is None:
-        try:
-            with conn.begin_nested():
-                conn.execute(insert(throttle).values(key=key, failures=0, last_at=now))
-        except IntegrityError:
-            pass  # another attempt was first; it is waited for, and may forget the row again
+        # If another attempt was first, it is waited for, and may forget the row again.
+        insert_if_absent(conn, throttle, {"key": key, "failures": 0, "last_at": now})
     return row
 
 

@@ -1,13 +1,12 @@
 """Queries for holds on, and destruction of, attachments and lesser documents."""
 
 from collections.abc import Mapping, Sequence
-from contextlib import suppress
 from typing import Any
 
-from sqlalchemy import Connection, insert, select, update
-from sqlalchemy.exc import IntegrityError
+from sqlalchemy import Connection, select, update
 
 from server.store.archive.rows import DisposalKind, DisposalRow
+from server.store.inserting import insert_if_absent
 from server.store.rows import fetch_all, fetch_first
 from server.store.tables.archive import disposal
 from server.store.tables.federation import inbox
@@ -25,8 +24,7 @@ def change(
     conn: Connection, session_id: str, kind: DisposalKind, values: Mapping[str, Any]
 ) -> None:
     of = {"session_id": session_id, "kind": kind}
-    with suppress(IntegrityError), conn.begin_nested():
-        conn.execute(insert(disposal).values(**of))
+    insert_if_absent(conn, disposal, of)
     conn.execute(update(disposal).filter_by(**of).values(**values))
 
 

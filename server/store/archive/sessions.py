@@ -1,11 +1,9 @@
 """Queries for the archive: own and received sessions, fixity checks and filings."""
 
 from collections.abc import Mapping, Sequence
-from contextlib import suppress
 from datetime import datetime
 
 from sqlalchemy import Connection, delete, func, insert, literal, select, true
-from sqlalchemy.exc import IntegrityError
 
 from server.store.archive.rows import (
     ArchiveCheckRow,
@@ -14,6 +12,7 @@ from server.store.archive.rows import (
     FilingRow,
     FollowedHeaderRow,
 )
+from server.store.inserting import insert_if_absent
 from server.store.rows import fetch_all, fetch_first, fetch_one
 from server.store.tables.archive import archive_check, filing
 from server.store.tables.federation import followed, followed_header, inbox
@@ -106,8 +105,7 @@ def report_files(conn: Connection, session_id: str) -> dict[str, str]:
 
 
 def add_filing(conn: Connection, session_id: str, told: Mapping[str, object]) -> None:
-    with suppress(IntegrityError), conn.begin_nested():
-        conn.execute(insert(filing).values(session_id=session_id, **told))
+    insert_if_absent(conn, filing, {"session_id": session_id, **told})
 
 
 def filings(conn: Connection, session_id: str) -> Sequence[FilingRow]:

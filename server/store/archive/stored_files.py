@@ -1,13 +1,12 @@
 """Queries for the blob inventory: each file's hash and its last fixity check."""
 
 from collections.abc import Collection, Sequence
-from contextlib import suppress
 from datetime import datetime
 
-from sqlalchemy import Connection, delete, func, insert, select, update
-from sqlalchemy.exc import IntegrityError
+from sqlalchemy import Connection, delete, func, select, update
 
 from server.store.archive.rows import StoredFileRow
+from server.store.inserting import insert_if_absent
 from server.store.rows import fetch_all
 from server.store.tables.archive import stored_file
 
@@ -24,8 +23,7 @@ def names(conn: Connection) -> set[str]:
 
 def add(conn: Connection, name: str, sha256: str) -> None:
     """Unless it is listed."""
-    with suppress(IntegrityError), conn.begin_nested():
-        conn.execute(insert(stored_file).values(name=name, sha256=sha256))
+    insert_if_absent(conn, stored_file, {"name": name, "sha256": sha256})
 
 
 def put(conn: Connection, name: str, sha256: str) -> None:

@@ -5,7 +5,7 @@ from datetime import datetime
 
 from sqlalchemy import ColumnElement, Connection, delete, func, select, update
 
-from server.store.boxes.inserting import insert_if_absent
+from server.store.inserting import insert_if_absent
 from server.store.tables.boxes import box_ballot, cell_box
 
 c = box_ballot.c
@@ -14,7 +14,7 @@ c = box_ballot.c
 def add(conn: Connection, session_id: str, box: str, digest: str, text: str, now: datetime) -> None:
     """Stores a ballot, unless the box has it."""
     row = {"session_id": session_id, "box": box, "hash": digest, "text": text}
-    insert_if_absent(conn, box_ballot, **row, received_at=now, counted=False)
+    insert_if_absent(conn, box_ballot, {**row, "received_at": now, "counted": False})
 
 
 def _texts(conn: Connection, *where: ColumnElement[bool]) -> dict[str, str]:

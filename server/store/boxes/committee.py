@@ -8,7 +8,7 @@ from typing import Literal
 
 from sqlalchemy import Connection, func, select, update
 
-from server.store.boxes.inserting import insert_if_absent
+from server.store.inserting import insert_if_absent
 from server.store.rows import fetch_all, fetch_first
 from server.store.tables.boxes import box_ballot
 from server.store.tables.committee_boxes import committee_box
@@ -43,7 +43,7 @@ class CommitteeBox:
 
 
 def add(conn: Connection, row: CommitteeBox) -> None:
-    insert_if_absent(conn, committee_box, **asdict(row))
+    insert_if_absent(conn, committee_box, asdict(row))
 
 
 def get(conn: Connection, box: str, lock: bool = False) -> CommitteeBox | None:

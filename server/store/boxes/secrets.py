@@ -5,8 +5,8 @@ from datetime import datetime
 from sqlalchemy import ColumnElement, Connection, delete, select
 
 from server.base.keys import Keyring
-from server.store.boxes.inserting import insert_if_absent
 from server.store.database import Database
+from server.store.inserting import insert_if_absent
 from server.store.tables.boxes import box_secret
 
 c = box_secret.c
@@ -22,7 +22,7 @@ def put(
     """Stores the text unless that name has one, and returns the one that is stored."""
     encrypted = keys.encrypt(text.encode(), _context(box, name))
     row = {"session_id": session_id, "box": box, "name": name, "encrypted": encrypted}
-    insert_if_absent(conn, box_secret, **row, stored_at=now)
+    insert_if_absent(conn, box_secret, {**row, "stored_at": now})
     return get(conn, keys, box, name) or ""
 
 

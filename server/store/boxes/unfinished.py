@@ -4,7 +4,7 @@ from dataclasses import dataclass
 
 from sqlalchemy import Connection, delete, select, update
 
-from server.store.boxes.inserting import insert_if_absent
+from server.store.inserting import insert_if_absent
 from server.store.rows import fetch_all
 from server.store.tables.boxes import cell_box
 
@@ -17,7 +17,7 @@ class CellBoxRow:
 
 
 def add(conn: Connection, session_id: str, box: str) -> None:
-    insert_if_absent(conn, cell_box, id=box, session_id=session_id)
+    insert_if_absent(conn, cell_box, {"id": box, "session_id": session_id})
 
 
 def all_boxes(conn: Connection) -> list[CellBoxRow]:

@@ -3,8 +3,7 @@
 from collections.abc import Sequence
 from datetime import datetime
 
-from sqlalchemy import Connection, Table, case, delete, insert, select, update
-from sqlalchemy.exc import IntegrityError
+from sqlalchemy import Connection, case, delete, select, update
 
 from server.store.accounts.permissions import MAY_SIGN
 from server.store.documents import register
@@ -17,6 +16,7 @@ from server.store.documents.rows import (
     SigningKeyRow,
 )
 from server.store.federation.outbox import reported_sessions
+from server.store.inserting import insert_if_absent
 from server.store.rows import Values, fetch_all, fetch_first
 from server.store.tables.documents import issued_document as document
 from server.store.tables.documents import (
@@ -33,16 +33,6 @@ OUTBOX_KIND = "document"
 KEY = ("peer_id", "session_id", "name", "version")
 
 
-def _insert_if_absent(conn: Connection, table: Table, values: Values) -> bool:
-    """Insert the row; False if a concurrent insert came first."""
-    try:
-        with conn.begin_nested():
-            conn.execute(insert(table).values(**values))
-    except IntegrityError:
-        return False
-    return True
-
-
 def drafts(conn: Connection, session_id: str) -> dict[str, IssuedDraftRow]:
     rows = fetch_all(conn, IssuedDraftRow, select(issued_draft).filter_by(session_id=session_id))
     return {row.name: row for row in rows}
@@ -52,7 +42,7 @@ def put_draft(conn: Connection, session_id: str, name: str, after: int, texts: V
     """False unless `after` is the revision that stands; 0 where there is none yet."""
     key, values = {"session_id": session_id, "name": name}, {"revision": after + 1, "texts": texts}
     if after == 0:
-        return _insert_if_absent(conn, issued_draft, {**key, **values})
+        return insert_if_absent(conn, issued_draft, {**key, **values})
     changed = update(issued_draft).filter_by(**key, revision=after).values(**values)
     return conn.execute(changed).rowcount == 1
 
@@ -78,7 +68,7 @@ def put(
 ) -> bool:
     """Adds a version, or changes `old`. False when its file has become another meanwhile."""
     if old is None:
-        return _insert_if_absent(conn, document, values)
+        return insert_if_absent(conn, document, values)
     same = {name: getattr(old, name) for name in (*KEY, "sha256")}
     return conn.execute(update(document).filter_by(**same).values(**values)).rowcount == 1
 
@@ -126,7 +116,7 @@ def delivered(conn: Connection, peer_id: str) -> Sequence[DeliveredDocument]:
 
 def put_owed(conn: Connection, session_id: str, names: Values, due: datetime) -> None:
     conn.execute(delete(signatures_owed).filter_by(session_id=session_id))
-    _insert_if_absent(
+    insert_if_absent(
         conn, signatures_owed, {"session_id": session_id, "owed": names, "sign_by": due}
     )
 
@@ -185,7 +175,7 @@ def put_key(conn: Connection, account_id: str, certificate: bytes, locked: bytes
     """The one before is destroyed."""
     conn.execute(delete(signing_key).filter_by(account_id=account_id))
     values = {"account_id": account_id, "certificate": certificate, "locked": locked}
-    _insert_if_absent(conn, signing_key, values)
+    insert_if_absent(conn, signing_key, values)
 
 
 def to_remind(conn: Connection, since: datetime, before: datetime) -> Sequence[str]:
@@ -203,13 +193,13 @@ def to_remind(conn: Connection, since: datetime, before: datetime) -> Sequence[s
 
 def mark_reminded(conn: Connection, session_id: str, now: datetime) -> None:
     conn.execute(delete(signing_reminder).filter_by(session_id=session_id))
-    _insert_if_absent(conn, signing_reminder, {"session_id": session_id, "reminded_at": now})
+    insert_if_absent(conn, signing_reminder, {"session_id": session_id, "reminded_at": now})
 
 
 def replace_notices(conn: Connection, ids: Sequence[str], notices: Sequence[Values]) -> None:
     conn.execute(delete(notice).where(notice.c.id.in_(ids)))
     for one in notices:
-        _insert_if_absent(conn, notice, one)
+        insert_if_absent(conn, notice, one)
 
 
 def drop_messages(conn: Connection, session_id: str, but: Sequence[str]) -> None:

@@ -1,12 +1,11 @@
 """Queries for the attachments of reported sessions, at a cell and at a committee."""
 
 from collections.abc import Sequence
-from contextlib import suppress
 
-from sqlalchemy import Connection, func, insert, select
-from sqlalchemy.exc import IntegrityError
+from sqlalchemy import Connection, func, select
 
 from server.store.federation.rows import ReportedAttachment
+from server.store.inserting import insert_if_absent
 from server.store.rows import fetch_all
 from server.store.tables.archive import received_paper, stored_file
 from server.store.tables.federation import outbox
@@ -31,8 +30,7 @@ def reported(conn: Connection, peer_id: str) -> Sequence[ReportedAttachment]:
 
 def add(conn: Connection, peer_id: str, session_id: str, sha256: str, blob: str) -> None:
     values = {"peer_id": peer_id, "session_id": session_id, "sha256": sha256, "blob": blob}
-    with suppress(IntegrityError), conn.begin_nested():
-        conn.execute(insert(received_paper).values(**values))
+    insert_if_absent(conn, received_paper, values)
 
 
 def received(conn: Connection, peer_id: str, session_id: str) -> dict[str, str]:

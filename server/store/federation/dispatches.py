@@ -5,13 +5,13 @@ from datetime import datetime
 from typing import Any
 
 from sqlalchemy import Connection, delete, exists, func, insert, literal, select
-from sqlalchemy.exc import IntegrityError
 
 from server.base.access_scope import AccessScope
 from server.store.accounts.assignments import scope_filter
 from server.store.federation.dispatch_envelopes import REPLIES, parse_dispatch
 from server.store.federation.dispatch_models import Envelope
 from server.store.federation.rows import Unanswered
+from server.store.inserting import insert_if_absent
 from server.store.rows import fetch_all
 from server.store.tables.oversight import dispatch, petition, summary, told_cell
 
@@ -22,12 +22,7 @@ def put(conn: Connection, peer_id: str, envelope: Envelope, now: datetime) -> bo
     named = one.model_dump(include={"id", "cell_id", "session_id", "kind", "about"})
     named["body_id"] = one.receiver if one.kind in REPLIES else one.sender
     values = {**named, **envelope.model_dump(), "peer_id": peer_id, "kept_at": now}
-    try:
-        with conn.begin_nested():
-            conn.execute(insert(dispatch).values(values))
-    except IntegrityError:
-        return False
-    return True
+    return insert_if_absent(conn, dispatch, values)
 
 
 def find(conn: Connection, /, **having: str) -> list[Envelope]:

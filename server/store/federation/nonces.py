@@ -2,9 +2,9 @@
 
 from datetime import datetime
 
-from sqlalchemy import Connection, delete, insert
-from sqlalchemy.exc import IntegrityError
+from sqlalchemy import Connection, delete
 
+from server.store.inserting import insert_if_absent
 from server.store.tables.federation import peer_nonce
 
 
@@ -13,9 +13,4 @@ def remember_nonce(
 ) -> bool:
     """False when this nonce was already used."""
     conn.execute(delete(peer_nonce).where(peer_nonce.c.at < forget_before))
-    try:
-        with conn.begin_nested():
-            conn.execute(insert(peer_nonce).values(peer_id=peer_id, nonce=nonce, at=now))
-    except IntegrityError:
-        return False
-    return True
+    return insert_if_absent(conn, peer_nonce, {"peer_id": peer_id, "nonce": nonce, "at": now})

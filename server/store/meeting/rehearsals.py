@@ -9,9 +9,9 @@ from dataclasses import dataclass
 from datetime import datetime
 
 from sqlalchemy import Connection, and_, delete, select
-from sqlalchemy.dialects import postgresql, sqlite
 
 from server.session.log.stages import ENDED, Stage
+from server.store.inserting import insert_if_absent
 from server.store.meeting.sessions import GOING_ON
 from server.store.rows import fetch_all
 from server.store.tables.main import event, metadata, session
@@ -68,10 +68,8 @@ def existing(conn: Connection, session_ids: Collection[str]) -> set[str]:
 
 def note_sending(conn: Connection, sending: Collection[tuple[str, str, str]]) -> None:
     """Each is a session, a person and a source."""
-    insert = postgresql.insert if conn.dialect.name == "postgresql" else sqlite.insert
     rows = [{"session_id": s, "person": p, "source": source} for s, p, source in sorted(sending)]
-    if rows:
-        conn.execute(insert(rehearsal_device).on_conflict_do_nothing(), rows)
+    insert_if_absent(conn, rehearsal_device, *rows)
 
 
 def sources_sent(conn: Connection, session_id: str) -> set[tuple[str, str]]:

@@ -1,16 +1,15 @@
 """Queries for signed decisions, and for faults of this database."""
 
 from collections.abc import Collection, Sequence
-from contextlib import suppress
 from dataclasses import asdict, dataclass
 from datetime import datetime
 from typing import Literal
 
 from sqlalchemy import Connection, delete, insert, select
-from sqlalchemy.exc import IntegrityError
 
 from server.store.documents.rows import PassageRow
 from server.store.federation.rows import InboxRow
+from server.store.inserting import insert_if_absent
 from server.store.oversight.rows import SummaryRow
 from server.store.rows import fetch_all, fetch_first
 from server.store.tables.federation import inbox
@@ -45,10 +44,8 @@ def put_decision(conn: Connection, one: SignedDecision) -> None:
 
 def add_fault(conn: Connection, session_id: str, part: Part, now: datetime) -> bool:
     """False if it was found before."""
-    with suppress(IntegrityError), conn.begin_nested():
-        conn.execute(insert(database_fault).values(session_id=session_id, part=part, found_at=now))
-        return True
-    return False
+    row = {"session_id": session_id, "part": part, "found_at": now}
+    return insert_if_absent(conn, database_fault, row)
 
 
 def faults(conn: Connection, session_id: str) -> dict[Part, datetime]:

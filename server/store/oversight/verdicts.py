@@ -4,17 +4,16 @@ A summary serves lists. The dossier's own page always computes the verdict anew.
 """
 
 from collections.abc import Sequence
-from contextlib import suppress
 from dataclasses import asdict, dataclass
 from datetime import UTC, datetime, timedelta
 from typing import Any
 
 from pydantic import TypeAdapter
-from sqlalchemy import ColumnElement, Connection, and_, insert, or_, select, update
-from sqlalchemy.exc import IntegrityError
+from sqlalchemy import ColumnElement, Connection, and_, or_, select, update
 
 from server.store import changes
 from server.store.federation.rows import InboxRow
+from server.store.inserting import insert_if_absent
 from server.store.oversight.rows import StoredMarks
 from server.store.rows import fetch_all
 from server.store.tables.federation import followed, inbox
@@ -105,8 +104,7 @@ def schedule(conn: Connection, report: InboxRow, due: datetime | None) -> None:
     conn.execute(update(stored).where(row, stored.c.version < report.number).values(**empty))
     if not conn.execute(update(stored).where(row).values(due_at=due)).rowcount:
         key = {"peer_id": report.peer_id, "session_id": report.session_id}
-        with suppress(IntegrityError), conn.begin_nested():  # another process was as quick
-            conn.execute(insert(stored).values(**key, **empty, due_at=due))
+        insert_if_absent(conn, stored, {**key, **empty, "due_at": due})
 
 
 def reschedule(conn: Connection, report: InboxRow, was: datetime, due: datetime) -> None:

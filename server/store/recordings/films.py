@@ -1,12 +1,11 @@
 """Queries for the progress of video exports."""
 
 from collections.abc import Mapping
-from contextlib import suppress
 from datetime import datetime
 
-from sqlalchemy import Connection, delete, insert, select, update
-from sqlalchemy.exc import IntegrityError
+from sqlalchemy import Connection, delete, select, update
 
+from server.store.inserting import insert_if_absent
 from server.store.recordings.rows import FilmRow
 from server.store.rows import fetch_all, fetch_first
 from server.store.tables.films import film
@@ -19,8 +18,7 @@ def request_film(conn: Connection, session_id: str, kind: str, by: str, now: dat
     row = films_by_kind(conn, session_id).get(kind)
     asked = {"state": "making", "asked_by": by, "asked_at": now, "why": ""}
     if row is None:
-        with suppress(IntegrityError), conn.begin_nested():  # somebody else asked just now
-            conn.execute(insert(film).values(session_id=session_id, kind=kind, **asked, **ANEW))
+        insert_if_absent(conn, film, {"session_id": session_id, "kind": kind, **asked, **ANEW})
     elif row.state == "stopped":
         change(conn, row, asked)
     elif row.state == "done" and row.left_out:

@@ -1,7 +1,6 @@
 """Queries for the upper committee's copies of recordings: files wanted and stored."""
 
 from collections.abc import Collection, Sequence
-from contextlib import suppress
 from dataclasses import asdict, dataclass
 from datetime import datetime
 
@@ -15,8 +14,8 @@ from sqlalchemy import (
     select,
     update,
 )
-from sqlalchemy.exc import IntegrityError
 
+from server.store.inserting import insert_if_absent
 from server.store.oversight import verdicts
 from server.store.recordings.rows import HandedFileRow
 from server.store.rows import fetch_all, fetch_first
@@ -105,8 +104,7 @@ def mark_stored(conn: Connection, peer_id: str, session_id: str, file: File, now
     values = {"sha256": file.sha256, "kept_at": now, "refused_at": None, "damaged_at": None}
     if not _change(conn, peer_id, session_id, file.name, **values):
         key = {"peer_id": peer_id, "session_id": session_id}
-        with suppress(IntegrityError), conn.begin_nested():  # another process was as quick
-            conn.execute(insert(handed_file).values(**key, **asdict(file), kept_at=now))
+        insert_if_absent(conn, handed_file, {**key, **asdict(file), "kept_at": now})
 
 
 def mark_rejected(

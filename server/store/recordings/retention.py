@@ -2,7 +2,6 @@
 
 import json
 from collections.abc import Sequence
-from contextlib import suppress
 from datetime import datetime
 from typing import Any
 
@@ -14,16 +13,15 @@ from sqlalchemy import (
     case,
     exists,
     func,
-    insert,
     literal,
     or_,
     select,
     update,
 )
-from sqlalchemy.exc import IntegrityError
 
 from server.store.accounts.people import CURRENT
 from server.store.federation.outbox import reported_sessions
+from server.store.inserting import insert_if_absent
 from server.store.recordings.rows import (
     KeptRecordingRow,
     PlannedSession,
@@ -53,8 +51,7 @@ def get_row(conn: Connection, session_id: str) -> KeptRecordingRow | None:
 def lock_row(conn: Connection, session_id: str) -> KeptRecordingRow:
     """Its row, made if need be; nobody else changes it until this transaction ends."""
     if get_row(conn, session_id) is None:
-        with suppress(IntegrityError), conn.begin_nested():  # another process was as quick
-            conn.execute(insert(kept).values(session_id=session_id))
+        insert_if_absent(conn, kept, {"session_id": session_id})
     query = select(kept).where(kept.c.session_id == session_id).with_for_update()
     return fetch_one(conn, KeptRecordingRow, query)
 

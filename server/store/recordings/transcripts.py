@@ -1,13 +1,12 @@
 """Queries for each session's encrypted transcript and captions, and their progress."""
 
 from collections.abc import Sequence
-from contextlib import suppress
 from datetime import datetime
 
-from sqlalchemy import Connection, delete, insert, select, update
-from sqlalchemy.exc import IntegrityError
+from sqlalchemy import Connection, delete, select, update
 
 from server.store.federation.outbox import reported_sessions
+from server.store.inserting import insert_if_absent
 from server.store.recordings.rows import CaptionRow, TranscriptProgress, TranscriptRow
 from server.store.rows import Values, fetch_all, fetch_first
 from server.store.tables.transcripts import caption, transcript
@@ -18,11 +17,9 @@ _listed = select(*(column for column in transcript.c if column.name != "sealed")
 def begin(conn: Connection, session_id: str, peer_id: str, cell_id: str, at: datetime) -> None:
     """The first time counts."""
     values = {"session_id": session_id, "peer_id": peer_id, "cell_id": cell_id, "held_at": at}
-    with suppress(IntegrityError), conn.begin_nested():
-        stage = "received" if peer_id else "open"
-        conn.execute(insert(transcript).values(**values, stage=stage, places={}))
-        if not peer_id:
-            conn.execute(insert(caption).values(session_id=session_id))
+    stage = "received" if peer_id else "open"
+    if insert_if_absent(conn, transcript, {**values, "stage": stage, "places": {}}) and not peer_id:
+        insert_if_absent(conn, caption, {"session_id": session_id})
 
 
 def begun(conn: Connection, session_id: str) -> bool:

@@ -1,0 +1,22 @@
+"""The insert that leaves an existing row alone, on both databases."""
+
+from sqlalchemy import select
+
+from server.store import changes
+from server.store.database import Connection, Database
+from server.store.inserting import insert_if_absent
+from server.store.tables.archive import stored_file
+
+
+async def test_the_first_row_of_a_key_stays_and_a_repeat_wakes_no_job(database: Database) -> None:
+    def add(conn: Connection, *rows: tuple[str, str]) -> tuple[bool, bool]:
+        new = insert_if_absent(conn, stored_file, *({"name": n, "sha256": s} for n, s in rows))
+        return new, stored_file.name in changes.collect(conn).topics
+
+    assert await database.write(add) == (False, False)
+    assert await database.write(add, ("a", "1")) == (True, True)
+    assert await database.write(add, ("a", "2")) == (False, False)
+    assert await database.write(add, ("b", "3"), ("a", "4")) == (True, True)
+    assert await database.write(add, ("b", "5"), ("a", "6")) == (False, False)
+    query = select(*stored_file.c["name", "sha256"]).order_by("name")
+    assert await database.read(lambda conn: conn.execute(query).all()) == [("a", "1"), ("b", "3")]
