@@ -4,7 +4,6 @@ A cell reports each key while its session runs. A key enrolled later for a vote 
 cast, or a key swapped in the delivered log, therefore differs from the directory.
 """
 
-import hashlib
 import json
 from collections import defaultdict
 from collections.abc import Collection, Iterable, Mapping, Sequence
@@ -14,6 +13,7 @@ from typing import Any
 
 from server.base.texts import say
 from server.federation.protocol.models import FINISHED, KEY_EVENTS, KeyPayload, RunningBody
+from server.session.log.chain import hash_payload
 from server.verify.amendments import names_of
 from server.verify.chain import VerifiedEntry
 from server.verify.findings import Finding
@@ -75,8 +75,7 @@ def _verified_payload(header: Mapping[str, Any], payload: KeyPayload | None) -> 
     """The event's payload, once verified against its header. Raises ValueError and the like."""
     if payload is None:
         raise ValueError("missing")
-    covered = bytes.fromhex(payload.salt) + payload.body.encode()
-    if hashlib.sha256(covered).hexdigest() != header["payload_hash"]:
+    if hash_payload(payload.salt, payload.body) != header["payload_hash"]:
         raise ValueError("hash")
     data: Mapping[str, Any] = json.loads(payload.body)["data"]
     return data

@@ -1,6 +1,5 @@
 """The entries of a running session whose payloads a cell shows to the committee. Pure."""
 
-import hashlib
 from collections.abc import Collection, Iterator, Mapping, Sequence
 from dataclasses import dataclass
 from typing import Any, TypeVar
@@ -8,7 +7,7 @@ from typing import Any, TypeVar
 from server.base.errors import BadInput, Conflict
 from server.federation.protocol.models import KeyPayload
 from server.session.log import events as e
-from server.session.log.chain import Entry
+from server.session.log.chain import Entry, hash_payload
 from voting.signing import PublicKey
 
 E = TypeVar("E")
@@ -69,8 +68,7 @@ def read_witnessed(
             continue
         if (payload := by_seq.get(header["seq"])) is None:
             raise Conflict("box_entry_missing", seq=header["seq"])
-        covered = bytes.fromhex(payload.salt) + payload.body.encode()
-        if hashlib.sha256(covered).hexdigest() != header["payload_hash"]:
+        if hash_payload(payload.salt, payload.body) != header["payload_hash"]:
             raise BadInput("box_entry_differs", seq=header["seq"])
         events.append(Entry(**header, salt=payload.salt, body=payload.body).logged())
     return WitnessedLog(headers, events)

@@ -54,6 +54,11 @@ class Entry:
         )
 
 
+def hash_payload(salt: str, body: str) -> str:
+    """An entry's `payload_hash`. Raises ValueError unless `salt` is hex."""
+    return hashlib.sha256(bytes.fromhex(salt) + body.encode()).hexdigest()
+
+
 def make_entry(
     session: str,
     seq: int,
@@ -65,9 +70,7 @@ def make_entry(
     salt: bytes,
 ) -> Entry:
     """The log entry of an event. `salt` is 32 random bytes, so a hash reveals no short text."""
-    body = canonical_bytes({"command": command, "data": to_data(event)})
-    payload_hash = hashlib.sha256(salt + body).hexdigest()
-    line = Entry(
-        session, seq, prev, event.TYPE, time, actor, payload_hash, "", salt.hex(), body.decode()
-    )
+    body = canonical_bytes({"command": command, "data": to_data(event)}).decode()
+    payload_hash = hash_payload(salt.hex(), body)
+    line = Entry(session, seq, prev, event.TYPE, time, actor, payload_hash, "", salt.hex(), body)
     return replace(line, hash=statement_hash(line.header()))
