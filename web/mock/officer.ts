@@ -69,6 +69,7 @@ function tiles(): CellTile[] {
       hours_late: state === 'late' ? [9, 6, 4, 2][index]! : 0,
       number: state === 'reported' || state === 'returned' ? 'Số 05-BC/CB' : '',
       results: [],
+      secret_vote: index === 7 ? 'running' : '',
       to_review: name === 'Sao Mai' || name === 'Cây Gạo',
       corrected: name === 'Cây Gạo',
       received_at: state === 'reported' || state === 'returned' ? at('19:58:00') : null,

@@ -326,6 +326,7 @@ class CellTile(Model):
     received_at: datetime | None
     number: str = ""  # of the report that was received, as it bears it: Số 05-BC/CB
     results: tuple[tuple[str, str], ...] = ()  # announced while it runs: motion and arithmetic
+    secret_vote: Literal["", "ready", "running"] = ""  # on devices; running from its first ballot
     to_review: bool = False  # a dossier is here that no officer has accepted or returned
     corrected: bool = False  # what waits is the cell's answer to a return
     signatures: Literal["", "missing", "unchecked", "broken"] = ""  # missing: past the deadline

@@ -129,6 +129,14 @@ def build_board(
     )
 
 
+def with_secret_vote(tile: CellTile, uncounted: Mapping[tuple[str, str], bool]) -> CellTile:
+    """`uncounted` has the sessions with an uncounted box, and whether it holds a ballot."""
+    has_ballots = uncounted.get((tile.peer_id, tile.session_id or ""))
+    if has_ballots is None or tile.present is None:  # not in session, or silent
+        return tile
+    return tile.model_copy(update={"secret_vote": "running" if has_ballots else "ready"})
+
+
 def month_start(now: datetime) -> datetime:
     """When this month began in Vietnam."""
     return now.astimezone(VIETNAM).replace(day=1, hour=0, minute=0, second=0, microsecond=0)

@@ -11,11 +11,17 @@ from server.federation.protocol.models import CellBoard, DisputeTask
 from server.http.call import Call
 from server.http.services import Services
 from server.http.sockets import close, wait_for_revocation
-from server.oversight.portal.board import CellInstallation, build_board, month_start
+from server.oversight.portal.board import (
+    CellInstallation,
+    build_board,
+    month_start,
+    with_secret_vote,
+)
 from server.oversight.portal.scoped_board import filter_board
 from server.oversight.register.own_rules import OwnRules
 from server.store.accounts import assignments
 from server.store.accounts.rulings import rules_on
+from server.store.boxes import committee as committee_boxes
 from server.store.database import Connection
 from server.store.federation import peers as store
 from server.store.oversight import confirmations, verdicts
@@ -42,7 +48,8 @@ async def current_board(services: Services, account_id: str) -> CellBoard:
         marks = verdicts.marks_on_board(conn, month_start(now))
         whole = build_board(services.config.name, cells, sessions, days, now, marks)
         own = OwnRules(conn)
-        tiles = [own.with_quorum(tile, today) for tile in whole.tiles]
+        boxes = committee_boxes.uncounted(conn)
+        tiles = [with_secret_vote(own.with_quorum(tile, today), boxes) for tile in whole.tiles]
         whole = whole.model_copy(update={"tiles": tiles})
         of = {row.session_id: (row.peer_id, row.cell_id) for row in sessions}
         disputes = tuple(map(DisputeTask.from_row, confirmations.open_disputes(conn, scope)))

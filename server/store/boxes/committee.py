@@ -6,7 +6,7 @@ from dataclasses import asdict, dataclass
 from datetime import datetime
 from typing import Literal
 
-from sqlalchemy import Connection, func, select, update
+from sqlalchemy import Connection, exists, func, select, update
 
 from server.store.inserting import insert_if_absent
 from server.store.rows import fetch_all, fetch_first
@@ -58,6 +58,14 @@ def change(conn: Connection, box: str, **values: object) -> None:
 def of_session(conn: Connection, peer_id: str, session_id: str) -> list[CommitteeBox]:
     query = select(committee_box).filter_by(peer_id=peer_id, session_id=session_id)
     return fetch_all(conn, CommitteeBox, query.order_by(c.created_at))
+
+
+def uncounted(conn: Connection) -> dict[tuple[str, str], bool]:
+    """By peer and session: whether its signed and uncounted box holds a ballot."""
+    has_ballot = exists().where(box_ballot.c.box == c.id).label("has_ballot")
+    query = select(c.peer_id, c.session_id, has_ballot).where(c.stage == "signed")
+    rows = conn.execute(query.order_by(c.created_at))
+    return {(row.peer_id, row.session_id): row.has_ballot for row in rows}
 
 
 def abandoned(conn: Connection, ended: Collection[str], before: datetime) -> list[str]:

@@ -8533,6 +8533,12 @@ export interface components {
                 string
             ][];
             /**
+             * Secret Vote
+             * @default
+             * @enum {string}
+             */
+            secret_vote: "" | "ready" | "running";
+            /**
              * To Review
              * @default false
              */
@@ -14835,6 +14841,8 @@ export interface components {
             authorised: boolean;
             /** Obstacles */
             obstacles: string[];
+            /** Warnings */
+            warnings?: string[];
             /** I Lead */
             i_lead: boolean;
             /** Cancelled */

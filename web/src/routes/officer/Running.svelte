@@ -66,6 +66,9 @@
             </span>
           {/if}
         </p>
+        {#if tile.secret_vote}
+          <p class="result"><b>{t(`board.secret.${tile.secret_vote}`)}</b></p>
+        {/if}
         {#each tile.results as [motion, arithmetic], i (i)}
           <p class="item result">{motion} <b>{arithmetic}</b></p>
         {/each}

@@ -190,6 +190,8 @@ export const desk = {
   'board.in_session': 'Đang họp {present}/{base}',
   'board.running': 'Đang họp',
   'board.running.none': 'Lúc này không có chi bộ nào họp.',
+  'board.secret.ready': 'Đã chuẩn bị hòm phiếu kín',
+  'board.secret.running': 'Đang bỏ phiếu kín trên máy, chưa có kết quả',
   'board.recording': 'Đang ghi',
   'board.not_recording': 'Chưa ghi',
   'board.present': '{present}/{base} có mặt',

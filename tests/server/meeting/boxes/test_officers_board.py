@@ -1,0 +1,26 @@
+"""The committee's board shows a secret vote while it runs."""
+
+from pathlib import Path
+
+from server.oversight.portal.live_board import current_board
+from tests.server.federation.installations import send_once
+from tests.server.meeting.boxes.voting_cell import voting_cell
+
+
+async def test_from_the_key_to_the_count(tmp_path: Path) -> None:
+    async with voting_cell(tmp_path) as cell:
+
+        async def shown() -> str:
+            await send_once(cell.cell.services)
+            (tile,) = (await current_board(cell.committee.services, "officer")).tiles
+            return tile.secret_vote
+
+        await cell.propose("classify", "p01")
+        await cell.make_key()
+        assert await shown() == "ready"
+        await cell.on_motion("open-vote")
+        await cell.vote([[0]] * 3)
+        await cell.work()
+        assert await shown() == "running"
+        await cell.count()
+        assert await shown() == ""
