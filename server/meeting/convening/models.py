@@ -168,6 +168,7 @@ class SessionDetail(Model):
     eligible: bool
     authorised: bool
     obstacles: list[str]  # why it cannot be convened yet, as sentences
+    warnings: list[str] = Field(default_factory=list)  # of a draft; they do not prevent convening
     i_lead: bool
     cancelled: bool  # abandoned before it was opened
     end_reason: str  # why it was cancelled, adjourned or abandoned

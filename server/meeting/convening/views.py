@@ -11,6 +11,7 @@ from server.http.authorise import leads
 from server.http.call import Call
 from server.meeting.convening import models as m
 from server.meeting.convening.amendments import PendingAmendment, pending_amendment, preparation_of
+from server.meeting.convening.ballot_size import size_warnings
 from server.meeting.convening.preparation import (
     Preparation,
     convening_obstacles,
@@ -152,6 +153,7 @@ def _readiness(
         "eligible": prepared.eligible,
         "authorised": prepared.authorised,
         "obstacles": convening_obstacles(conn, prepared, now, at_once),
+        "warnings": list(size_warnings(prepared)),
     }
 
 

@@ -1,7 +1,7 @@
 """A cell that may convene, its people, and documents made on the spot."""
 
 from collections.abc import Callable
-from dataclasses import dataclass, field
+from dataclasses import dataclass, field, replace
 from datetime import timedelta
 from typing import Any
 
@@ -10,9 +10,11 @@ import typst
 from starlette.requests import Request
 
 from server.http.call import Call
+from server.meeting.convening import preparation
 from server.routes import ROUTES
 from server.store.caller import Principal
 from tests.server.conftest import NOW, Desk
+from voting.rules import RuleSet, rules_at
 
 SESSION = "/api/sessions/{session_id}"
 STARTS = NOW + timedelta(days=3)
@@ -145,3 +147,17 @@ def pdf(tmp_path_factory: pytest.TempPathFactory) -> Callable[..., bytes]:
         return made
 
     return make
+
+
+@pytest.fixture
+def ruled(monkeypatch: pytest.MonkeyPatch) -> Callable[..., Any]:
+    """What is in force when the next thing is prepared, and nothing else."""
+
+    def in_force(**settings: Any) -> None:
+        changed = {key.replace("__", "."): value for key, value in settings.items()}
+        old = rules_at(STARTS.date())
+        entries = [replace(r, value=changed.get(r.key, r.value)) for r in old.entries]
+        rules = RuleSet.of(old.label, entries)
+        monkeypatch.setattr(preparation, "rules_on", lambda _conn, _day: rules)
+
+    return in_force

@@ -2,14 +2,12 @@
 
 import json
 from collections.abc import Callable
-from dataclasses import replace
 from datetime import datetime, timedelta
 from typing import Any
 
 import pytest
 
 from server.base.errors import BadInput, Conflict, NotFound, Refused
-from server.meeting.convening import preparation
 from server.oversight.exports.cell import _exported_entry
 from server.store.accounts import accounts
 from server.store.meeting import convening as store
@@ -20,7 +18,6 @@ from server.verify.findings import Findings
 from server.verify.session import read_session
 from tests.server.conftest import NOW
 from tests.server.meeting.convening.conftest import SESSION, STARTS, Cell
-from voting.rules import RuleSet, rules_at
 from voting.signing import canonical_bytes
 
 LATER = STARTS + timedelta(days=7)
@@ -201,20 +198,6 @@ async def test_whoever_adds_a_member_is_told_which_summoned_session_cannot_be_op
     assert (touched.id, touched.names) == (held, [added.name])
     await cancel(cell, held)
     assert (await cell.desk("GET", members, cell_id=cell.id)).sessions_touched == []
-
-
-@pytest.fixture
-async def ruled(cell: Cell, monkeypatch: pytest.MonkeyPatch) -> Callable[..., Any]:
-    """What is in force when the next thing is prepared, and nothing else."""
-
-    def in_force(**settings: Any) -> None:
-        changed = {key.replace("__", "."): value for key, value in settings.items()}
-        old = rules_at(STARTS.date())
-        entries = [replace(r, value=changed.get(r.key, r.value)) for r in old.entries]
-        rules = RuleSet.of(old.label, entries)
-        monkeypatch.setattr(preparation, "rules_on", lambda _conn, _day: rules)
-
-    return in_force
 
 
 async def test_a_new_day_brings_the_rules_in_force_on_it(cell: Cell, held: str) -> None:

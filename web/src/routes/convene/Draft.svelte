@@ -130,6 +130,9 @@
       </div>
       <div class="aside">
         <DiskSpaceWarning {session} />
+        {#each session.warnings ?? [] as warning (warning)}
+          <Banner title={t('draft.too_large')}>{warning}</Banner>
+        {/each}
         {#if session.obstacles.length}
           <section class="obstacles" aria-labelledby="obstacles-title">
             <h2 id="obstacles-title">{t('draft.obstacles')}</h2>

@@ -278,6 +278,7 @@ export const convene = {
   'draft.convene.sure': 'Triệu tập {time}, {day}?',
   'draft.blocked': 'Chưa triệu tập được: còn {n} việc phải làm',
   'draft.blocked.one': 'Chưa triệu tập được',
+  'draft.too_large': 'Quá đông để bỏ phiếu kín trên máy một lần.',
   'draft.obstacles': 'Còn thiếu',
   'draft.convened': 'Đã triệu tập',
   'draft.convened.line': 'Chờ đến giờ họp. Chủ trì vào trước để thử máy.',
