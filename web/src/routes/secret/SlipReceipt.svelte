@@ -29,7 +29,10 @@
     if (voter.doubt) return { tone: 'warn', title: t('tooLate') };
     if (voter.interrupted)
       return { tone: 'warn', title: t('tooLate'), why: t('tooLateWhy') + earlier };
-    if (voter.sending) return { tone: 'wait', title: t('sending'), why: t('sendingWhy') };
+    if (voter.sending && motion.state === 'open')
+      return { tone: 'wait', title: t('sending'), why: t('sendingWhy') };
+    if (voter.sending && motion.box.my_ballot !== receipt?.encrypted?.hash)
+      return { tone: 'warn', title: t('tooLate'), why: t('unsent') + earlier };
     if (receipt?.refused)
       return { tone: 'warn', title: t('refused'), why: receipt.refused + earlier };
     if (!voter.voted) return { tone: 'wait', title: t('notCast') };

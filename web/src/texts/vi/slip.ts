@@ -63,6 +63,7 @@ export const slip = {
   sendingWhy: 'Đồng chí không cần bấm lại. Máy tự gửi khi có đường truyền.',
   refused: 'Phiếu không được nhận',
   tooLate: 'Đã kết thúc bỏ phiếu',
+  unsent: 'Phiếu trên máy này chưa gửi kịp nên không được tính.',
   tooLateWhy: 'Phiếu đồng chí đang ghi chưa được gửi nên không được tính.',
   earlier: 'Phiếu đồng chí gửi trước đó vẫn được tính.',
   notCast: 'Đồng chí chưa bỏ phiếu',

@@ -20,6 +20,7 @@ export const vote = {
   recorded: 'Đã ghi nhận',
   sending: 'Đang gửi, đã giữ trên máy này',
   notTaken: 'Phiếu không được nhận',
+  unsent: 'Biểu quyết đã kết thúc trước khi máy gửi được phiếu này.',
   yourChoice: 'Đồng chí chọn',
   elsewhere: 'Theo hệ thống. Máy này không giữ phiếu này.',
   replaced: 'Đồng chí đã gửi lại từ máy khác. Phiếu gửi từ máy này không còn tính.',

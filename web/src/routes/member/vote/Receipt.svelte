@@ -11,9 +11,16 @@
   import Reload from '$lib/ui/Reload.svelte';
   import { vote } from '$texts/vi/vote';
 
-  /** `note` tells of a ballot that this device did not send. */
-  let { receipt, note }: { receipt: Receipt; note: string } = $props();
+  interface Props {
+    receipt: Receipt;
+    /** Tells of a ballot that this device did not send. */
+    note: string;
+    /** The vote has ended without this ballot. */
+    missed: boolean;
+  }
+  let { receipt, note, missed }: Props = $props();
   const t = texts(vote);
+  const refused = $derived(receipt.refused || (missed && !receipt.ack ? t('unsent') : ''));
   /** Nothing of a rehearsal can be looked up afterwards. */
   const later = inRehearsal() ? '' : t('later');
   const at = $derived(new Date(receipt.ack?.time ?? receipt.kept));
@@ -22,22 +29,20 @@
 <div class="receipt">
   {#if receipt.ack}
     <span class="disc ok"><Check size={40} /></span>
-  {:else if receipt.refused}
+  {:else if refused}
     <span class="disc warn"><TriangleAlert size={36} /></span>
   {:else}
     <span class="disc wait"><Clock size={36} /></span>
   {/if}
   <div class="words" role="status">
     <h1>
-      {#if receipt.ack}{t('recorded')}{:else if receipt.refused}{t('notTaken')}{:else}{t(
-          'sending',
-        )}{/if}
+      {#if receipt.ack}{t('recorded')}{:else if refused}{t('notTaken')}{:else}{t('sending')}{/if}
     </h1>
     <p>{t('yourChoice')} <b>{t(receipt.choice)}</b></p>
     {#if note}<p class="second">{note}</p>{/if}
-    {#if receipt.refused}
-      <p class="second">{receipt.refused}</p>
-      <Reload why={receipt.refused} />
+    {#if refused}
+      <p class="second">{refused}</p>
+      <Reload why={refused} />
     {/if}
   </div>
   <dl>
@@ -50,7 +55,7 @@
       <dd>{clockSeconds(at)}, {day(at)}</dd>
     </div>
   </dl>
-  <p class="meta">{receipt.ack ? later : receipt.refused ? '' : t('sendingWhy')}</p>
+  <p class="meta">{receipt.ack ? later : refused ? '' : t('sendingWhy')}</p>
   <Lazy of={() => import('./ReceiptDetails.svelte')} given={{ receipt, own: !note }} />
 </div>
 

@@ -156,6 +156,7 @@
   {#if shown}
     <ReceiptView
       receipt={shown}
+      missed={motion.state !== 'open' && motion.my_ballot_hash !== shown.hash}
       note={!later ? '' : !later.hash ? t('byHand') : receipt ? t('replaced') : t('elsewhere')}
     />
   {:else if receiptLoaded}
