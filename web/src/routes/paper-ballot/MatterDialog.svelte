@@ -5,6 +5,7 @@
   import { get } from '$lib/api/client';
   import type { MatterOffer } from '$lib/api/types';
   import { resource } from '$lib/resource.svelte';
+  import { listedName } from '$lib/session/listed-name';
   import Button from '$lib/ui/Button.svelte';
   import Dialog from '$lib/ui/Dialog.svelte';
   import ErrorText from '$lib/ui/ErrorText.svelte';
@@ -14,6 +15,7 @@
   import { t as chair } from '$texts/vi/chair';
   import { t } from '$texts/vi/paper';
   import type { Asking, ConsoleController } from '../chair/controller.svelte';
+  import { purposeOf } from './purpose';
 
   let { controller, asking }: { controller: ConsoleController; asking: Asking } = $props();
   const body = untrack(() => asking.act.body);
@@ -27,7 +29,7 @@
 
   const offer = $derived(offers.find((one) => one.purpose === purpose));
   const people = $derived(
-    offer?.people.map((id) => ({ value: id, label: controller.name(id) })) ?? [],
+    offer?.people.map((id) => ({ value: id, label: listedName(controller.view, id) })) ?? [],
   );
 
   function choose(chosen: string) {
@@ -36,14 +38,9 @@
     controller.refused = '';
   }
 
-  /** What was asked for, or else what the item was convened to decide. */
-  function wanted(one: MatterOffer): boolean {
-    if (body.purpose) return one.purpose === body.purpose;
-    return one.decision === controller.current?.decision && !one.refused && !one.of;
-  }
-
   $effect(() => {
-    if (matters.value) untrack(() => choose(offers.find(wanted)?.purpose ?? ''));
+    if (matters.value)
+      untrack(() => choose(String(body.purpose ?? purposeOf(controller.current, offers))));
   });
 
   function submit() {

@@ -6,6 +6,7 @@ export const result = {
   rejected: 'Không thông qua',
   elected: 'Trúng cử: {names}',
   nobodyElected: 'Chưa có đồng chí nào trúng cử',
+  namesake: '{name} (số {n})',
   classed: 'Kết quả xếp loại',
   title: 'Kết quả biểu quyết',
   notVoted: 'Không biểu quyết',
