@@ -276,3 +276,33 @@ test.each(['a console', 'a shared screen'])('on %s no slip opens by itself', asy
   await vi.advanceTimersByTimeAsync(100);
   expect([document.querySelector('dialog'), posts]).toEqual([null, []]);
 });
+
+test('namesakes are told apart on the slip and in its review', async () => {
+  await enter('gach-ten');
+  const twins = live.view!.motion!.paper!.names.slice(0, 2);
+  const people = live.view!.people.map((one) =>
+    twins.includes(one.id) ? { ...one, name: 'Lò Văn An' } : one,
+  );
+  live.view = { ...live.view!, people };
+  const told = twins.map((id) => `Lò Văn An (số ${people.findIndex((one) => one.id === id) + 1})`);
+  await mark(0);
+  for (const name of told) expect(text()).toContain(name);
+  await press('Xem lại phiếu');
+  await sees('Gửi phiếu kín');
+  for (const name of told) expect(text()).toContain(name);
+});
+
+test.each([
+  [null, 'chưa gửi kịp nên không được tính'],
+  ['h1', 'Đã bỏ phiếu kín'],
+])('an unanswered ballot after the close, with %s in the box: %s', async (my_ballot, words) => {
+  vi.mocked(countedBallots).mockResolvedValue(new Map(my_ballot ? [['p03', my_ballot]] : []));
+  ballotsArrive = false;
+  await enter('cau-hoi');
+  await mark(1);
+  await send();
+  await sees('Đang gửi');
+  change({ state: 'closed', box: { ...live.view!.motion!.box!, my_ballot } }, []);
+  await sees(words);
+  expect(text()).not.toContain('Đang gửi');
+});

@@ -52,6 +52,14 @@ class PaperFacts:
     elected_board: Annotated[tuple[str, ...], Field(exclude_if=lambda names: not names)] = ()
 
 
+def listed_name(state: State, person: str) -> str:
+    """With the member's number in the session's roster, if another member has the same name."""
+    name, roster = state.name(person), list(state.members)
+    if wording_before(2) or person not in roster or list(map(state.name, roster)).count(name) < 2:
+        return name
+    return _text("namesake", name=name, n=roster.index(person) + 1)
+
+
 def matter_facts(state: State, motion: Motion) -> MatterFacts | None:
     if (matter := motion.matter) is None:
         return None
@@ -86,7 +94,9 @@ def paper_facts(state: State, motion: Motion, result: PaperResult) -> PaperFacts
         invalid=sheet.invalid,
         columns=tuple(say(f"ballots.column.{column}") for column in slip.columns),
         rows=tuple(
-            RowFacts(state.name(person), marks, verdict.value, say(f"ballots.verdict.{verdict}"))
+            RowFacts(
+                listed_name(state, person), marks, verdict.value, say(f"ballots.verdict.{verdict}")
+            )
             for person, marks, verdict in rows
         ),
         sentence=result.sentence_vi,
@@ -138,7 +148,9 @@ def discarded_count_sentences(state: State, motion: Motion) -> Iterator[str]:
         ]
         for person, marks in zip(slip.names or ("",), sheet.marks, strict=True):
             key = "row_set_aside" if person else "question"
-            sentences.append(_text(key, name=state.name(person), marks=_marks(heads, marks)))
+            sentences.append(
+                _text(key, name=listed_name(state, person), marks=_marks(heads, marks))
+            )
         yield " ".join(sentences)
 
 

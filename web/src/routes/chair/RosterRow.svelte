@@ -10,6 +10,7 @@
   import type { Motion, Person } from '$lib/api/types';
   import { clock } from '$lib/i18n/format';
   import { phone as grouped } from '$lib/i18n/phone';
+  import { listedName } from '$lib/session/listed-name';
   import Button from '$lib/ui/Button.svelte';
   import { inGroups } from '$lib/ui/fingerprint';
   import ConnectionQuality from '$lib/ui/ConnectionQuality.svelte';
@@ -32,6 +33,7 @@
     phone?: string;
   }
   let { controller, person, motion = null, roll = false, phone = '' }: Props = $props();
+  const listed = $derived(listedName(controller.view, person.id));
   let open = $state(false);
   const id = $props.id();
 
@@ -198,12 +200,12 @@
   <div class="row">
     {#if more.length}
       <button class="who" aria-expanded={open} aria-controls={id} onclick={() => (open = !open)}>
-        <span class="name">{person.name}&nbsp;<ChevronDown size={18} /></span>
+        <span class="name">{listed}&nbsp;<ChevronDown size={18} /></span>
         {#if detail}<span class="detail">{detail}</span>{/if}
       </button>
     {:else}
       <div class="who">
-        <span class="name">{person.name}</span>
+        <span class="name">{listed}</span>
         {#if detail}<span class="detail">{detail}</span>{/if}
       </div>
     {/if}

@@ -1,6 +1,7 @@
 <!-- The names on a slip, in their order, to be read out. -->
 <script lang="ts">
   import type { PaperVote } from '$lib/api/types';
+  import { listedName } from '$lib/session/listed-name';
   import type { LiveSession } from '$lib/session/live.svelte';
   import { t } from '$texts/vi/paper';
 
@@ -10,7 +11,7 @@
 {#if paper.names.length}
   <h3>{t('list', { n: paper.names.length })}</h3>
   <ol>
-    {#each paper.names as person (person)}<li>{live.name(person)}</li>{/each}
+    {#each paper.names as person (person)}<li>{listedName(live.view, person)}</li>{/each}
   </ol>
 {/if}
 

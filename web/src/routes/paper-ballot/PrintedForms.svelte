@@ -3,6 +3,7 @@
 <script lang="ts">
   import type { SessionView } from '$lib/api/types';
   import { day } from '$lib/i18n/format';
+  import { listedName } from '$lib/session/listed-name';
   import Printed from '$lib/ui/Printed.svelte';
   import { t as p } from '$texts/vi/paper';
   import { t } from '$texts/vi/paper-forms';
@@ -10,7 +11,7 @@
 
   let { view, motion }: { view: SessionView; motion: OnPaper } = $props();
   const paper = $derived(motion.paper);
-  const nameOf = (id: string) => view.people.find((person) => person.id === id)?.name ?? '';
+  const nameOf = (id: string) => listedName(view, id);
   /** With more names than seats, voters strike names out and mark no box. */
   const strikes = $derived(paper.form === 'election' && paper.columns.length === 1);
   const how = $derived(

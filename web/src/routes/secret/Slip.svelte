@@ -10,6 +10,7 @@
   import { checkElection, type Checked } from '$lib/secret/check';
   import { makeBallot, type Encrypted } from '$lib/secret/client';
   import { examine, kindOf, press, unmarked, type Marks } from '$lib/secret/marks';
+  import { listedName } from '$lib/session/listed-name';
   import { LogNotLoaded } from '$lib/session/signed-commands';
   import Banner from '$lib/ui/Banner.svelte';
   import Button from '$lib/ui/Button.svelte';
@@ -64,7 +65,7 @@
   const slip = $derived(unwatched && !live.broken ? checked?.slip : undefined);
   const kind = $derived(slip && kindOf(slip));
   const labels = $derived(
-    slip?.names.length ? slip.names.map((id) => live.name(id)) : [motion.text],
+    slip?.names.length ? slip.names.map((id) => listedName(live.view, id)) : [motion.text],
   );
   const finding = $derived(slip && examine(slip, marks));
   const hint = $derived(

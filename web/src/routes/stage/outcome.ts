@@ -1,5 +1,6 @@
 /** What an announced vote decided, in the words that every screen puts first. */
 import type { Motion, SessionView } from '$lib/api/types';
+import { listedName } from '$lib/session/listed-name';
 import { t } from '$texts/vi/result';
 
 export interface Outcome {
@@ -14,7 +15,7 @@ export function outcomeOf(motion: Motion, people: SessionView['people']): Outcom
   if (paper?.form === 'election') {
     const names = paper.names
       .filter((_, at) => paper.rows[at]?.verdict === 'elected')
-      .map((id) => people.find((person) => person.id === id)?.name);
+      .map((id) => listedName({ people }, id));
     return names.length
       ? { words: t('elected', { names: names.join(', ') }), kind: 'passed' }
       : { words: t('nobodyElected'), kind: 'rejected' };
