@@ -23,7 +23,7 @@ from server.config import Config
 from server.http.origin import csrf_token
 from server.http.services import Services
 from tests.databases import with_schema
-from tests.e2e.screens import chromium
+from tests.e2e.screens import chromium, without_media
 from tests.e2e.stack import ROOT
 from tests.interop.firefox import firefox
 from tests.ports import free_port
@@ -256,6 +256,7 @@ async def test_an_upgrade_reloads_the_room_and_spares_typed_text(
         await typing.reload()  # now through the service worker
         await typing.get_by_label("Mật khẩu mới").fill("đang gõ dở")
         room = await cell.phone(browser, "/icon.svg")
+        await without_media(room.context, session["id"])
         async with room.expect_websocket():
             await room.goto(f"{cell.origin}/phien/{session['id']}/phong")
         await expect(room.locator("link[rel=manifest]")).to_be_attached()

@@ -82,7 +82,7 @@ async def call_the_roll(room: Room) -> None:
     await room.mark("p22", "Chưa thấy").check()
     await chair.look("hall-roll")
     await chair.press("Ghi điểm danh 21 đồng chí")
-    await expect(chair.step()).to_have_text(re.compile("điểm danh", re.I))
+    await expect(chair.step()).to_have_text(re.compile("^(?!Ghi).*điểm danh", re.I))
     await expect(chair.page.get_by_role("radiogroup")).to_have_count(2)
     for command in ("finish-roll-call", "approve-agenda"):
         await room.desk.give(command)

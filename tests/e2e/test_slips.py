@@ -258,9 +258,11 @@ async def test_a_members_change_is_never_saved_past_its_warning(page: Page) -> N
     await page.get_by_label("Họ và tên").fill("Lò Văn Trung")
     await button(page, "Đề nghị cấp lại mật khẩu").click()
     await page.get_by_label("Lý do", exact=True).fill("Quên mật khẩu")
+    await reason.wait_for()
     await button(page, "Đề nghị cấp lại mật khẩu").last.click()
-    await reason.fill("Sửa theo căn cước")
+    await expect(page.get_by_text("ghi lý do, ít nhất 3 ký tự")).to_be_visible()
     assert sent == []
+    await reason.fill("Sửa theo căn cước")
     await button(page, "Đề nghị cấp lại mật khẩu").last.click()
     await expect(page.get_by_text("Đã gửi đề nghị")).to_be_visible()
     assert sent == ["tv1", "amend", "reset"]
