@@ -4,7 +4,7 @@ SHELL := /bin/bash
 .ONESHELL:
 .SILENT:
 .DEFAULT_GOAL := help
-.PHONY: help run test test-all test-rest wheel native lint types web unit postgres programs browser interop fuzz bench faults faults-short ahead soak packages lock clean
+.PHONY: help run test test-all test-rest wheel native lint types web unit postgres programs browser interop fuzz bench faults faults-short ahead long soak packages lock clean
 
 # Kept, also where the machine is told not to: compiling everything at each start doubles the tests.
 export PYTHONDONTWRITEBYTECODE :=
@@ -34,6 +34,7 @@ help:
 	@echo 'make lint types web unit                   từng phần của make test'
 	@echo 'make postgres programs browser interop faults-short   từng phần của make test-rest, phần còn lại của make test-all'
 	@echo 'make fuzz bench faults ahead soak          dữ liệu ngẫu nhiên mới, đo, làm hỏng, đồng hồ chạy trước, chạy dài'
+	@echo 'make long                                  những kiểm tra mất nhiều phút, không nằm trong make test-all'
 	@echo 'make honest                                buổi họp trung thực gặp sự cố không bị coi là sai lệch'
 	@echo 'make guide                                 chụp lại hình của sách hướng dẫn'
 	@echo 'make wheel                                 tệp cài đặt cho máy khác, vào build/'
@@ -122,12 +123,16 @@ interop: .venv/installed-dev build/livekit-server build/pion-client build/minio
 	tests/run --numprocesses 2 --dist loadfile --part interop
 
 # Browsers that send or play pictures need the machine; the others run two at a time.
-WITH_MEDIA := $(patsubst %,tests/e2e/test_%.py,camera in_step media_returns real_use secret_ballots spoken trouble two_months whole_path)
+WITH_MEDIA := $(patsubst %,tests/e2e/test_%.py,camera in_step media_returns real_use secret_ballots spoken whole_path)
 browser: .venv/installed-dev web/dist/index.html native build/belenios-tool
 	code=0
 	tests/run --numprocesses 2 --dist loadfile --part browser $(addprefix --ignore=,$(WITH_MEDIA)) || code=1
-	tests/run $(WITH_MEDIA) || code=1
+	tests/run --part browser $(WITH_MEDIA) || code=1
 	exit $$code
+
+# The tests that take minutes each, one at a time.
+long: tools .venv/installed-dev web/dist/index.html native
+	tests/run --part long
 
 web: web/node_modules/.installed .venv/installed-dev web/dist/index.html
 	cd web
@@ -165,7 +170,7 @@ honest: system .venv/installed-dev web/dist/index.html native
 	$(BIN)/python -m tests.honest real --sessions 20 --starve
 
 # Half an hour of pictures and sound, then as long of sessions in which processes are killed.
-soak: ahead fuzz honest web/dist/index.html build/bench-load
+soak: long ahead fuzz honest web/dist/index.html build/bench-load
 	$(BIN)/python -m tests.bench soak --minutes $(MINUTES)
 	$(BIN)/python -m tests.faults.secret_vote
 	$(BIN)/python -m tests.faults --soak $(MINUTES) $(ARGS)

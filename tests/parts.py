@@ -1,7 +1,8 @@
 """A pytest plugin that divides the suite into parts; every test belongs to exactly one.
 
-`--part NAME` selects a part. A test's folder decides first, then its markers. A test with neither
-is in `unit`, the part of `make test`, and cannot start a program that `make run` does not need.
+`--part NAME` selects a part. The marker `long` decides first, then a test's folder, then its other
+markers. A test with none of these is in `unit`, the part of `make test`, and cannot start a program
+that `make run` does not need.
 """
 
 import os
@@ -34,7 +35,7 @@ MARKER_OF_FIXTURE = {
     "small_disk": ("needs", "root"),
     "root_folder": ("needs", "root"),
 }
-PARTS = ("unit", "postgres", "programs", *PART_OF_FOLDER.values())
+PARTS = ("unit", "postgres", "programs", "long", *PART_OF_FOLDER.values())
 
 # What a test in `unit` may start besides Python: what every Linux system has, and the C compiler
 # that `make run` uses if there is one. Without a compiler the tests of the native code are skipped.
@@ -66,6 +67,8 @@ def part_of_folder(path: Path) -> str | None:
 
 
 def part_of(item: pytest.Item) -> str:
+    if item.get_closest_marker("long"):
+        return "long"
     marked = (part for name, part in PART_OF_MARKER.items() if item.get_closest_marker(name))
     return part_of_folder(item.path) or next(marked, "unit")
 
@@ -73,6 +76,8 @@ def part_of(item: pytest.Item) -> str:
 def pytest_ignore_collect(collection_path: Path, config: pytest.Config) -> bool | None:
     """Saves importing the files that cannot hold a test of the selected parts."""
     selected = set(config.getoption("part") or PARTS)
+    if "long" in selected:
+        return None
     if part := part_of_folder(collection_path):
         return part not in selected or None
     return selected <= set(PART_OF_FOLDER.values()) or None

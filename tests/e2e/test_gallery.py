@@ -180,12 +180,13 @@ async def in_theme(page: Page, theme: Literal["light", "dark"]) -> None:
     await page.wait_for_function(STILL)
 
 
-async def normal(page: Page, name: str) -> list[str]:
-    found = [
-        *[f"{name}: {each}" for each in await barriers(page, minor=True)],
-        *await fits(page, f"{name}-phone", PHONE),
-        *await fits(page, f"{name}-zoomed", ZOOMED),
-    ]
+async def on_a_phone(page: Page, name: str) -> list[str]:
+    found = [f"{name}: {each}" for each in await barriers(page, minor=True)]
+    return [*found, *await fits(page, f"{name}-phone", PHONE)]
+
+
+async def on_a_desk(page: Page, name: str) -> list[str]:
+    found = await fits(page, f"{name}-zoomed", ZOOMED)
     await in_theme(page, "dark")  # it changes only colours
     found += await fits(page, f"{name}-desktop", DESK)
     return [*found, *[f"{name}-dark: {each}" for each in await barriers(page, *COLOUR_RULES)]]
@@ -199,7 +200,14 @@ async def large(page: Page, name: str) -> list[str]:
     return [*found, *[f"{name}-200: {each}" for each in await barriers(page, minor=True)]]
 
 
-@pytest.mark.parametrize(("look", "more"), [(normal, ()), (large, (LARGE_LETTERS,))])
+@pytest.mark.parametrize(
+    ("look", "more"),
+    [
+        (on_a_phone, ()),
+        pytest.param(on_a_desk, (), marks=pytest.mark.long),
+        pytest.param(large, (LARGE_LETTERS,), marks=pytest.mark.long),
+    ],
+)
 async def test_every_screen_fits_and_every_button_can_be_pressed(
     look: Callable[[Page, str], Awaitable[list[str]]], more: tuple[str, ...]
 ) -> None:

@@ -8,10 +8,10 @@ import asyncio
 import re
 import subprocess
 import sys
-from collections.abc import Sequence
+from collections.abc import Awaitable, Callable, Sequence
 from dataclasses import dataclass
 from pathlib import Path
-from typing import Any
+from typing import Any, NamedTuple
 
 import pytest
 from playwright.async_api import expect
@@ -43,12 +43,7 @@ BOARD = (SEN, LOI, "Cà Văn Bình")
 CANDIDATES = (CHAIR, "Hà Thị Mến", "Bạc Cầm Minh", "Trần Thị Bích Ngọc")
 TWELVE = [one.name for one in PEOPLE[:12]]
 CLASSES = ("Xuất sắc", "Tốt", "Hoàn thành", "Không hoàn thành")
-AGENDA = (
-    ("Bầu chi ủy", "elect_committee"),
-    ("Bầu đại biểu dự hội nghị", "elect_committee"),
-    ("Xếp loại cuối năm", "classify_member"),
-    ("Góp quỹ làm đường", "ordinary"),
-)
+QUESTION = "Góp quỹ làm đường"
 ROUNDS = ("cert", "polynomial", "verification_key", "signature")
 Marks = Sequence[int | None]
 NOTE_TRACKS = """window.captured = [];
@@ -244,17 +239,47 @@ async def question_taken_secretly(s: Sitting) -> None:
     await s.chair.press("Bỏ phiếu kín")
     answers = ("Tán thành", "Không tán thành", "Không có ý kiến")
     for screen, answer in zip(s.screens, answers, strict=True):
-        await choose(screen, AGENDA[3][0], answer)
+        await choose(screen, QUESTION, answer)
         await send_slip(screen)
     await s.others_vote([[0]] * 10 + [[1]] * 3)
     await s.count()
 
 
-async def convene(months: Months) -> None:
+class Item(NamedTuple):
+    title: str
+    decision: str
+    vote: Callable[[Sitting], Awaitable[None]]
+    sums: list[list[list[int]]]  # of each of its boxes, as belenios-tool counts them
+
+
+AGENDA = (
+    Item(
+        "Bầu chi ủy",
+        "elect_committee",
+        election_with_a_tie,
+        [[[0, 13, 13, 11, 11]], [[0, 12, 4]]],  # blank slips first
+    ),
+    Item(
+        "Bầu đại biểu dự hội nghị",
+        "elect_committee",
+        election_without_surplus,
+        [[[13, 3], [10, 3]]],
+    ),
+    Item(
+        "Xếp loại cuối năm",
+        "classify_member",
+        classification_of_twelve,
+        [[[3, 13, 0, 0], [0, 16, 0, 0], [0, 13, 3, 0], [0, 13, 0, 3]] * 3],
+    ),
+    Item(QUESTION, "ordinary", question_taken_secretly, [[[11, 4, 1]]]),
+)
+
+
+async def convene(months: Months, agenda: Sequence[Item]) -> None:
     secretary = await months.stack.account(CHAIR)
     items = [
         {"kind": "vote", "title": title, "minutes": 10, "motion": title, "decision": decision}
-        for title, decision in AGENDA
+        for title, decision, *_ in agenda
     ]
     await convene_online(
         secretary, title="Bầu cử và xếp loại", starts_at="2026-12-03T19:35:00+07:00", items=items
@@ -282,9 +307,16 @@ def chibo(*arguments: object) -> str:
     return done.stdout
 
 
-async def test_all_four_slips_from_afar(tmp_path: Path) -> None:
+@pytest.mark.parametrize(
+    "agenda",
+    [
+        pytest.param(AGENDA[:1], id="an election"),
+        pytest.param(AGENDA, id="all four slips", marks=pytest.mark.long),
+    ],
+)
+async def test_secret_votes_from_afar(tmp_path: Path, agenda: Sequence[Item]) -> None:
     async with months_from(tmp_path, "2026-12-03T19:27") as months:
-        await convene(months)
+        await convene(months, agenda)
         for name in AT_SCREENS:
             await months.arrive(name, DESKTOP if name == CHAIR else PHONE)
         await months[SEN].context.add_init_script(NOTE_TRACKS)
@@ -292,12 +324,10 @@ async def test_all_four_slips_from_afar(tmp_path: Path) -> None:
             s = Sitting(months, desk, dict(zip(OTHERS, map(BoxPhone, members), strict=True)))
             try:
                 await begin(s)
-                await election_with_a_tie(s)
-                for vote in (election_without_surplus, classification_of_twelve):
+                await agenda[0].vote(s)
+                for item in agenda[1:]:
                     await s.next_item()
-                    await vote(s)
-                await s.next_item()
-                await question_taken_secretly(s)
+                    await item.vote(s)
                 await run_session(desk, members[1], members)
             except BaseException:
                 for screen in s.screens:
@@ -312,10 +342,5 @@ async def test_all_four_slips_from_afar(tmp_path: Path) -> None:
     chibo("recount", export)
     chibo("export-election", export, tmp_path / "elections")
     archives = [tmp_path / "elections" / box / f"{box}.bel" for box in boxes]
-    assert [belenios_tool.check(one.read_bytes()) for one in archives] == [
-        [[0, 13, 13, 11, 11]],  # blank slips first
-        [[0, 12, 4]],
-        [[13, 3], [10, 3]],
-        [[3, 13, 0, 0], [0, 16, 0, 0], [0, 13, 3, 0], [0, 13, 0, 3]] * 3,
-        [[11, 4, 1]],
-    ]
+    counted = [belenios_tool.check(one.read_bytes()) for one in archives]
+    assert counted == [sums for item in agenda for sums in item.sums]

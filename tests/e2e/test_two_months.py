@@ -15,7 +15,7 @@ from tests.e2e.screens import DESKTOP, PHONE, Screen
 from tests.e2e.stack import ROOT
 from tests.e2e.test_signing_in import UNLOCK, add_lock
 
-pytestmark = [pytest.mark.browser, pytest.mark.timeout(900)]
+pytestmark = [pytest.mark.browser, pytest.mark.long, pytest.mark.timeout(900)]
 
 OFFICER = "Điêu Chính Quyết"
 OTHERS = [person.name for person in PEOPLE[4:15]]  # with the three at screens, two thirds
