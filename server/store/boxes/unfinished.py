@@ -14,6 +14,7 @@ class CellBoxRow:
     id: str
     session_id: str
     problem: str
+    without_part: str
 
 
 def add(conn: Connection, session_id: str, box: str) -> None:
@@ -21,7 +22,7 @@ def add(conn: Connection, session_id: str, box: str) -> None:
 
 
 def all_boxes(conn: Connection) -> list[CellBoxRow]:
-    return fetch_all(conn, CellBoxRow, select(cell_box.c["id", "session_id", "problem"]))
+    return fetch_all(conn, CellBoxRow, select(cell_box))
 
 
 def problem(conn: Connection, box: str) -> str | None:
