@@ -98,6 +98,9 @@ def change_member(conn: Connection, actor: Actor, member_id: str, body: MemberBo
     leaves = values["left_at"] is not None
     if leads and not leaves and not may_lead(replace(before, **values)):
         raise Conflict("leader_must_be_official", name=before.name)
+    # Leaving ends access at once, and the session's log would show only a lost connection.
+    if leaves and not before.left_at and (title := convening.running_session_of(conn, member_id)):
+        raise Conflict("leaves_during_session", name=before.name, title=title)
     if "phone" in changed:
         other = store.member_by_phone(conn, before.cell_id, values["phone"])
         if other is not None and other.id != member_id:

@@ -6,6 +6,7 @@ from typing import Any
 
 from sqlalchemy import Connection, and_, delete, func, insert, or_, select, update
 
+from server.session.log.stages import RUNNING
 from server.store.meeting.rows import (
     AgendaItemRow,
     CellSession,
@@ -80,6 +81,16 @@ def upcoming_sessions(conn: Connection, cell_id: str) -> Sequence[CellSession]:
     """A cell's sessions that are summoned and not opened yet, the next one first."""
     ahead = (session.c.cell_id == cell_id, session.c.stage.in_(("convened", "waiting")))
     return fetch_all(conn, CellSession, _sessions().where(*ahead).order_by(session.c.starts_at))
+
+
+def running_session_of(conn: Connection, member_id: str) -> str | None:
+    """The title of an opened session that has not ended, and to which the member is summoned."""
+    query = (
+        select(session.c.title)
+        .join(summons, summons.c.session_id == session.c.id)
+        .where(summons.c.member_id == member_id, session.c.stage.in_(sorted(map(str, RUNNING))))
+    )
+    return conn.execute(query).scalar()
 
 
 def lock_session(conn: Connection, session_id: str) -> str | None:

@@ -11,6 +11,7 @@ from server.accounts.messages import wording
 from server.base.errors import NotFound, Refused
 from server.session.law.bodies import Command
 from server.store.accounts import messages
+from server.store.meeting import convening
 from server.store.tables.main import message
 from tests.server.conftest import NOW
 from tests.server.meeting.convening.conftest import SESSION, STARTS, Cell
@@ -110,6 +111,25 @@ async def test_the_deputy_takes_over_from_a_secretary_who_has_left(cell: Cell, h
     state = await cell.desk.services.session.state(held)
     assert (state.name(state.chair), state.deputy) == (cell.members[1].name, None)
     assert await log_of(cell, held) == ["convened", "summons-amended"]
+
+
+async def test_nobody_summoned_leaves_the_cell_while_the_session_runs(
+    cell: Cell, held: str, member: Make
+) -> None:
+    write = cell.desk.services.database.write
+    cell.members.append(await cell.desk("POST", MEMBERS, member(9), cell_id=cell.id))
+    for stage in ("items", "recess"):
+        await write(convening.change_session, held, {"stage": stage})
+        with pytest.raises(Refused, match="leaves_during_session"):
+            await cell.change(2, left_at="2026-11-01")
+    await cell.change(2, name="Lò Thị Ngọc")
+    await cell.change(-1, left_at="2026-11-01")  # was not summoned
+    await write(convening.change_session, held, {"stage": "closed"})
+    await cell.change(2, left_at="2026-11-01")
+    listed = await cell.desk("GET", MEMBERS, cell_id=cell.id)
+    assert {one.id for one in listed.members if one.left_at} == {
+        cell.members[n].id for n in (2, -1)
+    }
 
 
 async def test_another_room_keeps_the_excuses_and_is_called_a_change_of_place(
