@@ -135,6 +135,26 @@ test('a ruling lifts the ticked kinds, and is cited only for rules that it chang
   expect(barSettings(bars, ['classify_member'])).toEqual([{ key: 'online.paper_only', value: '' }]);
 });
 
+test('a rule is found by the key that the manual gives, and a search without a match says so', async () => {
+  const requests = stubServer();
+  shown.push(mount(RulesPart, { target: document.body }));
+  await settle();
+  await requests[0]!.answer(rules());
+  async function search(words: string) {
+    const field = document.querySelector('input')!;
+    field.value = words;
+    field.dispatchEvent(new Event('input', { bubbles: true }));
+    await settle();
+    return [...document.querySelectorAll('li b')].map((one) => one.textContent);
+  }
+  expect(await search('online.secret_ballot_allowed')).toEqual([
+    expect.stringContaining('Có được bỏ phiếu kín'),
+  ]);
+  expect(text()).not.toContain('Không có quy định nào khớp');
+  expect(await search('trồng lúa')).toEqual([]);
+  expect(text()).toContain('Không có quy định nào khớp “trồng lúa”.');
+});
+
 test('one form sends the method and the lifted kinds with one document', async () => {
   const requests = stubServer();
   shown.push(mount(RulesPart, { target: document.body }));

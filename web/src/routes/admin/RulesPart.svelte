@@ -33,10 +33,11 @@
   /** Four rules make one kind of decision and share its note: which of the four this is. */
   const aspect = (rule: RuleListed) =>
     lookUp(admin, `rules.of.${/^decision\..*\.(\w+)$/.exec(rule.key)?.[1]}`) ?? '';
-  const shown = (listed: RuleListed[]) =>
-    listed
-      .filter((rule) => matchesText(`${rule.note} ${rule.words} ${rule.source}`, wanted))
-      .toSorted((a, b) => Number(isConfirmed(a)) - Number(isConfirmed(b)));
+  const shown = $derived(
+    all
+      .filter((one) => matchesText(`${one.note} ${one.words} ${one.source} ${one.key}`, wanted))
+      .toSorted((a, b) => Number(isConfirmed(a)) - Number(isConfirmed(b))),
+  );
 </script>
 
 <Loaded of={rules}>
@@ -46,8 +47,11 @@
       {t('rules.to_confirm', { n: value.rules.filter((rule) => !isConfirmed(rule)).length })}.
     </p>
     <Field label={t('rules.filter')} type="search" bind:value={wanted} />
+    {#if !shown.length}
+      <p class="second" role="status">{t('rules.not_found', { text: wanted.trim() })}</p>
+    {/if}
     <Rows>
-      {#each shown(value.rules) as rule (rule.key)}
+      {#each shown as rule (rule.key)}
         <li>
           <div>
             <b>{rule.note}</b>

@@ -109,6 +109,7 @@ export const admin = {
 
   'rules.version': 'Bộ quy định {version}',
   'rules.filter': 'Tìm quy định',
+  'rules.not_found': 'Không có quy định nào khớp “{text}”.',
   'rules.to_confirm': 'Cần cán bộ tổ chức xác nhận: {n} quy định',
   'rules.since': 'Từ {day}',
   'rules.source': 'Nguồn: {source}',
