@@ -1,5 +1,6 @@
 """The verifier's independent reading of a roster and of its amendments."""
 
+from collections import Counter
 from collections.abc import Mapping, Sequence
 from datetime import datetime
 from typing import Any
@@ -46,6 +47,17 @@ def names_of(log: Sequence[VerifiedEntry]) -> dict[str, str]:
     summonses = (one for one in log[: last_summons(log).seq] if one.type in ("convened", AMENDED))
     rows = (row for one in summonses for row in (one.data or {}).get("roster", ()))
     return {str(row["id"]): str(row["name"]) for row in rows}
+
+
+def listed_names(log: Sequence[VerifiedEntry]) -> dict[str, str]:
+    """As on a slip: members of the same name bear their number in the roster."""
+    names, roster = names_of(log), [str(row["id"]) for row in roster_of(log)]
+    bearers = Counter(names[person] for person in roster)
+    return names | {
+        person: f"{names[person]} (số {number})"
+        for number, person in enumerate(roster, 1)
+        if bearers[names[person]] > 1
+    }
 
 
 def amendment_note(line: VerifiedEntry, before: Row, starts_at: datetime) -> str:

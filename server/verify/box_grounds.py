@@ -3,6 +3,7 @@
 from collections.abc import Iterator, Sequence
 from dataclasses import replace
 
+from server.verify.amendments import listed_names
 from server.verify.answers import BoxRow, Ground, SecretVote, Tone, worst_first
 from server.verify.paper_ballots import VERDICT_WORDS, slip_of
 from server.verify.session_times import format_duration, slip_pauses, total_seconds
@@ -69,12 +70,13 @@ def secret_vote(history: History, vote: HeldVote, checks: Sequence[Ground]) -> S
     if not vote.on_devices or not vote.sheet:
         return None
     slip = slip_of((vote.opening.data or {})["slip"])
-    names = [history.names([one]) for one in slip.names] or [""]
+    listed = listed_names(history.log)
+    names = [listed[one] for one in slip.names] or [""]
     rows = zip(names, vote.sheet["marks"], vote.result["verdicts"], strict=False)
     return SecretVote(
         voted=len(vote.box_voters),
         invalid=int(vote.sheet["invalid"]),
-        opened_by=history.names(vote.opened_by),
+        opened_by=", ".join(listed[one] for one in vote.opened_by),
         sentence=str(vote.result["sentence"]),
         rows=tuple(BoxRow(name, _figures(slip, marks, verdict)) for name, marks, verdict in rows),
         checks=worst_first(_untitled(one, vote) for one in checks),
@@ -89,7 +91,8 @@ def _untitled(check: Ground, vote: HeldVote) -> Ground:
 
 def _all_figures(history: History, vote: HeldVote) -> str:
     slip = slip_of((vote.opening.data or {})["slip"])
-    names = [f"{history.names([one])}: " for one in slip.names] or [""]
+    listed = listed_names(history.log)
+    names = [f"{listed[one]}: " for one in slip.names] or [""]
     rows = zip(names, vote.sheet["marks"], strict=False)
     return "; ".join(name + _sums(slip, marks) for name, marks in rows)
 

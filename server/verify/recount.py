@@ -14,7 +14,7 @@ from pathlib import Path
 from typing import Any
 
 from server.verify import independent_count
-from server.verify.amendments import AMENDED, names_of
+from server.verify.amendments import AMENDED, listed_names
 from server.verify.box_proofs import BoxEvidence, proof_findings
 from server.verify.boxes import LoggedBox, ballots_in, logged_boxes
 from server.verify.chain import VerifiedEntry, read_log
@@ -80,7 +80,7 @@ def recount(
     """`ballots` are the encrypted ones, by hash. With None, no box's proofs are checked."""
     boxes = {box.motion: box for box in logged_boxes(log)}
     piles: defaultdict[str, MotionEntries] = defaultdict(MotionEntries)
-    names = names_of(log)
+    names = listed_names(log)
     rules: dict[str, Any] = {}
     for entry in log:
         data = entry.data or {}

@@ -11,7 +11,7 @@ from server.store.boxes import committee as store
 from server.store.boxes.committee import CommitteeBox
 from server.store.core import CoreServices
 from server.store.federation.rows import InboxRow
-from server.verify.amendments import names_of
+from server.verify.amendments import listed_names
 from server.verify.answers import Ground, Outside, Tone
 from server.verify.chain import VerifiedEntry
 from voting import belenios
@@ -58,7 +58,7 @@ def compare_counts(log: Sequence[VerifiedEntry], boxes: Sequence[CommitteeBox]) 
 def _figures(log: Sequence[VerifiedEntry], box: CommitteeBox, result: str) -> str:
     slip, names = box.read_slip(), {}
     with suppress(*MALFORMED_DATA_ERRORS):  # other checks say so
-        names = names_of(log)
+        names = listed_names(log)
     rows = [
         ", ".join(
             f"{say(f'ballots.column.{column}').lower()} {votes}"

@@ -33,6 +33,7 @@ from server.session.log.decided import (
     with_device,
 )
 from server.session.log.state import Motion, MotionStage, State
+from server.session.minutes.paper_ballots import listed_name
 from voting.electorate import may_vote, official_members
 from voting.matter import (
     ABOUT_ONE,
@@ -111,7 +112,8 @@ def _list_voted_on(state: State, election: Motion) -> bool:
 
 def _proposal(state: State, item: str, matter: Matter, mends: str | None) -> e.MotionProposed:
     about = state.motions[matter.of].text if matter.of else ""
-    names = ", ".join(map(state.name, matter.names))
+    numbered = state.convened.under_law(2)
+    names = ", ".join(listed_name(state, p) if numbered else state.name(p) for p in matter.names)
     key = f"{matter.purpose}_above" if matter.from_above else matter.purpose
     text = say(f"ballots.motion.{key}", names=names, seats=matter.seats, about=about)
     if matter.of and matter.purpose not in PROCEDURE:

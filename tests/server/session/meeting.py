@@ -64,6 +64,7 @@ def convened(
     seal: PrivateKey | None = None,
     rules: Mapping[str, RuleValue] | None = None,
     starts_at: datetime = START,
+    names: Mapping[int, str] | None = None,
     **more: Any,
 ) -> e.Convened:
     """A convening of fictional members p01 (secretary of the cell), p02 (deputy), p03, ..."""
@@ -72,7 +73,7 @@ def convened(
         e.RosterLine(
             id=f"p{n:02}",
             member_id=f"member{n}",
-            name=f"Đảng viên {n:02}",
+            name=(names or {}).get(n, f"Đảng viên {n:02}"),
             title={1: "Bí thư", 2: "Phó Bí thư"}.get(n, ""),
             honour="",
             official=n <= official or n > official + probationary,

@@ -22,7 +22,7 @@ from server.verify.command import main, verify
 from server.verify.coverage import interruption_findings
 from server.verify.findings import Findings
 from server.verify.session_times import session_timeline
-from tests.server.session.ballot_box import BoxHall
+from tests.server.session.ballot_box import BoxHall, online
 from tests.server.session.meeting import Meeting, convened
 from tests.server.verify.box_evidence import (
     KEPT,
@@ -92,6 +92,23 @@ def test_the_officer_is_told_method_turnout_result_and_checks() -> None:
     assert found.votes[0].box is None
     (caveat,) = (one for one in found.lawful.grounds if one.code == "one_operator")
     assert "có thể bị lộ, dù ban kiểm phiếu làm đúng" in caveat.sentence
+
+
+def test_namesakes_are_told_apart_for_the_officer_and_in_a_recount(tmp_path: Path, capsys) -> None:
+    m = online("elect_committee", 5, names={2: "Lò Văn An", 3: "Lò Văn An"})
+    m.propose("delegates", "p01", "p02", "p03", seats=2).board("p04", "p05")
+    m.opened().marked(*[KEPT] * 4).press().counted().press().closed()
+    box = answers(m).votes[-1].box
+    assert box
+    assert [row.name for row in box.rows][1:] == ["Lò Văn An (số 2)", "Lò Văn An (số 3)"]
+    assert recount.main(exported(tmp_path, m, counted_ballots(m))) == 0
+    assert "Lò Văn An (số 3): 0 phiếu" in capsys.readouterr().out
+
+
+def test_a_question_about_a_namesake_says_who_is_meant() -> None:
+    m = online("discipline", 5, names={2: "Lò Văn An", 3: "Lò Văn An"}).propose("reprimand", "p03")
+    assert "Lò Văn An (số 3)" in m.state.motions["m1"].text
+    assert not [one for one in replay_findings(lines(m.entries)) if one.level == "broken"]
 
 
 def test_only_those_who_voted_can_vouch_for_the_count() -> None:

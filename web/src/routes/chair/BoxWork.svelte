@@ -1,6 +1,7 @@
 <!-- What chair and secretary must know or do at each stage of a secret ballot on devices. -->
 <script lang="ts">
   import type { Motion } from '$lib/api/types';
+  import { listedName } from '$lib/session/listed-name';
   import Banner from '$lib/ui/Banner.svelte';
   import Chip from '$lib/ui/Chip.svelte';
   import { t } from '$texts/vi/box';
@@ -14,7 +15,8 @@
 
   let { controller, motion }: { controller: ConsoleController; motion: Motion } = $props();
   const { box, state } = $derived(motion);
-  const names = (people: string[]) => people.map((one) => controller.name(one)).join(', ');
+  const name = (person: string) => listedName(controller.view, person);
+  const names = (people: string[]) => people.map(name).join(', ');
   /** A deputy at a console is not told who has voted. */
   const late = $derived(
     box?.voters.length === box?.voted ? yetToVote(controller.view, motion) : [],
@@ -22,7 +24,7 @@
   const lateNames = $derived(
     late
       .slice(0, MOST_NAMES)
-      .map(({ id, name }) => (box?.marking.includes(id) ? t('marking', { name }) : name))
+      .map(({ id }) => (box?.marking.includes(id) ? t('marking', { name: name(id) }) : name(id)))
       .join(', '),
   );
   /** After the close the board's own list says it, and while the key is made `BoxAwaited`. */
@@ -64,7 +66,7 @@
   {#if hindered.length}
     <p class="warn" role="status">
       {#each hindered as person (person)}
-        <b>{t(`hindered.${hindrance(box, person)!}`, { name: controller.name(person) })}</b>{' '}
+        <b>{t(`hindered.${hindrance(box, person)!}`, { name: name(person) })}</b>{' '}
       {/each}
       {t(
         !tooFewToOpen(box)

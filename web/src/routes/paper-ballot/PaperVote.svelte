@@ -2,6 +2,7 @@
 <script lang="ts">
   import Printer from '@lucide/svelte/icons/printer';
   import type { Snippet } from 'svelte';
+  import { listedName } from '$lib/session/listed-name';
   import type { LiveSession } from '$lib/session/live.svelte';
   import Button from '$lib/ui/Button.svelte';
   import Chip from '$lib/ui/Chip.svelte';
@@ -21,7 +22,8 @@
   }
   let { live, motion, children }: Props = $props();
   const paper = $derived(motion.paper);
-  const names = (people: string[]) => people.map((one) => live.name(one)).join(', ');
+  const name = (person: string) => listedName(live.view, person);
+  const names = (people: string[]) => people.map(name).join(', ');
   /** Chair, minute-taker and counting board print, until the count is entered. */
   const prints = $derived(
     /^(proposed|open|closed)$/.test(motion.state) &&
@@ -78,7 +80,7 @@
       </div>
     {/if}
     <p class="second">
-      {boardSentence(paper, (one) => live.name(one))}
+      {boardSentence(paper, name)}
     </p>
     {#if paper.without.length}
       <p class="second">

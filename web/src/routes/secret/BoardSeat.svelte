@@ -4,6 +4,7 @@
   import type { Motion } from '$lib/api/types';
   import { texts } from '$lib/i18n';
   import { BoardPhone } from '$lib/secret/trustee.svelte';
+  import { listedName } from '$lib/session/listed-name';
   import type { LiveSession } from '$lib/session/live.svelte';
   import Banner from '$lib/ui/Banner.svelte';
   import Button from '$lib/ui/Button.svelte';
@@ -29,7 +30,9 @@
 
   /** In the roster's order, which is the one that people know. */
   const named = (people: string[]) =>
-    (live.view?.people ?? []).filter((one) => people.includes(one.id));
+    (live.view?.people ?? [])
+      .filter(({ id }) => people.includes(id))
+      .map(({ id }) => ({ id, name: listedName(live.view, id) }));
 
   const saidLost = $derived(!!motion.box?.without_part.includes(live.view?.me ?? ''));
   $effect(() => {

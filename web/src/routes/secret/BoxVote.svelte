@@ -1,6 +1,7 @@
 <!-- One secret ballot on devices as it stands, the same for chair, board and members. -->
 <script lang="ts">
   import type { Snippet } from 'svelte';
+  import { listedName } from '$lib/session/listed-name';
   import type { LiveSession } from '$lib/session/live.svelte';
   import Chip from '$lib/ui/Chip.svelte';
   import { t } from '$texts/vi/box';
@@ -20,7 +21,8 @@
   let { live, motion, children }: Props = $props();
   const { paper, box, state } = $derived(motion);
   const board = $derived(box?.board ?? paper.board);
-  const names = (people: string[]) => people.map((one) => live.name(one)).join(', ');
+  const name = (person: string) => listedName(live.view, person);
+  const names = (people: string[]) => people.map(name).join(', ');
 </script>
 
 <div class="vote">
@@ -41,7 +43,7 @@
         {@const done = box.opened_by.includes(person)}
         {@const why = box.stage === 'closed' && hindrance(box, person)}
         <Chip kind={done ? 'ok' : why ? 'warn' : undefined}>
-          {t(done ? 'opened' : why ? `unopened.${why}` : 'unopened', { name: live.name(person) })}
+          {t(done ? 'opened' : why ? `unopened.${why}` : 'unopened', { name: name(person) })}
         </Chip>
       {/each}
     </div>
@@ -50,7 +52,7 @@
   {/if}
   <p class="second">
     {#if state !== 'announced'}{p('needs', { needed: motion.needed, base: motion.base })}{/if}
-    {boardSentence(paper, (one) => live.name(one))}
+    {boardSentence(paper, name)}
     {#if box && paper.sheet}{t('opened_by', { names: names(box.opened_by) })}{/if}
   </p>
   {#if box?.voters.length && state !== 'open'}

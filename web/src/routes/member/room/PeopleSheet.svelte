@@ -10,6 +10,7 @@
   import type { Person, SessionView } from '$lib/api/types';
   import { texts } from '$lib/i18n';
   import { clock } from '$lib/i18n/format';
+  import { listedName } from '$lib/session/listed-name';
   import { roomStage } from '$texts/vi/room-stage';
   import { roomSheets } from '$texts/vi/room-sheets';
 
@@ -59,7 +60,11 @@
       <h3>{s(section.title, { count: section.rows.length })}</h3>
       <div class="rows">
         {#each section.rows as person (person.id)}
-          <PersonRow name={person.name} detail={detail(person)} honour={person.honour}>
+          <PersonRow
+            name={listedName(view, person.id)}
+            detail={detail(person)}
+            honour={person.honour}
+          >
             {#snippet end()}
               {#if person.place === 'in_room'}
                 <span class="place"><MapPin size={18} />{s('inRoom')}</span>
