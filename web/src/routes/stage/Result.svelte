@@ -26,7 +26,7 @@
   <!-- A scrolling region must be reachable by keyboard. -->
   <!-- svelte-ignore a11y_no_noninteractive_tabindex -->
   <section class={{ passive }} tabindex="0" aria-label={t('title')}>
-    <div class="result">
+    <div class={['result', { rows: motion.paper?.names.length }]}>
       <h2><Verdict outcome={outcomeOf(motion, live.view.people)} /></h2>
       <p class="matter">{motion.text}</p>
       {#if motion.paper?.sheet}
@@ -130,6 +130,23 @@
     }
     dl {
       grid-template-columns: repeat(4, 1fr);
+    }
+    /* Nobody scrolls a display on the wall, so a list of names takes little height. */
+    .passive .rows {
+      gap: 0.35em;
+      font-size: 0.75em;
+    }
+    .passive .rows h2 {
+      font-size: 1.5em;
+    }
+    .passive .rows :global(li) {
+      display: flex;
+      flex-wrap: wrap;
+      gap: 0 1.5em;
+      padding: 0.15em 0;
+    }
+    .passive .rows :global(.who) {
+      flex: 1 1 auto;
     }
   }
 </style>
