@@ -30,7 +30,8 @@ export const paper = {
   'without.either': 'Nếu dùng phiếu giấy thì không nhận được phiếu: {names}.',
   board: 'Ban kiểm phiếu: {names}.',
   'board.idle': 'Không kiểm phiếu lần này: {names}.',
-  'board.no_part': 'Không mở hòm lần này: {names} (cần có máy riêng và không có tên trên phiếu).',
+  'board.no_part':
+    'Không mở hòm lần này: {names} (cần có mặt, có máy riêng và không có tên trên phiếu).',
   'board.none': 'Chưa có ban kiểm phiếu.',
   list: 'Danh sách trên phiếu: {n} đồng chí',
   print: 'In {n} phiếu và biên bản kiểm phiếu',
