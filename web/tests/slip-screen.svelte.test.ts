@@ -285,7 +285,7 @@ test('namesakes are told apart on the slip and in its review', async () => {
   );
   live.view = { ...live.view!, people };
   const told = twins.map((id) => `Lò Văn An (số ${people.findIndex((one) => one.id === id) + 1})`);
-  await mark(0);
+  await mark(0, 2);
   for (const name of told) expect(text()).toContain(name);
   await press('Xem lại phiếu');
   await sees('Gửi phiếu kín');
@@ -305,4 +305,53 @@ test.each([
   change({ state: 'closed', box: { ...live.view!.motion!.box!, my_ballot } }, []);
   await sees(words);
   expect(text()).not.toContain('Đang gửi');
+});
+
+test.each(['in the room', 'on the receipt'])(
+  'a ballot that came too late is said to be lost %s, also beside the result',
+  async (where) => {
+    vi.mocked(countedBallots).mockResolvedValue(new Map());
+    ballotsArrive = false;
+    await enter('cau-hoi');
+    await mark(1);
+    await send();
+    await sees('Đang gửi');
+    if (where === 'in the room') await press('Về phòng họp');
+    for (const state of ['closed', 'announced'] as const) {
+      change({ state }, []);
+      await vi.advanceTimersByTimeAsync(50);
+      expect(text().match(/chưa gửi kịp/g), state).toHaveLength(1);
+    }
+  },
+);
+
+test('a change of mind that came too late is not said to be counted', async () => {
+  vi.mocked(countedBallots).mockResolvedValue(new Map([['p03', 'h1']]));
+  await enter('cau-hoi');
+  await mark(0);
+  await send();
+  await sees('Đã bỏ phiếu kín');
+  change({ box: { ...live.view!.motion!.box!, my_ballot: 'h1' } });
+  ballotsArrive = false;
+  await press('Bỏ phiếu lại');
+  await mark(1);
+  await send();
+  await sees('Đang gửi');
+  await press('Về phòng họp');
+  change({ state: 'closed' }, []);
+  await sees('không được tính. Phiếu đồng chí gửi trước đó vẫn được tính.');
+  expect(text()).not.toContain('có trong số phiếu được kiểm');
+});
+
+test('a member in the room learns of a void, and the repeated slip says why it is there', async () => {
+  await enter('cau-hoi');
+  await mark();
+  expect(text()).not.toContain('Lần trước đã hủy');
+  change({ attempt: 2 });
+  await sees('Lần trước đã hủy');
+  await press('Để sau');
+  await sees('Mở phiếu kín');
+  expect(text()).toContain('Lần trước đã hủy');
+  change({ state: 'void', void_reason: 'Mất mạng' }, []);
+  await sees('Cuộc bỏ phiếu đã hủy. Lý do: Mất mạng');
 });

@@ -53,6 +53,13 @@
     {:else}{t(mayBeMine ? 'own.unless' : mayObject ? 'own.tell' : 'own.aloud')}{/if}
     {action.error}
   </Banner>
+{:else if voter.lost}
+  <!-- Until the result, an open receipt says so itself. -->
+  {#if !voter.reading || motion.state === 'announced'}
+    <Banner title={t('unsent')}
+      >{#if voter.voted}{t('earlier')}{/if}</Banner
+    >
+  {/if}
 {:else if own === 'counted'}
   <Banner kind="ok" title={t('own.counted')}>
     {#snippet icon()}<Check size={24} />{/snippet}

@@ -30,6 +30,11 @@
   const privacy = $derived(
     [t(pause.inRoom ? 'inRoom' : 'paused'), console ? t('projected') : ''].join(' '),
   );
+  const tellsOwn = $derived(
+    voter.doubt ||
+      (voter.lost && voter.atHand) ||
+      (console && motion.state === 'closed' && voter.voted),
+  );
 
   $effect(() => {
     if (!console && voter.due && !media?.sharing && !pause.elsewhere) voter.mark();
@@ -58,7 +63,7 @@
   </Banner>
 {/if}
 {#if voter.atHand && !console && !voter.marking && !voter.reading}<SlipNotice {voter} />{/if}
-{#if !voter.reading && (voter.doubt || (console && motion.state === 'closed' && voter.voted))}
+{#if !voter.reading && tellsOwn}
   <OwnBallot {voter} />
 {/if}
 {#if voter.marking}

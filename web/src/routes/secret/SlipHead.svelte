@@ -8,12 +8,16 @@
   import TimeLeft from '../member/vote/TimeLeft.svelte';
 
   let { live, motion }: { live: LiveSession; motion: Motion } = $props();
+  const repeated = $derived(
+    motion.attempt > 1 && motion.state === 'open' && !motion.box?.my_ballot,
+  );
 </script>
 
 <div>
   <Chip kind="line">{#snippet icon()}<Lock size={18} />{/snippet}{t('chip')}</Chip>
   {#if motion.state === 'open'}<TimeLeft {live} {motion} over={t('timeOver')} />{/if}
 </div>
+{#if repeated}<p>{t('repeated')}</p>{/if}
 
 <style>
   div {
@@ -22,5 +26,9 @@
     align-items: center;
     justify-content: space-between;
     gap: 8px;
+  }
+  p {
+    font-weight: 600;
+    color: var(--warn);
   }
 </style>

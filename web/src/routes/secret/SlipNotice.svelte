@@ -12,8 +12,10 @@
   const absent = $derived(!!live.me?.votes && !live.me.checked_in);
 </script>
 
-{#if motion.state !== 'open'}
-  {#if voter.own === 'counted' && motion.state === 'closed'}
+{#if motion.state === 'void'}
+  <Banner title="{t('voided')}.">{t('voidedWhy', { reason: motion.void_reason })}</Banner>
+{:else if motion.state !== 'open'}
+  {#if voter.own === 'counted' && motion.state === 'closed' && !voter.lost}
     <Banner kind="ok" title={t('own.counted')} />
   {/if}
 {:else if voter.voted || voter.sending}
@@ -26,6 +28,7 @@
   </Banner>
 {:else if voter.mayVote}
   <Banner {title}>
+    {#if motion.attempt > 1}{t('repeated')}{/if}
     {#snippet action()}
       <Button small wide kind="primary" onclick={() => voter.mark()}>{t('open')}</Button>
     {/snippet}

@@ -105,6 +105,12 @@ export class Voter {
     return !!this.#receipt && !this.#receipt.ack && !this.#receipt.refused;
   }
 
+  /** The vote ended without the last ballot that this device tried to send. */
+  get lost(): boolean {
+    const last = this.#receipt;
+    return this.closed && !!last && !last.ack && last.encrypted?.hash !== this.motion.box.my_ballot;
+  }
+
   /** The server has a ballot of this member, from this device or another. */
   get voted(): boolean {
     return !!(this.motion.box.my_ballot ?? acknowledged(this.#receipt));

@@ -10,6 +10,7 @@ export const slip = {
   inRoom: 'Mời đồng chí che màn hình khỏi người bên cạnh và camera phòng họp.',
   projected: 'Nếu màn hình này đang nối máy chiếu, mời đồng chí bỏ phiếu bằng điện thoại.',
   stands: 'Phiếu đã gửi vẫn được tính cho đến khi đồng chí gửi phiếu mới.',
+  repeated: 'Lần trước đã hủy. Chỉ phiếu lần này được tính.',
   later: 'Để sau',
 
   'how.question': 'Cần {needed}/{base} tán thành.',
