@@ -21,6 +21,8 @@ def main(path: Path, folder: Path) -> int:
     try:
         if folder.resolve().is_relative_to(path.resolve()):
             raise Unreadable("Ghi vào trong hồ sơ sẽ làm sai bản kê. Xin chọn thư mục khác.")
+        if file := next((one for one in (folder, *folder.parents) if one.is_file()), None):
+            raise Unreadable(f"{file} là một tệp, không phải thư mục. Xin chọn thư mục khác.")
         with open_source(path) as source:
             export = export_in(source)
             log = intact_log(read_lines(export, LOG))

@@ -86,7 +86,7 @@ def test_it_says_why_there_is_nothing_to_write(evidence, tmp_path, capsys):
         (changed.parent, tmp_path / "votes", "Nhật ký bị sửa tại dòng"),
         (tmp_path / "absent", tmp_path / "votes", "Không có tệp"),
         (evidence, evidence / "votes", "Xin chọn thư mục khác"),
-        (evidence, changed, "không xuất được"),
+        (evidence, changed, "là một tệp, không phải thư mục"),
     ):
         assert export(path, folder) == 1
         assert told in capsys.readouterr().err
