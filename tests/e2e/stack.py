@@ -158,13 +158,14 @@ class Stack:
     def pid(self, role: str, installation: str = "cell") -> int:
         """The process that plays `role` (app, media, recorder, worker) now."""
         assert self._process is not None
+        data = f"CHIBO_DATA={self.data.resolve() / installation}".encode()
         for pid in children(self._process.pid):
             try:
                 arguments = Path(f"/proc/{pid}/cmdline").read_bytes().split(b"\0")
                 environment = Path(f"/proc/{pid}/environ").read_bytes()
             except GONE:
                 continue
-            of_installation = f"/{installation}".encode() in environment
+            of_installation = data in environment.split(b"\0")
             if role.encode() in arguments and of_installation:
                 return pid
         raise LookupError(f"no {role} of {installation}")
