@@ -6,6 +6,7 @@ from dataclasses import dataclass
 from server.base.texts import say
 from server.session.log.boxes import BoxStage
 from server.session.log.state import Motion, State
+from server.session.minutes.namesakes import listed_names
 from voting.decision import DecisionKind
 
 
@@ -28,8 +29,8 @@ def box_facts(state: State, motion: Motion) -> BoxFacts | None:
         id=box.id,
         ruling=_ruling(state, motion),
         stage=box.stage.value,
-        board=tuple(map(state.name, box.board)),
-        opened_by=tuple(map(state.name, box.opened_by)),
+        board=listed_names(state, box.board),
+        opened_by=listed_names(state, box.opened_by),
         voted=len(box.ballots),
         paused=len(box.paused),
     )

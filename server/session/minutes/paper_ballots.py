@@ -11,6 +11,7 @@ from server.session.log.decided import board_of
 from server.session.log.state import Motion, MotionStage, State
 from server.session.minutes.boxes import BoxFacts, box_text, opening_sentences
 from server.session.minutes.document import Paragraph, Run, Table, paragraph
+from server.session.minutes.namesakes import listed_name, listed_names
 from voting.matter import ABOUT_ONE, ELECTIONS, OWN_POWERS
 from voting.paper import PaperResult, Sheet
 
@@ -52,18 +53,10 @@ class PaperFacts:
     elected_board: Annotated[tuple[str, ...], Field(exclude_if=lambda names: not names)] = ()
 
 
-def listed_name(state: State, person: str) -> str:
-    """With the member's number in the session's roster, if another member has the same name."""
-    name, roster = state.name(person), list(state.members)
-    if wording_before(2) or person not in roster or list(map(state.name, roster)).count(name) < 2:
-        return name
-    return _text("namesake", name=name, n=roster.index(person) + 1)
-
-
 def matter_facts(state: State, motion: Motion) -> MatterFacts | None:
     if (matter := motion.matter) is None:
         return None
-    return MatterFacts(matter.purpose.value, tuple(map(state.name, matter.names)), matter.proposes)
+    return MatterFacts(matter.purpose.value, listed_names(state, matter.names), matter.proposes)
 
 
 def effect_of(motion: Motion) -> str:
@@ -85,8 +78,8 @@ def paper_facts(state: State, motion: Motion, result: PaperResult) -> PaperFacts
         form=slip.form,
         seats=slip.seats,
         base=result.base,
-        board=tuple(map(state.name, counting.board)),
-        confirmed_by=tuple(map(state.name, counting.confirmed)),
+        board=listed_names(state, counting.board),
+        confirmed_by=listed_names(state, counting.confirmed),
         in_room=len(counting.voters),
         issued=sheet.issued,
         returned=sheet.returned,
@@ -110,7 +103,7 @@ def paper_facts(state: State, motion: Motion, result: PaperResult) -> PaperFacts
 def _elected_board(state: State, motion: Motion) -> tuple[str, ...]:
     board = board_of(state, before=motion.opened_seq)
     serving = motion.box.board if motion.box else motion.counting.board
-    return () if wording_before(2) or board == serving else tuple(map(state.name, board))
+    return () if wording_before(2) or board == serving else listed_names(state, board)
 
 
 def _text(key: str, **params: object) -> str:
