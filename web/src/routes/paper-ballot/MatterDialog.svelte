@@ -3,7 +3,6 @@
 <script lang="ts">
   import { untrack } from 'svelte';
   import { get } from '$lib/api/client';
-  import type { MatterOffer } from '$lib/api/types';
   import { resource } from '$lib/resource.svelte';
   import { listedName } from '$lib/session/listed-name';
   import Button from '$lib/ui/Button.svelte';
