@@ -10,7 +10,7 @@ from server.base.threads import BoundedThreadPool
 from server.http.call import Call
 from server.meeting.boxes import entries
 from server.meeting.boxes import models as m
-from server.meeting.boxes.current import CurrentBox
+from server.meeting.boxes.current_box import CurrentBox
 from server.meeting.boxes.rounds import (
     ELECTION,
     PART,
@@ -28,7 +28,7 @@ from server.session.log.events_box import CELL_TRUSTEE, COMMITTEE_TRUSTEE
 from server.session.log.state import State
 from server.session.view.models import Ack
 from server.session.view.signed import sign_ack
-from server.store.boxes import ballots, secrets, unfinished
+from server.store.boxes import ballots, cell_boxes, secrets
 from server.store.database import Connection
 from voting import belenios
 from voting.errors import BoxInvalid
@@ -62,7 +62,7 @@ async def show_box(call: Call) -> m.BoxStatus:
         entries=entries.for_key(log[: current.state.seq], current),
         round="done",
         waiting=_owing_shares(box),
-        problem=await call.services.database.read(unfinished.problem, box.id),
+        problem=await call.services.database.read(cell_boxes.problem, box.id),
         certs=[],
         polynomials=[],
         election=box.election or None,
@@ -107,7 +107,7 @@ async def send_key_round(call: Call[m.KeyRoundBody]) -> m.BoxStatus:
 async def report_part(call: Call[m.KeyPartBody]) -> Done:
     """Not logged: it only guides the chair, and the device with the part can take it back."""
     current, me = await _find(call)
-    await call.services.database.write(unfinished.note_part, current.box.id, me, call.body.held)
+    await call.services.database.write(cell_boxes.note_part, current.box.id, me, call.body.held)
     await session_service(call.services).hub.gather_now(current.state.session)
     return Done()
 

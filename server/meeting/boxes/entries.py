@@ -8,7 +8,7 @@ import json
 from collections.abc import Sequence
 
 from server.federation.protocol.models import KEY_EVENTS
-from server.meeting.boxes.current import CurrentBox
+from server.meeting.boxes.current_box import CurrentBox
 from server.meeting.boxes.models import WholeEntry
 from server.session.log import events as e
 from server.session.log.chain import Entry

@@ -10,12 +10,12 @@ from server.base.texts import say
 from server.federation.cell.app_client import AppClient, AppUnavailable
 from server.federation.cell.boxes import BoxRefused, CommitteeTrustee
 from server.federation.protocol.client import PeerClient, PeerUnavailable
-from server.meeting.boxes.current import CurrentBox
+from server.meeting.boxes.current_box import CurrentBox
 from server.meeting.boxes.trustee import CellTrustee
 from server.meeting.live.writer import SessionLog
 from server.session.log.boxes import BoxStage
-from server.store.boxes import ballots, secrets, unfinished
-from server.store.boxes.unfinished import CellBoxRow
+from server.store.boxes import ballots, cell_boxes, secrets
+from server.store.boxes.cell_boxes import CellBoxRow
 from server.store.core import CoreServices
 from voting.errors import VotingError
 
@@ -36,7 +36,7 @@ class BoxJob:
 
     async def run(self) -> datetime | None:
         """Returns when to try again what has failed."""
-        rows = await self.services.database.read(unfinished.all_boxes)
+        rows = await self.services.database.read(cell_boxes.all_boxes)
         if not rows:
             self._logs, self._retries, self._forwarded = None, {}, {}
             return None
@@ -67,7 +67,7 @@ class BoxJob:
         if pause:
             self._retries[row.id] = stage, self.services.clock() + pause
         if problem != row.problem:
-            await self.services.database.write(unfinished.set_problem, row.id, problem)
+            await self.services.database.write(cell_boxes.set_problem, row.id, problem)
 
     async def _step(self, trustee: CellTrustee) -> tuple[str, timedelta | None]:
         """The sentence for the chair, if any, and when to try again."""
@@ -108,4 +108,4 @@ class BoxJob:
             return
         except BoxRefused as refusal:  # it erases its part by age
             log.warning("box_not_voided_above", box=row.id, reason=refusal.code)
-        await database.write(unfinished.remove, row.id)
+        await database.write(cell_boxes.remove, row.id)

@@ -9,7 +9,7 @@ from server.base.threads import in_thread_pool
 from server.federation.cell.app_client import AppClient
 from server.federation.cell.boxes import CommitteeTrustee
 from server.federation.protocol.boxes import BoxCount, TrusteeSignature
-from server.meeting.boxes.current import CurrentBox
+from server.meeting.boxes.current_box import CurrentBox
 from server.meeting.boxes.rounds import CELL_KEY, COMMITTEE_KEY, ELECTION, PART, TRUSTEES, KeyRounds
 from server.session.law.system import system_events
 from server.session.log import events as e

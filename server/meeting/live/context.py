@@ -19,7 +19,7 @@ from server.session.view.context import (
     PersonConnection,
     ViewContext,
 )
-from server.store.boxes import unfinished
+from server.store.boxes import cell_boxes
 from server.store.database import Connection
 from server.store.federation import permits
 from server.store.meeting import presence
@@ -42,7 +42,7 @@ def load_view_context(conn: Connection, session_id: str, ended: bool) -> ViewCon
         certified=store.certified_sign_ins(conn, session_id),
         reminded={} if ended else presence.last_reminders(conn, session_id),
         excuses={} if ended else store.excuses(conn, session_id),
-        without_part=frozenset() if ended else unfinished.without_part(conn, session_id),
+        without_part=frozenset() if ended else cell_boxes.without_part(conn, session_id),
     )
 
 

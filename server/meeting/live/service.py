@@ -47,7 +47,7 @@ from server.session.view.editions import ViewVersion
 from server.session.view.shared_parts import SharedViewParts
 from server.session.view.signed import header_of, sign_ack, sign_device_certificate, sign_head
 from server.session.view.view import view
-from server.store.boxes import unfinished
+from server.store.boxes import cell_boxes
 from server.store.caller import Actor, Principal
 from server.store.database import Connection, Database
 from server.store.meeting import events as event_store
@@ -426,7 +426,7 @@ def _external_facts(conn: Connection, asks: frozenset[Lookup], state: State) -> 
     if Lookup.EXCUSES in asks:
         facts = replace(facts, excuses=store.excuses(conn, state.session))
     if Lookup.KEY_PARTS in asks:
-        facts = replace(facts, without_part=unfinished.without_part(conn, state.session))
+        facts = replace(facts, without_part=cell_boxes.without_part(conn, state.session))
     return facts
 
 

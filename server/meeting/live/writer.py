@@ -22,7 +22,7 @@ from server.session.log.chain import GENESIS, Entry, make_entry
 from server.session.log.events import SYSTEM, BoxRequested, Convened, Event
 from server.session.log.fold import apply, initial_state
 from server.session.log.state import State
-from server.store.boxes import unfinished
+from server.store.boxes import cell_boxes
 from server.store.database import Connection, Database
 from server.store.meeting import events as store
 from voting.kinds import REHEARSAL
@@ -267,7 +267,7 @@ def _append(
     store.append(conn, state.session, lines, stage, opened, ended, appointed)
     for line in lines:
         if line.type == BoxRequested.TYPE:  # the worker takes it from here
-            unfinished.add(conn, state.session, json.loads(line.body)["data"]["box"])
+            cell_boxes.add(conn, state.session, json.loads(line.body)["data"]["box"])
     if beside is not None:
         beside(conn, state)
 

@@ -8,7 +8,7 @@ from pathlib import Path
 from server.archive.ballot_retention import destroy_old_ballots
 from server.federation.protocol.client import PeerClient
 from server.store.archive import disposals
-from server.store.boxes import ballots, secrets, unfinished
+from server.store.boxes import ballots, cell_boxes, secrets
 from server.store.database import Connection
 from server.store.tables.federation import inbox
 from tests.server.federation.installations import Installation, introduce
@@ -23,7 +23,7 @@ async def stocked(site: Installation) -> None:
         for box in ("counted", "forgotten", "under way"):
             ballots.add(conn, "s1", box, "hash", "ballot", CAST)
         ballots.keep_counted(conn, "counted", ["hash"])
-        unfinished.add(conn, "s1", "under way")
+        cell_boxes.add(conn, "s1", "under way")
         secrets.put(conn, site.services.keys, "s1", "forgotten", "part", "1", CAST)
 
     await site.services.database.write(write)

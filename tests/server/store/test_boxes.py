@@ -4,7 +4,7 @@ from datetime import UTC, datetime, timedelta
 from pathlib import Path
 
 from server.base.keys import Keyring
-from server.store.boxes import ballots, secrets, unfinished
+from server.store.boxes import ballots, cell_boxes, secrets
 from server.store.database import Connection, Database
 
 NOW = datetime(2027, 1, 5, tzinfo=UTC)
@@ -27,7 +27,7 @@ async def test_only_counted_ballots_belong_to_a_session(database: Database) -> N
             ballots.add(conn, "s1", box, digest, f"ballot {digest}", NOW)
         ballots.keep_counted(conn, "a", ["2"])
         ballots.drop_box(conn, "a")  # a void after the count
-        unfinished.add(conn, "s1", "b")
+        cell_boxes.add(conn, "s1", "b")
         ballots.drop_uncounted(conn, NOW + timedelta(days=1))
         assert [ballots.hashes(conn, box) for box in "abc"] == [{"2"}, {"3"}, set()]
         assert ballots.of_session(conn, "s1") == {"2": "ballot 2"}

@@ -2,7 +2,7 @@
 
 from collections.abc import Awaitable, Callable
 
-from server.store.boxes import ballots, secrets, unfinished
+from server.store.boxes import ballots, cell_boxes, secrets
 from tests.server.meeting.boxes.voting_cell import VotingCell
 
 STEPS = (
@@ -29,7 +29,7 @@ async def interrupted_vote(
         return "cell" not in (await cell.status())["waiting"]
 
     async def finished() -> bool:
-        return not await cell.cell.services.database.read(unfinished.all_boxes)
+        return not await cell.cell.services.database.read(cell_boxes.all_boxes)
 
     await cell.propose("classify", "p01", "p02")
     for key_round in STEPS[:4]:

@@ -13,7 +13,7 @@ from server.base.texts import say
 from server.demo.headless import ServerRefused
 from server.federation.cell import boxes as committee_client
 from server.federation.protocol.formats import RELEASE_0_2_0
-from server.store.boxes import ballots, secrets, unfinished
+from server.store.boxes import ballots, cell_boxes, secrets
 from server.store.tables.boxes import box_ballot
 from tests.server.federation.installations import Installation, send_once
 from tests.server.meeting.boxes.voting_cell import ALLOWED, VotingCell, rule, voting_cell
@@ -199,7 +199,7 @@ async def test_the_chair_is_told_what_holds_a_box_up_and_an_ended_one_leaves_not
         await cell.vote(SLIPS[:1])
         await cell.give("abandon", reason="Mất điện")
         await assert_erased(cell.box)
-        assert await cell.cell.services.database.read(unfinished.all_boxes) == []
+        assert await cell.cell.services.database.read(cell_boxes.all_boxes) == []
 
 
 async def test_a_restored_server_has_no_key_part_and_the_vote_is_repeated(tmp_path: Path) -> None:
