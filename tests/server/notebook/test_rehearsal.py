@@ -11,6 +11,7 @@ import pytest
 from sqlalchemy import select
 
 from server.http.origin import csrf_token
+from server.http.routing import Who
 from server.notebook.rehearsal.lifetime import KEPT, LONGEST, end_and_remove_rehearsals
 from server.routes import ROUTES
 from server.store.database import Connection
@@ -173,7 +174,8 @@ async def test_only_the_routes_of_the_room_know_it_and_no_draft_becomes_one(cell
     }
     for route in (one for one in closed if one.method != "WS"):
         answer = await leader(route.method, route.path.replace("{session_id}", cell.id))
-        assert "họp thử" in answer.text, route.path
+        why = "box_unknown" if route.who is Who.COUNTING_BOARD else "họp thử"  # it has no box
+        assert why in answer.text, route.path
     starts_at = cell.site.clock().isoformat()
     draft = {"title": "Họp", "starts_at": starts_at, "place": "Bản", "mode": "online", "items": []}
     await leader.ok("PUT", "/api/sessions/session1", draft)
