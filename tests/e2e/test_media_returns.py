@@ -27,7 +27,7 @@ from tests.e2e.screens import DESKTOP, PATIENCE, PHONE, Screen, chromium
 from tests.e2e.stack import ROOT, Stack
 from tests.starving import starved
 
-pytestmark = [pytest.mark.browser, pytest.mark.timeout(400)]
+pytestmark = [pytest.mark.browser, pytest.mark.long, pytest.mark.timeout(400)]
 
 MICROPHONE = re.compile("^Tiếng")
 REMOTE = """() => [...document.querySelectorAll('video')]
