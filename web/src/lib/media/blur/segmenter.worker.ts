@@ -38,6 +38,7 @@ async function load() {
   return { segmenter, graphics: canvas.getContext('webgl2') };
 }
 const loaded = load();
+loaded.catch(() => {}); // reported with the first picture, which may come later
 
 async function maskOf(picture: ImageData): Promise<ImageData> {
   const { segmenter, graphics } = await loaded;
