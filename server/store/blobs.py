@@ -185,7 +185,14 @@ class S3Blobs:
 
     async def put_if_absent(self, name: str, data: bytes) -> None:
         with translate_s3_errors(validate_name(name)), suppress(AlreadyExistsError):
-            await self._upload(name, data, "create")
+            try:
+                await self._upload(name, data, "create")
+            except BaseError as error:
+                # MinIO closes a connection after refusing to overwrite. The next write may still
+                # take it from the pool, and the library does not retry a conditional write.
+                if "kind: Interrupted" not in str(error):
+                    raise
+                await self._upload(name, data, "create")
 
     async def _upload(self, name: str, data: bytes, mode: "PutMode") -> None:
         """Waits as long as the bucket answers other requests, down to the slowest rate.

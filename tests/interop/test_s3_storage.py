@@ -44,6 +44,15 @@ async def test_in_a_bucket(holds: Callable[[Blobs], Awaitable[None]]) -> None:
     await holds(open_blobs(BUCKET))
 
 
+async def test_a_write_that_follows_a_refused_one_is_not_lost() -> None:
+    """MinIO closes the connection on which it refused to overwrite."""
+    blobs = open_blobs(BUCKET)
+    for n in range(150):
+        await blobs.put_if_absent(f"again/{n}", b"first")
+        await blobs.put_if_absent(f"again/{n}", b"second")
+    assert len(await blobs.list_folder("again")) == 150
+
+
 @pytest.mark.parametrize(
     ("name", "value", "url"),
     [
