@@ -200,16 +200,20 @@ async def large(page: Page, name: str) -> list[str]:
     return [*found, *[f"{name}-200: {each}" for each in await barriers(page, minor=True)]]
 
 
+OF_MEMBERS = {name for name, (path, *_) in SCREENS.items() if path.endswith(("/", "/phong"))}
+
+
 @pytest.mark.parametrize(
-    ("look", "more"),
+    ("look", "names", "more"),
     [
-        (on_a_phone, ()),
-        pytest.param(on_a_desk, (), marks=pytest.mark.long),
-        pytest.param(large, (LARGE_LETTERS,), marks=pytest.mark.long),
+        (on_a_phone, OF_MEMBERS, ()),
+        pytest.param(on_a_phone, SCREENS.keys() - OF_MEMBERS, (), marks=pytest.mark.long),
+        pytest.param(on_a_desk, SCREENS.keys(), (), marks=pytest.mark.long),
+        pytest.param(large, SCREENS.keys(), (LARGE_LETTERS,), marks=pytest.mark.long),
     ],
 )
 async def test_every_screen_fits_and_every_button_can_be_pressed(
-    look: Callable[[Page, str], Awaitable[list[str]]], more: tuple[str, ...]
+    look: Callable[[Page, str], Awaitable[list[str]]], names: set[str], more: tuple[str, ...]
 ) -> None:
     ARTEFACTS.mkdir(parents=True, exist_ok=True)
     found: list[str] = []
@@ -231,7 +235,7 @@ async def test_every_screen_fits_and_every_button_can_be_pressed(
 
     with fictional_answers() as url:
         async with chromium(*more) as browser:
-            await asyncio.gather(*(visit(browser, url, n, *way) for n, way in SCREENS.items()))
+            await asyncio.gather(*(visit(browser, url, n, *SCREENS[n]) for n in sorted(names)))
     assert not found, "\n".join(found)
 
 
