@@ -31,7 +31,7 @@
       return { tone: 'warn', title: t('tooLate'), why: t('tooLateWhy') + earlier };
     if (voter.sending && motion.state === 'open')
       return { tone: 'wait', title: t('sending'), why: t('sendingWhy') };
-    if (voter.sending && motion.box.my_ballot !== receipt?.encrypted?.hash)
+    if (voter.sending && voter.lost)
       return { tone: 'warn', title: t('tooLate'), why: t('unsent') + earlier };
     if (receipt?.refused)
       return { tone: 'warn', title: t('refused'), why: receipt.refused + earlier };
