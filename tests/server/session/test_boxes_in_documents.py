@@ -112,11 +112,9 @@ def test_on_paper_too_the_board_includes_a_member_afar():
 
 
 def test_namesakes_on_a_slip_are_told_apart_by_their_number_in_the_roster():
-    m = online("classify_member", 5).propose("classify", "p02", "p03", "p04").board("p01", "p05")
+    m = online("classify_member", 5, names={4: "Đảng viên 02"})
+    m.propose("classify", "p02", "p03", "p04").board("p01", "p05")
     m.on_devices(*[[0, 1, 2]] * 3)
-    twin = m.state.members["p04"]
-    twin = replace(twin, line=replace(twin.line, name="Đảng viên 02"))
-    state = replace(m.state, members={**m.state.members, "p04": twin})
-    rows = vote_facts(state, state.motions["m1"]).paper.rows
+    rows = vote_facts(m.state, m.state.motions["m1"]).paper.rows
     names = ["Đảng viên 02 (số 2)", "Đảng viên 03", "Đảng viên 02 (số 4)"]
     assert [row.name for row in rows] == names
