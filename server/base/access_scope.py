@@ -5,7 +5,8 @@ from dataclasses import dataclass
 from datetime import date
 from typing import Literal
 
-Cell = tuple[str, str]  # the installation, and the cell there
+from server.base.tree import Cell as Cell
+
 State = Literal["asked", "refused", "running", "ended"]
 
 

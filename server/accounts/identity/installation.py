@@ -8,6 +8,7 @@ from server.base.keys import Keyring, token_hash
 from server.config import Config
 from server.http.services import Services
 from server.store.accounts import accounts
+from server.store.bodies.tree import create_root
 from server.store.database import Connection
 from server.store.federation import peer_keys, peers
 from server.store.installation_keys import require_keys
@@ -29,6 +30,7 @@ def register_installation(conn: Connection, config: Config, keys: Keyring, now: 
             "helper_phone": config.helper_phone,
         }
         accounts.create_installation(conn, values | names)
+        create_root(conn, keys.installation_id, config.name)
     else:
         require_keys(conn, config)
 

@@ -13,6 +13,7 @@ from server.store.accounts import accounts
 from server.store.accounts import people as store
 from server.store.accounts import rulings as kept
 from server.store.accounts.rows import RulingRow
+from server.store.bodies.tree import own_body
 from server.store.caller import Actor
 from server.store.database import Connection
 from server.store.oversight import verdicts
@@ -36,7 +37,7 @@ def rule_on(conn: Connection, actor: Actor, body: RulingBody) -> None:
             **document,
             account_id=actor.account_id or "",
             created_at=actor.now,
-            body_id=kept.own_body(conn),
+            body_id=own_body(conn),
         )
         _enter(conn, actor, rule, row)
     verdicts.mark_undecided_stale(conn)

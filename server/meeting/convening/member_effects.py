@@ -122,4 +122,5 @@ def _roles_after(
     if account is None:
         return roles
     others = [held for held in roles if (held.account_id, held.cell_id) != (account, cell)]
-    return others + [RoleRow("new", account, r, cell, now, None) for r in wanted if r in LEADERS]
+    leading = [role for role in wanted if role in LEADERS]
+    return others + [RoleRow("new", account, role, cell, now, None, None) for role in leading]

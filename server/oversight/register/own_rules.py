@@ -7,7 +7,8 @@ from math import ceil
 
 from server.base.access_scope import Cell
 from server.federation.protocol.models import CellTile
-from server.store.accounts.rulings import own_body, rules_on
+from server.store.accounts.rulings import rules_on
+from server.store.bodies.tree import own_body
 from server.store.database import Connection
 from server.store.oversight import register as store
 from voting.rules import RuleSet

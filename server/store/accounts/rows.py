@@ -90,6 +90,7 @@ class RoleRow:
     cell_id: str | None
     granted_at: dt.datetime
     ended_at: dt.datetime | None
+    body_id: str | None
 
 
 @dataclass(frozen=True, slots=True)

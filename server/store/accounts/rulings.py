@@ -5,19 +5,13 @@ from dataclasses import asdict
 from datetime import date
 from typing import Any
 
-from sqlalchemy import Connection, func, insert, select
+from sqlalchemy import Connection, insert, select
 
 from server.store.accounts.rows import RulingRow
+from server.store.bodies.tree import OWN_BODY
 from server.store.rows import fetch_all
-from server.store.tables.main import installation, ruling, ruling_withdrawal
+from server.store.tables.main import ruling, ruling_withdrawal
 from voting.rules import RuleSet, RuleValue, Ruling, rules_for
-
-_OWN_BODY = func.coalesce(select(installation.c.id).limit(1).scalar_subquery(), "")
-
-
-def own_body(conn: Connection) -> str:
-    """The id of the installation's one body, which is the installation's id."""
-    return str(conn.scalar(select(_OWN_BODY)))
 
 
 def rules_on(conn: Connection, day: date, body_id: str | None = None) -> RuleSet:
@@ -29,7 +23,7 @@ def standing_rulings(conn: Connection, body_id: str | None = None) -> Sequence[R
     """All of that body, or else of our own, that were not withdrawn, in the order of entry."""
     withdrawn = select(ruling_withdrawal.c.ruling_id)
     query = select(ruling).where(
-        ruling.c.id.not_in(withdrawn), ruling.c.body_id == (body_id or _OWN_BODY)
+        ruling.c.id.not_in(withdrawn), ruling.c.body_id == (body_id or OWN_BODY)
     )
     return fetch_all(conn, RulingRow, query.order_by(ruling.c.created_at, ruling.c.id))
 

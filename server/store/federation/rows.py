@@ -24,6 +24,7 @@ class PeerRow:
     told_key_id: str | None
     contact: str
     phone: str
+    body_id: str
 
 
 @dataclass(frozen=True, slots=True)

@@ -6,7 +6,7 @@ from dataclasses import asdict
 from sqlalchemy import Connection, insert, select, update
 
 from server.base.names import name_order
-from server.store.accounts.rulings import own_body
+from server.store.bodies.tree import own_body
 from server.store.oversight.rows import RegisteredCell as RegisteredCell
 from server.store.oversight.rows import RegisteredMember as RegisteredMember
 from server.store.oversight.rows import RegisterEntryRow

@@ -32,6 +32,7 @@ peer = Table(
     Column("told_key_id", BoundedString(40)),  # the key of ours that it last took
     Column("contact", Text, nullable=False, server_default=""),  # whom to phone when it is late
     Column("phone", Text, nullable=False, server_default=""),
+    Column("body_id", BoundedString(40), nullable=False, server_default=""),  # empty: the root
 )
 
 former_key = Table(  # keys of other installations that gave way to another

@@ -23,6 +23,7 @@ from server.store.tables import app_devices as app_devices
 from server.store.tables import approvals as approvals
 from server.store.tables import archive as archive
 from server.store.tables import assignments
+from server.store.tables import bodies as bodies
 from server.store.tables import boxes as boxes
 from server.store.tables import committee_boxes as committee_boxes
 from server.store.tables import confirmations as confirmations
@@ -106,6 +107,7 @@ role = Table(
     ref("cell_id", "cell", nullable=True),
     at("granted_at"),
     at("ended_at", nullable=True),
+    Column("body_id", BoundedString(40)),  # of an officer or a body's administrator; null: the root
 )
 
 factor = Table(

@@ -6,6 +6,7 @@ import pytest
 
 from server.store.accounts import people, rulings
 from server.store.accounts.rows import RulingRow
+from server.store.bodies.tree import own_body
 from server.store.database import Connection, Database
 from voting.rules import RuleValue
 
@@ -23,7 +24,7 @@ def enter(conn: Connection, n: int, key: str, value: RuleValue, since: date = DA
     document = {"issuer": "Đảng ủy xã Mường Tha", "number": f"{n}-QĐ/ĐU", "date": DAY}
     values = {"id": str(n), "key": key, "value": value, "effective_from": since, **document}
     made = {"account_id": "quyet", "created_at": NOW + timedelta(seconds=n)}
-    rulings.create_ruling(conn, RulingRow(**values, **made, body_id=rulings.own_body(conn)))
+    rulings.create_ruling(conn, RulingRow(**values, **made, body_id=own_body(conn)))
 
 
 @pytest.mark.parametrize(

@@ -1,0 +1,97 @@
+"""The tree of Party bodies on one day, and the body of each cell. Pure."""
+
+from collections.abc import Iterable, Mapping
+from dataclasses import dataclass
+from datetime import date
+from functools import cached_property
+from typing import Literal
+
+Cell = tuple[str, str]  # the installation ("" for this one), and the cell there
+Level = Literal["province", "commune", "base"]
+LEVELS: tuple[Level, ...] = ("province", "commune", "base")  # from the top
+ALWAYS = date(1900, 1, 1)  # the beginning of what was there before chibo
+
+
+@dataclass(frozen=True, slots=True)
+class Body:
+    """A committee. It exists from `since` to the day before `until`."""
+
+    id: str
+    level: Level
+    name: str
+    code: str
+    since: date
+    until: date | None
+    successor_id: str  # the body that took over its records when it ended
+    peer_id: str  # the installation of its officers, if that is not this one
+
+    def exists_on(self, day: date) -> bool:
+        return self.since <= day and (self.until is None or day < self.until)
+
+
+@dataclass(frozen=True)
+class Tree:
+    """`bodies` has every body there ever was; `parents` only those that exist on the day.
+
+    The root has the installation's id.
+    """
+
+    root: str
+    bodies: Mapping[str, Body]
+    parents: Mapping[str, str]
+
+    def chain(self, body_id: str) -> list[str]:
+        """The body and those above it, the root last."""
+        found = [body_id]
+        while found[-1] != self.root:
+            parent = self.parents.get(found[-1], self.root)
+            found.append(self.root if parent in found else parent)
+        return found
+
+    def within(self, body_id: str, upper: str) -> bool:
+        """Whether the body is `upper` or lies below it."""
+        return upper in self.chain(body_id)
+
+    def children(self, body_id: str) -> list[str]:
+        return list(self._children.get(body_id, ()))
+
+    def subtree(self, tops: Iterable[str]) -> frozenset[str]:
+        """These bodies and all below them."""
+        found, waiting = set(), list(tops)
+        while waiting:
+            if (one := waiting.pop()) not in found:
+                found.add(one)
+                waiting += self.children(one)
+        return frozenset(found)
+
+    def heir(self, body_id: str) -> str:
+        """The body itself while it exists, then the one that has its records."""
+        passed = {body_id}
+        while body_id != self.root and body_id not in self.parents:
+            body = self.bodies.get(body_id)
+            if body is None or not body.successor_id or body.successor_id in passed:
+                break
+            passed.add(body_id := body.successor_id)
+        return body_id
+
+    @cached_property
+    def _children(self) -> dict[str, list[str]]:
+        found: dict[str, list[str]] = {}
+        for child, parent in self.parents.items():
+            found.setdefault(parent, []).append(child)
+        return found
+
+
+@dataclass(frozen=True, slots=True)
+class Placements:
+    """The body of each cell on one day.
+
+    A cell that nobody placed is in the body that its installation was paired for, or in the root.
+    """
+
+    root: str
+    placed: Mapping[Cell, str]
+    of_peers: Mapping[str, str]
+
+    def body_of(self, cell: Cell) -> str:
+        return self.placed.get(cell) or self.of_peers.get(cell[0]) or self.root

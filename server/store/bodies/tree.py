@@ -1,0 +1,97 @@
+"""Reads the tree of bodies as it was on a day, and records changes to it.
+
+The writers check nothing: their callers decide what is allowed, after `lock_tree`.
+"""
+
+from collections.abc import Mapping
+from dataclasses import asdict
+from datetime import date
+
+from sqlalchemy import ColumnElement, Connection, Table, delete, func, insert, select, update
+
+from server.base.tree import ALWAYS, Body, Cell, Placements, Tree
+from server.store.inserting import insert_if_absent
+from server.store.rows import Values, fetch_all
+from server.store.tables.bodies import body, body_parent, cell_body
+from server.store.tables.federation import peer
+from server.store.tables.main import installation, role
+
+OWN_BODY = func.coalesce(select(installation.c.id).limit(1).scalar_subquery(), "")
+
+
+def own_body(conn: Connection) -> str:
+    """The id of the root, which is the installation's id."""
+    return str(conn.scalar(select(OWN_BODY)))
+
+
+def on_day(table: Table, day: date) -> ColumnElement[bool]:
+    return (table.c.since <= day) & (table.c.until.is_(None) | (table.c.until > day))
+
+
+def tree_on(conn: Connection, day: date) -> Tree:
+    bodies = {one.id: one for one in fetch_all(conn, Body, select(body))}
+    links = select(*body_parent.c["body_id", "parent_id"]).where(on_day(body_parent, day))
+    parents = {one: parent for one, parent in conn.execute(links) if bodies[one].exists_on(day)}
+    return Tree(own_body(conn), bodies, parents)
+
+
+def placements_on(conn: Connection, day: date) -> Placements:
+    query = select(*cell_body.c["peer_id", "cell_id", "body_id"]).where(on_day(cell_body, day))
+    placed = {(peer_id, cell_id): body_id for peer_id, cell_id, body_id in conn.execute(query)}
+    paired = conn.execute(select(*peer.c["id", "body_id"]).where(peer.c.body_id != ""))
+    return Placements(own_body(conn), placed, {one.id: one.body_id for one in paired})
+
+
+def body_of_cell(conn: Connection, cell: Cell, day: date) -> str:
+    """`Placements.body_of` for one cell."""
+    placed = select(cell_body.c.body_id).filter_by(peer_id=cell[0], cell_id=cell[1])
+    paired = select(peer.c.body_id).where(peer.c.id == cell[0], peer.c.body_id != "")
+    first = func.coalesce(
+        placed.where(on_day(cell_body, day)).scalar_subquery(), paired.scalar_subquery(), OWN_BODY
+    )
+    return str(conn.scalar(select(first)))
+
+
+def bodies_of_role(conn: Connection, account_id: str, name: str) -> frozenset[str]:
+    """The bodies in which the account holds this role. A role without a body is the root's."""
+    query = select(func.coalesce(role.c.body_id, OWN_BODY)).where(
+        role.c.account_id == account_id, role.c.role == name, role.c.ended_at.is_(None)
+    )
+    return frozenset(conn.scalars(query))
+
+
+def lock_tree(conn: Connection) -> None:
+    """Makes other changes of the tree wait for this transaction (SQLite always does)."""
+    conn.execute(select(body.c.id).where(body.c.id == OWN_BODY).with_for_update())
+
+
+def create_root(conn: Connection, installation_id: str, name: str) -> None:
+    root = Body(installation_id, "commune", name, "", ALWAYS, None, "", "")
+    insert_if_absent(conn, body, asdict(root))
+
+
+def create_body(conn: Connection, new: Body, parent_id: str) -> None:
+    conn.execute(insert(body).values(**asdict(new)))
+    set_parent(conn, new.id, parent_id, new.since)
+
+
+def change_body(conn: Connection, body_id: str, values: Values) -> None:
+    conn.execute(update(body).where(body.c.id == body_id).values(**values))
+
+
+def set_parent(conn: Connection, body_id: str, parent_id: str, since: date) -> None:
+    _begin_period(conn, body_parent, {"body_id": body_id}, since, parent_id=parent_id)
+
+
+def place_cell(conn: Connection, cell: Cell, body_id: str, since: date) -> None:
+    """With `ALWAYS`, the cell has never been anywhere else."""
+    _begin_period(conn, cell_body, {"peer_id": cell[0], "cell_id": cell[1]}, since, body_id=body_id)
+
+
+def _begin_period(
+    conn: Connection, table: Table, key: Mapping[str, str], since: date, **values: str
+) -> None:
+    """Ends the period that covers `since`, and drops those that begin on that day or later."""
+    conn.execute(delete(table).filter_by(**key).where(table.c.since >= since))
+    conn.execute(update(table).filter_by(**key).where(on_day(table, since)).values(until=since))
+    conn.execute(insert(table).values(**key, **values, since=since))

@@ -1,0 +1,8 @@
+"""Reserved."""
+
+revision = "0052"
+down_revision = "0051"
+
+
+def upgrade() -> None:
+    pass
