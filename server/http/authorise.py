@@ -332,9 +332,25 @@ async def worker(_s: CoreServices, _path: Path, principal: Principal, _now: date
     return principal
 
 
-async def peer(_s: CoreServices, _path: Path, principal: Principal, _now: datetime) -> Principal:
+def _peer_of_kind(*kinds: str) -> Check:
+    async def check(
+        _s: CoreServices, _path: Path, principal: Principal, _now: datetime
+    ) -> Principal:
+        if principal.kind != "peer":
+            raise NotSignedIn("peer_unknown")
+        if principal.peer_kind not in kinds:
+            raise Forbidden("peer_role")
+        return principal
+
+    return check
+
+
+async def witness(s: CoreServices, _path: Path, principal: Principal, _now: datetime) -> Principal:
+    """Any other peer is not even told whether the session exists."""
     if principal.kind != "peer":
         raise NotSignedIn("peer_unknown")
+    if principal.peer_kind != "committee" or s.config.installation_kind != "cell":
+        raise NotFound
     return principal
 
 
@@ -404,6 +420,9 @@ CHECKS: dict[Who, Check] = {
     Who.ADMINISTRATOR_STEPPED_UP: _with_step_up(administrator, step_up_lifetime),
     Who.RECORDER: recorder,
     Who.WORKER: worker,
-    Who.PEER: peer,
+    Who.PEER: _peer_of_kind("cell"),
+    Who.LOWER_COMMITTEE: _peer_of_kind("lower_committee"),
+    Who.PEER_BELOW: _peer_of_kind("cell", "lower_committee"),
+    Who.WITNESS: witness,
     Who.METRICS: metrics,
 }

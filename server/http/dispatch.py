@@ -13,7 +13,7 @@ from pydantic import ValidationError
 from starlette.exceptions import HTTPException
 from starlette.requests import ClientDisconnect, Request
 from starlette.responses import Response
-from starlette.routing import BaseRoute, WebSocketRoute
+from starlette.routing import PEERS, BaseRoute, WebSocketRoute
 from starlette.routing import Route as HttpRoute
 from starlette.types import Message, Receive, Scope, Send
 from starlette.websockets import WebSocket
@@ -88,14 +88,14 @@ class HttpEndpoint:
                 held.enter_context(services.rate_limiter.large_body_slot(who))
             path = {name: str(value) for name, value in request.path_params.items()}
             principal = await authorise(services, route, path, principal, now)
-            if route.who is Who.PEER:
+            if route.who in PEERS:
                 await require_signed_body(request)
             body = validate_body(route.body, await request.body()) if route.body else None
             found = await route.handler(Call(services, route, principal, path, body, now, request))
             return found if isinstance(found, Response) else await model_response(found, request)
 
     async def caller(self, request: Request, now: datetime) -> Principal:
-        if self.route.who is Who.PEER:
+        if self.route.who in PEERS:
             return await authenticate_peer(
                 self.services, self.services.rate_limiter, request, self.route.rate, now
             )

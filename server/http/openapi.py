@@ -7,7 +7,7 @@ from typing import Any, Literal
 from pydantic.json_schema import models_json_schema
 
 from server.base.model import Model, Problem
-from server.http.routing import Route, Who
+from server.http.routing import PEERS, Route, Who
 
 PARAMETER = re.compile(r"{(\w+)}")
 Mode = Literal["validation", "serialization"]
@@ -15,7 +15,7 @@ Mode = Literal["validation", "serialization"]
 SECURITY: dict[Who, list[dict[str, list[str]]]] = {
     Who.ANYONE: [],
     Who.RECORDER: [{"recorder": []}],
-    Who.PEER: [{"peer": []}],
+    **{who: [{"peer": []}] for who in PEERS},
     Who.METRICS: [{"metrics": []}],
 }
 

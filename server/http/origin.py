@@ -8,11 +8,11 @@ from starlette.requests import HTTPConnection
 from server.base.errors import Forbidden
 from server.base.keys import Keyring
 from server.config import Config
-from server.http.routing import Route, Who
+from server.http.routing import PEERS, Route, Who
 from server.store.caller import Principal
 
 SAFE = ("GET", "HEAD", "OPTIONS")
-WITHOUT_COOKIE = (Who.RECORDER, Who.WORKER, Who.PEER, Who.METRICS)
+WITHOUT_COOKIE = (Who.RECORDER, Who.WORKER, *PEERS, Who.METRICS)
 BEFORE_SIGN_IN = (Who.ANYONE, Who.PASSWORD_GIVEN)  # there is no Me yet to take the token from
 
 

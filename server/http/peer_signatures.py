@@ -76,7 +76,7 @@ async def authenticate_peer(
     first = await core.database.write(nonces.remember_nonce, row.id, nonce, now, now - 3 * SKEW)
     if not first:
         raise NotSignedIn("peer_replayed")
-    return Principal("peer", peer_id=row.id)
+    return Principal("peer", peer_id=row.id, peer_kind=row.kind)
 
 
 async def require_signed_body(request: Request) -> None:

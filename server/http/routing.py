@@ -44,10 +44,14 @@ class Who(Enum):
     ADMINISTRATOR = "administrator"
     RECORDER = "recorder"  # service key
     WORKER = "worker"  # a key that only holders of the installation's key files can derive
-    PEER = "peer"  # another installation, by the signature of its paired key
+    PEER = "peer"  # a cells' installation that reports here, by the signature of its paired key
+    LOWER_COMMITTEE = "lower_committee"  # a committee's installation that reports here
+    PEER_BELOW = "peer_below"  # either of these
+    WITNESS = "witness"  # the committee that this cells' installation reports to
     METRICS = "metrics"  # loopback, or the metrics token
 
 
+PEERS = (Who.PEER, Who.LOWER_COMMITTEE, Who.PEER_BELOW, Who.WITNESS)  # who sign their requests
 Handler = Callable[..., Awaitable[Any]]
 
 

@@ -1,7 +1,6 @@
 """HTTP handlers for the peer API and for the administrator's peer enrolment page."""
 
 import contextlib
-import secrets
 from collections.abc import Mapping
 
 from starlette.responses import Response
@@ -24,6 +23,7 @@ from server.federation.protocol.client import PeerAddress, PeerClient, PeerRefus
 from server.federation.protocol.formats import Formats, own_formats
 from server.federation.protocol.models import (
     AddressBody,
+    CommitteeHello,
     ContactBody,
     Countersignature,
     EnrolBody,
@@ -98,11 +98,10 @@ def _waiting_message(row: TitledMessage) -> WaitingMessage:
 
 
 async def create_enrolment_code(call: Call) -> EnrolmentCode:
-    """A code for the other side's administrator; it ends the one made before."""
-    services = call.services
-    code = enrolment.new_code(secrets.token_bytes(enrolment.CODE_BYTES))
+    """A code for the other side's administrator, made for `?body=`; it ends that body's last."""
+    services, body_id = call.services, call.request.query_params.get("body", "")
     expires_at = call.now + enrolment.CODE_TTL
-    await services.database.write(store.put_code, enrolment.code_hash(code), expires_at)
+    code = await services.database.write(enrolment.issue_code, call.actor, body_id, expires_at)
     return EnrolmentCode(
         code=code,
         fingerprint=fingerprint(services.keys.seal.public.spki),
@@ -111,17 +110,15 @@ async def create_enrolment_code(call: Call) -> EnrolmentCode:
 
 
 async def enrol(call: Call[EnrolBody]) -> Peer:
-    peer_id = await enrolment.request_enrolment(
-        call.services, call.body.url, call.body.code, call.now
-    )
+    peer_id = await enrolment.join(call.services, call.actor, call.body.url, call.body.code)
     return await _peer(call, peer_id)
 
 
 async def confirm_peer_fingerprint(call: Call[SeenKeyBody]) -> Peer:
     """The administrator has compared the fingerprint with what the other side reads out."""
-    peer_id, seen = call.path["peer_id"], call.body.fingerprint
-    await call.services.database.write(enrolment.confirm, call.actor, peer_id, seen)
-    return await _peer(call, call.path["peer_id"])
+    peer_id = call.path["peer_id"]
+    await call.services.database.write(enrolment.confirm, call.actor, peer_id, call.body)
+    return await _peer(call, peer_id)
 
 
 async def change_address(call: Call[AddressBody]) -> Peer:
@@ -163,6 +160,10 @@ async def accept_enrolment(call: Call[PeerHello]) -> PeerCard:
     return await enrolment.answer_enrolment(call.services, call.body, call.now)
 
 
+async def accept_lower_committee(call: Call[CommitteeHello]) -> PeerCard:
+    return await enrolment.answer_lower_committee(call.services, call.body, call.now)
+
+
 async def _peer(call: Call, peer_id: str) -> Peer:
     row = await call.services.database.read(store.peer_by_id, peer_id)
     if row is None:
@@ -186,6 +187,7 @@ def _peer_view(row: PeerRow, proposed: Mapping[str, ProposedKeyRow]) -> Peer:
         id=row.id,
         name=row.name,
         kind=row.kind,
+        body_id=row.body_id,
         url=row.url,
         key_id=row.key_id,
         fingerprint=fingerprint(from_base64url(row.spki)),
@@ -273,18 +275,15 @@ async def receive_worker_event(call: Call[WorkerNote]) -> Done:
 
 async def peer_recording(call: Call) -> PeerRecording:
     """For the upper committee's officers, whose installation asks for them."""
-    await _require_committee(call)
     return PeerRecording.from_row(await build_recording(call.services, call.path["session_id"]))
 
 
 async def peer_recording_file(call: Call) -> Response:
-    await _require_committee(call)
     return await open_recording_file(call.services, call.path["session_id"], call.path["file"])
 
 
 async def peer_evidence(call: Call) -> Response:
     """What the recorder left, for the committee to check by itself."""
-    await _require_committee(call)
     return await open_evidence(call.services, call.path["session_id"], call.path["file"])
 
 
@@ -350,10 +349,3 @@ def _handover(row: HandoverRow, why: str) -> Handover:
         at=row.changed_at,
         why=why,
     )
-
-
-async def _require_committee(call: Call) -> None:
-    """Refuse any peer but an upper committee: cells may send to us, but not read."""
-    row = await call.services.database.read(store.peer_by_id, _sender(call))
-    if row is None or row.kind != "committee":
-        raise NotFound

@@ -26,6 +26,7 @@ class Principal:
     factor_at: datetime | None = None
     stepped_up_at: datetime | None = None
     peer_id: str | None = None
+    peer_kind: str = ""  # cell, committee (the one above), lower_committee
 
 
 @dataclass(frozen=True, slots=True)

@@ -22,7 +22,7 @@ from server.config import Config
 from server.http.authorise import worker_key
 from server.http.openapi import document
 from server.http.peer_signatures import signed_headers
-from server.http.routing import Route, Who
+from server.http.routing import PEERS, Route, Who
 from server.routes import ROUTES
 from server.session.log import events as e
 from server.store.database import Connection
@@ -133,7 +133,7 @@ class Target:
         body = case.body if route.body else None
         if not isinstance(body, dict | list | str | int | float | type(None)):
             body = None
-        if route.who is Who.PEER:
+        if route.who in PEERS:
             return self._signed(route.method, path, body if route.body else raw)
         return self.runner.run(browser(route.method, path, body, **more)).status_code
 
@@ -186,7 +186,7 @@ def test_no_request_makes_the_server_fail(target: Target, route: Route) -> None:
         status = target.send(route, case, raw)
         # What hangs on parts that no test has started may be away.
         assert status < 500 or (status == 503 and route.path in ("/readyz", "/"))
-        assert status not in (401,) or route.who is not Who.PEER, "the signature was not taken"
+        assert status not in (401,) or route.who not in PEERS, "the signature was not taken"
 
     send()
 

@@ -5,7 +5,7 @@ from typing import Any
 import pytest
 
 from server.base.errors import Conflict
-from server.http.routing import Who
+from server.http.routing import PEERS, Who
 from server.routes import ROUTES
 from server.store.accounts import people
 from server.store.caller import Principal
@@ -16,7 +16,7 @@ from tests.server.conftest import NOW, Desk
 from tests.server.session.working import concluded, full_marks
 
 # Programs, and people who act on their own account, have nobody to race with.
-ALONE = {Who.ANYONE, Who.PASSWORD_GIVEN, Who.SIGNED_IN, Who.PEER, Who.WORKER, Who.RECORDER}
+ALONE = {Who.ANYONE, Who.PASSWORD_GIVEN, Who.SIGNED_IN, *PEERS, Who.WORKER, Who.RECORDER}
 # Bodies and commands that add an entry, ask a question or perform an act. None of them is a form
 # that was filled from a stored record. A new one extends `Edit` or is listed here.
 NOT_EDITS = """

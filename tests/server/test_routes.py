@@ -18,7 +18,7 @@ from server.http.authorise import worker_key
 from server.http.call import Call
 from server.http.dispatch import validate_body
 from server.http.peer_signatures import signed_headers
-from server.http.routing import Route, Who
+from server.http.routing import PEERS, Route, Who
 from server.routes import ROUTES
 from server.session.law.bodies import Command, ProposeMotion
 from server.store.database import Connection
@@ -74,7 +74,7 @@ MAY: dict[Who, set[str]] = {
     Who.ADMINISTRATOR_STEPPED_UP: {"administrator"},
     Who.RECORDER: {"recorder"},
     Who.WORKER: {"worker"},
-    Who.PEER: {"peer"},
+    **{who: {"peer"} for who in PEERS},  # of the kind that the route is for
     Who.METRICS: set(),
 }
 

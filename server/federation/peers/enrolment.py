@@ -4,10 +4,13 @@ One administrator creates a one-time code and reads it to the other, who enters 
 the address. Each side then holds the other's key, untrusted. Both administrators read
 their fingerprints aloud and confirm. Until an administrator here has confirmed, nothing
 is accepted from the peer or sent to it.
+
+Of two committees, the one that created the code is the higher.
 """
 
 import base64
 import hashlib
+import secrets
 from datetime import datetime, timedelta
 from typing import Any
 from urllib.parse import urlsplit
@@ -18,8 +21,9 @@ from server.accounts.identity import access_grants
 from server.base.errors import BadInput, Conflict, Forbidden, NotFound, Unavailable
 from server.base.fingerprints import fingerprint, normalise_typed_code
 from server.base.keys import Keyring
+from server.base.model import Model
 from server.config import Config, is_here
-from server.federation.peers import key_rotation
+from server.federation.peers import hierarchy, key_rotation
 from server.federation.protocol import statements
 from server.federation.protocol.client import (
     PeerRefused,
@@ -28,10 +32,11 @@ from server.federation.protocol.client import (
     peer_http_client,
     send_bounded_request,
 )
-from server.federation.protocol.models import PeerCard, PeerHello
-from server.http.services import Services
+from server.federation.protocol.models import CommitteeHello, PeerCard, PeerHello, SeenKeyBody
 from server.store.accounts import accounts
+from server.store.bodies.tree import tree_on
 from server.store.caller import Actor
+from server.store.core import CoreServices
 from server.store.database import Connection
 from server.store.federation import peers as store
 from voting.errors import VotingError
@@ -52,7 +57,21 @@ def code_hash(code: str) -> str:
     return hashlib.sha256(f"enrolment/{normalise_typed_code(code)}".encode()).hexdigest()
 
 
-def build_hello(services: Services, code: str) -> PeerHello:
+def issue_code(conn: Connection, actor: Actor, body_id: str, expires_at: datetime) -> str:
+    """A pairing code for that body, or for none. Raises BadInput or Conflict."""
+    name = ""
+    if body_id:
+        tree = tree_on(conn, actor.today)
+        # A lower committee that has lost its keys pairs again for the body that it has.
+        serving = tree.bodies[body_id].peer_id if body_id in tree.bodies else ""
+        name = hierarchy.require_local_body(tree, body_id, serving).name
+    code = new_code(secrets.token_bytes(CODE_BYTES))
+    store.put_code(conn, code_hash(code), expires_at, body_id)
+    actor.audit(conn, "peer.code", name)
+    return code
+
+
+def build_hello(services: CoreServices, code: str) -> PeerHello:
     """Who we are, signed with our key over the code."""
     config, keys = services.config, services.keys
     spki = to_base64url(keys.seal.public.spki)
@@ -75,13 +94,15 @@ def build_hello(services: Services, code: str) -> PeerHello:
     )
 
 
-def build_card(services: Services, code: str) -> PeerCard:
+def build_card(services: CoreServices, code: str) -> PeerCard:
     """The answer to a hello: the same without the code, which is used up."""
     hello = build_hello(services, code)
     return PeerCard(**hello.model_dump(exclude={"code"}))
 
 
-def verify_card(card: PeerHello | PeerCard, code: str, keys: Keyring, our_kind: str) -> PublicKey:
+def verify_card(
+    card: PeerHello | PeerCard, code: str, keys: Keyring, refused_kind: str
+) -> PublicKey:
     """The key that signed this card, over this code. Raises BadInput for anything odd."""
     try:
         key = PublicKey.from_text(card.spki)
@@ -92,7 +113,7 @@ def verify_card(card: PeerHello | PeerCard, code: str, keys: Keyring, our_kind: 
     )
     if not key.verify(statement, card.signature):
         raise BadInput("peer_key")
-    if card.id == keys.installation_id or card.kind == our_kind:
+    if card.id == keys.installation_id or card.kind == refused_kind:
         raise BadInput("peer_kind")
     if len(card.id) > 40 or not card.id.isalnum() or len(card.name) > 200:
         raise BadInput("peer_card")
@@ -116,20 +137,21 @@ def validate_peer_url(url: str) -> str:
     return url
 
 
-async def request_enrolment(services: Services, url: str, code: str, now: datetime) -> str:
+async def join(services: CoreServices, actor: Actor, url: str, code: str) -> str:
+    """`request_enrolment`, written to the audit log."""
+    peer_id = await request_enrolment(services, url, code, actor.now)
+    await services.database.write(actor.audit, "peer.join", url.strip())
+    return peer_id
+
+
+async def request_enrolment(services: CoreServices, url: str, code: str, now: datetime) -> str:
     """Enrol with the installation at `url` and store its answer as an unconfirmed peer.
 
     Returns the peer's id. Raises BadInput or Unavailable with advice for the user.
     """
     url = validate_peer_url(url)
-    address = f"{url}/api/peer/enrol"
-    hello = build_hello(services, code)
     try:
-        async with peer_http_client() as http:
-            kind = {"content-type": "application/json"}
-            request_body = hello.model_dump_json().encode()
-            answer = await send_bounded_request(http, "POST", address, kind, request_body)
-        card = parse_response(answer, PeerCard)
+        card = await _present_code(services, url, code)
     except (PeerUnavailable, PeerRefused) as error:
         refusal = (
             explain_unavailable(error, url)
@@ -138,9 +160,33 @@ async def request_enrolment(services: Services, url: str, code: str, now: dateti
         )
         log.warning("enrolment_failed", url=url, reason=str(error), advice=refusal.message)
         raise refusal from None
-    key = verify_card(card, code, services.keys, services.config.installation_kind)
-    await store_peer(services, card, key, now)
+    ours = services.config.installation_kind
+    key = verify_card(card, code, services.keys, "cell" if ours == "cell" else "")
+    place = {"kind": card.kind, "witness": card.kind != ours}
+    await store_peer(services, card, key, now, place)
     return card.id
+
+
+async def _present_code(services: CoreServices, url: str, code: str) -> PeerCard:
+    """A committee first asks to report to the other side. A cells' installation refuses that, as
+    releases before 0.3.0 do, and the code stays unused."""
+    hello = build_hello(services, code)
+    if hello.kind == "committee":
+        has_lower = await services.database.read(hierarchy.has_peer, "lower_committee")
+        request = CommitteeHello(hello=hello, has_lower=has_lower)
+        try:
+            return await _post(f"{url}/api/peer/enrol/committee", request)
+        except PeerRefused as refusal:
+            if not refusal.is_unknown_route:
+                raise
+    return await _post(f"{url}/api/peer/enrol", hello)
+
+
+async def _post(address: str, body: Model) -> PeerCard:
+    kind, data = {"content-type": "application/json"}, body.model_dump_json().encode()
+    async with peer_http_client() as http:
+        answer = await send_bounded_request(http, "POST", address, kind, data)
+    return parse_response(answer, PeerCard)
 
 
 def explain_unavailable(error: PeerUnavailable, url: str) -> Unavailable:
@@ -163,53 +209,65 @@ def _explain_refusal(error: PeerRefused, url: str, config: Config) -> BadInput:
             return refusal.with_message("peer_own_url")
         case "peer_key" | "peer_known_otherwise" | "peer_rotation":
             return refusal.with_message(error.code)
+        case "peer_cycle" | "peer_other_direction":
+            return refusal.with_message(error.code)
     return refusal
 
 
 async def store_peer(
-    services: Services, card: PeerHello | PeerCard, key: PublicKey, now: datetime
+    services: CoreServices,
+    card: PeerHello | PeerCard,
+    key: PublicKey,
+    now: datetime,
+    place: dict[str, Any],
 ) -> None:
     """Store a peer. A new key of a confirmed peer is proposed to the administrator.
 
-    Raises Conflict if that peer's address or kind differs, and BadInput if the key is
+    `place` has its `kind`, and `witness` or `body_id`. Raises Conflict if that peer's address or kind differs, and BadInput if the key is
     already known.
     """
     values = {
         "id": card.id,
         "name": card.name,
-        "kind": card.kind,
         "url": card.url.rstrip("/"),
         "spki": card.spki,
         "key_id": key.key_id,
         "enrolled_at": now,
+        **place,
     }
     await services.database.write(_store_peer, services, values, key)
 
 
 def _store_peer(
-    conn: Connection, services: Services, values: dict[str, Any], key: PublicKey
+    conn: Connection, services: CoreServices, values: dict[str, Any], key: PublicKey
 ) -> None:
+    known = store.peer_by_id(conn, values["id"])
+    settled = known and (known.confirmed_at or known.removed_at)
+    if known and settled and {known.kind, values["kind"]} == {"committee", "lower_committee"}:
+        raise Conflict("peer_other_direction")
+    if not values.get("witness", True):
+        hierarchy.require_none_above(conn, values["id"])
     if store.put_peer(conn, values):
         return
-    known = store.peer_by_id(conn, values["id"])
     if known is None or (known.url, known.kind) != (values["url"], values["kind"]):
         raise Conflict("peer_known_otherwise")
     key_rotation.propose_peer_key(conn, services, known, key, values["enrolled_at"])
 
 
-def confirm(conn: Connection, actor: Actor, peer_id: str, seen: str) -> None:
+def confirm(conn: Connection, actor: Actor, peer_id: str, seen: SeenKeyBody) -> None:
     """Trust the peer, provided that its key has the fingerprint the administrator saw.
 
     The comparison is needed because anyone who presents our next code can claim the same
-    id. Raises NotFound or Conflict.
+    id. Raises NotFound, BadInput or Conflict.
     """
     known = store.peer_by_id(conn, peer_id)
     if known is None:
         raise NotFound
     key = fingerprint(from_base64url(known.spki))
-    if normalise_typed_code(seen) != normalise_typed_code(key):
+    if normalise_typed_code(seen.fingerprint) != normalise_typed_code(key):
         raise Conflict("peer_changed")
     if known.confirmed_at is None:
+        hierarchy.place_peer(conn, actor, known, seen.body_id, seen.level)
         store.confirm_peer(conn, peer_id, actor.now)
         access_grants.notify_administrators(
             conn, access_grants.PEER_KEY, actor, peer=known.name, fingerprint=key
@@ -233,16 +291,20 @@ def change_peer_url(conn: Connection, actor: Actor, peer_id: str, url: str) -> N
 
 
 def remove(conn: Connection, actor: Actor, peer_id: str, reason: str) -> None:
-    """Nothing is taken from that cell's installation until it is confirmed anew. What it has sent
-    stays, and its keys to check that with. Raises NotFound, Conflict, BadInput."""
+    """Nothing is taken from that installation until it is confirmed anew. What it has sent
+    stays, and its keys to check that with. A cell cannot remove its witness.
+
+    Raises NotFound, Conflict, BadInput.
+    """
     known = store.peer_by_id(conn, peer_id)
     if known is None:
         raise NotFound
-    if known.kind != "cell":
+    if known.kind == "committee" and known.witness:
         raise Conflict("peer_not_removable")
     if not reason:
         raise BadInput("removal_reason")
     if known.removed_at is None:
+        hierarchy.release_body(conn, known)
         store.remove_peer(conn, peer_id, actor.now)
         params = {
             "by": accounts.name_of(conn, actor.account_id),
@@ -254,10 +316,30 @@ def remove(conn: Connection, actor: Actor, peer_id: str, reason: str) -> None:
         actor.audit(conn, "peer.remove", f"{known.name}: {reason}")
 
 
-async def answer_enrolment(services: Services, hello: PeerHello, now: datetime) -> PeerCard:
+async def answer_enrolment(services: CoreServices, hello: PeerHello, now: datetime) -> PeerCard:
     """Answer a peer's enrolment request. The code is used up even if the rest is invalid."""
-    if not await services.database.write(store.use_code, code_hash(hello.code), now):
-        raise Forbidden("peer_code")
+    body_id = await _use_code(services, hello.code, now)
     key = verify_card(hello, hello.code, services.keys, services.config.installation_kind)
-    await store_peer(services, hello, key, now)
+    await store_peer(services, hello, key, now, {"kind": hello.kind, "body_id": body_id})
     return build_card(services, hello.code)
+
+
+async def answer_lower_committee(
+    services: CoreServices, request: CommitteeHello, now: datetime
+) -> PeerCard:
+    """Answer a committee that asks to report to this one."""
+    if services.config.installation_kind != "committee":
+        raise NotFound
+    hello = request.hello
+    body_id = await _use_code(services, hello.code, now)
+    key = verify_card(hello, hello.code, services.keys, "cell")
+    await services.database.read(hierarchy.require_room_below, request.has_lower)
+    await store_peer(services, hello, key, now, {"kind": "lower_committee", "body_id": body_id})
+    return build_card(services, hello.code)
+
+
+async def _use_code(services: CoreServices, code: str, now: datetime) -> str:
+    """The body that the code was made for. Raises Forbidden."""
+    if not await services.database.write(store.use_code, code_hash(code), now):
+        raise Forbidden("peer_code")
+    return await services.database.read(store.body_of_code, code_hash(code))

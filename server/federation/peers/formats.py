@@ -43,7 +43,7 @@ def format_mismatches(conn: Connection) -> FormatMismatches:
         if peer is None or peer.removed_at:
             continue
         named = f"{peer.name} ({theirs.release})"
-        if peer.kind == "committee" and behind:
+        if peer.kind == "committee" and peer.witness and behind:
             older.append(named)
         if peer.kind == "cell" and ahead:
             newer.append(named)

@@ -61,6 +61,13 @@ class PeerHello(Model):
     signature: str
 
 
+class CommitteeHello(Model):
+    """From a committee that asks to report to the committee that made the code."""
+
+    hello: PeerHello
+    has_lower: bool  # whether other committees report to the sender
+
+
 class PeerCard(Model):
     """The answer to a hello: who took the code, signed over it."""
 
@@ -89,6 +96,8 @@ class ProposedKey(Model):
 
 class SeenKeyBody(Model):
     fingerprint: str = Field(max_length=200)  # as the administrator sees it, and has compared it
+    body_id: Identifier | None = None  # instead of the code's; empty for the root, or a new body
+    level: Literal["commune", "base"] = "commune"  # of a new body
 
 
 class NewKeyBody(Model):
@@ -118,7 +127,8 @@ class WaitingMessage(Model):
 class Peer(Model):
     id: str
     name: str
-    kind: Literal["cell", "committee"]
+    kind: Literal["cell", "committee", "lower_committee"]
+    body_id: str = ""  # that it is paired for; empty for the root
     url: str
     key_id: str
     fingerprint: str

@@ -80,7 +80,7 @@ def acceptances(conn: Connection, peer_id: str) -> Sequence[str]:
 
 def committees(conn: Connection) -> Sequence[CommitteeKey]:
     """Every key, also those given up, of the upper committees."""
-    ours = (peer.c.kind == "committee") & peer.c.confirmed_at.is_not(None)
+    ours = (peer.c.kind == "committee") & peer.c.witness & peer.c.confirmed_at.is_not(None)
     now = select(peer.c.name, peer.c.key_id, peer.c.spki).where(ours)
     before = (
         select(peer.c.name, former_key.c.key_id, former_key.c.spki)

@@ -72,10 +72,20 @@ def lock_peer(conn: Connection, peer_id: str) -> PeerRow | None:
     return fetch_first(conn, PeerRow, select(peer).where(peer.c.id == peer_id).with_for_update())
 
 
-def committees(conn: Connection) -> Sequence[PeerRow]:
-    """The confirmed installations of upper committees, the first enrolled first."""
+def committees_above(conn: Connection) -> Sequence[PeerRow]:
+    """The confirmed installations that this one reports to, the first enrolled first."""
     query = select(peer).where(peer.c.kind == "committee", peer.c.confirmed_at.is_not(None))
     return fetch_all(conn, PeerRow, query.order_by(peer.c.enrolled_at))
+
+
+def committees(conn: Connection) -> Sequence[PeerRow]:
+    """The committees that witness this installation's sessions. A committee has none."""
+    return [row for row in committees_above(conn) if row.witness]
+
+
+def higher_committees(conn: Connection) -> Sequence[PeerRow]:
+    """The committee that this committee reports to, if any. A cells' installation has none."""
+    return [row for row in committees_above(conn) if not row.witness]
 
 
 def committee(conn: Connection) -> PeerRow | None:
@@ -105,6 +115,10 @@ def set_peer_contact(conn: Connection, peer_id: str, contact: str, phone: str) -
     conn.execute(update(peer).where(peer.c.id == peer_id).values(contact=contact, phone=phone))
 
 
+def set_peer_body(conn: Connection, peer_id: str, body_id: str) -> None:
+    conn.execute(update(peer).where(peer.c.id == peer_id).values(body_id=body_id))
+
+
 def confirm_peer(conn: Connection, peer_id: str, now: datetime) -> PeerRow | None:
     conn.execute(
         update(peer)
@@ -118,10 +132,15 @@ def remove_peer(conn: Connection, peer_id: str, now: datetime) -> None:
     conn.execute(update(peer).where(peer.c.id == peer_id).values(confirmed_at=None, removed_at=now))
 
 
-def put_code(conn: Connection, code_hash: str, expires_at: datetime) -> None:
-    """The one code that is good now; earlier ones end."""
-    conn.execute(delete(enrolment_code).where(enrolment_code.c.used_at.is_(None)))
-    conn.execute(insert(enrolment_code).values(code_hash=code_hash, expires_at=expires_at))
+def put_code(conn: Connection, code_hash: str, expires_at: datetime, body_id: str = "") -> None:
+    """The one code that is good now for this body; its earlier ones end."""
+    conn.execute(delete(enrolment_code).filter_by(used_at=None, body_id=body_id))
+    values = {"code_hash": code_hash, "expires_at": expires_at, "body_id": body_id}
+    conn.execute(insert(enrolment_code).values(**values))
+
+
+def body_of_code(conn: Connection, code_hash: str) -> str:
+    return conn.scalar(select(enrolment_code.c.body_id).filter_by(code_hash=code_hash)) or ""
 
 
 def use_code(conn: Connection, code_hash: str, now: datetime) -> bool:

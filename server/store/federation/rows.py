@@ -14,7 +14,7 @@ ReviewState = Literal["received", "accepted", "returned"]
 class PeerRow:
     id: str
     name: str
-    kind: Literal["cell", "committee"]
+    kind: Literal["cell", "committee", "lower_committee"]
     url: str
     spki: str
     key_id: str
@@ -25,6 +25,7 @@ class PeerRow:
     contact: str
     phone: str
     body_id: str
+    witness: bool
 
 
 @dataclass(frozen=True, slots=True)

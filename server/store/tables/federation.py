@@ -11,6 +11,7 @@ from sqlalchemy import (
     MetaData,
     Table,
     Text,
+    true,
 )
 
 from server.store.tables.columns import NAMING, BoundedString, Id, at, ref, text
@@ -33,6 +34,8 @@ peer = Table(
     Column("contact", Text, nullable=False, server_default=""),  # whom to phone when it is late
     Column("phone", Text, nullable=False, server_default=""),
     Column("body_id", BoundedString(40), nullable=False, server_default=""),  # empty: the root
+    # False for the committee above a committee, which receives no sessions.
+    Column("witness", Boolean, nullable=False, server_default=true()),
 )
 
 former_key = Table(  # keys of other installations that gave way to another
@@ -70,6 +73,7 @@ enrolment_code = Table(
     Column("code_hash", BoundedString(64), primary_key=True),
     at("expires_at"),
     at("used_at", nullable=True),
+    Column("body_id", BoundedString(40), nullable=False, server_default=""),  # it is made for
 )
 
 outbox = Table(  # queued messages to peers, and the failures of all other messages

@@ -25,6 +25,14 @@ async def committee(tmp_path: Path) -> AsyncIterator[Installation]:
 
 
 @pytest.fixture
+async def province(tmp_path: Path) -> AsyncIterator[Installation]:
+    found = Installation.prepare(tmp_path / "province", "committee", "Tỉnh ủy Thử")
+    await found.start()
+    yield found
+    await found.stop()
+
+
+@pytest.fixture
 async def pair(
     cell_side: Installation, committee: Installation
 ) -> tuple[Installation, Installation]:

@@ -202,6 +202,17 @@ async def enrol(one: Installation, other: Installation) -> None:
         ok(await confirm(there, theirs["peers"][0]))
 
 
+async def pair_committees(lower: Installation, upper: Installation, body_id: str = "") -> str:
+    """`lower` reports to `upper` for that body, or for a new one. Returns the body's id."""
+    here, there = await lower.officer("administrator"), await upper.officer("administrator")
+    async with here, there:
+        code = ok(await there.post("/api/admin/peers/code", params={"body": body_id}))["code"]
+        peer = ok(await here.post("/api/admin/peers", json={"url": upper.url, "code": code}))
+        ok(await confirm(here, peer))
+        joined = ok(await there.get("/api/admin/peers"))["peers"][-1]
+        return str(ok(await confirm(there, joined))["body_id"])
+
+
 async def confirm(administrator: httpx.AsyncClient, peer: Any) -> httpx.Response:
     """They have compared the fingerprint that they see."""
     path = f"/api/admin/peers/{peer['id']}/confirm"

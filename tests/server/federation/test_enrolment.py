@@ -191,19 +191,11 @@ async def test_a_failed_enrolment_names_its_cause_on_the_page_and_in_the_log(
     assert "Không tìm thấy tên miền" in await message(url, "no_name")
 
 
-async def test_two_committees_are_told_why_they_cannot_pair(committee: Installation):
-    services = committee.services
-    other = replace(
-        services,
-        config=replace(services.config, public_url="https://tinh.example.vn"),
-        keys=replace(services.keys, installation_id="province"),
-    )
+async def test_a_committee_is_told_that_it_cannot_pair_with_itself(committee: Installation):
     async with await committee.officer("administrator") as there:
-        for asking, reason in ((other, "đều là của cấp ủy"), (services, "chính máy chủ này")):
-            code = ok(await there.post("/api/admin/peers/code"))["code"]
-            with pytest.raises(BadInput, match="peer_refused") as caught:
-                await enrolment.request_enrolment(asking, committee.url, code, START)
-            assert reason in caught.value.message
+        code = ok(await there.post("/api/admin/peers/code"))["code"]
+        refused = await there.post("/api/admin/peers", json={"url": committee.url, "code": code})
+    assert "chính máy chủ này" in refused.json()["message"]
 
 
 def hello_key(installation: Installation) -> str:

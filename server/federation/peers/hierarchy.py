@@ -1,0 +1,81 @@
+"""Which installation may report to which, and for which body a peer is paired."""
+
+from server.base.errors import BadInput, Conflict
+from server.base.tree import ALWAYS, LEVELS, Body, Level, Tree
+from server.store.bodies import tree as bodies
+from server.store.caller import Actor
+from server.store.database import Connection
+from server.store.federation import peers
+from server.store.federation.rows import PeerRow
+
+
+def has_peer(conn: Connection, kind: str) -> bool:
+    """Unconfirmed peers count, so that two pairings under way cannot close a cycle together."""
+    return any(row.kind == kind and row.removed_at is None for row in peers.peers(conn))
+
+
+def require_room_below(conn: Connection, has_lower: bool) -> None:
+    """Raises Conflict if a committee with lower committees would join one with a higher one.
+
+    There are three levels, so no hierarchy needs that. Every cycle would end with such a pairing.
+    """
+    if has_lower and has_peer(conn, "committee"):
+        raise Conflict("peer_cycle")
+
+
+def require_none_above(conn: Connection, other_than: str) -> None:
+    """Raises Conflict if this committee already reports to another installation."""
+    for row in peers.higher_committees(conn):
+        if row.id != other_than:
+            raise Conflict("peer_second_above", name=row.name)
+
+
+def require_local_body(tree: Tree, body_id: str, peer_id: str = "") -> Body:
+    """The body, if it exists and no other installation serves it. Raises BadInput or Conflict."""
+    if body_id != tree.root and body_id not in tree.parents:
+        raise BadInput("peer_body_unknown")
+    for one in tree.chain(body_id):
+        if tree.bodies[one].peer_id not in ("", peer_id):
+            raise Conflict("peer_body_taken", name=tree.bodies[one].name)
+    return tree.bodies[body_id]
+
+
+def place_peer(
+    conn: Connection, actor: Actor, peer: PeerRow, body_id: str | None, level: Level
+) -> None:
+    """Gives a peer its place as it is confirmed. Raises BadInput or Conflict.
+
+    `body_id` replaces the body of the pairing code. A lower committee without one gets a new
+    body of this level.
+    """
+    bodies.lock_tree(conn)
+    if peer.kind == "committee":
+        if not peer.witness:
+            require_none_above(conn, peer.id)
+        return
+    tree = bodies.tree_on(conn, actor.today)
+    chosen = peer.body_id if body_id is None else body_id
+    chosen = "" if chosen == tree.root else tree.heir(chosen)
+    if chosen:
+        require_local_body(tree, chosen, peer.id)
+    if peer.kind == "lower_committee":
+        chosen = chosen or _create_body(conn, actor, tree, peer.name, level)
+        bodies.change_body(conn, chosen, {"peer_id": peer.id})
+    peers.set_peer_body(conn, peer.id, chosen)
+
+
+def release_body(conn: Connection, peer: PeerRow) -> None:
+    """Lets another installation be paired for the body of a lower committee that is removed."""
+    if peer.kind == "lower_committee" and peer.confirmed_at:
+        bodies.change_body(conn, peer.body_id, {"peer_id": ""})
+
+
+def _create_body(conn: Connection, actor: Actor, tree: Tree, name: str, level: Level) -> str:
+    """Every root begins as a commune. It becomes a province when a commune reports to it."""
+    if LEVELS.index(tree.bodies[tree.root].level) >= LEVELS.index(level):
+        if level != "commune" or peers.higher_committees(conn):
+            raise Conflict("peer_level")
+        bodies.change_body(conn, tree.root, {"level": "province"})
+    body = Body(actor.new_id(), level, name, "", ALWAYS, None, "", "")
+    bodies.create_body(conn, body, tree.root)
+    return body.id
