@@ -70,3 +70,4 @@ class Route:
     rate: RateLimit = DEFAULT_RATE  # of one sign-in, or of one other installation
     summary: str = ""
     rehearsed: bool = False  # whether {session_id} may be a rehearsal
+    urgent: bool = False  # of a peer: a running session needs it, so overload refuses it last

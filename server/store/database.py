@@ -9,6 +9,7 @@ from collections.abc import Callable, Iterator
 from concurrent.futures import ThreadPoolExecutor
 from contextlib import closing, contextmanager
 from contextvars import copy_context
+from functools import partial
 from pathlib import Path
 from typing import Any, Concatenate, ParamSpec, TypeVar
 
@@ -49,6 +50,14 @@ class Database:
         self._readers = ThreadPoolExecutor(4 if self.sqlite else 8, "db-read")
         self._turns = asyncio.Semaphore(MAX_QUEUED_READS)
         self.trouble = ""  # "", or why the last attempt failed: database_away, disk_full
+        self.backlog = 0  # transactions of `read` and `write` that wait or run
+
+    async def _run(self, threads: ThreadPoolExecutor, work: Callable[[], T]) -> T:
+        self.backlog += 1
+        try:
+            return await asyncio.get_running_loop().run_in_executor(threads, work)
+        finally:
+            self.backlog -= 1
 
     async def read(
         self, f: Callable[Concatenate[Connection, P], T], *args: P.args, **kwargs: P.kwargs
@@ -59,7 +68,7 @@ class Database:
             with self.translate_errors(writing=False), self.engine.connect() as conn:
                 return f(conn, *args, **kwargs)
 
-        return await asyncio.get_running_loop().run_in_executor(self._readers, run)
+        return await self._run(self._readers, run)
 
     async def read_queued(
         self, f: Callable[Concatenate[Connection, P], T], *args: P.args, **kwargs: P.kwargs
@@ -83,9 +92,7 @@ class Database:
         def run() -> T:
             return self.write_blocking(f, *args, **kwargs)
 
-        return await asyncio.get_running_loop().run_in_executor(
-            self._writers, copy_context().run, run
-        )
+        return await self._run(self._writers, partial(copy_context().run, run))
 
     def write_blocking(
         self, f: Callable[Concatenate[Connection, P], T], *args: P.args, **kwargs: P.kwargs
