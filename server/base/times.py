@@ -1,6 +1,6 @@
 """Timestamps in the log's format (ISO 8601, UTC, milliseconds, Z) and in Vietnamese."""
 
-from datetime import UTC, datetime, timedelta, timezone
+from datetime import UTC, date, datetime, timedelta, timezone
 
 VIETNAM = timezone(timedelta(hours=7), "ICT")  # one zone without daylight saving since 1975
 
@@ -36,3 +36,7 @@ def stamp_vi(time: datetime) -> str:
 def hour_vi(time: datetime) -> str:
     """Both, in a sentence: 19:30 ngày 03/12/2026."""
     return f"{clock_vi(time)} ngày {date_vi(time)}"
+
+
+def vietnam_day(time: datetime) -> date:
+    return time.astimezone(VIETNAM).date()

@@ -28,6 +28,7 @@ class SessionRow:
     head_hash: str
     witnessed_seq: int
     corrections: int
+    committee_id: str
 
 
 @dataclass(frozen=True, slots=True)

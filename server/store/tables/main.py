@@ -272,6 +272,9 @@ session = Table(
     Column("head_hash", BoundedString(64), nullable=False, server_default=""),
     Column("witnessed_seq", Integer, nullable=False, server_default="0"),
     Column("corrections", Integer, nullable=False, server_default="0"),  # copy of the fold
+    # The peer that it reports to; empty until one has heard of it.
+    Column("committee_id", BoundedString(40), nullable=False, server_default=""),
+    Index("ix_session_committee_id", "committee_id", "cell_id"),
 )
 
 agenda_item = Table(
