@@ -13,7 +13,7 @@ from pydantic import ValidationError
 from starlette.exceptions import HTTPException
 from starlette.requests import ClientDisconnect, Request
 from starlette.responses import Response
-from starlette.routing import PEERS, BaseRoute, WebSocketRoute
+from starlette.routing import BaseRoute, WebSocketRoute
 from starlette.routing import Route as HttpRoute
 from starlette.types import Message, Receive, Scope, Send
 from starlette.websockets import WebSocket
@@ -29,7 +29,7 @@ from server.http.origin import SAFE, check_origin
 from server.http.peer_signatures import authenticate_peer, require_signed_body
 from server.http.problems import problem_response
 from server.http.rate_limits import ANONYMOUS_RATE
-from server.http.routing import Route, Who
+from server.http.routing import PEERS, Route, Who
 from server.http.services import Services
 from server.store.caller import Principal
 from signaling.shared.metrics_auth import may_scrape

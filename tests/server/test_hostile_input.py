@@ -28,6 +28,7 @@ from server.session.log import events as e
 from server.store.database import Connection
 from server.store.tables.federation import peer
 from tests.server.accounts.identity.conftest import ADMINISTRATOR, SECRETARY, Village
+from tests.server.federation.installations import pair_for
 from tests.server.meeting.live import town
 from tests.server.site import Browser
 from voting.signing import to_base64url
@@ -134,6 +135,7 @@ class Target:
         if not isinstance(body, dict | list | str | int | float | type(None)):
             body = None
         if route.who in PEERS:
+            self.village.services.database.write_blocking(pair_for, route)
             return self._signed(route.method, path, body if route.body else raw)
         return self.runner.run(browser(route.method, path, body, **more)).status_code
 

@@ -25,6 +25,7 @@ from server.store.database import Connection
 from server.store.tables import main as t
 from server.store.tables.assignments import cell_officer, reading_grant
 from server.store.tables.federation import followed, peer
+from tests.server.federation.installations import pair_for
 from tests.server.site import ORIGIN, Browser, Site
 from voting.signing import to_base64url
 
@@ -212,6 +213,7 @@ class World(Site):
             key = recorder if caller == "recorder" else worker_key(self.services.keys)
             headers["Authorization"] = f"Bearer {key}"
         if keys := self.peer_keys.get(caller):
+            await self.services.database.write(pair_for, route)
             headers |= signed_headers(
                 keys, self.services.keys.installation_id, route.method, path, b"", self.clock()
             )

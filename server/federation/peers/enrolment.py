@@ -223,8 +223,8 @@ async def store_peer(
 ) -> None:
     """Store a peer. A new key of a confirmed peer is proposed to the administrator.
 
-    `place` has its `kind`, and `witness` or `body_id`. Raises Conflict if that peer's address or kind differs, and BadInput if the key is
-    already known.
+    `place` has its `kind`, and `witness` or `body_id`. Raises Conflict if that peer's address
+    or kind differs, and BadInput if the key is already known.
     """
     values = {
         "id": card.id,

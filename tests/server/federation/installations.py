@@ -21,6 +21,7 @@ from server.federation.cell.app_client import AppClient
 from server.federation.outbox import Outbox
 from server.federation.protocol.client import PeerClient
 from server.http.peer_signatures import signed_headers
+from server.http.routing import Route, Who
 from server.http.services import Services
 from server.outbox_kinds import lanes
 from server.session.log.state import State
@@ -30,6 +31,7 @@ from server.store.documents.reports import unreported
 from server.store.federation import peers as store
 from server.store.meeting import events as event_store
 from server.store.tables.federation import followed, followed_header, key_directory
+from server.store.tables.federation import peer as peer_table
 from server.store.tables.main import account, cell, role, session, sign_in
 from server.worker import Worker
 from tests.databases import with_schema
@@ -211,6 +213,12 @@ async def pair_committees(lower: Installation, upper: Installation, body_id: str
         ok(await confirm(here, peer))
         joined = ok(await there.get("/api/admin/peers"))["peers"][-1]
         return str(ok(await confirm(there, joined))["body_id"])
+
+
+def pair_for(conn: Connection, route: Route) -> None:
+    """Makes every peer one of the kind that may call this route."""
+    kinds = {Who.LOWER_COMMITTEE: "lower_committee", Who.WITNESS: "committee"}
+    conn.execute(peer_table.update().values(kind=kinds.get(route.who, "cell")))
 
 
 async def confirm(administrator: httpx.AsyncClient, peer: Any) -> httpx.Response:

@@ -194,6 +194,8 @@ export const admin = {
   'audit.do.role.end': 'Thôi chức vụ, nhiệm vụ',
   'audit.do.cell.create': 'Thêm chi bộ',
   'audit.do.cell.change': 'Sửa chi bộ',
+  'audit.do.peer.code': 'Tạo mã ghép',
+  'audit.do.peer.join': 'Nhập mã ghép của máy bên kia',
   'audit.do.peer.confirm': 'Xác nhận mã đối chiếu của máy bên kia',
   'audit.do.issued.pass': 'Không chờ chữ ký nữa',
   'audit.do.issued.fix': 'Chốt nội dung văn bản',
