@@ -18,7 +18,7 @@ from server.federation.cell.offices import OfficesSender
 from server.federation.cell.register import RosterSender
 from server.federation.cell.report_delivery import report_kinds
 from server.federation.cell.resync import ReportReconciler
-from server.federation.cell.reviews import review_kind
+from server.federation.cell.reviews import ReviewPoller
 from server.federation.outbox import Kind
 from server.federation.peers.key_rotation import key_rotation_kind
 from server.federation.protocol.client import PeerClient
@@ -36,7 +36,7 @@ def lanes(services: CoreServices, client: PeerClient, app: AppClient) -> dict[st
             key_rotation_kind(services, client),
             *DispatchSync(services, client).kinds(),
             readers_kind(services, client),
-            review_kind(services, client, app),
+            *ReviewPoller(services, client, app).kinds(),
         ],
         "register": [
             *RosterSender(services, client).kinds(),

@@ -37,6 +37,7 @@ from server.federation.committee import (
 )
 from server.federation.committee import box_api as committee_boxes
 from server.federation.committee import register as rosters
+from server.federation.committee.reviews import list_reviews
 from server.federation.protocol import boxes as pb
 from server.federation.protocol import models as f
 from server.federation.protocol import recovery_models as rm
@@ -51,6 +52,7 @@ from server.federation.protocol.register import (
     RosterHeld,
     RostersHeld,
 )
+from server.federation.protocol.reviews import ReviewsAsked, ReviewsListed
 from server.http.call import Call
 from server.http.openapi import document
 from server.http.rate_limits import (
@@ -417,7 +419,7 @@ ROUTES: list[Route] = [
     Route("POST", "/api/peer/enrol/committee", f.CommitteeHello, f.PeerCard, Who.ANYONE, peers.accept_lower_committee),
     Route("POST", "/api/peer/formats", Formats, Formats, Who.PEER_BELOW, peers.exchange_formats, rate=PEER_RATE),
     Route("POST", "/api/peer/schedule", f.ScheduleBody, Done, Who.PEER, peers.receive_schedule, rate=PEER_RATE),
-    Route("POST", "/api/peer/running", f.RunningBody, f.Countersignature, Who.PEER, peers.receive_live_status, max_body=1024 * 1024, rate=PEER_RATE),
+    Route("POST", "/api/peer/running", f.RunningBody, f.Countersignature, Who.PEER, peers.receive_live_status, max_body=1024 * 1024, rate=PEER_RATE, urgent=True),
     Route("GET", "/api/peer/parcels/{sha256}", None, f.PiecesHeld, Who.PEER, chunks.list_chunks, rate=PEER_RATE),
     Route("POST", "/api/peer/parcels/{sha256}/{place}", None, Done, Who.PEER, chunks.receive_chunk, max_body=CHUNK_BYTES, rate=PEER_RATE),
     Route("GET", "/api/peer/holdings", None, f.Holdings, Who.PEER, holdings.show_holdings, rate=HEAVY_RATE),
@@ -426,6 +428,7 @@ ROUTES: list[Route] = [
     Route("GET", "/api/peer/restores/{session_id}/{sha256}", None, None, Who.PEER, restores.return_file, rate=PEER_RATE),
     Route("POST", "/api/peer/access-heads", rm.HeldAccessHeads, rm.NewAccessHeads, Who.PEER, access_heads.exchange_heads, max_body=256 * 1024, rate=PEER_RATE),
     Route("POST", "/api/peer/reports", None, f.ReportReceipt, Who.PEER, peers.receive_report, max_body=32 * 1024 * 1024, rate=REPORT_RATE),
+    Route("POST", "/api/peer/reviews", ReviewsAsked, ReviewsListed, Who.PEER, list_reviews, rate=PEER_RATE),
     Route("GET", "/api/peer/reports/{session_id}", None, f.ReportStatus, Who.PEER, peers.show_report_status, rate=PEER_RATE),
     Route("GET", "/api/peer/reports/{session_id}/access", None, AccessRecord, Who.PEER, peers.peer_access, rate=PEER_RATE),
     Route("GET", "/api/peer/reports/{session_id}/readings", None, ReadingRecord, Who.PEER, peers.peer_access_log, rate=PEER_RATE),
@@ -438,11 +441,11 @@ ROUTES: list[Route] = [
     Route("GET", "/api/peer/sessions/{session_id}/evidence/{file}", None, None, Who.WITNESS, peers.peer_evidence, rate=PEER_RATE),
     Route("GET", "/api/peer/sessions/{session_id}/answers", None, leaders.FirstAnswers, Who.PEER, leaders.answer_peer, rate=PEER_RATE),
     # the upper committee as trustee of a secret vote
-    Route("POST", "/api/peer/boxes/{box}/key", pb.BoxEntries, pb.BoxKey, Who.PEER, committee_boxes.make_key, max_body=pb.MAX_REQUEST_BYTES, rate=PEER_RATE),
-    Route("POST", "/api/peer/boxes/{box}/election", pb.BoxElection, pb.TrusteeSignature, Who.PEER, committee_boxes.sign_election, max_body=pb.MAX_REQUEST_BYTES, rate=PEER_RATE),
-    Route("POST", "/api/peer/boxes/{box}/ballots", pb.SentBallots, pb.BallotsHeld, Who.PEER, committee_boxes.receive_ballots, max_body=pb.MAX_REQUEST_BYTES, rate=PEER_RATE),
-    Route("POST", "/api/peer/boxes/{box}/count", pb.BoxEntries, pb.BoxCount, Who.PEER, committee_boxes.count, max_body=pb.MAX_REQUEST_BYTES, rate=PEER_RATE),
-    Route("POST", "/api/peer/boxes/{box}/void", pb.BoxRequest, Done, Who.PEER, committee_boxes.void, rate=PEER_RATE),
+    Route("POST", "/api/peer/boxes/{box}/key", pb.BoxEntries, pb.BoxKey, Who.PEER, committee_boxes.make_key, max_body=pb.MAX_REQUEST_BYTES, rate=PEER_RATE, urgent=True),
+    Route("POST", "/api/peer/boxes/{box}/election", pb.BoxElection, pb.TrusteeSignature, Who.PEER, committee_boxes.sign_election, max_body=pb.MAX_REQUEST_BYTES, rate=PEER_RATE, urgent=True),
+    Route("POST", "/api/peer/boxes/{box}/ballots", pb.SentBallots, pb.BallotsHeld, Who.PEER, committee_boxes.receive_ballots, max_body=pb.MAX_REQUEST_BYTES, rate=PEER_RATE, urgent=True),
+    Route("POST", "/api/peer/boxes/{box}/count", pb.BoxEntries, pb.BoxCount, Who.PEER, committee_boxes.count, max_body=pb.MAX_REQUEST_BYTES, rate=PEER_RATE, urgent=True),
+    Route("POST", "/api/peer/boxes/{box}/void", pb.BoxRequest, Done, Who.PEER, committee_boxes.void, rate=PEER_RATE, urgent=True),
     Route("GET", "/api/peer/boxes", None, pb.TrusteeStatus, Who.PEER, box_status.show_status, rate=HEAVY_RATE),
     Route("POST", "/api/peer/boxes", pb.SentBallots, Done, Who.PEER, box_status.restore_ballots, max_body=pb.MAX_REQUEST_BYTES, rate=PEER_RATE),
     # notices

@@ -29,6 +29,7 @@ from server.federation.committee.box_erasure import erase_abandoned_parts
 from server.federation.committee.chunks import drop_stale_chunks
 from server.federation.outbox import Outbox
 from server.federation.protocol.client import PeerClient
+from server.http.peer_signatures import forget_old_nonces
 from server.jobs.leadership import Leadership
 from server.jobs.scheduler import Job, Scheduler
 from server.meeting.boxes.job import BoxJob
@@ -131,6 +132,7 @@ class Worker:
             Job("rehearsals", partial(end_and_remove_rehearsals, services), ["session"], 300, 5),
             Job("abandoned_boxes", partial(erase_abandoned_parts, services), ["followed"], 600, 10),
             Job("stale_chunks", partial(drop_stale_chunks, services), [], 3600),
+            Job("old_nonces", partial(forget_old_nonces, services), [], 600),
             Job("old_assessments", partial(erase_old_assessments, services), [], 3600),
             Job("old_opinions", partial(erase_old_opinions, services), [], 3600),
             Job("old_ballots", partial(destroy_old_ballots, services, client), [], 3600),

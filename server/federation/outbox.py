@@ -19,7 +19,13 @@ import structlog
 
 from server.base.connection_failures import CERTIFICATE_FAILURES
 from server.base.texts import say
-from server.federation.protocol.client import PeerAddress, PeerClient, PeerRefused, PeerUnavailable
+from server.federation.protocol.client import (
+    PeerAddress,
+    PeerBusy,
+    PeerClient,
+    PeerRefused,
+    PeerUnavailable,
+)
 from server.store.blobs import BlobMissing
 from server.store.core import CoreServices
 from server.store.database import Connection
@@ -155,6 +161,7 @@ class Outbox:
         self.services, self.client, self.random, self.kinds = services, client, random, kinds
         # When each poll last succeeded and is next due. A new worker polls at once.
         self._polled: dict[str, tuple[datetime, datetime]] = {}
+        self._paused: dict[str, datetime] = {}  # by peer: until when it asked us to send nothing
 
     async def send_due(self) -> datetime | None:
         """Try each due message once. Returns when to call again, if anything is pending."""
@@ -194,6 +201,8 @@ class Outbox:
     def _postponed_until(self, kind: Kind[Any], entry: _Entry) -> datetime | None:
         """None if the message is due."""
         now, row = self.services.clock(), entry.row
+        if (paused := self._paused.get(entry.peer.id)) and _is_in_force(paused, now):
+            return paused
         if polled := self._polled.get(entry.id):
             return polled[1] if polled[1] > now else None
         if row and _is_in_force(row.next_try_at, now, kind.longest_delay.total_seconds()):
@@ -223,6 +232,8 @@ class Outbox:
             return retry_at
         try:
             await kind.send(entry.peer, entry.message.data)
+        except PeerBusy as busy:
+            return await self._pause(kind, entry, busy)
         except Exception as error:
             return await self._failed(kind, entry, error)
         if entry.row:
@@ -231,6 +242,14 @@ class Outbox:
             return clock()  # a transfer in batches may have more
         self._polled[entry.id] = clock(), clock() + kind.every
         return self._polled[entry.id][1]
+
+    async def _pause(self, kind: Kind[Any], entry: _Entry, busy: PeerBusy) -> datetime:
+        """Counts as no attempt: a file sent again in chunks would add to the peer's load."""
+        until = self._paused[entry.peer.id] = self.services.clock() + busy.delay(self.random())
+        if entry.row:
+            await self.services.database.write(store.explain, entry.id, say("outbox.error.busy"))
+        log.info("peer_busy", kind=kind.name, again_at=until.isoformat())
+        return until
 
     async def _down_until(self, peer: Peer, restart: bool) -> datetime | None:
         """When the peer is tried next, if it is in backoff. Probes it once that time has come."""

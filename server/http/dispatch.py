@@ -26,6 +26,7 @@ from server.http.authorise import authenticate, authorise
 from server.http.call import Call
 from server.http.client_addresses import client_address
 from server.http.origin import SAFE, check_origin
+from server.http.peer_overload import require_capacity
 from server.http.peer_signatures import authenticate_peer, require_signed_body
 from server.http.problems import problem_response
 from server.http.rate_limits import ANONYMOUS_RATE
@@ -96,6 +97,7 @@ class HttpEndpoint:
 
     async def caller(self, request: Request, now: datetime) -> Principal:
         if self.route.who in PEERS:
+            require_capacity(self.services.database.backlog, self.route.urgent)
             return await authenticate_peer(
                 self.services, self.services.rate_limiter, request, self.route.rate, now
             )

@@ -73,10 +73,15 @@ async def authenticate_peer(
     if sent_at.tzinfo is None or abs(now - sent_at) > SKEW:
         raise NotSignedIn("peer_time")
     rates.require(row.id, rate)  # before anything is written
-    first = await core.database.write(nonces.remember_nonce, row.id, nonce, now, now - 3 * SKEW)
+    first = await core.database.write(nonces.remember_nonce, row.id, nonce, now)
     if not first:
         raise NotSignedIn("peer_replayed")
     return Principal("peer", peer_id=row.id, peer_kind=row.kind)
+
+
+async def forget_old_nonces(core: CoreServices) -> None:
+    """The background job. A request with such a nonce is refused for its time."""
+    await core.database.write(nonces.forget_nonces, core.clock() - 3 * SKEW)
 
 
 async def require_signed_body(request: Request) -> None:

@@ -6,15 +6,22 @@ leaders.
 
 from collections.abc import Sequence
 from datetime import timedelta
+from typing import Any
 
 import structlog
 
-from server.base.times import to_text
+from server.base.times import to_millisecond, to_text
 from server.federation.cell.app_client import AppClient, AppUnavailable
 from server.federation.outbox import Kind, Message, Peer, address
 from server.federation.protocol import statements
 from server.federation.protocol.client import PeerClient, PeerRefused
 from server.federation.protocol.models import ReportStatus
+from server.federation.protocol.reviews import (
+    MAX_SESSIONS,
+    ReviewListed,
+    ReviewsAsked,
+    ReviewsListed,
+)
 from server.session.log.events import ReportReviewed
 from server.store.accounts import accounts
 from server.store.core import CoreServices
@@ -24,41 +31,82 @@ from server.store.documents.rows import ReportUnderReview
 from server.store.federation import peers
 from voting.signing import PublicKey
 
+LIST = "/api/peer/reviews"
 POLL_INTERVAL = timedelta(seconds=30)
 POLL_PERIOD = timedelta(days=90)  # a report that nobody has reviewed by then is not polled for
 log = structlog.get_logger()
 
 
-def review_kind(
-    services: CoreServices, client: PeerClient, app: AppClient
-) -> Kind[ReportUnderReview]:
-    """One poll for each session whose newest report is not accepted yet."""
+class ReviewPoller:
+    """Asks for the state of all open reports at once, then for each decision that is new.
 
-    def pending(conn: Connection, to: Peer) -> Sequence[Message[ReportUnderReview]]:
-        rows = report_store.under_review(conn, services.clock() - POLL_PERIOD)
+    A committee before 0.3.0 has no such list, and is asked about every report each time.
+    """
+
+    def __init__(self, services: CoreServices, client: PeerClient, app: AppClient) -> None:
+        self.services, self.client, self.app = services, client, app
+        self._listed: dict[str, dict[str, ReviewListed]] = {}  # by committee and session
+
+    def kinds(self) -> list[Kind[Any]]:
+        to, every = peers.committees, POLL_INTERVAL
+        return [
+            Kind("review_list", self._open_sessions, self._list, receivers=to, every=every),
+            Kind("review", self._changed, self._fetch, receivers=to, every=every),
+        ]
+
+    def _open(self, conn: Connection, to: Peer) -> list[ReportUnderReview]:
+        """Each session's newest report, unless it is accepted."""
+        rows = report_store.under_review(conn, self.services.clock() - POLL_PERIOD)
         newest = {row.session_id: row for row in reversed(rows) if row.peer_id == to.id}
         return [
-            Message(row.id, row, session_id)
-            for session_id, row in newest.items()
+            row
+            for row in newest.values()
             if (known := _known_review(row)) is None or known.state != "accepted"
         ]
 
-    async def send(to: Peer, row: ReportUnderReview) -> None:
+    def _open_sessions(self, conn: Connection, to: Peer) -> Sequence[Message[list[str]]]:
+        sessions = [row.session_id for row in self._open(conn, to)]
+        return [Message("", sessions)] if sessions else []
+
+    async def _list(self, to: Peer, sessions: list[str]) -> None:
+        listed = {}
+        try:
+            for first in range(0, len(sessions), MAX_SESSIONS):
+                asked = ReviewsAsked(sessions=sessions[first : first + MAX_SESSIONS])
+                answer = await self.client.post_model(address(to), LIST, asked, ReviewsListed)
+                listed |= {one.session_id: one for one in answer.reports}
+        except PeerRefused:
+            listed = {}
+        self._listed[to.id] = listed
+
+    def _changed(self, conn: Connection, to: Peer) -> Sequence[Message[ReportUnderReview]]:
+        listed = self._listed.get(to.id, {})
+        return [
+            Message(row.id, row, row.session_id)
+            for row in self._open(conn, to)
+            if not _agrees(listed.get(row.session_id), _known_review(row))
+        ]
+
+    async def _fetch(self, to: Peer, row: ReportUnderReview) -> None:
         before, path = _known_review(row), f"/api/peer/reports/{row.session_id}"
         try:
-            status = await client.get(address(to), path, ReportStatus)
+            status = await self.client.get(address(to), path, ReportStatus)
         except PeerRefused:  # it has lost the report, which reconciliation sends again
             return
         if status.sha256 != row.sha256 or (before and _same(status, before)):
             return
         try:
-            if status.state != "received" and not await _log_review(app, row, status):
+            if status.state != "received" and not await _log_review(self.app, row, status):
                 return
         except AppUnavailable:  # which has an alarm of its own
             return
-        await services.database.write(_store_and_notify, services, row, status, before)
+        await self.services.database.write(_store_and_notify, self.services, row, status, before)
 
-    return Kind("review", pending, send, receivers=peers.committees, every=POLL_INTERVAL)
+
+def _agrees(listed: ReviewListed | None, known: ReportStatus | None) -> bool:
+    if listed is None or known is None or listed.state != known.state:
+        return False
+    return (listed.reviewed_at and to_millisecond(listed.reviewed_at)) == known.reviewed_at
 
 
 def _known_review(row: ReportUnderReview) -> ReportStatus | None:

@@ -1,6 +1,7 @@
 """Sends a running session's log head to the upper committee for countersigning."""
 
 import asyncio
+import random
 from dataclasses import dataclass, field
 from datetime import datetime, timedelta
 from typing import Any
@@ -11,7 +12,13 @@ from server.base.times import to_text
 from server.federation.cell.app_client import AppClient, AppUnavailable
 from server.federation.cell.progress import build_live_status, event_payloads, header_of
 from server.federation.protocol import statements
-from server.federation.protocol.client import PeerAddress, PeerClient, PeerRefused, PeerUnavailable
+from server.federation.protocol.client import (
+    PeerAddress,
+    PeerBusy,
+    PeerClient,
+    PeerRefused,
+    PeerUnavailable,
+)
 from server.federation.protocol.models import Countersignature, KeyPayload
 from server.session.log.events import HeadWitnessed, RecordingFinished
 from server.session.log.fold import apply, initial_state
@@ -131,6 +138,9 @@ class LogHeadSender:
         problem: Exception | None = None
         try:
             await self.send(session_id)
+        except PeerBusy as busy:  # it is not away, and the next message carries these headers too
+            self.followers[session_id].due_at = self.services.clock() + busy.delay(random.random())
+            return
         except (PeerUnavailable, PeerRefused, BadCountersignature, AppUnavailable) as error:
             log.warning("not_witnessed", session=session_id, reason=str(error))
             problem = error

@@ -42,6 +42,7 @@ from server.store.federation import peers as store
 from voting.signing import PublicKey
 
 ENDED = ("closed", "adjourned", "abandoned")
+FEW_HEADERS = 10  # checking these costs less than handing them to a thread
 MAX_SCHEDULE_AHEAD = timedelta(
     days=400
 )  # a session further away than this is a mistake of the sender
@@ -112,19 +113,9 @@ async def countersign_head(
     Raises Conflict `history_differs` when it contradicts a known entry, and `headers_missing`
     with the seq to continue from when there is a hole; BadInput for headers that are none.
     """
-    try:
-        await in_thread_pool(check_hash_chain, body.session_id, body.headers)
-    except BadHeaders as error:
-        raise BadInput("peer_headers", seq=error.seq) from None
-    if not body.headers and body.seq == 0:
-        raise BadInput("peer_headers", seq=0)
-    _require_sensible(body.starts_at, now)
+    few = len(body.headers) <= FEW_HEADERS and not body.keys
+    keys, recorded = _checked(body, now) if few else await in_thread_pool(_checked, body, now)
     now = to_millisecond(now)
-    try:
-        keys = await in_thread_pool(reported_keys, body)
-        recorded = await in_thread_pool(reported_recording_head, body)
-    except BadKeys as error:
-        raise BadInput("peer_keys", seq=error.seq) from None
     try:
         await services.database.write(_extend, peer_id, body, keys, recorded, now)
     except store.WriteConflict:
@@ -139,6 +130,21 @@ async def countersign_head(
         key_id=signing_key.key_id,
         signature=signing_key.sign(statement),
     )
+
+
+def _checked(body: RunningBody, now: datetime) -> tuple[list[DeviceKeyEvent], str | None]:
+    """The message's device keys, and the recording's last head. Raises BadInput."""
+    try:
+        check_hash_chain(body.session_id, body.headers)
+    except BadHeaders as error:
+        raise BadInput("peer_headers", seq=error.seq) from None
+    if not body.headers and body.seq == 0:
+        raise BadInput("peer_headers", seq=0)
+    _require_sensible(body.starts_at, now)
+    try:
+        return reported_keys(body), reported_recording_head(body)
+    except BadKeys as error:
+        raise BadInput("peer_keys", seq=error.seq) from None
 
 
 def _extend(
@@ -240,7 +246,7 @@ async def store_report(
             to_millisecond(now),
         )
     except store.WriteConflict:
-        raise Unavailable("peer_busy") from None  # the same number at once: the sender retries
+        raise Unavailable("peer_busy") from None  # the same report at once: the sender retries
 
 
 def _verify_package(
@@ -316,6 +322,8 @@ def _receive(
         raise Conflict("report_differs")
     if (None if old is None else old.sha256) != corrects:
         raise store.WriteConflict
+    _end_following(conn, peer_id, package, now)
+    store.lock_receipts(conn)  # as late as possible: all reports wait for it
     number = store.next_number(conn)
     named, committee = receipts.format_receipt_number(conn, number), services.config.name
     statement = statements.receipt(manifest["session"], package.sha256, named, committee, now)
@@ -346,7 +354,6 @@ def _receive(
     else:
         store.save_returned_report(conn, old)
         store.correct_received(conn, values)
-    _end_following(conn, peer_id, package, now)
     return receipt
 
 

@@ -6,7 +6,7 @@ import ssl
 from collections.abc import AsyncIterator, Callable, Mapping
 from contextlib import asynccontextmanager
 from dataclasses import dataclass
-from datetime import datetime
+from datetime import datetime, timedelta
 from typing import Any, TypeVar
 
 import httpx
@@ -24,6 +24,7 @@ TIMEOUT = httpx.Timeout(REQUEST_TIMEOUT, connect=CONNECT_TIMEOUT)
 MAX_RESPONSE_BYTES = 64 * 1024 * 1024  # of an answer; a day's recording is listed in a fifth of it
 MAX_RESPONSE_SECONDS = 120.0  # from its first byte to its last
 MIN_UPLOAD_RATE = 4096  # bytes a second at which a file may still be on its way when all is written
+MAX_RETRY_AFTER = 60  # seconds, whatever a busy peer asks for
 M = TypeVar("M", bound=Model)
 
 
@@ -44,6 +45,19 @@ class PeerUnavailable(Exception):
     def __init__(self, reason: str, code: str = "", cause: str = "") -> None:
         super().__init__(f"{reason}: {cause}" if cause else reason)
         self.code, self.cause = code, cause
+
+
+class PeerBusy(PeerUnavailable):
+    """The peer answers, and asks us to slow down."""
+
+    def __init__(self, code: str, retry_after: object) -> None:
+        super().__init__("status 429", code)
+        asked = retry_after if isinstance(retry_after, int) else 1
+        self.retry_after = timedelta(seconds=min(max(asked, 1), MAX_RETRY_AFTER))
+
+    def delay(self, random: float) -> timedelta:
+        """With jitter, so that those refused together do not return together."""
+        return self.retry_after * (1 + random / 2)
 
 
 class PeerRefused(Exception):
@@ -222,6 +236,8 @@ def parse_response(response: httpx.Response, answer: type[M]) -> M:
         code, params = str(problem["code"]), dict(problem.get("params") or {})
     except (ValueError, KeyError, TypeError):
         raise PeerUnavailable(f"status {response.status_code}") from None
-    if response.status_code in (408, 429) or response.status_code >= 500:
+    if response.status_code == 429:
+        raise PeerBusy(code, params.get("retry_after"))
+    if response.status_code == 408 or response.status_code >= 500:
         raise PeerUnavailable(f"status {response.status_code}", code)
     raise PeerRefused(response.status_code, code, params)

@@ -8,9 +8,10 @@ from server.store.inserting import insert_if_absent
 from server.store.tables.federation import peer_nonce
 
 
-def remember_nonce(
-    conn: Connection, peer_id: str, nonce: str, now: datetime, forget_before: datetime
-) -> bool:
+def remember_nonce(conn: Connection, peer_id: str, nonce: str, now: datetime) -> bool:
     """False when this nonce was already used."""
-    conn.execute(delete(peer_nonce).where(peer_nonce.c.at < forget_before))
     return insert_if_absent(conn, peer_nonce, {"peer_id": peer_id, "nonce": nonce, "at": now})
+
+
+def forget_nonces(conn: Connection, before: datetime) -> None:
+    conn.execute(delete(peer_nonce).where(peer_nonce.c.at < before))

@@ -91,6 +91,11 @@ def record_failure(
     conn.execute(changed.values(**values, attempts=outbox.c.attempts + 1))
 
 
+def explain(conn: Connection, message_id: str, reason: str) -> None:
+    """Says why a message waits, without counting an attempt."""
+    conn.execute(update(outbox).filter_by(id=message_id).values(error=reason))
+
+
 def forget_failures(conn: Connection, message_ids: Collection[str]) -> None:
     """Deletes rows that only held failures; a queued message is never deleted."""
     unqueued = outbox.c.kind.not_in(QUEUED_KINDS)

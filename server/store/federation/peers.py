@@ -333,6 +333,11 @@ def inbox_row(
     return fetch_first(conn, InboxRow, query)
 
 
+def inbox_rows(conn: Connection, peer_id: str, sessions: Sequence[str]) -> Sequence[InboxRow]:
+    query = select(inbox).where(inbox.c.peer_id == peer_id, inbox.c.session_id.in_(sessions))
+    return fetch_all(conn, InboxRow, query)
+
+
 def received(conn: Connection, session_id: str) -> ReceivedReport | None:
     """A report by its session alone, with its sender; ids of sessions are random and long."""
     query = (
@@ -356,8 +361,14 @@ def received_since(conn: Connection, since: datetime) -> Sequence[RecentReport]:
     return fetch_all(conn, RecentReport, query.order_by(inbox.c.received_at))
 
 
+def lock_receipts(conn: Connection) -> None:
+    """Makes other receipts wait for this transaction (SQLite always does)."""
+    if conn.dialect.name != "sqlite":
+        conn.execute(select(func.pg_advisory_xact_lock(func.hashtext("receipts"))))
+
+
 def next_number(conn: Connection) -> int:
-    """The next running number of receipts; the unique column decides between two at once."""
+    """The next running number of receipts. Take it after `lock_receipts`."""
     last = conn.execute(select(func.max(inbox.c.number))).scalar()
     return int(last or 0) + 1
 
