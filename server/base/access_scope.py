@@ -1,37 +1,93 @@
-"""Access scope: the cells and sessions that an officer may see (need to know). Pure."""
+"""Access scope: the cells and sessions that an officer may see (need to know). Pure.
 
-from collections.abc import Mapping
-from dataclasses import dataclass
-from datetime import date
+There are three degrees. An officer *knows* the cells of their own bodies and of all below them,
+*sees the figures* of those below, and reads (*covers*) those of their own bodies, as far as
+assignments allow. A body keeps these rights to a cell that has left for the sessions of its time.
+"""
+
+from collections.abc import Mapping, Sequence
+from dataclasses import dataclass, field
+from datetime import date, datetime
 from typing import Literal
 
 from server.base.tree import Cell as Cell
+from server.base.tree import Placements
 
 State = Literal["asked", "refused", "running", "ended"]
+_ONE_BODY = Placements("", {}, {})
+
+
+@dataclass(frozen=True, slots=True)
+class Stay:
+    """A past period of a cell in a body that the officer oversees."""
+
+    since: datetime
+    until: datetime
+    figures: bool
+    readable: bool
 
 
 @dataclass(frozen=True, slots=True)
 class AccessScope:
-    """One officer's access scope.
+    """One officer's access scope on one day.
 
-    `assigned` holds the officers of each cell that has any. `cells` and `sessions` are
-    temporary grants.
+    `assigned` holds the officers of each cell that has any in its present body. `cells` and
+    `sessions` are temporary grants. `own` and `below` include the bodies that were merged into
+    them; `placements` names only bodies that were not merged.
     """
 
     account_id: str
     assigned: Mapping[Cell, Mapping[str, str]]  # account and name
     cells: frozenset[Cell] = frozenset()
     sessions: frozenset[str] = frozenset()
+    own: frozenset[str] = frozenset({_ONE_BODY.root})
+    below: frozenset[str] = frozenset()
+    placements: Placements = _ONE_BODY
+    former: Mapping[Cell, Sequence[Stay]] = field(default_factory=dict)
+
+    def oversees_body(self, body_id: str) -> bool:
+        return body_id in self.own or body_id in self.below
+
+    def oversees(self, cell: Cell) -> bool:
+        """Whether the cell is now in one of the officer's bodies or below one."""
+        return self.oversees_body(self.placements.body_of(cell))
+
+    def in_own_body(self, cell: Cell) -> bool:
+        return self.placements.body_of(cell) in self.own
+
+    def knows_cell(self, cell: Cell) -> bool:
+        return self.oversees(cell) or cell in self.former
+
+    def knows_session(self, cell: Cell, starts_at: datetime) -> bool:
+        return self.oversees(cell) or self._stay(cell, starts_at) is not None
+
+    def sees_cell_figures(self, cell: Cell) -> bool:
+        """Of all its sessions."""
+        return self.placements.body_of(cell) in self.below or self.covers_cell(cell)
+
+    def sees_figures(self, cell: Cell, session_id: str, starts_at: datetime) -> bool:
+        stay = self._stay(cell, starts_at)
+        whole = self.sees_cell_figures(cell) or session_id in self.sessions
+        return whole or (stay is not None and stay.figures)
 
     def assigned_to(self, cell: Cell) -> bool:
-        """Whether the officer is assigned to the cell, or nobody is."""
-        return cell not in self.assigned or self.account_id in self.assigned[cell]
+        """Whether the cell is in the officer's body, and they are assigned to it or nobody is."""
+        named = cell not in self.assigned or self.account_id in self.assigned[cell]
+        return named and self.in_own_body(cell)
 
     def covers_cell(self, cell: Cell) -> bool:
         return self.assigned_to(cell) or cell in self.cells
 
-    def covers_session(self, cell: Cell, session_id: str) -> bool:
-        return self.covers_cell(cell) or session_id in self.sessions
+    def covers_session(
+        self, cell: Cell, session_id: str, starts_at: datetime | None = None
+    ) -> bool:
+        """Without `starts_at`, the sessions of a cell that has left are not covered."""
+        stay = self._stay(cell, starts_at) if starts_at else None
+        whole = self.covers_cell(cell) or session_id in self.sessions
+        return whole or (stay is not None and stay.readable)
+
+    def _stay(self, cell: Cell, at: datetime) -> Stay | None:
+        return next((one for one in self.former.get(cell, ()) if one.since <= at < one.until), None)
 
 
 def state_of_grant(decided: bool, until: date | None, today: date) -> State:

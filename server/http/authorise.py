@@ -11,13 +11,15 @@ from datetime import datetime, timedelta
 
 from starlette.requests import HTTPConnection
 
+from server.base.access_scope import AccessScope, Cell
 from server.base.errors import Forbidden, NotFound, NotSignedIn
 from server.base.keys import Keyring, token_hash
 from server.base.times import VIETNAM
 from server.config import Config
 from server.http.routing import Route, Who
 from server.http.step_up import playback_lifetime, step_up_lifetime
-from server.store.accounts import assignments, permissions, sign_ins
+from server.store.accounts import assignments, permissions, scopes, sign_ins
+from server.store.bodies.tree import tree_on
 from server.store.caller import Principal
 from server.store.core import CoreServices
 from server.store.database import Connection
@@ -248,20 +250,45 @@ async def officer(s: CoreServices, path: Path, principal: Principal, now: dateti
     return principal
 
 
-async def follower(s: CoreServices, path: Path, principal: Principal, now: datetime) -> Principal:
+async def body_overseer(
+    s: CoreServices, path: Path, principal: Principal, now: datetime
+) -> Principal:
     principal = await officer(s, path, principal, now)
-    today = now.astimezone(VIETNAM).date()
-    scope = await s.database.read(assignments.access_scope, principal.account_id or "", today)
-    _require_access(scope.covers_cell((path["peer_id"], path["cell_id"])), "dossier_of_others")
+    await s.database.read(_is_own_body, principal, path["body_id"], now)
     return principal
 
 
-async def assigned(s: CoreServices, path: Path, principal: Principal, now: datetime) -> Principal:
+async def body_officer(
+    s: CoreServices, path: Path, principal: Principal, now: datetime
+) -> Principal:
     principal = await officer(s, path, principal, now)
-    today = now.astimezone(VIETNAM).date()
-    scope = await s.database.read(assignments.access_scope, principal.account_id or "", today)
-    _require_access(scope.assigned_to((path["peer_id"], path["cell_id"])), "cell_of_others")
+    own = await s.database.read(_is_own_body, principal, path["body_id"], now)
+    _require_access(own, "body_of_others")
     return principal
+
+
+def _is_own_body(conn: Connection, principal: Principal, body_id: str, now: datetime) -> bool:
+    """False for a body below the officer's. Raises NotFound for any other."""
+    tree = tree_on(conn, now.astimezone(VIETNAM).date())
+    own, below = scopes.bodies_overseen(conn, tree, principal.account_id or "")
+    if body_id not in own | below:
+        raise NotFound
+    return body_id in own
+
+
+def _officer_of_cell(may: Callable[[AccessScope, Cell], bool], otherwise: str) -> Check:
+    async def check(s: CoreServices, path: Path, principal: Principal, now: datetime) -> Principal:
+        principal = await officer(s, path, principal, now)
+        cell, today = (path["peer_id"], path["cell_id"]), now.astimezone(VIETNAM).date()
+        scope = await s.database.read(scopes.access_scope, principal.account_id or "", today, cell)
+        _require_access(may(scope, cell) if scope.knows_cell(cell) else None, otherwise)
+        return principal
+
+    return check
+
+
+follower = _officer_of_cell(AccessScope.covers_cell, "dossier_of_others")
+assigned = _officer_of_cell(AccessScope.assigned_to, "cell_of_others")
 
 
 async def reader(s: CoreServices, path: Path, principal: Principal, now: datetime) -> Principal:
@@ -410,6 +437,9 @@ CHECKS: dict[Who, Check] = {
     Who.KEEPER_OF_MEMBER: keeper_of_member,
     Who.INVITER_OF_MEMBER: inviter_of_member,
     Who.OFFICER: officer,
+    Who.BODY_OVERSEER: body_overseer,
+    Who.BODY_OFFICER: body_officer,
+    Who.BODY_OFFICER_STEPPED_UP: _with_step_up(body_officer, step_up_lifetime),
     Who.FOLLOWER: follower,
     Who.ASSIGNED_STEPPED_UP: _with_step_up(assigned, step_up_lifetime),
     Who.READER: reader,

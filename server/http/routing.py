@@ -34,6 +34,9 @@ class Who(Enum):
     SECRETARY_OF_MEMBER = "secretary_of_member"  # that leader, if the cell manages the account
     INVITER_OF_MEMBER = "inviter_of_member"  # the same, or an administrator
     OFFICER = "officer"  # of the upper committee
+    BODY_OVERSEER = "body_overseer"  # officer of {body_id} or of a body above it
+    BODY_OFFICER = "body_officer"  # officer of {body_id} itself
+    BODY_OFFICER_STEPPED_UP = "body_officer_stepped_up"
     FOLLOWER = "follower"  # officer who may see all of {cell_id} at {peer_id}
     ASSIGNED_STEPPED_UP = "assigned_stepped_up"  # a follower by assignment, not by a grant
     READER = "reader"  # officer who follows the cell of {session_id}, or was granted to see it

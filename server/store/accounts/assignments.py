@@ -3,11 +3,17 @@
 from collections.abc import Iterable, Sequence
 from datetime import date, datetime
 
-from sqlalchemy import ColumnElement, Connection, Table, and_, delete, func, insert, select, update
+from sqlalchemy import Connection, and_, delete, func, insert, select, update
 
-from server.base.access_scope import AccessScope, Cell
+from server.base.access_scope import Cell
 from server.base.names import name_order
+from server.base.times import VIETNAM
+from server.base.tree import Tree
+from server.store.accounts import scopes
 from server.store.accounts.rows import NamedGrant, ReadingGrantRow
+from server.store.accounts.scopes import access_scope as access_scope
+from server.store.accounts.scopes import scope_filter as scope_filter
+from server.store.bodies.tree import body_of_cell, tree_on
 from server.store.rows import Values, fetch_all, fetch_first
 from server.store.tables.assignments import cell_officer, reading_grant, stated_purpose
 from server.store.tables.federation import followed, inbox
@@ -26,26 +32,49 @@ def officers(conn: Connection) -> dict[str, str]:
     return {row.id: row.name for row in rows}
 
 
-def assigned(conn: Connection) -> dict[Cell, dict[str, str]]:
-    """The officers of each cell that has any, those included who are officers no more: a cell is
-    not open to all because its officer left."""
-    query = select(cell_officer, account.c.name).join(
-        account, account.c.id == cell_officer.c.account_id
+def officers_of(conn: Connection, body_id: str, today: date) -> dict[str, str]:
+    """The officers of this body itself, by name; after a merger, of all its parts."""
+    tree = tree_on(conn, today)
+    return officers_by_body(conn, tree).get(tree.heir(body_id), {})
+
+
+def officers_by_body(conn: Connection, tree: Tree) -> dict[str, dict[str, str]]:
+    query = (
+        select(account.c.id, account.c.name, role.c.body_id)
+        .join(role, role.c.account_id == account.c.id)
+        .where(role.c.role == "officer", role.c.ended_at.is_(None), account.c.disabled.is_(False))
     )
-    found: dict[Cell, dict[str, str]] = {}
-    for row in conn.execute(query):
-        found.setdefault((row.peer_id, row.cell_id), {})[row.account_id] = row.name
+    found: dict[str, dict[str, str]] = {}
+    for row in sorted(conn.execute(query), key=lambda row: name_order(row.name)):
+        found.setdefault(tree.heir(row.body_id or tree.root), {})[row.id] = row.name
     return found
 
 
+def followers(conn: Connection, cell: Cell, today: date) -> dict[str, str]:
+    """The officers assigned to the cell; without any, all officers of its body."""
+    named = assigned(conn, today, cell).get(cell)
+    return named or officers_of(conn, body_of_cell(conn, cell, today), today)
+
+
+def assigned(
+    conn: Connection, today: date = date.max, only: Cell | None = None
+) -> dict[Cell, dict[str, str]]:
+    """The officers of each cell that has any in its present body, those included who are officers
+    no more: a cell is not open to all because its officer left."""
+    tree = tree_on(conn, today)
+    placements, _ = scopes.placement_history(conn, tree, today, only)
+    return scopes.present_assignments(scopes.assignments_by_body(conn, tree, only), placements)
+
+
 def assign(conn: Connection, cell: Cell, accounts: Iterable[str], now: datetime) -> None:
-    """These and nobody else follow the cell from now on."""
-    peer_id, cell_id = cell
-    of = (cell_officer.c.peer_id == peer_id) & (cell_officer.c.cell_id == cell_id)
-    conn.execute(delete(cell_officer).where(of))
-    for one in sorted(set(accounts)):
-        values = {"peer_id": peer_id, "cell_id": cell_id, "account_id": one, "assigned_at": now}
-        conn.execute(insert(cell_officer).values(**values))
+    """In the cell's present body, these and nobody else follow it from now on."""
+    today, chosen = now.astimezone(VIETNAM).date(), set(accounts)
+    of = {"peer_id": cell[0], "cell_id": cell[1]}
+    replaced = cell_officer.c.account_id.in_({*chosen, *assigned(conn, today, cell).get(cell, ())})
+    conn.execute(delete(cell_officer).filter_by(**of).where(replaced))
+    of["body_id"] = body_of_cell(conn, cell, today)
+    for one in sorted(chosen):
+        conn.execute(insert(cell_officer).values(**of, account_id=one, assigned_at=now))
 
 
 def cells(conn: Connection, peer_id: str | None = None) -> dict[Cell, str]:
@@ -58,52 +87,32 @@ def cells(conn: Connection, peer_id: str | None = None) -> dict[Cell, str]:
 
 
 def cell_of(conn: Connection, session_id: str) -> Cell | None:
-    """Whose session it is; of a dossier, the one that the officer's pages show."""
+    found = locate(conn, session_id)
+    return found[0] if found else None
+
+
+def locate(conn: Connection, session_id: str) -> tuple[Cell, datetime] | None:
+    """Whose session it is and when; of a dossier, the one that the officer's pages show."""
     on = and_(inbox.c.peer_id == followed.c.peer_id, inbox.c.session_id == followed.c.session_id)
     query = (
-        select(followed.c.peer_id, followed.c.cell_id)
+        select(*followed.c["peer_id", "cell_id", "starts_at"])
         .outerjoin(inbox, on)
         .where(followed.c.session_id == session_id)
         .order_by(inbox.c.received_at.is_(None), inbox.c.received_at)
     )
     row = conn.execute(query.limit(1)).first()
-    return (row.peer_id, row.cell_id) if row else None
-
-
-def access_scope(conn: Connection, account_id: str, today: date) -> AccessScope:
-    """What this officer may see, grants that have not ended included."""
-    query = select(reading_grant).where(
-        reading_grant.c.account_id == account_id,
-        reading_grant.c.until >= today,
-        reading_grant.c.ended_at.is_(None),
-    )
-    rows = conn.execute(query).all()
-    return AccessScope(
-        account_id,
-        assigned(conn),
-        frozenset((row.peer_id, row.cell_id) for row in rows if not row.session_id),
-        frozenset(row.session_id for row in rows if row.session_id),
-    )
-
-
-def scope_filter(seen: AccessScope, table: Table) -> ColumnElement[bool]:
-    """`AccessScope.covers_session` as an SQL condition.
-
-    The table must have columns for installation, cell and session.
-    """
-    closed = ["/".join(cell) for cell in seen.assigned if not seen.covers_cell(cell)]
-    cell = table.c.peer_id.concat("/").concat(table.c.cell_id)
-    return cell.not_in(closed) | table.c.session_id.in_(seen.sessions)
+    return ((row.peer_id, row.cell_id), row.starts_at) if row else None
 
 
 def may_see(conn: Connection, account_id: str, session_id: str, today: date) -> bool | None:
-    """None when there is no such session."""
-    cell = cell_of(conn, session_id)
-    return (
-        None
-        if cell is None
-        else access_scope(conn, account_id, today).covers_session(cell, session_id)
-    )
+    """None when there is no such session, or the officer may not know of it."""
+    if (found := locate(conn, session_id)) is None:
+        return None
+    cell, starts_at = found
+    scope = access_scope(conn, account_id, today, cell)
+    if not scope.knows_session(cell, starts_at):
+        return None
+    return scope.covers_session(cell, session_id, starts_at)
 
 
 def grants(conn: Connection) -> Sequence[NamedGrant]:

@@ -5,13 +5,14 @@ from sqlalchemy import Column, Date, Table
 from server.store.tables.columns import BoundedString, Id, at, ref, text
 from server.store.tables.oversight import metadata as metadata
 
-cell_officer = Table(  # a cell that has none is followed by every officer
+cell_officer = Table(  # a cell that has none is followed by every officer of its body
     "cell_officer",
     metadata,
     Column("peer_id", BoundedString(40), primary_key=True),
     Column("cell_id", BoundedString(40), primary_key=True),
     Column("account_id", BoundedString(40), primary_key=True),
     at("assigned_at"),
+    Column("body_id", BoundedString(40), nullable=False, server_default=""),  # empty: the root
 )
 
 reading_grant = Table(  # what an officer who does not follow a cell asked to see; never removed

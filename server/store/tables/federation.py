@@ -226,6 +226,7 @@ inbox = Table(
 )
 
 Index("ix_followed_session_id", followed.c.session_id)
+Index("ix_followed_cell", *followed.c["peer_id", "cell_id", "starts_at"])
 Index("ix_inbox_session_id", inbox.c.session_id)
 Index("ix_outbox_due", outbox.c.state, outbox.c.next_try_at)
 Index("ix_handed_file_missing", handed_file.c.peer_id, handed_file.c.kept_at)

@@ -1,0 +1,202 @@
+"""Builds an officer's access scope from the tree, and turns it into SQL conditions."""
+
+from collections.abc import Callable, Collection, Iterator, Mapping, Sequence
+from dataclasses import replace
+from datetime import date, datetime, time
+
+from sqlalchemy import ColumnElement, Connection, String, Table, bindparam, false, or_, select, true
+
+from server.base.access_scope import AccessScope, Stay
+from server.base.times import VIETNAM
+from server.base.tree import ALWAYS, Cell, Placements, Tree
+from server.store.bodies.tree import bodies_of_role, tree_on
+from server.store.tables.assignments import cell_officer, reading_grant
+from server.store.tables.bodies import cell_body
+from server.store.tables.federation import followed, peer
+from server.store.tables.main import account
+
+Assignments = dict[tuple[Cell, str], dict[str, str]]  # by cell and body: account and name
+Period = tuple[date, date, str]  # since, until, body
+INDEXED_CELLS = 500  # more cells than this are found faster by reading the whole table
+
+
+def access_scope(
+    conn: Connection, account_id: str, today: date, only: Cell | None = None, role: str = "officer"
+) -> AccessScope:
+    """What this officer may see, running grants included.
+
+    With `only` it is quick to build, and valid for that cell alone.
+    """
+    tree = tree_on(conn, today)
+    own, below = bodies_overseen(conn, tree, account_id, role)
+    placements, past = placement_history(conn, tree, today, only)
+    named = assignments_by_body(conn, tree, only)
+
+    def stay(cell: Cell, since: date, until: date, body: str) -> Stay:
+        readable = body in own and account_id in named.get((cell, body), (account_id,))
+        return Stay(_midnight(since), _midnight(until), readable or body in below, readable)
+
+    former = {
+        cell: stays
+        for cell, periods in past.items()
+        if (stays := [stay(cell, *one) for one in periods if one[2] in own or one[2] in below])
+    }
+    assigned = present_assignments(named, placements)
+    scope = AccessScope(account_id, assigned, own=own, below=below, placements=placements)
+    return _with_grants(conn, replace(scope, former=former), today)
+
+
+def bodies_overseen(
+    conn: Connection, tree: Tree, account_id: str, role: str = "officer"
+) -> tuple[frozenset[str], frozenset[str]]:
+    """The account's own bodies and those below them, each with all that were merged into it."""
+    tops = {tree.heir(one) for one in bodies_of_role(conn, account_id, role)}
+    chains = {one: tree.chain(tree.heir(one)) for one in {*tree.bodies, tree.root}}
+    return (
+        frozenset(one for one, chain in chains.items() if chain[0] in tops),
+        frozenset(one for one, chain in chains.items() if tops.intersection(chain[1:])),
+    )
+
+
+def placement_history(
+    conn: Connection, tree: Tree, today: date, only: Cell | None = None
+) -> tuple[Placements, dict[Cell, list[Period]]]:
+    """Where the cells are, and where they were before. A merged body appears as its heir."""
+    paired = select(*peer.c["id", "body_id"]).where(peer.c.body_id != "")
+    rows = select(*cell_body.c["peer_id", "cell_id", "since", "until", "body_id"])
+    if only:
+        paired = paired.filter_by(id=only[0])
+        rows = rows.filter_by(peer_id=only[0], cell_id=only[1])
+    of_peers = {one: tree.heir(body) for one, body in conn.execute(paired)}
+    placed: dict[Cell, str] = {}
+    past: dict[Cell, list[Period]] = {}
+    begun = rows.where(cell_body.c.since <= today).order_by(cell_body.c.since)
+    for peer_id, cell_id, since, until, body in conn.execute(begun):
+        cell = peer_id, cell_id
+        if since > ALWAYS and cell not in past:
+            past[cell] = [(ALWAYS, since, of_peers.get(peer_id, tree.root))]
+        if until is None or today < until:
+            placed[cell] = tree.heir(body)
+        else:
+            past.setdefault(cell, []).append((since, until, tree.heir(body)))
+    return Placements(tree.root, placed, of_peers), past
+
+
+def assignments_by_body(conn: Connection, tree: Tree, only: Cell | None = None) -> Assignments:
+    query = select(cell_officer, account.c.name).join(
+        account, account.c.id == cell_officer.c.account_id
+    )
+    if only:
+        query = query.where(cell_officer.c.peer_id == only[0], cell_officer.c.cell_id == only[1])
+    found: Assignments = {}
+    for row in conn.execute(query):
+        key = (row.peer_id, row.cell_id), tree.heir(row.body_id or tree.root)
+        found.setdefault(key, {})[row.account_id] = row.name
+    return found
+
+
+def present_assignments(named: Assignments, placements: Placements) -> dict[Cell, dict[str, str]]:
+    """An assignment binds only the body in which it was made."""
+    return {cell: who for (cell, body), who in named.items() if body == placements.body_of(cell)}
+
+
+def _with_grants(conn: Connection, scope: AccessScope, today: date) -> AccessScope:
+    """A grant lapses when the cell or the officer moves out of the other's part of the tree."""
+    same = (followed.c.peer_id == reading_grant.c.peer_id) & (
+        followed.c.session_id == reading_grant.c.session_id
+    )
+    query = (
+        select(*reading_grant.c["peer_id", "cell_id", "session_id"], followed.c.starts_at)
+        .outerjoin(followed, same)
+        .where(reading_grant.c.account_id == scope.account_id, reading_grant.c.until >= today)
+        .where(reading_grant.c.ended_at.is_(None))
+    )
+    cells, sessions = set(), set()
+    for peer_id, cell_id, session_id, starts_at in conn.execute(query):
+        if not session_id and scope.oversees((peer_id, cell_id)):
+            cells.add((peer_id, cell_id))
+        elif starts_at and scope.knows_session((peer_id, cell_id), starts_at):
+            sessions.add(session_id)
+    return replace(scope, cells=frozenset(cells), sessions=frozenset(sessions))
+
+
+def _midnight(day: date) -> datetime:
+    return datetime.combine(day, time(), VIETNAM)
+
+
+def scope_filter(scope: AccessScope, table: Table) -> ColumnElement[bool]:
+    """`AccessScope.covers_session` as an SQL condition.
+
+    The table must have the columns `peer_id`, `cell_id`, `session_id` and `starts_at`.
+    """
+    whole = cell_filter(scope, table, scope.covers_cell)
+    return or_(whole, *_single_sessions(scope, table, lambda stay: stay.readable))
+
+
+def figures_filter(scope: AccessScope, table: Table) -> ColumnElement[bool]:
+    """`AccessScope.sees_figures` as an SQL condition, for the same tables."""
+    whole = cell_filter(scope, table, scope.sees_cell_figures)
+    return or_(whole, *_single_sessions(scope, table, lambda stay: stay.figures))
+
+
+def cell_filter(
+    scope: AccessScope, table: Table, wanted: Callable[[Cell], bool]
+) -> ColumnElement[bool]:
+    """One of the scope's predicates for cells as an SQL condition on `peer_id` and `cell_id`.
+
+    All cells of an installation get the same answer, except those that the scope names.
+    """
+    of_peers = scope.placements.of_peers
+    by_default = {one: wanted((one, "")) for one in of_peers}
+    unpaired = wanted(("", ""))
+    differing = [one for one in of_peers if by_default[one] != unpaired]
+    of_peer = _one_of(table.c.peer_id, differing)
+    added: list[Cell] = []
+    removed: list[Cell] = []
+    for cell in {*scope.placements.placed, *scope.assigned, *scope.cells, *scope.former}:
+        if (answer := wanted(cell)) != by_default.get(cell[0], unpaired):
+            (added if answer else removed).append(cell)
+    kept = ~_one_of(_key(table), ["/".join(cell) for cell in removed]) if removed else true()
+    return or_((~of_peer if unpaired else of_peer) & kept, among_cells(table, added))
+
+
+def among_cells(table: Table, cells: Collection[Cell]) -> ColumnElement[bool]:
+    """For a few cells, in a form that an index on installation and cell can serve."""
+    exact = _one_of(_key(table), ["/".join(cell) for cell in cells])
+    if len(cells) > INDEXED_CELLS:
+        return exact
+    peers, ids = {cell[0] for cell in cells}, {cell[1] for cell in cells}
+    indexed = _one_of(table.c.peer_id, peers) & _one_of(table.c.cell_id, ids)
+    return indexed & exact if len(peers) > 1 else indexed
+
+
+def _single_sessions(
+    scope: AccessScope, table: Table, wanted: Callable[[Stay], bool]
+) -> Iterator[ColumnElement[bool]]:
+    yield _one_of(table.c.session_id, scope.sessions)
+    for (since, until), cells in _by_period(scope, wanted).items():
+        yield among_cells(table, cells) & (table.c.starts_at >= since) & (table.c.starts_at < until)
+
+
+def _by_period(
+    scope: AccessScope, wanted: Callable[[Stay], bool]
+) -> Mapping[tuple[datetime, datetime], Sequence[Cell]]:
+    found: dict[tuple[datetime, datetime], list[Cell]] = {}
+    for cell, stays in scope.former.items():
+        if not scope.covers_cell(cell):
+            for stay in filter(wanted, stays):
+                found.setdefault((stay.since, stay.until), []).append(cell)
+    return found
+
+
+def _key(table: Table) -> ColumnElement[str]:
+    return table.c.peer_id.concat("/").concat(table.c.cell_id)
+
+
+def _one_of(column: ColumnElement[str], values: Collection[str]) -> ColumnElement[bool]:
+    """SQLAlchemy quotes the values into the statement. As parameters they could exceed SQLite's
+    limit, and PostgreSQL would reuse one officer's plan for another."""
+    if not values:
+        return false()
+    listed = bindparam(None, sorted(values), String(), expanding=True, literal_execute=True)
+    return column.in_(listed)
