@@ -16,6 +16,7 @@ from pathlib import Path
 
 from server.base.release import VERSION
 from server.config import Config, ConfigError
+from server.ops.fleet.arguments import add_actions
 
 PROGRAM = "Sinh hoạt chi bộ trực tuyến"
 # New objects between garbage collections. Most of a request's are gone by then, and collecting
@@ -133,6 +134,7 @@ def parser(argv: Sequence[str] = ()) -> argparse.ArgumentParser:
     )
     how.add_argument("--ask", action="store_true", help="chỉ hỏi bây giờ có nâng được không")
     how.add_argument("--back", action="store_true", help="trả về như trước lần nâng gần nhất")
+    add_actions(add("pair", pair, "ghép với máy chủ khác, xem tình trạng các máy đã ghép"), common)
     add("openapi", openapi, "in mô tả OpenAPI 3.1 của máy chủ")
     add("rotate-key", rotate_key, "đổi khóa ký của máy chủ này; các máy đã ghép được báo")
     add("rotate-recording-key", rotate_recording_key, "đổi khóa mở các bản ghi của máy chủ này")
@@ -343,6 +345,12 @@ def migrate(options: argparse.Namespace) -> int:
     verb = "đã được nâng lên" if changes else "đã ở"
     print(message or f"Cơ sở dữ liệu {verb} phiên bản {head()}.")
     return 0
+
+
+def pair(options: argparse.Namespace) -> int:
+    from server.ops.fleet.command import run
+
+    return run(settings(at_work=False), options)
 
 
 def rotate_key(_options: argparse.Namespace) -> int:

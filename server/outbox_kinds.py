@@ -22,6 +22,7 @@ from server.federation.cell.reviews import ReviewPoller
 from server.federation.outbox import Kind
 from server.federation.peers.key_rotation import key_rotation_kind
 from server.federation.protocol.client import PeerClient
+from server.ops.fleet.reporting import health_kind
 from server.ops.recovery.outbox import Recovery
 from server.recordings.cell.handover import RecordingSender
 from server.recordings.cell.key_escrow import KeyEscrowSender
@@ -37,6 +38,7 @@ def lanes(services: CoreServices, client: PeerClient, app: AppClient) -> dict[st
             *DispatchSync(services, client).kinds(),
             readers_kind(services, client),
             *ReviewPoller(services, client, app).kinds(),
+            health_kind(services, client, app),
         ],
         "register": [
             *RosterSender(services, client).kinds(),

@@ -43,6 +43,7 @@ from server.federation.protocol import models as f
 from server.federation.protocol import recovery_models as rm
 from server.federation.protocol.chunked_upload import CHUNK_BYTES
 from server.federation.protocol.formats import Formats
+from server.federation.protocol.health import HealthReport
 from server.federation.protocol.notices import MAX_REPORT_BYTES as MAX_READERS_BYTES
 from server.federation.protocol.notices import NoticeReport
 from server.federation.protocol.offices import CellOffices, OfficesHeld
@@ -120,6 +121,8 @@ from server.notebook.tasks import api as tasks
 from server.notebook.tasks import models as task_models
 from server.ops import api as ops
 from server.ops import models as o
+from server.ops.fleet import api as fleet
+from server.ops.fleet.overview import FleetHealth
 from server.oversight import access_alerts
 from server.oversight import leaders_view as leaders
 from server.oversight import peer_api as peers
@@ -406,6 +409,8 @@ ROUTES: list[Route] = [
     Route("POST", "/api/officer/sessions/{session_id}/issued/{name}/{version}/check", None, v.IssuedDocuments, Who.READER, documents.check_again, rate=PREVIEW_RATE),
     # between installations
     Route("GET", "/api/admin/peers", None, f.Peers, Who.ADMINISTRATOR, peers.list_peers),
+    Route("GET", "/api/admin/peers/health", None, FleetHealth, Who.ADMINISTRATOR, fleet.show_health),
+    Route("POST", "/api/peer/health", HealthReport, Done, Who.PEER_BELOW, fleet.receive_health, rate=PEER_RATE),
     Route("POST", "/api/admin/peers/code", None, f.EnrolmentCode, Who.ADMINISTRATOR, peers.create_enrolment_code),
     Route("POST", "/api/admin/peers", f.EnrolBody, f.Peer, Who.ADMINISTRATOR, peers.enrol),
     Route("POST", "/api/admin/peers/{peer_id}/confirm", f.SeenKeyBody, f.Peer, Who.ADMINISTRATOR_STEPPED_UP, peers.confirm_peer_fingerprint),

@@ -20,6 +20,7 @@ class ProbeState:
 
     storage: tuple[datetime, str] | None = None  # when the blob store was tried, and how
     recorder_seen: datetime | None = None  # when a recorder last asked this process
+    peers_seen: dict[str, datetime] = field(default_factory=dict)  # until the monitor stores them
     disks_refuse: dict[str, tuple[datetime, str]] = field(default_factory=dict)  # by recorder
     overloaded_at: datetime | None = None  # the latest overload that engine or recorder reported
     listening_since: datetime | None = None

@@ -78,6 +78,8 @@ class HttpEndpoint:
         principal = await self.caller(request, now)
         if principal.kind == "recorder":
             services.probes.recorder_seen = now
+        if principal.peer_id:
+            services.probes.peers_seen[principal.peer_id] = now
         check_origin(services.config, services.keys, route, request, principal)
         if principal.sign_in_id:
             services.rate_limiter.require(principal.sign_in_id, route.rate)

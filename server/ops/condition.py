@@ -16,6 +16,8 @@ UPLOAD_WAITS = timedelta(minutes=5)
 SCRIBE_SILENT = timedelta(minutes=1)  # it starts behind all others
 CLOCK_REMEMBERED = timedelta(hours=6)
 OVERLOAD_REMEMBERED = timedelta(hours=20)  # an evening's until the next afternoon
+PEER_SILENT = timedelta(hours=1)  # an upgrade or a short power cut takes less
+NAMED_PEERS = 5  # in one alarm
 EXPIRED = "certificate_expired"
 # Alarms that a full disk causes, and that free space alone resolves.
 OF_FULL_DISK = (
@@ -67,6 +69,7 @@ class HealthStatus:
     ruling_missing: bool = False  # our rules allow a secret vote that the committee's do not
     older_committees: tuple[str, ...] = ()  # that cannot judge all that this release writes
     newer_cells: tuple[str, ...] = ()  # that write what this release cannot judge
+    silent_peers: tuple[str, ...] = ()  # that report here, and have not called for long
     unsent: Mapping[str, datetime] = field(default_factory=dict)  # alarms, by who did not get them
     clock_jumped: tuple[datetime, float] | None = None  # when, and by how many seconds
     overloaded_at: datetime | None = None  # when pictures last had to be recorded smaller
@@ -156,6 +159,9 @@ def _non_urgent_alarms(seen: HealthStatus, now: datetime) -> list[Alarm]:
         found.append(Alarm("committee_older", params={"names": ", ".join(seen.older_committees)}))
     if seen.newer_cells:
         found.append(Alarm("cell_newer", params={"names": ", ".join(seen.newer_cells)}))
+    if silent := seen.silent_peers:
+        names = ", ".join(silent[:NAMED_PEERS]) + ("…" if silent[NAMED_PEERS:] else "")
+        found.append(Alarm("peers_silent", params={"count": len(silent), "names": names}))
     if seen.clock_jumped and now - seen.clock_jumped[0] < CLOCK_REMEMBERED:
         found.append(Alarm("clock_jumped", params={"seconds": round(seen.clock_jumped[1])}))
     if seen.overloaded_at and now - seen.overloaded_at < OVERLOAD_REMEMBERED:

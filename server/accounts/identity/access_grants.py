@@ -13,6 +13,7 @@ from typing import Protocol
 
 from server.base.errors import Forbidden
 from server.base.keys import new_id
+from server.base.texts import say
 from server.http.step_up import step_up_lifetime
 from server.store.accounts import accounts, factors, sign_ins
 from server.store.database import Connection
@@ -122,7 +123,7 @@ def notify_administrators(
     conn: Connection, way: PrivilegeGrant, giver: Grantor, **words: str
 ) -> None:
     """Notifies the other administrators of a grant that is not to a person."""
-    params = {"by": accounts.name_of(conn, giver.account_id), **words}
+    params = {"by": accounts.name_of(conn, giver.account_id) or say("pair.command_line"), **words}
     others = set(accounts.administrator_ids(conn)) - {giver.account_id or ""}
     notify_accounts(conn, f"others_{way.name}", others, params, giver.now)
 

@@ -1,5 +1,6 @@
 """Asks the committee which formats it can judge, and holds back a report that it cannot."""
 
+from dataclasses import replace
 from datetime import timedelta
 from functools import partial
 
@@ -23,6 +24,7 @@ from server.federation.protocol.formats import (
     own_formats,
 )
 from server.store.core import CoreServices
+from server.store.federation import peers
 
 PATH = "/api/peer/formats"
 EXCHANGE_INTERVAL = timedelta(minutes=15)
@@ -31,7 +33,8 @@ log = structlog.get_logger()
 
 def formats_kind(services: CoreServices, client: PeerClient) -> Kind[None]:
     """The poll that warns both administrators before any report has to wait."""
-    return poll("formats", partial(exchange_formats, services, client), EXCHANGE_INTERVAL)
+    kind = poll("formats", partial(exchange_formats, services, client), EXCHANGE_INTERVAL)
+    return replace(kind, receivers=peers.committees_above)
 
 
 async def require_supported_formats(

@@ -48,6 +48,8 @@ OFFICES = Formats(release=VERSION, versions={"offices": 1}, entry_types=[])
 MEMBER_NOTICES = Formats(release=VERSION, versions={"member_notices": 1}, entry_types=[])
 # What it takes to be a trustee of a secret vote.
 SECRET_BALLOT = Formats(release=VERSION, versions={"secret_ballot": 1}, entry_types=[])
+# What it takes to receive the health of an installation below.
+HEALTH = Formats(release=VERSION, versions={"health": 1}, entry_types=[])
 
 
 def own_formats() -> Formats:
@@ -62,6 +64,7 @@ def own_formats() -> Formats:
         **EXPLANATIONS.versions,
         **MEMBER_NOTICES.versions,
         **SECRET_BALLOT.versions,
+        **HEALTH.versions,
     }
     return Formats(release=VERSION, versions=versions, entry_types=sorted(e.BY_TYPE))
 

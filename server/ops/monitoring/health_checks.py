@@ -19,7 +19,7 @@ from server.base.probe_state import RECORDER_SILENCE, ProbeState
 from server.config import Config
 from server.federation.peers.formats import FormatMismatches, format_mismatches
 from server.ops.backup.schedule import backup_status
-from server.ops.condition import BackupStatus, HealthStatus
+from server.ops.condition import PEER_SILENT, BackupStatus, HealthStatus
 from server.ops.monitoring import unsent_alerts
 from server.ops.monitoring.alert_receivers import receivers
 from server.ops.tls.certificates import CertificateReport, inspect_certificate, served_certificates
@@ -29,7 +29,7 @@ from server.store import key_values, leases
 from server.store.archive import sessions as sessions_store
 from server.store.core import CoreServices
 from server.store.database import FULL, Connection
-from server.store.federation import outbox
+from server.store.federation import health, outbox
 from server.store.ops import heartbeats
 from server.store.schema import SchemaBehind, require_current
 from signaling.client.localhost import tls_context
@@ -39,6 +39,7 @@ TIMEOUT = 2.0  # seconds; a probe must never wait longer than its caller
 RECORDER_STATUS_LASTS = timedelta(seconds=25)  # by another process, which records it periodically
 STORAGE_EVERY = timedelta(seconds=15)
 CERTIFICATES_EVERY = timedelta(minutes=1)  # also when no file changed: what we trust may have
+PEERS_RETURN = timedelta(minutes=10)  # after our own outage, their backoff has ended by then
 STORAGE_WORDS = {"disk_full": "full", "storage_refused": "refused"}
 log = structlog.get_logger()
 # Loading the CA certificates blocks the process, and anybody may request /readyz.
@@ -95,6 +96,7 @@ async def check_health(services: CoreServices, probes: ProbeState, now: datetime
         ruling_missing=stored.ruling_missing,
         older_committees=stored.formats.older_committees,
         newer_cells=stored.formats.newer_cells,
+        silent_peers=stored.silent_peers if now - probes.listening_since > PEERS_RETURN else (),
         unsent={name: stored.unsent[name] for name in receiver_names if name in stored.unsent},
         clock_jumped=probes.jumped,
         overloaded_at=max(filter(None, (probes.overloaded_at, stored.overloaded_at)), default=None),
@@ -132,6 +134,7 @@ class _StoredHealth:
     history_differs: bool = False
     ruling_missing: bool = False
     formats: FormatMismatches = field(default_factory=FormatMismatches)
+    silent_peers: tuple[str, ...] = ()
     disk_needed: int = 0
     upload_waits: datetime | None = None
     overloaded_at: datetime | None = None
@@ -156,6 +159,7 @@ def _read_stored_health(conn: Connection, config: Config, now: datetime) -> _Sto
         history_differs=key_values.get(conn, "history_differs") is not None,
         ruling_missing=key_values.get(conn, "ruling_missing") is not None,
         formats=format_mismatches(conn),
+        silent_peers=health.silent_since(conn, now - PEER_SILENT),
         disk_needed=disk_space.bytes_needed(conn, bool(config.recording_url), now),
         upload_waits=upload[1] if upload else None,
         overloaded_at=overloaded[1] if overloaded else None,

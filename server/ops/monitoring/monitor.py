@@ -8,7 +8,7 @@ import asyncio
 from collections import Counter
 from collections.abc import Awaitable, Callable
 from dataclasses import asdict
-from datetime import datetime
+from datetime import datetime, timedelta
 from typing import Any
 
 import httpx
@@ -30,10 +30,12 @@ from server.ops.monitoring.health_checks import check_health
 from server.store import key_values, leases
 from server.store.core import CoreServices
 from server.store.database import Connection
+from server.store.federation import health
 from server.store.ops import downtime, heartbeats
 
 EVERY = 10.0  # seconds
 LEASE = 30
+CONTACTS_EVERY = timedelta(minutes=1)
 MAX_UNCONFIRMED = 3  # tries of one alert that may all have arrived
 log = structlog.get_logger()
 
@@ -65,6 +67,7 @@ class Monitor:
         self._unsent: dict[str, datetime] = {}  # receivers that alerts did not reach, since when
         self._unconfirmed: Counter[str] = Counter()  # such tries of the due alert, by receiver
         self._unkept = False
+        self._contacts_kept = services.clock()
         self._task: asyncio.Task[None] | None = None
 
     def start(self) -> None:
@@ -118,6 +121,9 @@ class Monitor:
             stored = key_values.get(conn, "overloaded")
             if stored is None or stored[1] < overloaded:
                 key_values.put(conn, "overloaded", {}, overloaded)
+        if now - self._contacts_kept >= CONTACTS_EVERY or now < self._contacts_kept:
+            contacts, self.probes.peers_seen, self._contacts_kept = self.probes.peers_seen, {}, now
+            health.record_contacts(conn, dict(contacts))
         config = self.services.config
         return leases.acquire(conn, "watchman", self._holder, LEASE, config.seat)
 

@@ -31,6 +31,7 @@ from server.store.tables import documents as documents
 from server.store.tables import dues as dues
 from server.store.tables import enrolment as enrolment
 from server.store.tables import films as films
+from server.store.tables import fleet as fleet
 from server.store.tables import member_records as member_records
 from server.store.tables import notices as notices
 from server.store.tables import opinions as opinions

@@ -1,0 +1,79 @@
+"""The health of every installation that reports here, the worst first."""
+
+from collections.abc import Mapping
+from datetime import datetime, timedelta
+from typing import Literal, get_args
+
+from server.base.model import Model
+from server.base.names import title_order
+from server.base.texts import UnknownText, say
+from server.federation.peers.formats import announced_formats
+from server.federation.protocol.health import HealthReport
+from server.ops.condition import PEER_SILENT
+from server.store.database import Connection
+from server.store.federation import health as store
+from server.store.federation.health import PeerContact
+
+State = Literal["silent", "urgent", "warning", "unreported", "good"]  # the worst first
+REPORT_LASTS = timedelta(minutes=10)  # several intervals, and the outbox's longest backoff
+
+
+class PeerAlarm(Model):
+    code: str
+    name: str
+    urgent: bool
+
+
+class PeerHealth(Model):
+    """All from `release` on is as of `reported_at`, and as the installation itself says."""
+
+    id: str
+    name: str
+    state: State
+    seen_at: datetime | None
+    reported_at: datetime | None
+    release: str
+    backup_at: datetime | None = None
+    certificate_ends: datetime | None = None
+    disk_free: int | None = None  # bytes
+    alarms: list[PeerAlarm]
+
+
+class FleetHealth(Model):
+    installations: list[PeerHealth]
+
+
+def fleet_health(conn: Connection, now: datetime, unsaved: Mapping[str, datetime]) -> FleetHealth:
+    """`unsaved` has the contacts that this process has not written to the database yet."""
+    found = []
+    for row in store.contacts(conn):
+        seen_at = max(filter(None, (row.seen_at, unsaved.get(row.id))), default=None)
+        formats = None if row.report else announced_formats(conn, row.id)
+        found.append(peer_health(row, seen_at, formats.release if formats else "", now))
+    found.sort(key=lambda one: (get_args(State).index(one.state), title_order(one.name)))
+    return FleetHealth(installations=found)
+
+
+def peer_health(
+    row: PeerContact, seen_at: datetime | None, release: str, now: datetime
+) -> PeerHealth:
+    """`release` is used if the peer has sent no report."""
+    report = HealthReport.model_validate(row.report) if row.report else None
+    told = report.model_dump(exclude={"urgent", "warnings"}) if report else {"release": release}
+    codes = [*report.urgent, *report.warnings] if report else []
+    alarms = [_alarm(code, bool(report and code in report.urgent)) for code in dict.fromkeys(codes)]
+    state: State = "good"
+    if now - (seen_at or row.confirmed_at) > PEER_SILENT:
+        state = "silent"
+    elif alarms:
+        state = "urgent" if alarms[0].urgent else "warning"
+    elif row.reported_at is None or abs(now - row.reported_at) > REPORT_LASTS:
+        state = "unreported"
+    return PeerHealth.from_row(row, state=state, seen_at=seen_at, alarms=alarms, **told)
+
+
+def _alarm(code: str, urgent: bool) -> PeerAlarm:
+    try:
+        return PeerAlarm(code=code, name=say(f"alarm.{code}.name"), urgent=urgent)
+    except UnknownText:  # of a later release
+        return PeerAlarm(code=code, name=code, urgent=urgent)

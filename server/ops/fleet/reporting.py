@@ -1,0 +1,51 @@
+"""The outbox kind that tells the committee above how this installation is."""
+
+from collections.abc import Sequence
+from dataclasses import replace
+from datetime import datetime, timedelta
+
+from server.base.model import Done
+from server.base.probe_state import ProbeState
+from server.base.release import VERSION
+from server.federation.cell.app_client import AppClient
+from server.federation.outbox import Kind, Message, Peer, address
+from server.federation.peers.formats import has_announced
+from server.federation.protocol.client import PeerClient
+from server.federation.protocol.formats import HEALTH
+from server.federation.protocol.health import HealthReport
+from server.ops.condition import HealthStatus, evaluate_alarms
+from server.ops.monitoring.health_checks import check_health
+from server.store.core import CoreServices
+from server.store.database import Connection
+from server.store.federation import peers
+
+PATH = "/api/peer/health"
+INTERVAL = timedelta(minutes=2)
+
+
+def build_report(seen: HealthStatus, now: datetime) -> HealthReport:
+    """Only the alarms' codes leave, because their texts name cells, people and files."""
+    alarms = evaluate_alarms(seen, now)
+    return HealthReport(
+        release=VERSION,
+        backup_at=seen.backups.good_at if seen.backups else None,
+        certificate_ends=seen.certificate_ends,
+        disk_free=min(seen.disks.values(), default=None),
+        urgent=[one.code for one in alarms if one.urgent],
+        warnings=[one.code for one in alarms if not one.urgent],
+    )
+
+
+def health_kind(services: CoreServices, client: PeerClient, app: AppClient) -> Kind[None]:
+    probes = ProbeState()
+
+    def pending(conn: Connection, to: Peer) -> Sequence[Message[None]]:
+        return [Message("", None)] if has_announced(conn, to.id, HEALTH) else []
+
+    async def send(to: Peer, _: None) -> None:
+        seen = await check_health(services, probes, services.clock())
+        if not await app.is_healthy():
+            seen = replace(seen, app="away")
+        await client.post_model(address(to), PATH, build_report(seen, services.clock()), Done)
+
+    return Kind("health", pending, send, receivers=peers.committees_above, every=INTERVAL)
