@@ -53,13 +53,15 @@ def rules_at(day: date) -> RuleSet:
 class Ruling:
     """A body's decision on one rule from a day on: a value, or the one it has, thereby confirmed.
 
-    `source` is the document it rests on, as people cite it.
+    `source` is the document it rests on, as people cite it. The bodies below may rule otherwise,
+    but under a `binding` ruling only more strictly.
     """
 
     key: str
     value: RuleValue
     effective_from: date
     source: str
+    binding: bool = False
 
 
 @lru_cache(maxsize=256)

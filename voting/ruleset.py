@@ -56,6 +56,12 @@ class Rule:
         """Whether screens must say that a Party organisation officer has to confirm it."""
         return self.confidence in (Confidence.MEMORY, Confidence.INFERENCE, Confidence.DEFAULT)
 
+    def accepts(self, value: RuleValue) -> bool:
+        """Whether a body may decide on that value."""
+        if self.adjustable:
+            return _fits(self, value)
+        return self.to_be_confirmed and _same(self.value, value)
+
 
 def dated(
     key: str,
@@ -143,7 +149,7 @@ class RuleSet:
             old = self.rule(key)
             if not old.adjustable and not old.to_be_confirmed:
                 raise RuleNotAdjustable(f"{key} is set by {old.source}")
-            if not (_fits(old, value) if old.adjustable else _same(old.value, value)):
+            if not old.accepts(value):
                 raise RuleNotAdjustable(f"{key} cannot take that value")
             entries[key] = replace(
                 old,

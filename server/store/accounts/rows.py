@@ -244,6 +244,7 @@ class RulingRow:
     account_id: str
     created_at: dt.datetime
     body_id: str
+    binding: bool = False
 
 
 @dataclass(frozen=True, slots=True)

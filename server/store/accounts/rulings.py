@@ -1,37 +1,156 @@
-"""Queries for rulings on rules. They are immutable: a withdrawal is another row."""
+"""Queries for rulings on rules, and the rules that follow from them for a body or a cell.
 
-from collections.abc import Mapping, Sequence
-from dataclasses import asdict
-from datetime import date
+Rulings are immutable: a withdrawal is another row.
+"""
+
+from collections import defaultdict
+from collections.abc import Callable, Collection, Iterator, Mapping, Sequence
+from dataclasses import asdict, dataclass
+from datetime import date, datetime
+from functools import cache, partial
 from typing import Any
 
-from sqlalchemy import Connection, insert, select
+from sqlalchemy import Connection, bindparam, insert, select
 
+from server.base.times import vietnam_day
+from server.base.tree import Cell
 from server.store.accounts.rows import RulingRow
-from server.store.bodies.tree import OWN_BODY
-from server.store.rows import fetch_all
-from server.store.tables.main import ruling, ruling_withdrawal
-from voting.rules import RuleSet, RuleValue, Ruling, rules_for
+from server.store.bodies import received
+from server.store.bodies.history import TreeHistory
+from server.store.bodies.tree import body_of_cell, own_body
+from server.store.rows import fetch_all, fetch_first
+from server.store.tables.federation import followed
+from server.store.tables.main import ruling, ruling_withdrawal, session
+from voting.precedence import Resolution, resolve
+from voting.rules import RuleSet, RuleValue, Ruling
+from voting.rules_strictness import OF_INSTALLATION
+
+_IN_ORDER = select(ruling).order_by(ruling.c.created_at, ruling.c.id)
+_STANDING = _IN_ORDER.where(ruling.c.id.not_in(select(ruling_withdrawal.c.ruling_id)))
+_OF_BODY = _STANDING.where(ruling.c.body_id == bindparam("body"))
 
 
 def rules_on(conn: Connection, day: date, body_id: str | None = None) -> RuleSet:
-    """The rules of that body, or else of our own, on a day in Vietnam's calendar."""
-    return rules_for(day, tuple(_ruling(row) for row in standing_rulings(conn, body_id)))
+    """The rules of that body, or else of the installation, on a day in Vietnam's calendar."""
+    return RuleBook(conn).of_body(body_id, day)
+
+
+def rules_of_cell(conn: Connection, cell: Cell | str, day: date) -> RuleSet:
+    """The rules of the body that the cell is in on that day. A bare id is a cell of our own."""
+    return rules_on(
+        conn, day, body_of_cell(conn, ("", cell) if isinstance(cell, str) else cell, day)
+    )
+
+
+def rules_of_session(conn: Connection, session_id: str, day: date, peer_id: str = "") -> RuleSet:
+    """The rules of that day for what is done with a session's records; see `RuleBook.of_records`.
+
+    Without `peer_id` the session is our own, or else the one that any peer reported.
+    """
+    ours = select(*session.c["cell_id", "starts_at"]).where(session.c.id == session_id)
+    if not peer_id and (row := conn.execute(ours).first()):
+        return rules_of_cell(conn, row.cell_id, day)
+    theirs = select(*followed.c["peer_id", "cell_id", "starts_at"]).filter_by(session_id=session_id)
+    row = conn.execute(theirs.filter_by(peer_id=peer_id) if peer_id else theirs).first()
+    if row is None:
+        return rules_on(conn, day)
+    body_id = body_of_cell(conn, (row.peer_id, row.cell_id), vietnam_day(row.starts_at))
+    return rules_on(conn, day, body_id)
+
+
+@dataclass(frozen=True, slots=True)
+class Level:
+    """The rulings of one body in a chain, by id. Only a committee's body above has a `name`."""
+
+    body_id: str
+    name: str | None
+    rulings: Mapping[str, Ruling]
+
+
+class RuleBook:
+    """Answers for many bodies, cells and days in one transaction, and reads nothing twice."""
+
+    def __init__(self, conn: Connection) -> None:
+        self._conn, self._tree = conn, TreeHistory(conn)
+        self._own = cache(partial(_own_rulings, conn))
+        self._bindings = cache(partial(received.bindings, conn))
+        self._received = cache(partial(received.rulings, conn))
+        self._rules: dict[tuple[str | None, date], RuleSet] = {}
+
+    def of_body(self, body_id: str | None, day: date) -> RuleSet:
+        if (body_id, day) not in self._rules:
+            self._rules[body_id, day] = resolve_levels(self.levels(body_id, day), day).rules
+        return self._rules[body_id, day]
+
+    def of_cell(self, cell: Cell, day: date) -> RuleSet:
+        return self.of_body(self._tree.body_of(cell, day), day)
+
+    def of_records(self, cell: Cell, starts_at: datetime, day: date) -> RuleSet:
+        """A cell keeps its records by the rules of its present body. A committee keeps them by
+        those of the body that the cell was in on the session's day."""
+        held_on = vietnam_day(starts_at) if cell[0] else day
+        return self.of_body(self._tree.body_of(cell, held_on), day)
+
+    def levels(self, body_id: str | None, day: date) -> list[Level]:
+        """The bodies whose rulings reach this one, the highest first and itself last."""
+        chain = self._tree.chain(body_id, day)
+        binding, of_root = self.binding_of(chain), self.binding_of(chain[-1:])
+        above = list(self._above(binding, day, lambda key: key not in OF_INSTALLATION))
+        above += self._above(of_root, day, lambda key: key in OF_INSTALLATION)
+        return above + [Level(one, None, self._own(one)) for one in reversed(chain)]
+
+    def binding_of(self, chain: Sequence[str]) -> received.Binding | None:
+        """That of the lowest body that has one. Cells are bound only by the committee that they
+        report to."""
+        for one in chain:
+            for found in self._bindings(one):
+                if not found.witness or self._tree.peer_of(chain) in ("", found.peer_id):
+                    return found
+        return None
+
+    def _above(
+        self, binding: received.Binding | None, day: date, wanted: Callable[[str], bool]
+    ) -> Iterator[Level]:
+        if binding is None:
+            return
+        made = defaultdict[str, list[received.ReceivedRulingRow]](list)
+        for row in self._received(binding.peer_id):
+            stands = row.withdrawn is None and (row.until is None or day < row.until)
+            if stands and wanted(row.key) and is_rule_value(row.value):
+                made[row.remote_id].append(row)
+        for remote_id in binding.bound_by:
+            if rows := made[remote_id]:
+                rulings = {
+                    row.id: Ruling(row.key, value_of(row), row.effective_from, row.source, True)
+                    for row in rows
+                }
+                yield Level(remote_id, rows[0].body_name, rulings)
+
+
+def resolve_levels(levels: Sequence[Level], day: date) -> Resolution:
+    return resolve(day, [list(level.rulings.values()) for level in levels])
 
 
 def standing_rulings(conn: Connection, body_id: str | None = None) -> Sequence[RulingRow]:
-    """All of that body, or else of our own, that were not withdrawn, in the order of entry."""
-    withdrawn = select(ruling_withdrawal.c.ruling_id)
-    query = select(ruling).where(
-        ruling.c.id.not_in(withdrawn), ruling.c.body_id == (body_id or OWN_BODY)
-    )
-    return fetch_all(conn, RulingRow, query.order_by(ruling.c.created_at, ruling.c.id))
+    """All of that body, or else of the root, that were not withdrawn, in the order of entry."""
+    return fetch_all(conn, RulingRow, _OF_BODY, {"body": body_id or own_body(conn)})
+
+
+def rulings_of(conn: Connection, body_ids: Collection[str]) -> Sequence[RulingRow]:
+    """Also the withdrawn ones, in the order of entry."""
+    return fetch_all(conn, RulingRow, _IN_ORDER.where(ruling.c.body_id.in_(body_ids)))
+
+
+def withdrawal_reasons(conn: Connection) -> dict[str, str]:
+    """By ruling."""
+    rows = conn.execute(select(*ruling_withdrawal.c["ruling_id", "reason"]))
+    return {row.ruling_id: row.reason for row in rows}
 
 
 def lock_ruling(conn: Connection, ruling_id: str) -> RulingRow | None:
     """That one, unless it was withdrawn; who else would withdraw it waits (SQLite always does)."""
     conn.execute(select(ruling.c.id).where(ruling.c.id == ruling_id).with_for_update())
-    return next((row for row in standing_rulings(conn) if row.id == ruling_id), None)
+    return fetch_first(conn, RulingRow, _STANDING.where(ruling.c.id == ruling_id))
 
 
 def create_ruling(conn: Connection, row: RulingRow) -> None:
@@ -47,10 +166,20 @@ def cited(row: RulingRow) -> str:
     return f"{row.number} ngày {row.date:%d/%m/%Y}, {row.issuer}"
 
 
-def value_of(row: RulingRow) -> RuleValue:
+def is_rule_value(value: object) -> bool:
+    """A later release may send a value of a kind that this one does not know."""
+    if isinstance(value, list):
+        return all(isinstance(one, str) for one in value)
+    return value is None or isinstance(value, int | str)
+
+
+def value_of(row: RulingRow | received.ReceivedRulingRow) -> RuleValue:
     value: RuleValue = tuple(row.value) if isinstance(row.value, list) else row.value
     return value
 
 
-def _ruling(row: RulingRow) -> Ruling:
-    return Ruling(row.key, value_of(row), row.effective_from, cited(row))
+def _own_rulings(conn: Connection, body_id: str) -> Mapping[str, Ruling]:
+    return {
+        row.id: Ruling(row.key, value_of(row), row.effective_from, cited(row), row.binding)
+        for row in standing_rulings(conn, body_id)
+    }

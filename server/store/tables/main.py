@@ -17,6 +17,7 @@ from sqlalchemy import (
     Table,
     Text,
     UniqueConstraint,
+    false,
 )
 
 from server.store.tables import app_devices as app_devices
@@ -35,6 +36,7 @@ from server.store.tables import fleet as fleet
 from server.store.tables import member_records as member_records
 from server.store.tables import notices as notices
 from server.store.tables import opinions as opinions
+from server.store.tables import received_tree as received_tree
 from server.store.tables import recordings as recordings
 from server.store.tables import recovery as recovery
 from server.store.tables import register as register
@@ -241,7 +243,8 @@ ruling = Table(  # a body's decision on one rule of `voting`, and the document i
     Column("date", Date, nullable=False),
     ref("account_id", "account"),
     at("created_at"),
-    Column("body_id", BoundedString(40), nullable=False, server_default=""),
+    Column("body_id", BoundedString(40), nullable=False, server_default="", index=True),
+    Column("binding", Boolean, nullable=False, server_default=false()),
 )
 
 ruling_withdrawal = Table(

@@ -1,0 +1,102 @@
+"""Queries for what a committee above has sent about its bodies, our cells and its rulings."""
+
+from collections.abc import Iterable, Mapping, Sequence
+from dataclasses import asdict, dataclass
+from datetime import date
+from typing import Any
+
+from sqlalchemy import Connection, Table, bindparam, delete, insert, select
+
+from server.store.rows import Values, fetch_all
+from server.store.tables.federation import peer
+from server.store.tables.received_tree import body_link, received_placement, received_ruling
+
+
+@dataclass(frozen=True, slots=True)
+class BodyLinkRow:
+    body_id: str
+    peer_id: str
+    remote_id: str
+    described: dict[str, str]
+    bound_by: list[str]
+
+
+@dataclass(frozen=True, slots=True)
+class Binding:
+    """The bodies of a paired committee whose rulings bind one of ours, the highest first."""
+
+    peer_id: str
+    bound_by: list[str]
+    witness: bool
+
+
+@dataclass(frozen=True, slots=True)
+class ReceivedRulingRow:
+    peer_id: str
+    id: str
+    remote_id: str
+    body_name: str
+    key: str
+    value: Any
+    effective_from: date
+    until: date | None
+    source: str
+    withdrawn: str | None
+
+
+_BINDINGS = (
+    select(*body_link.c["peer_id", "bound_by"], peer.c.witness)
+    .join(peer, peer.c.id == body_link.c.peer_id)
+    .where(body_link.c.body_id == bindparam("body"), peer.c.removed_at.is_(None))
+    .order_by(peer.c.enrolled_at)
+)
+_RULINGS = (
+    select(received_ruling)
+    .where(received_ruling.c.peer_id == bindparam("peer"))
+    .order_by(*received_ruling.c["effective_from", "id"])
+)
+
+
+def bindings(conn: Connection, body_id: str) -> Sequence[Binding]:
+    """A committee that was removed binds nobody."""
+    return fetch_all(conn, Binding, _BINDINGS, {"body": body_id})
+
+
+def links(conn: Connection, peer_id: str) -> dict[str, BodyLinkRow]:
+    """By our body."""
+    query = select(body_link).filter_by(peer_id=peer_id).order_by(body_link.c.body_id)
+    return {row.body_id: row for row in fetch_all(conn, BodyLinkRow, query)}
+
+
+def rulings(conn: Connection, peer_id: str) -> Sequence[ReceivedRulingRow]:
+    """Also the withdrawn ones."""
+    return fetch_all(conn, ReceivedRulingRow, _RULINGS, {"peer": peer_id})
+
+
+def placements(conn: Connection, peer_id: str) -> dict[str, str]:
+    query = select(*received_placement.c["cell_id", "remote_id"]).filter_by(peer_id=peer_id)
+    return {row.cell_id: row.remote_id for row in conn.execute(query)}
+
+
+def has_answered(conn: Connection, peer_id: str, cell_id: str) -> bool:
+    query = select(received_placement.c.cell_id).filter_by(peer_id=peer_id, cell_id=cell_id)
+    return conn.scalar(query) is not None
+
+
+def replace_links(conn: Connection, peer_id: str, rows: Iterable[BodyLinkRow]) -> None:
+    _replace(conn, body_link, peer_id, [asdict(row) for row in rows])
+
+
+def replace_rulings(conn: Connection, peer_id: str, rows: Iterable[ReceivedRulingRow]) -> None:
+    _replace(conn, received_ruling, peer_id, [asdict(row) for row in rows])
+
+
+def replace_placements(conn: Connection, peer_id: str, placed: Mapping[str, str]) -> None:
+    rows = [{"peer_id": peer_id, "cell_id": one, "remote_id": at} for one, at in placed.items()]
+    _replace(conn, received_placement, peer_id, rows)
+
+
+def _replace(conn: Connection, table: Table, peer_id: str, rows: Sequence[Values]) -> None:
+    conn.execute(delete(table).filter_by(peer_id=peer_id))
+    if rows:
+        conn.execute(insert(table), rows)

@@ -1,0 +1,81 @@
+"""Decides which rulings hold for a body that has other bodies above it."""
+
+from bisect import bisect_right
+from collections.abc import Mapping, Sequence
+from dataclasses import dataclass
+from datetime import date, timedelta
+from functools import lru_cache
+
+from voting.rules import Rule, RuleSet, Ruling, rules_at, rules_for
+from voting.rules_data import ENTRIES
+from voting.rules_strictness import is_within
+
+# The days on which the built-in rules change.
+_EDITIONS = sorted(
+    {date.min}
+    | {entry.effective_from for entry in ENTRIES}
+    | {entry.effective_to + timedelta(days=1) for entry in ENTRIES if entry.effective_to}
+)
+
+
+@dataclass(frozen=True, slots=True)
+class Placed:
+    """A ruling with its body's position in the chain; 0 is the highest body."""
+
+    level: int
+    ruling: Ruling
+
+
+@dataclass(frozen=True, slots=True)
+class Resolution:
+    """The rules of the lowest body. Both mappings are by the rule's key.
+
+    `limits` has the binding ruling that a further body below would have to keep.
+    """
+
+    rules: RuleSet
+    holding: Mapping[str, Placed]
+    limits: Mapping[str, Placed]
+    yielding: frozenset[Placed]
+
+
+def resolve(day: date, levels: Sequence[Sequence[Ruling]]) -> Resolution:
+    """`levels` has the rulings of each body in the order they were made, the highest body first.
+
+    Within one body, `rules_for` says which ruling holds. That ruling replaces those of the bodies
+    above, unless it is looser than a binding one of theirs: then it yields, whichever came first.
+    """
+    edition = _EDITIONS[bisect_right(_EDITIONS, day) - 1]
+    holding: dict[str, Placed] = {}
+    limits: dict[str, Placed] = {}
+    yielding = set()
+    for level, rulings in enumerate(levels):
+        for ruling in _current(rulings, day, _built_in(edition)):
+            placed, limit = Placed(level, ruling), limits.get(ruling.key)
+            if limit and not is_within(ruling.key, ruling.value, limit.ruling.value):
+                yielding.add(placed)
+                continue
+            holding[ruling.key] = placed
+            if ruling.binding:
+                limits[ruling.key] = placed
+    held = tuple(one.ruling for one in holding.values())
+    # All days since the last change have the same rules, and so share one entry of the cache.
+    changed = max([edition, *(one.effective_from for one in held)])
+    return Resolution(rules_for(changed, held), holding, limits, frozenset(yielding))
+
+
+def _current(rulings: Sequence[Ruling], day: date, rules: Mapping[str, Rule]) -> list[Ruling]:
+    """One body's latest ruling on each rule, unless the rule is unknown, newer, or refuses it."""
+    began = sorted((r for r in rulings if r.effective_from <= day), key=lambda r: r.effective_from)
+    return [
+        ruling
+        for key, ruling in {one.key: one for one in began}.items()
+        if (rule := rules.get(key))
+        and rule.effective_from <= ruling.effective_from
+        and rule.accepts(ruling.value)
+    ]
+
+
+@lru_cache
+def _built_in(edition: date) -> Mapping[str, Rule]:
+    return {rule.key: rule for rule in rules_at(edition).entries}
