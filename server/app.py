@@ -41,6 +41,11 @@ def build_services(
     session = SessionService(
         config=config, database=core.database, keys=core.keys, clock=clock, new_id=core.new_id
     )
+    sso = None
+    if config.sso:
+        from server.base.oidc.provider import Provider  # slow to import, and most have none
+
+        sso = Provider(config.sso)
     return Services(
         config=config,
         database=core.database,
@@ -54,6 +59,7 @@ def build_services(
         metrics=Metrics(),
         probes=ProbeState(),
         recipients=RecipientCache(),
+        sso=sso,
         web_bundle=web_bundle,
     )
 

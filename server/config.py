@@ -14,6 +14,7 @@ from server.base.settings.operations import OperationsSettings
 from server.base.settings.push import PushSettings
 from server.base.settings.reader import NOT_A_NUMBER, NOT_A_PORT, settings_reader
 from server.base.settings.signatures import SigningSettings
+from server.base.settings.single_sign_on import SingleSignOnSettings
 from server.base.settings.transcription import TranscriptionSettings
 from server.base.settings.voice import VoiceSettings
 from server.base.texts import say
@@ -94,6 +95,7 @@ class Config:
     mail: MailServer | None  # where e-mail is handed in; None: none is sent
     sms: Gateway | None
     push: PushSettings | None
+    sso: SingleSignOnSettings | None
     upkeep: OperationsSettings
     signing: SigningSettings
     words: TranscriptionSettings
@@ -175,6 +177,7 @@ class Config:
             mail=_mail_server(read),
             sms=_gateway(read),
             push=PushSettings.read(read),
+            sso=SingleSignOnSettings.read(read),
             upkeep=OperationsSettings.read(read),
             signing=SigningSettings.read(read, data),
             words=TranscriptionSettings.read(read),
@@ -227,6 +230,8 @@ class Config:
             found.append(say("config.plain_media"))
         if not self.tls and not is_here(self.hostname):
             found.append(say("config.plain_pages"))
+        if self.sso and self.sso.plain_host and not is_here(self.sso.plain_host):
+            found.append(say("sso.setting.plain", url=self.sso.issuer))
         if self.demo and self.hostname != "localhost" and not self.tls:
             found.append(say("config.demo"))
         return found

@@ -12,6 +12,7 @@ from server.accounts.access.audit_models import AccessRecord, ReadingRecord, Unu
 from server.accounts.identity import api as identity
 from server.accounts.identity import models as i
 from server.accounts.identity import own_factors, passkeys, recovery
+from server.accounts.identity import single_sign_on as sso
 from server.accounts.people import api as people
 from server.accounts.people import approvals
 from server.accounts.people import models as p
@@ -199,6 +200,8 @@ ROUTES: list[Route] = [
     Route("POST", "/api/sign-in/passkey", i.PasskeyAnswer, i.Me, Who.PASSWORD_GIVEN, passkeys.sign_in),
     Route("POST", "/api/sign-in/new-passkey/question", None, i.PasskeyQuestion, Who.PASSWORD_GIVEN, passkeys.registration_options),
     Route("POST", "/api/sign-in/new-passkey", i.PasskeyAnswer, i.Me, Who.PASSWORD_GIVEN, passkeys.register_passkey),
+    Route("POST", "/api/sign-in/sso", sso.SsoBeginBody, sso.SsoRedirect, Who.ANYONE, sso.begin_sign_in),
+    Route("POST", "/api/sign-in/sso/callback", sso.SsoCallbackBody, sso.SsoSignedIn, Who.ANYONE, sso.finish_sign_in),
     Route("POST", "/api/sign-out", None, Done, Who.PASSWORD_GIVEN, identity.sign_out),
     Route("GET", "/api/me", None, i.Me, Who.SIGNED_IN, identity.me),
     Route("GET", "/api/me/approvals", None, approvals.Approvals, Who.SIGNED_IN, approvals.list_approvals),
@@ -208,6 +211,10 @@ ROUTES: list[Route] = [
     Route("GET", "/api/me/factors", None, i.Factors, Who.SIGNED_IN, own_factors.list_factors),
     Route("PUT", "/api/me/factors/{factor_id}", i.FactorLabel, Done, Who.SIGNED_IN, own_factors.rename_factor),
     Route("DELETE", "/api/me/factors/{factor_id}", None, Done, Who.SIGNED_IN, own_factors.remove_factor),
+    Route("GET", "/api/me/sso", None, sso.SsoLink, Who.SIGNED_IN, sso.show_link),
+    Route("POST", "/api/me/sso", None, sso.SsoRedirect, Who.SIGNED_IN, sso.begin_link),
+    Route("POST", "/api/me/sso/callback", sso.SsoCallbackBody, Done, Who.SIGNED_IN, sso.finish_link),
+    Route("DELETE", "/api/me/sso", None, Done, Who.SIGNED_IN, sso.remove_link),
     Route("POST", "/api/me/password", i.NewPasswordBody, Done, Who.SIGNED_IN, identity.change_password),
     Route("GET", "/api/me/sign-ins", None, i.SignIns, Who.SIGNED_IN, identity.list_sign_ins),
     Route("DELETE", "/api/me/sign-ins/{sign_in_id}", None, Done, Who.SIGNED_IN, identity.revoke_sign_in),

@@ -87,6 +87,8 @@ def _account(conn: Connection, hashed: str, now: datetime) -> tuple[Principal, d
         complete=row.factor_at is not None,
         factor_at=row.factor_at,
         stepped_up_at=row.stepped_up_at,
+        sso_issuer=row.sso_issuer,
+        provider_factor=row.provider_factor,
     )
     return principal, row.last_seen_at
 

@@ -6,7 +6,7 @@ Those that higher packages implement are named here by protocols; `server.app` s
 from collections.abc import Callable, Collection
 from dataclasses import dataclass
 from datetime import datetime
-from typing import Literal, Protocol
+from typing import TYPE_CHECKING, Literal, Protocol
 
 from server.base.probe_state import ProbeState
 from server.http.metrics import Metrics
@@ -18,6 +18,9 @@ from server.session.log.state import State
 from server.store.caller import Principal
 from server.store.core import CoreServices
 from server.store.database import Connection
+
+if TYPE_CHECKING:
+    from server.base.oidc.provider import Provider
 
 
 class Sessions(Protocol):
@@ -78,4 +81,5 @@ class Services(CoreServices):
     metrics: Metrics
     probes: ProbeState
     recipients: Recipients
+    sso: "Provider | None"
     web_bundle: str  # SHA-256 of the web bundle served; empty when none is built

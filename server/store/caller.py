@@ -26,6 +26,8 @@ class Principal:
     factor_at: datetime | None = None
     stepped_up_at: datetime | None = None
     peer_id: str | None = None
+    sso_issuer: str = ""  # the OpenID provider that stood in for the password
+    provider_factor: bool = False  # the factor of `factor_at` was given there
     peer_kind: str = ""  # cell, committee (the one above), lower_committee
 
 

@@ -18,6 +18,7 @@ export const installation: Installation = {
   place: 'xã Mường Tha',
   helper_name: 'Đinh Thị Vân',
   helper_phone: '0900000199',
+  sso_label: null,
   demo: false,
   web_bundle: 'a'.repeat(64),
   seal: key,

@@ -15,7 +15,7 @@ from server.base.errors import Forbidden
 from server.base.keys import new_id
 from server.base.texts import say
 from server.http.step_up import step_up_lifetime
-from server.store.accounts import accounts, factors, sign_ins
+from server.store.accounts import accounts, factors, outside_identities, sign_ins
 from server.store.database import Connection
 
 End = Callable[[Connection, str, datetime], object]
@@ -57,7 +57,7 @@ def _clear_password(conn: Connection, account_id: str, _now: datetime) -> None:
 
 
 LINKS: tuple[End, ...] = (accounts.end_links,)
-ALL = (*LINKS, _clear_password, factors.revoke, sign_ins.revoke_all)
+ALL = (*LINKS, _clear_password, factors.revoke, outside_identities.unlink, sign_ins.revoke_all)
 INVITING = "POST /api/members/{member_id}/invitation"
 ENROLLING = "POST /api/sign-in/totp/confirm"
 PAIRING_ROOM = "POST /api/sessions/{session_id}/room-pairing"
@@ -82,6 +82,13 @@ ENTRY = PrivilegeGrant(
 ROLE = PrivilegeGrant("role", "PUT /api/members/{member_id}/roles", MEMBER, "a role")
 AUTHENTICATOR = PrivilegeGrant("authenticator", ENROLLING, SELF, "a second factor")
 PASSKEY = PrivilegeGrant("passkey", "POST /api/sign-in/new-passkey", SELF, "a second factor")
+OUTSIDE_IDENTITY = PrivilegeGrant(
+    "outside_identity",
+    "POST /api/me/sso/callback",
+    SELF,
+    "single sign-on instead of the password",
+    (outside_identities.unlink,),  # a link to a former provider
+)
 PAIRING = PrivilegeGrant("pairing", PAIRING_ROOM, ROOM, "picture and sound of a session")
 PEER_KEY = PrivilegeGrant("peer_key", "POST /api/admin/peers/{peer_id}/confirm", PEER, "trust")
 PEER_NEXT_KEY = PrivilegeGrant(
@@ -92,7 +99,7 @@ PEER_ADDRESS = PrivilegeGrant(
 )
 PRIVILEGE_GRANTS = (
     *(INVITATION, CARD, ASKED, RESET, NUMBER, RETURN, ENTRY, ROLE, AUTHENTICATOR),
-    *(PASSKEY, PAIRING, PEER_KEY, PEER_NEXT_KEY, PEER_ADDRESS),
+    *(PASSKEY, OUTSIDE_IDENTITY, PAIRING, PEER_KEY, PEER_NEXT_KEY, PEER_ADDRESS),
 )
 
 

@@ -36,8 +36,9 @@ def throttle_keys(call: Call) -> list[slow.Key]:
 
 
 async def require_may_add_factor(call: Call) -> None:
-    """Raises Forbidden unless the account has no factor yet or has just stepped up."""
-    if not await call.services.database.read(factors.confirmed, account_of(call)):
+    """Raises Forbidden without a recent step-up. Only the first factor needs just the password."""
+    held = await call.services.database.read(factors.confirmed, account_of(call))
+    if not held and not call.principal.sso_issuer:
         return
     if not call.principal.complete:
         raise Forbidden("step_up_needed")

@@ -93,6 +93,7 @@ def describe_installation(
         helper_name=config.helper_name,
         helper_phone=config.helper_phone,
         demo=config.demo,
+        sso_label=config.sso.label if config.sso else None,
         web_bundle=services.web_bundle,
         seal=signing_key,
         witness=witness,

@@ -23,10 +23,11 @@ class NewSignIn:
     account_id: str
     token_hash: str
     device: str
+    sso_issuer: str = ""
 
 
 def begin(conn: Connection, new: NewSignIn, replaces: str | None, now: datetime) -> None:
-    """The password was right. The browser's earlier sign-in ends."""
+    """The password was right, or single sign-on succeeded. The browser's earlier sign-in ends."""
     if replaces:
         sign_ins.supersede(conn, replaces, new.account_id, now)
     values = {
@@ -34,6 +35,7 @@ def begin(conn: Connection, new: NewSignIn, replaces: str | None, now: datetime)
         "account_id": new.account_id,
         "token_hash": new.token_hash,
         "device": new.device,
+        "sso_issuer": new.sso_issuer,
     }
     sign_ins.create(conn, values, now, PENDING_SIGN_IN_LASTS)
 

@@ -35,7 +35,7 @@ from server.session.law.commands import LAWS, decide_once
 from server.session.law.convened import require_convenable
 from server.session.law.devices import require_below_key_limit, require_not_revoked, revocations
 from server.session.law.leaderless import leaderless_timeout_events
-from server.session.law.opening import require_factor
+from server.session.law.opening import logged_sso, require_factor
 from server.session.law.recording import checkpoint_events, statement_events
 from server.session.law.refusal import Unlawful
 from server.session.log import events as e
@@ -211,6 +211,7 @@ class SessionService:
         return replace(
             facts,
             factor_at=caller.factor_at,
+            sso=_single_sign_on(caller),
             code_good=good,
             switched_on=self.media.unmuted_sources(known.session),
         )
@@ -242,7 +243,7 @@ class SessionService:
             key = PublicKey.from_text(body.spki)
         except VotingError:
             raise Unlawful("device_key_unusable") from None
-        facts = ExternalFacts(factor_at=caller.factor_at)
+        facts = ExternalFacts(factor_at=caller.factor_at, sso=_single_sign_on(caller))
 
         def decided(state: State, time: datetime) -> Events:
             member = state.members[person]
@@ -259,7 +260,9 @@ class SessionService:
             given = None if caller.factor_at is None else to_text(caller.factor_at)
             spki = to_base64url(key.spki)
             by: Literal["factor", "vouch"] = "vouch" if vouched else "factor"
-            return [e.DeviceCertified(person, key.key_id, spki, body.label, by, given)]
+            return [
+                e.DeviceCertified(person, key.key_id, spki, body.label, by, given, logged_sso(case))
+            ]
 
         done = await self.log.append(session_id, person, None, now, decided)
         certificate = done.state.members[person].certificate(key.key_id)
@@ -412,6 +415,12 @@ def session_service(services: Services) -> SessionService:
     """The application's session service, with more than the `Sessions` protocol offers."""
     assert isinstance(services.session, SessionService)
     return services.session
+
+
+def _single_sign_on(caller: Principal) -> e.SingleSignOn | None:
+    if not caller.sso_issuer:
+        return None
+    return e.SingleSignOn(caller.sso_issuer, "provider" if caller.provider_factor else "local")
 
 
 def _external_facts(conn: Connection, asks: frozenset[Lookup], state: State) -> ExternalFacts:

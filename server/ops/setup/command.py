@@ -25,6 +25,7 @@ from server.ops.settings_file import (
 from server.ops.setup import backups, checks, messages, papers, peers, send_check, speech
 from server.ops.setup.finding import FAULT, CheckResult, fault, note
 from server.ops.setup.questions import QUESTIONS, collect_answers, is_loopback_only
+from server.ops.setup.single_sign_on import check_single_sign_on
 from server.ops.setup.stored_state import check_database, read_stored_status
 from signaling.config import default_workers
 
@@ -93,6 +94,7 @@ def run_offline_checks(config: Config) -> Iterator[CheckResult]:
     yield from backups.check_backups(config)
     yield from messages.check_mail_server(config)
     yield from messages.check_sms_gateway(config)
+    yield from check_single_sign_on(config)
 
 
 def _prompt(question: str, usual: str) -> str:

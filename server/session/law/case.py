@@ -13,7 +13,7 @@ from typing import Any
 from server.base.texts import say
 from server.session.law.bodies import Command
 from server.session.law.refusal import Unlawful
-from server.session.log.events import Event
+from server.session.log.events import Event, SingleSignOn
 from server.session.log.stages import CALLED, COUNTED, ENDED, Stage
 from server.session.log.state import Attendance, Item, Member, Motion, State
 
@@ -65,6 +65,7 @@ class ExternalFacts:
     permit_revoked: bool = False  # the one that the summons cites
     excuses: Mapping[str, str] = field(default_factory=dict)  # answers to the summons: not coming
     without_part: frozenset[tuple[str, str]] = frozenset()  # (box, board member), as devices say
+    sso: SingleSignOn | None = None  # how this device signed in, if not with the password
 
 
 @dataclass(frozen=True, slots=True)

@@ -120,8 +120,8 @@ def check_in(case: CommandContext) -> Events:
         return []
     require_factor(case, member)
     _check_statement(case, member, body.statement, body.signature)
-    statement = body.statement.model_dump()
-    return [e.CheckedIn(case.actor, "remote", "device", statement, body.signature)]
+    statement, sso = body.statement.model_dump(), logged_sso(case)
+    return [e.CheckedIn(case.actor, "remote", "device", statement, body.signature, sso=sso)]
 
 
 def _goes_remote(member: Member, said: CheckInStatement) -> bool:
@@ -158,9 +158,16 @@ def require_factor(case: CommandContext, member: Member) -> None:
     if len(set(member.vouched_by)) >= 2:
         return
     minutes = case.state.rules.number("factor.fresh_minutes")
-    given = case.facts.factor_at
+    given, sso = case.facts.factor_at, case.facts.sso
+    if sso and sso.factor == "provider" and logged_sso(case) is None:
+        given = None  # the entry would read as a factor checked here
     if given is None or case.now - given > timedelta(minutes=minutes):
         raise Unlawful("factor_stale", minutes=minutes)
+
+
+def logged_sso(case: CommandContext) -> e.SingleSignOn | None:
+    """The entries of earlier laws have no field for it."""
+    return case.facts.sso if case.state.convened.under_law(2) else None
 
 
 def ready_with_room(case: CommandContext) -> None:
@@ -176,7 +183,7 @@ def check_in_by_code(case: CommandContext) -> Events:
     if not case.facts.code_good:
         raise Unlawful("room_code_wrong")
     require_factor(case, member)
-    return [e.CheckedIn(case.actor, "in_room", "code")]
+    return [e.CheckedIn(case.actor, "in_room", "code", sso=logged_sso(case))]
 
 
 def mark_in_room(case: CommandContext) -> Events:

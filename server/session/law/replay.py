@@ -199,7 +199,8 @@ def _breach(state: State, lines: Sequence[LoggedEvent]) -> str:
 def _facts(now: datetime, events: Sequence[Event]) -> ExternalFacts:
     excuses = {x.person: x.reason for x in events if isinstance(x, e.MarkedAbsent) and x.reason}
     recorder = RecorderFacts(now, "recording", (), _ROOM_FOR_ANYTHING)
-    return ExternalFacts(factor_at=now, code_good=True, recorder=recorder, excuses=excuses)
+    sso = events[-1].sso if isinstance(events[-1], e.CheckedIn) else None
+    return ExternalFacts(factor_at=now, code_good=True, recorder=recorder, excuses=excuses, sso=sso)
 
 
 def _sure(event: Event) -> Event:

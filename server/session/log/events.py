@@ -75,6 +75,8 @@ def to_data(event: Event) -> dict[str, Any]:
         del data["draft"]  # the same
     if isinstance(event, VoteOpened) and event.box is None:
         del data["box"]  # the same
+    if isinstance(event, CheckedIn | DeviceCertified) and event.sso is None:
+        del data["sso"]  # the same
     return data
 
 

@@ -8,6 +8,14 @@ CheckInHow = Literal["device", "code", "secretary", "vouch"]
 
 
 @dataclass(frozen=True, slots=True)
+class SingleSignOn:
+    """An OpenID provider stood in for the password. `factor`: who checked the second factor."""
+
+    issuer: str
+    factor: Literal["local", "provider"]
+
+
+@dataclass(frozen=True, slots=True)
 class Connected:
     TYPE: ClassVar[str] = "connected"
     person: str
@@ -32,6 +40,7 @@ class DeviceCertified:
     label: str
     by: Literal["factor", "vouch"]
     factor_at: str | None
+    sso: SingleSignOn | None = None  # None: signed in with the password
 
 
 @dataclass(frozen=True, slots=True)
@@ -52,6 +61,7 @@ class CheckedIn:
     """`statement` and `signature` only when the device signed; the actor is who did it.
 
     `all_along`: they sat in the meeting room when the roll marked them absent by mistake.
+    `sso`: only when they checked in themselves, and had not signed in with the password.
     """
 
     TYPE: ClassVar[str] = "checked-in"
@@ -61,6 +71,7 @@ class CheckedIn:
     statement: dict[str, Any] | None = None
     signature: str | None = None
     all_along: bool = False
+    sso: SingleSignOn | None = None
 
 
 @dataclass(frozen=True, slots=True)

@@ -29,6 +29,7 @@ from server.store.tables.main import (
     sign_in,
 )
 from server.store.tables.main import cell as cell_table
+from server.store.tables.outside_identities import outside_identity
 
 
 def by_id(conn: Connection, account_id: str) -> AccountRow | None:
@@ -247,6 +248,7 @@ def installation_row(conn: Connection) -> InstallationRow | None:
 def forget_secrets(conn: Connection, now: datetime) -> None:
     """Nobody is signed in, or can be, until they set a password by a link."""
     conn.execute(update(account).values(password_hash=None))
+    conn.execute(outside_identity.delete())
     for table in (factor, sign_in):
         conn.execute(update(table).where(table.c.revoked_at.is_(None)).values(revoked_at=now))
     open_ones = one_time_link.c.used_at.is_(None)

@@ -26,6 +26,7 @@ MAY_SIGN = _STAYS | and_(
 # Asked for every ballot, and dearer to build than to run.
 _SIGN_IN = (
     select(*sign_in_table.c["id", "account_id", "last_seen_at", "factor_at", "stepped_up_at"])
+    .add_columns(*sign_in_table.c["sso_issuer", "provider_factor"])
     .join(account, account.c.id == sign_in_table.c.account_id)
     .where(
         sign_in_table.c.token_hash == bindparam("token"),

@@ -144,6 +144,8 @@ class SignInRow:
     revoked_at: dt.datetime | None
     challenge: str | None
     challenge_until: dt.datetime | None
+    sso_issuer: str
+    provider_factor: bool
 
 
 @dataclass(frozen=True, slots=True)
@@ -155,6 +157,8 @@ class ActiveSignIn:
     last_seen_at: dt.datetime
     factor_at: dt.datetime | None
     stepped_up_at: dt.datetime | None
+    sso_issuer: str
+    provider_factor: bool
 
 
 @dataclass(frozen=True, slots=True)

@@ -19,7 +19,7 @@ LONGEST = timedelta(days=7)
 def create(
     conn: Connection, values: dict[str, Any], now: datetime, lasts: timedelta = IDLE
 ) -> None:
-    """`values`: id, token_hash, account_id, device."""
+    """`values`: id, token_hash, account_id, device, and perhaps sso_issuer."""
     more = {"created_at": now, "last_seen_at": now, "expires_at": now + lasts}
     conn.execute(insert(sign_in).values(**values, **more))
 
@@ -32,11 +32,20 @@ def complete(conn: Connection, sign_in_id: str, token_hash: str, now: datetime) 
         .values(
             token_hash=token_hash,
             factor_at=now,
+            provider_factor=False,
             stepped_up_at=now,
             last_seen_at=now,
             expires_at=now + IDLE,
         )
     )
+
+
+def complete_by_provider(
+    conn: Connection, sign_in_id: str, factor_at: datetime, now: datetime
+) -> None:
+    """The second factor was given to the OpenID provider. That is never a step-up."""
+    values = {"factor_at": factor_at, "provider_factor": True, "expires_at": now + IDLE}
+    conn.execute(update(sign_in).where(sign_in.c.id == sign_in_id).values(**values))
 
 
 def touch(conn: Connection, sign_in_id: str, now: datetime) -> None:
@@ -56,7 +65,7 @@ def record_step_up(conn: Connection, sign_in_id: str, now: datetime) -> None:
     conn.execute(
         update(sign_in)
         .where(sign_in.c.id == sign_in_id)
-        .values(factor_at=now, stepped_up_at=now, last_seen_at=now)
+        .values(factor_at=now, provider_factor=False, stepped_up_at=now, last_seen_at=now)
     )
 
 

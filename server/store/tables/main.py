@@ -36,6 +36,7 @@ from server.store.tables import fleet as fleet
 from server.store.tables import member_records as member_records
 from server.store.tables import notices as notices
 from server.store.tables import opinions as opinions
+from server.store.tables import outside_identities as outside_identities
 from server.store.tables import received_tree as received_tree
 from server.store.tables import recordings as recordings
 from server.store.tables import recovery as recovery
@@ -162,6 +163,8 @@ sign_in = Table(
     at("revoked_at", nullable=True),
     Column("challenge", BoundedString(60)),  # what a passkey is to sign next
     at("challenge_until", nullable=True),
+    text("sso_issuer"),  # the OpenID provider that stood in for the password
+    Column("provider_factor", Boolean, nullable=False, server_default="0"),  # and gave `factor_at`
 )
 
 throttle = Table(

@@ -225,6 +225,11 @@ def requests(
         access_grants.RESET: ("administrator", "/api/admin/resets/{reset}/approve", None),
         access_grants.AUTHENTICATOR: ("secretary", "/api/sign-in/totp/confirm", code),
         access_grants.PASSKEY: ("secretary", "/api/sign-in/new-passkey", {"credential": {}}),
+        access_grants.OUTSIDE_IDENTITY: (
+            "secretary",
+            "/api/me/sso/callback",
+            {"code": "a", "state": "b"},
+        ),
         access_grants.PEER_KEY: ("administrator", "/api/admin/peers/1/confirm", seen),
         access_grants.PEER_NEXT_KEY: ("administrator", "/api/admin/peers/1/key", seen),
         access_grants.PEER_ADDRESS: (

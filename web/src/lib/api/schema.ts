@@ -174,6 +174,40 @@ export interface paths {
         patch?: never;
         trace?: never;
     };
+    "/api/sign-in/sso": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        get?: never;
+        put?: never;
+        /** begin sign in */
+        post: operations["post_sign_in_sso"];
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/api/sign-in/sso/callback": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        get?: never;
+        put?: never;
+        /** finish sign in */
+        post: operations["post_sign_in_sso_callback"];
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
     "/api/sign-out": {
         parameters: {
             query?: never;
@@ -306,6 +340,42 @@ export interface paths {
         post?: never;
         /** remove factor */
         delete: operations["delete_me_factors_factor_id"];
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/api/me/sso": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        /** show link */
+        get: operations["get_me_sso"];
+        put?: never;
+        /** begin link */
+        post: operations["post_me_sso"];
+        /** remove link */
+        delete: operations["delete_me_sso"];
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/api/me/sso/callback": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        get?: never;
+        put?: never;
+        /** finish link */
+        post: operations["post_me_sso_callback"];
+        delete?: never;
         options?: never;
         head?: never;
         patch?: never;
@@ -4550,6 +4620,40 @@ export interface paths {
         patch?: never;
         trace?: never;
     };
+    "/api/admin/peers/health": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        /** show health */
+        get: operations["get_admin_peers_health"];
+        put?: never;
+        post?: never;
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/api/peer/health": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        get?: never;
+        put?: never;
+        /** receive health */
+        post: operations["post_peer_health"];
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
     "/api/admin/peers/code": {
         parameters: {
             query?: never;
@@ -4697,6 +4801,23 @@ export interface paths {
         put?: never;
         /** accept enrolment */
         post: operations["post_peer_enrol"];
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/api/peer/enrol/committee": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        get?: never;
+        put?: never;
+        /** accept lower committee */
+        post: operations["post_peer_enrol_committee"];
         delete?: never;
         options?: never;
         head?: never;
@@ -4868,6 +4989,23 @@ export interface paths {
         put?: never;
         /** receive report */
         post: operations["post_peer_reports"];
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/api/peer/reviews": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        get?: never;
+        put?: never;
+        /** list reviews */
+        post: operations["post_peer_reviews"];
         delete?: never;
         options?: never;
         head?: never;
@@ -8748,6 +8886,15 @@ export interface components {
             /** Version */
             version?: number | null;
         };
+        /**
+         * CommitteeHello
+         * @description From a committee that asks to report to the committee that made the code.
+         */
+        CommitteeHello: {
+            hello: components["schemas"]["PeerHello"];
+            /** Has Lower */
+            has_lower: boolean;
+        };
         /** CommitteeNotice */
         CommitteeNotice: {
             /** Id */
@@ -10332,6 +10479,11 @@ export interface components {
             lawful: components["schemas"]["Answer"];
             intact: components["schemas"]["Answer"];
         };
+        /** FleetHealth */
+        FleetHealth: {
+            /** Installations */
+            installations: components["schemas"]["PeerHealth"][];
+        };
         /** Followers */
         Followers: {
             /** Cells */
@@ -10723,6 +10875,21 @@ export interface components {
             /** Signature */
             signature: string;
         };
+        /** HealthReport */
+        HealthReport: {
+            /** Release */
+            release: string;
+            /** Backup At */
+            backup_at: string | null;
+            /** Certificate Ends */
+            certificate_ends: string | null;
+            /** Disk Free */
+            disk_free: number | null;
+            /** Urgent */
+            urgent: string[];
+            /** Warnings */
+            warnings: string[];
+        };
         /**
          * HeardLine
          * @description Its text only grows.
@@ -10839,6 +11006,11 @@ export interface components {
             helper_phone: string;
             /** Demo */
             demo: boolean;
+            /**
+             * Sso Label
+             * @default null
+             */
+            sso_label: string | null;
             /** Web Bundle */
             web_bundle: string;
             seal: components["schemas"]["SigningKey"];
@@ -12605,7 +12777,12 @@ export interface components {
              * Kind
              * @enum {string}
              */
-            kind: "cell" | "committee";
+            kind: "cell" | "committee" | "lower_committee";
+            /**
+             * Body Id
+             * @default
+             */
+            body_id: string;
             /** Url */
             url: string;
             /** Key Id */
@@ -12651,6 +12828,15 @@ export interface components {
              */
             outbox: components["schemas"]["WaitingMessage"][];
         };
+        /** PeerAlarm */
+        PeerAlarm: {
+            /** Code */
+            code: string;
+            /** Name */
+            name: string;
+            /** Urgent */
+            urgent: boolean;
+        };
         /**
          * PeerCard
          * @description The answer to a hello: who took the code, signed over it.
@@ -12671,6 +12857,44 @@ export interface components {
             spki: string;
             /** Signature */
             signature: string;
+        };
+        /**
+         * PeerHealth
+         * @description All from `release` on is as of `reported_at`, and as the installation itself says.
+         */
+        PeerHealth: {
+            /** Id */
+            id: string;
+            /** Name */
+            name: string;
+            /**
+             * State
+             * @enum {string}
+             */
+            state: "silent" | "urgent" | "warning" | "unreported" | "good";
+            /** Seen At */
+            seen_at: string | null;
+            /** Reported At */
+            reported_at: string | null;
+            /** Release */
+            release: string;
+            /**
+             * Backup At
+             * @default null
+             */
+            backup_at: string | null;
+            /**
+             * Certificate Ends
+             * @default null
+             */
+            certificate_ends: string | null;
+            /**
+             * Disk Free
+             * @default null
+             */
+            disk_free: number | null;
+            /** Alarms */
+            alarms: components["schemas"]["PeerAlarm"][];
         };
         /**
          * PeerHello
@@ -14052,6 +14276,21 @@ export interface components {
             /** New Due */
             new_due: string | null;
         };
+        /**
+         * ReviewListed
+         * @description Unsigned: it only tells the cell to ask for the signed decision.
+         */
+        ReviewListed: {
+            /** Session Id */
+            session_id: string;
+            /**
+             * State
+             * @enum {string}
+             */
+            state: "received" | "accepted" | "returned";
+            /** Reviewed At */
+            reviewed_at: string | null;
+        };
         /** ReviewSession */
         ReviewSession: {
             /** Id */
@@ -14088,6 +14327,19 @@ export interface components {
         ReviewedTasks: {
             /** Tasks */
             tasks: components["schemas"]["TaskShown"][];
+        };
+        /** ReviewsAsked */
+        ReviewsAsked: {
+            /** Sessions */
+            sessions: string[];
+        };
+        /**
+         * ReviewsListed
+         * @description The sender's reports among those asked for.
+         */
+        ReviewsListed: {
+            /** Reports */
+            reports: components["schemas"]["ReviewListed"][];
         };
         /** RevocationBody */
         RevocationBody: {
@@ -14645,6 +14897,13 @@ export interface components {
         SeenKeyBody: {
             /** Fingerprint */
             fingerprint: string;
+            /** Body Id */
+            body_id?: string | null;
+            /**
+             * Level
+             * @enum {string}
+             */
+            level?: "commune" | "base";
         };
         /** SeenRequest */
         SeenRequest: {
@@ -15430,6 +15689,42 @@ export interface components {
         SpokenPassages: {
             /** Blocks */
             blocks: number[];
+        };
+        /** SsoBeginBody */
+        SsoBeginBody: {
+            /** Return To */
+            return_to?: string;
+        };
+        /**
+         * SsoCallbackBody
+         * @description The parameters with which the provider sent the browser back.
+         */
+        SsoCallbackBody: {
+            /** Code */
+            code: string;
+            /** State */
+            state: string;
+            /** Iss */
+            iss?: string | null;
+        };
+        /** SsoLink */
+        SsoLink: {
+            /** Linked At */
+            linked_at: string | null;
+        };
+        /** SsoRedirect */
+        SsoRedirect: {
+            /** Url */
+            url: string;
+        };
+        /**
+         * SsoSignedIn
+         * @description `step` is None if the provider's second factor completed the sign-in.
+         */
+        SsoSignedIn: {
+            step: components["schemas"]["FactorStep"] | null;
+            /** Return To */
+            return_to: string;
         };
         /** StatedVote */
         StatedVote: {
@@ -16841,6 +17136,72 @@ export interface operations {
             };
         };
     };
+    post_sign_in_sso: {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        requestBody: {
+            content: {
+                "application/json": components["schemas"]["SsoBeginBody"];
+            };
+        };
+        responses: {
+            /** @description OK */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["SsoRedirect"];
+                };
+            };
+            /** @description Refused */
+            default: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["Problem"];
+                };
+            };
+        };
+    };
+    post_sign_in_sso_callback: {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        requestBody: {
+            content: {
+                "application/json": components["schemas"]["SsoCallbackBody"];
+            };
+        };
+        responses: {
+            /** @description OK */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["SsoSignedIn"];
+                };
+            };
+            /** @description Refused */
+            default: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["Problem"];
+                };
+            };
+        };
+    };
     post_sign_out: {
         parameters: {
             query?: never;
@@ -17103,6 +17464,126 @@ export interface operations {
             cookie?: never;
         };
         requestBody?: never;
+        responses: {
+            /** @description OK */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["Done"];
+                };
+            };
+            /** @description Refused */
+            default: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["Problem"];
+                };
+            };
+        };
+    };
+    get_me_sso: {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            /** @description OK */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["SsoLink"];
+                };
+            };
+            /** @description Refused */
+            default: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["Problem"];
+                };
+            };
+        };
+    };
+    post_me_sso: {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            /** @description OK */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["SsoRedirect"];
+                };
+            };
+            /** @description Refused */
+            default: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["Problem"];
+                };
+            };
+        };
+    };
+    delete_me_sso: {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            /** @description OK */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["Done"];
+                };
+            };
+            /** @description Refused */
+            default: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["Problem"];
+                };
+            };
+        };
+    };
+    post_me_sso_callback: {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        requestBody: {
+            content: {
+                "application/json": components["schemas"]["SsoCallbackBody"];
+            };
+        };
         responses: {
             /** @description OK */
             200: {
@@ -26105,6 +26586,68 @@ export interface operations {
             };
         };
     };
+    get_admin_peers_health: {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            /** @description OK */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["FleetHealth"];
+                };
+            };
+            /** @description Refused */
+            default: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["Problem"];
+                };
+            };
+        };
+    };
+    post_peer_health: {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        requestBody: {
+            content: {
+                "application/json": components["schemas"]["HealthReport"];
+            };
+        };
+        responses: {
+            /** @description OK */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["Done"];
+                };
+            };
+            /** @description Refused */
+            default: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["Problem"];
+                };
+            };
+        };
+    };
     post_admin_peers_code: {
         parameters: {
             query?: never;
@@ -26383,6 +26926,39 @@ export interface operations {
         requestBody: {
             content: {
                 "application/json": components["schemas"]["PeerHello"];
+            };
+        };
+        responses: {
+            /** @description OK */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["PeerCard"];
+                };
+            };
+            /** @description Refused */
+            default: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["Problem"];
+                };
+            };
+        };
+    };
+    post_peer_enrol_committee: {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        requestBody: {
+            content: {
+                "application/json": components["schemas"]["CommitteeHello"];
             };
         };
         responses: {
@@ -26742,6 +27318,39 @@ export interface operations {
                 };
                 content: {
                     "application/json": components["schemas"]["ReportReceipt"];
+                };
+            };
+            /** @description Refused */
+            default: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["Problem"];
+                };
+            };
+        };
+    };
+    post_peer_reviews: {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        requestBody: {
+            content: {
+                "application/json": components["schemas"]["ReviewsAsked"];
+            };
+        };
+        responses: {
+            /** @description OK */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["ReviewsListed"];
                 };
             };
             /** @description Refused */

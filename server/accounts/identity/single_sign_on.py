@@ -1,0 +1,242 @@
+"""Handlers for single sign-on: signing in at an OpenID provider, and linking an identity there.
+
+The provider sends the browser back to a page, which posts the code here. Every step is thus a
+request from our own origin. The attempt waits in an encrypted cookie, which binds it to the
+browser and lets any application process finish it.
+"""
+
+import hmac
+import re
+from collections.abc import Iterator
+from contextlib import contextmanager
+from datetime import datetime
+from typing import TYPE_CHECKING
+
+import structlog
+from pydantic import Field, TypeAdapter
+from starlette.responses import Response
+
+from server.accounts.identity import access_grants, models, sign_in
+from server.accounts.identity.device_keys import revoke_device_keys
+from server.accounts.identity.factor_steps import account_of
+from server.accounts.identity.me import describe_device, with_cookie
+from server.accounts.identity.passkeys import page_origin
+from server.base.errors import Conflict, Forbidden, NotFound, NotSignedIn, Unavailable
+from server.base.keys import KeysUnusable, new_id, token_hash
+from server.base.model import Done, Model
+from server.base.oidc import flow
+from server.http.authorise import cookie, cookie_name, require_step_up
+from server.http.call import Call
+from server.store.accounts import accounts, outside_identities, people, sign_ins
+from server.store.database import Connection
+
+if TYPE_CHECKING:
+    from server.base.oidc.provider import Provider
+
+log = structlog.get_logger()
+
+RETURN_PAGE = "/dang-nhap/sso"
+LINKING = "link."  # begins the state of an attempt to link, which tells the page where to post
+# Browsers read // and /\ as another host, and drop tabs and line breaks first.
+_LOCAL_PATH = re.compile(r"/(?!/)[!-\[\]-~]{0,500}")
+_ATTEMPT = TypeAdapter(flow.Attempt)
+
+
+class SsoBeginBody(Model):
+    return_to: str = "/"  # anything but a path of this site becomes /
+
+
+class SsoRedirect(Model):
+    url: str
+
+
+class SsoCallbackBody(Model):
+    """The parameters with which the provider sent the browser back."""
+
+    code: str = Field(min_length=1, max_length=4096)
+    state: str = Field(max_length=100)
+    iss: str | None = None  # RFC 9207
+
+
+class SsoSignedIn(Model):
+    """`step` is None if the provider's second factor completed the sign-in."""
+
+    step: models.FactorStep | None
+    return_to: str
+
+
+class SsoLink(Model):
+    linked_at: datetime | None
+
+
+async def begin_sign_in(call: Call[SsoBeginBody]) -> Response:
+    path = call.body.return_to
+    return await _begin(call, return_to=path if _LOCAL_PATH.fullmatch(path) else "/")
+
+
+async def finish_sign_in(call: Call[SsoCallbackBody]) -> Response:
+    """Stands in for the password. A disabled account gets the answer of an unknown one."""
+    attempt, identity = await _identify(call, link_to="")
+    settings, token = _provider(call).settings, call.services.keys.token()
+    factor_at = flow.factor_given_at(settings, attempt, identity)
+
+    def enter(conn: Connection) -> models.FactorStep | None:
+        account_id = outside_identities.account_of(conn, _subject_hash(call, identity))
+        account = accounts.by_id(conn, account_id or "")
+        if account is None or account.disabled:
+            raise NotSignedIn("sso_not_linked", label=settings.label)
+        device = describe_device(call.request)
+        new = sign_in.NewSignIn(new_id(), account.id, token_hash(token), device, settings.issuer)
+        sign_in.begin(conn, new, call.principal.sign_in_id, call.now)
+        if factor_at is not None:
+            sign_ins.complete_by_provider(conn, new.id, factor_at, call.now)
+            return None
+        choices = sign_in.factor_choices(conn, account.id)
+        return models.FactorStep(name=account.name, factors=choices, enrol=False)
+
+    answer = SsoSignedIn(
+        step=await call.services.database.write(enter), return_to=attempt.return_to
+    )
+    return _keep_attempt(call, with_cookie(call, answer, token), None)
+
+
+async def show_link(call: Call) -> SsoLink:
+    settings = call.services.config.sso
+    issuer, read = settings.issuer if settings else "", call.services.database.read
+    return SsoLink(linked_at=await read(outside_identities.linked_at, account_of(call), issuer))
+
+
+async def begin_link(call: Call) -> Response:
+    await require_step_up(call.services, call.principal, call.now)
+    return await _begin(call, link_to=call.principal.sign_in_id or "")
+
+
+async def finish_link(call: Call[SsoCallbackBody]) -> Response:
+    """A step-up that has run out is asked for before the code is used up."""
+    await require_step_up(call.services, call.principal, call.now)
+    attempt, identity = await _identify(call, link_to=call.principal.sign_in_id or "")
+    settings, account_id = _provider(call).settings, account_of(call)
+    if flow.was_silent(attempt, identity):
+        raise Forbidden("sso_silent", label=settings.label)
+    subject_hash = _subject_hash(call, identity)
+
+    def link(conn: Connection) -> None:
+        if outside_identities.linked_at(conn, account_id, settings.issuer):
+            raise Conflict("sso_has_link", label=settings.label)
+        if outside_identities.account_of(conn, subject_hash):
+            raise Conflict("sso_taken", label=settings.label)
+        grant = access_grants.OUTSIDE_IDENTITY
+        access_grants.prepare_grant(conn, grant, call.actor, account_id, label=settings.label)
+        outside_identities.link(conn, account_id, settings.issuer, subject_hash, call.now)
+        people.write_audit(conn, call.now, account_id, "sso.link", settings.label)
+
+    await call.services.database.write(link)
+    return _keep_attempt(call, _json(Done()), None)
+
+
+async def remove_link(call: Call) -> Done:
+    """The other sign-ins that began at the provider end, with their device keys."""
+    account_id = account_of(call)
+
+    def unlink(conn: Connection) -> list[str]:
+        access_grants.require_recent_factor(conn, call.actor)
+        if not outside_identities.unlink(conn, account_id, call.now):
+            raise NotFound
+        access_grants.notify_accounts(conn, "removed_outside_identity", [account_id], {}, call.now)
+        people.write_audit(conn, call.now, account_id, "sso.unlink", "")
+        others = set(outside_identities.sign_ins_through(conn, account_id))
+        others.discard(call.principal.sign_in_id or "")
+        return [one for one in others if sign_ins.revoke(conn, account_id, one, call.now)]
+
+    for ended in await call.services.database.write(unlink):
+        await revoke_device_keys(call.services, account_id, "member", call.now, sign_in_id=ended)
+    return Done()
+
+
+async def _begin(call: Call, *, return_to: str = "", link_to: str = "") -> Response:
+    provider, token = _provider(call), call.services.keys.token
+    attempt = flow.Attempt(
+        state=(LINKING if link_to else "") + token(),
+        nonce=token(),
+        verifier=token(),
+        redirect_uri=page_origin(call) + RETURN_PAGE,
+        return_to=return_to,
+        link_to=link_to,
+        begun_at=call.now,
+    )
+    with _explained(provider):
+        url = await provider.authorization_url(attempt)
+    return _keep_attempt(call, _json(SsoRedirect(url=url)), attempt)
+
+
+async def _identify(
+    call: Call[SsoCallbackBody], link_to: str
+) -> tuple[flow.Attempt, flow.Identity]:
+    """The attempt that this browser began for this purpose, and whom the provider names."""
+    provider, attempt = _provider(call), _kept_attempt(call)
+    if (
+        attempt is None
+        or not hmac.compare_digest(attempt.state.encode(), call.body.state.encode())
+        or attempt.link_to != link_to
+        or call.now - attempt.begun_at > flow.ATTEMPT_LASTS
+    ):
+        raise Conflict("sso_late", label=provider.settings.label)
+    with _explained(provider):
+        if call.body.iss not in (None, provider.settings.issuer):
+            raise flow.ProviderError("issuer", "iss")
+        return attempt, await provider.identify(attempt, call.body.code, call.now)
+
+
+@contextmanager
+def _explained(provider: "Provider") -> Iterator[None]:
+    """The person gets the next step, and the log the cause."""
+    label = provider.settings.label
+    try:
+        yield
+    except flow.ProviderError as error:
+        log.warning("sso_failed", reason=error.reason, detail=error.detail)
+        if isinstance(error, flow.ProviderDown):
+            raise Unavailable("sso_down", label=label) from None
+        if error.reason == "code":
+            raise Conflict("sso_late", label=label) from None
+        raise Forbidden("sso_refused", label=label, reason=error.reason) from None
+
+
+def _provider(call: Call) -> "Provider":
+    if call.services.sso is None:
+        raise Conflict("sso_off")
+    return call.services.sso
+
+
+def _subject_hash(call: Call, identity: flow.Identity) -> str:
+    """With the claim's name, so that a change of that setting gives nobody another's account."""
+    settings = _provider(call).settings
+    parts = (settings.issuer, settings.subject_claim, identity.subject)
+    return call.services.keys.mac("outside-identity", "\0".join(parts).encode())
+
+
+def _json(answer: Model) -> Response:
+    return Response(answer.model_dump_json(), media_type="application/json")
+
+
+def _keep_attempt(call: Call, response: Response, attempt: flow.Attempt | None) -> Response:
+    """Sets the attempt's cookie, or with None deletes it."""
+    config, keys = call.services.config, call.services.keys
+    response.set_cookie(
+        f"{cookie_name(config)}-sso",
+        keys.encrypt(_ATTEMPT.dump_json(attempt), "sso-attempt").hex() if attempt else "",
+        max_age=int(flow.ATTEMPT_LASTS.total_seconds()) if attempt else 0,
+        secure=config.tls,
+        httponly=True,
+        samesite="lax",
+    )
+    return response
+
+
+def _kept_attempt(call: Call) -> flow.Attempt | None:
+    sealed = cookie(call.request, f"{cookie_name(call.services.config)}-sso")
+    try:
+        plain = call.services.keys.decrypt(bytes.fromhex(sealed), "sso-attempt")
+        return _ATTEMPT.validate_json(plain)
+    except (KeysUnusable, ValueError):
+        return None

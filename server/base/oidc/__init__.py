@@ -1,0 +1,1 @@
+"""A relying party of OpenID Connect. Only `flow` is quick to import."""

@@ -1,0 +1,168 @@
+"""The requests to an OpenID provider. Each is bounded in time and size, and follows no redirect."""
+
+import asyncio
+import json
+import re
+import ssl
+from datetime import datetime, timedelta
+from typing import Any
+
+import httpx
+from authlib.oauth2 import ClientAuth
+from authlib.oauth2.rfc6749.parameters import prepare_grant_uri, prepare_token_request
+from authlib.oauth2.rfc7636 import create_s256_code_challenge
+from joserfc.jwk import KeySet
+
+from server.base.connection_failures import certificate_error
+from server.base.oidc import id_token
+from server.base.oidc.flow import FACTOR_MAX_AGE, Attempt, Identity, ProviderDown, ProviderError
+from server.base.settings.single_sign_on import Endpoints, SingleSignOnSettings
+
+SECONDS = 4.0  # for one request; a sign-in makes at most four, and a page waits for twenty
+MAX_BYTES = 256 * 1024
+MAX_REQUESTS = 100  # at once, so that a silent provider cannot use up this process's sockets
+KEYS_LAST = timedelta(minutes=10)  # a key that the provider withdrew is accepted no longer
+REFETCH_EVERY = timedelta(seconds=10)  # at most, for tokens that no known key has signed
+_ERROR_CODE = re.compile(r"[a-z_]{1,40}")
+_ENDPOINT_FIELDS = ("authorization_endpoint", "token_endpoint", "jwks_uri")
+
+
+class Provider:
+    """Holds only caches, so any process can finish what another began. Raises ProviderError."""
+
+    def __init__(self, settings: SingleSignOnSettings) -> None:
+        self.settings = settings
+        self._tls = ssl.create_default_context()
+        self._requests = 0
+        self._endpoints = settings.endpoints
+        self._keys: tuple[KeySet, datetime] | None = None
+        self._refetched_at: datetime | None = None
+        self._fetching: dict[str, asyncio.Task[dict[str, Any]]] = {}
+
+    async def authorization_url(self, attempt: Attempt) -> str:
+        """Asks the provider first: a browser sent to one that is down shows only its own error."""
+        settings, endpoints = self.settings, await self.reach()
+        asked: dict[str, Any] = {}
+        if attempt.link_to:  # whoever used this browser before may still be signed in there
+            asked = {"prompt": "login", "max_age": "0"}
+        elif settings.second_factor:
+            asked = {"max_age": str(int(FACTOR_MAX_AGE.total_seconds()))}
+            asked |= {"acr_values": " ".join(settings.acr)} if settings.acr else {}
+        return prepare_grant_uri(
+            endpoints.authorization,
+            settings.client_id,
+            "code",
+            attempt.redirect_uri,
+            " ".join(settings.scopes),
+            attempt.state,
+            nonce=attempt.nonce,
+            code_challenge=create_s256_code_challenge(attempt.verifier),
+            code_challenge_method="S256",
+            **asked,
+        )
+
+    async def identify(self, attempt: Attempt, code: str, now: datetime) -> Identity:
+        """Redeems the code, and verifies the ID token that it yields."""
+        token = await self.redeem(code, attempt.redirect_uri, attempt.verifier)
+        try:
+            return id_token.verify(token, await self.keys(now), self.settings, attempt.nonce, now)
+        except id_token.UnknownKey:
+            keys = await self.keys(now, refetch=self._may_refetch(now))
+            return id_token.verify(token, keys, self.settings, attempt.nonce, now)
+
+    async def reach(self) -> Endpoints:
+        """The endpoints, once the provider has answered a request."""
+        issuer = self.settings.issuer
+        if configured := self.settings.endpoints:
+            await self._document(configured.keys)
+            return configured
+        found = await self._document(f"{issuer.rstrip('/')}/.well-known/openid-configuration")
+        if found.get("issuer") != issuer:
+            raise ProviderError("other_issuer", repr(found.get("issuer"))[:200])
+        endpoints = Endpoints(*(str(found.get(name)) for name in _ENDPOINT_FIELDS))
+        if unsafe := endpoints.unsafe_for(issuer):
+            raise ProviderError("endpoint", repr(unsafe[0])[:200])
+        self._endpoints = endpoints
+        return endpoints
+
+    async def keys(self, now: datetime, *, refetch: bool = False) -> KeySet:
+        url = (self._endpoints or await self.reach()).keys
+        stale = refetch or url in self._fetching
+        if stale or self._keys is None or now - self._keys[1] > KEYS_LAST:
+            self._keys = id_token.signing_keys(await self._document(url)), now
+        return self._keys[0]
+
+    async def redeem(self, code: str, redirect_uri: str, verifier: str) -> str:
+        """The ID token for an authorization code. The access token is dropped."""
+        settings = self.settings
+        method = f"client_secret_{settings.client_auth}"
+        url, headers, body = ClientAuth(settings.client_id, settings.client_secret, method).prepare(
+            "POST",
+            (self._endpoints or await self.reach()).token,
+            {"Content-Type": "application/x-www-form-urlencoded"},
+            prepare_token_request(
+                "authorization_code", redirect_uri=redirect_uri, code=code, code_verifier=verifier
+            ),
+        )
+        status, answer = await self._request("POST", url, dict(headers), body)
+        if status == 200 and isinstance(token := answer.get("id_token"), str):
+            return token
+        error = str(answer.get("error", ""))
+        if status == 401 or error in ("invalid_client", "unauthorized_client"):
+            raise ProviderError("client")
+        if error == "invalid_grant":
+            raise ProviderError("code")
+        raise ProviderError("answer", error if _ERROR_CODE.fullmatch(error) else f"HTTP {status}")
+
+    def _may_refetch(self, now: datetime) -> bool:
+        if self._refetched_at is not None and now - self._refetched_at < REFETCH_EVERY:
+            return False
+        self._refetched_at = now
+        return True
+
+    async def _document(self, url: str) -> dict[str, Any]:
+        """Callers that come while it is being fetched share the request."""
+        if url not in self._fetching:
+            self._fetching[url] = asyncio.create_task(self._fetch(url))
+        return await asyncio.shield(self._fetching[url])
+
+    async def _fetch(self, url: str) -> dict[str, Any]:
+        try:
+            status, answer = await self._request("GET", url, {}, None)
+        finally:
+            del self._fetching[url]
+        if status != 200 or not answer:
+            raise ProviderError("answer", f"HTTP {status}, {url}")
+        return answer
+
+    async def _request(
+        self, method: str, url: str, headers: dict[str, str], body: str | None
+    ) -> tuple[int, dict[str, Any]]:
+        """The status, and the JSON object of the response or an empty one."""
+        if self._requests >= MAX_REQUESTS:
+            raise ProviderDown("busy")
+        headers = headers | {"Accept": "application/json", "Accept-Encoding": "identity"}
+        data = bytearray()
+        self._requests += 1
+        try:
+            async with (
+                asyncio.timeout(SECONDS),
+                httpx.AsyncClient(trust_env=False, verify=self._tls, timeout=None) as http,
+                http.stream(method, url, headers=headers, content=body) as response,
+            ):
+                async for piece in response.aiter_raw():
+                    data += piece
+                    if len(data) > MAX_BYTES:
+                        raise ProviderError("too_large", url)
+        except (TimeoutError, httpx.HTTPError, httpx.InvalidURL, OSError, UnicodeError) as error:
+            # Not chained: the errors of httpx hold the request, with the secret and the code.
+            raise ProviderDown("certificate" if certificate_error(error) else "away", url) from None
+        finally:
+            self._requests -= 1
+        if response.status_code >= 500 or response.status_code == 429:
+            raise ProviderDown("away", f"HTTP {response.status_code}, {url}")
+        try:
+            answer = json.loads(data)
+        except (ValueError, RecursionError):
+            answer = None
+        return response.status_code, answer if isinstance(answer, dict) else {}
