@@ -14,6 +14,7 @@ from server.verify.drafts import DRAFT_ENTRY_TYPES
 from server.verify.findings import Finding, Findings, Level, fingerprint
 from server.verify.people import AttendanceChecker
 from server.verify.rules import note_decision_mismatches, note_rule_differences
+from server.verify.single_sign_on import report_single_sign_on
 from server.verify.tasks import VIETNAM as VIETNAM
 from server.verify.votes import VoteChecker
 from voting.electorate import quorum, voting_base
@@ -290,6 +291,7 @@ class SessionChecker:
                 "lại được."
             )
         self._verdict(findings, roll.faults, _signed(roll.certificates, roll.signed_check_ins))
+        report_single_sign_on(self.log, findings)
         self._verdict(findings, count.faults, _recounted(count.ballots, count.announced))
         fine = f"Số có mặt, biên bản và trình tự khớp với tính lại từ nhật ký{self._guests()}."
         self._verdict(findings, self.faults, fine)

@@ -14,6 +14,7 @@ const notices = () => import('./notices/Notices.svelte');
 
 export const leaderPages: readonly Page[] = [
   { path: '/mot-lan', load: () => import('./sign-in/OneTimeLink.svelte'), open: true },
+  { path: '/dang-nhap/sso', load: () => import('./sign-in/SsoReturn.svelte'), open: true },
   { path: '/trinh-dien', load: () => import('./sign-in/Demo.svelte'), open: true },
   { path: '/tai-khoan', load: () => import('./member/Account.svelte'), place: 'any' },
   {

@@ -21,6 +21,7 @@
   import { entry } from '$texts/vi/entry';
   import ThisDevice from './app/ThisDevice.svelte';
   import Factors from './Factors.svelte';
+  import SsoLink from './SsoLink.svelte';
   import ThemeChoice from './ThemeChoice.svelte';
 
   const t = texts(member);
@@ -124,6 +125,18 @@
       <Button type="submit" wide busy={saving.busy}>{t('savePassword')}</Button>
     </form>
   </section>
+
+  {#if self.installation?.sso_label}
+    <section>
+      <SsoLink
+        label={self.installation.sso_label}
+        ondone={(said) => {
+          done = said;
+          void signIns.reload();
+        }}
+      />
+    </section>
+  {/if}
 
   <section>
     <h2>{t('factors')}</h2>

@@ -3,11 +3,11 @@
   import { Action } from '$lib/action.svelte';
   import Button from '$lib/ui/Button.svelte';
   import Field from '$lib/ui/Field.svelte';
+  import Lazy from '$lib/ui/Lazy.svelte';
   import { post } from '$lib/api/client';
   import type { FactorStep } from '$lib/api/types';
   import { texts } from '$lib/i18n';
   import { phone as grouped } from '$lib/i18n/phone';
-  import { self } from '$lib/me.svelte';
   import { signIn } from '$texts/vi/sign-in';
   import Helper from './Helper.svelte';
 
@@ -30,13 +30,9 @@
     await action.run(async () => onstep(await post('/api/sign-in/password', body)));
   }
 
-  async function fill() {
-    const mine = await (await import('./demo-fill')).demoPerson();
-    if (!mine) return;
-    phone = mine.phone;
-    password = mine.password;
-    action.error = '';
-    wrong = { phone: '', password: '' };
+  function onfill(mine: { phone: string; password: string }) {
+    ({ phone, password } = mine);
+    action.error = wrong.phone = wrong.password = '';
   }
 </script>
 
@@ -62,9 +58,7 @@
     error={wrong.password || action.error}
   />
   <Button kind="primary" type="submit" wide busy={action.busy}>{t('enter')}</Button>
-  {#if self.installation?.demo}
-    <Button kind="quiet" wide onclick={fill}>{t('demoFill')}</Button>
-  {/if}
+  <Lazy of={() => import('./OtherWays.svelte')} given={{ onfill }} />
 </form>
 <hr class="rule" />
 <Helper forgot />

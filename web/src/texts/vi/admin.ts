@@ -173,6 +173,8 @@ export const admin = {
   'audit.do.factor.given_passkey': 'Ghi máy để mở khóa khi đăng nhập',
   'audit.do.factor.passkey_copied': 'Không nhận khóa có thể đã bị sao chép',
   'audit.do.factor.remove': 'Bỏ một cách xác thực',
+  'audit.do.sso.link': 'Liên kết để đăng nhập một lần',
+  'audit.do.sso.unlink': 'Bỏ liên kết đăng nhập một lần',
   'audit.do.password.change': 'Đổi mật khẩu',
   'audit.do.document.create': 'Thêm tài liệu',
   'audit.do.document.delete': 'Bỏ tài liệu',
