@@ -1,0 +1,137 @@
+"""An overloaded committee slows its senders down, and loses nothing."""
+
+import asyncio
+import threading
+from collections.abc import AsyncIterator
+from contextlib import asynccontextmanager
+from dataclasses import replace
+from datetime import UTC, datetime, timedelta
+
+from server.federation.cell.app_client import AppClient
+from server.federation.cell.reports import ReportPreparer
+from server.federation.cell.reviews import ReviewPoller
+from server.federation.cell.witness import LogHeadSender
+from server.federation.outbox import Outbox
+from server.federation.protocol.client import PeerClient
+from server.http.peer_overload import MAX_BACKLOG, MAX_BACKLOG_IF_URGENT, RETRY_SECONDS
+from server.http.peer_signatures import forget_old_nonces
+from server.outbox_kinds import lanes
+from server.store.database import Connection
+from server.store.federation import peers
+from server.store.federation.nonces import remember_nonce
+from tests.server.federation.installations import (
+    SESSION,
+    Installation,
+    meeting_of,
+    ok,
+    report_delivered,
+    review,
+    signed_post,
+)
+from tests.server.federation.test_delivery import closed
+
+Pair = tuple[Installation, Installation]
+
+
+@asynccontextmanager
+async def queue_of(committee: Installation, length: int) -> AsyncIterator[None]:
+    """So many transactions wait in the committee's database."""
+    done, write = threading.Event(), committee.services.database.write
+    waiting = [asyncio.create_task(write(lambda _conn: done.wait(30))) for _ in range(length)]
+    await asyncio.sleep(0)
+    try:
+        yield
+    finally:
+        done.set()
+        await asyncio.gather(*waiting)
+
+
+class Sender:
+    """The parts of a cell's worker, with a clock that the test moves."""
+
+    def __init__(self, cell: Installation) -> None:
+        self.now, self.asked = datetime.now(UTC), []
+        self.services = replace(cell.services, clock=lambda: self.now)
+        self.app = AppClient(cell.config, cell.services.keys)
+        self.client = PeerClient(cell.services.keys, cell.services.clock)
+        self.client.http.event_hooks["request"].append(self._note)
+
+    async def _note(self, request) -> None:
+        self.asked.append(request.url.path.removeprefix("/api/peer/"))
+
+    async def __aenter__(self) -> "Sender":
+        return self
+
+    async def __aexit__(self, *_: object) -> None:
+        await self.client.close()
+        await self.app.close()
+
+
+async def test_a_report_waits_as_long_as_asked_and_is_then_sent_whole(pair: Pair) -> None:
+    cell, committee = pair
+    await cell.hold(closed(cell))
+    async with Sender(cell) as sender:
+        await ReportPreparer(sender.services, sender.app).advance_all()
+        kinds = lanes(sender.services, sender.client, sender.app)["reports"]
+        outbox = Outbox(sender.services, sender.client, lambda: 0.0, kinds)
+        async with queue_of(committee, MAX_BACKLOG):
+            due = await outbox.send_due()
+        assert due == sender.now + timedelta(seconds=RETRY_SECONDS)
+        await outbox.send_due()
+        assert sender.asked == ["formats"]
+        waiting = await cell.services.database.read(peers.report_message, SESSION)
+        assert "đang nhận nhiều việc" in waiting.error
+        sender.now = due
+        await outbox.send_due()
+    assert sender.asked[:3] == ["formats", "formats", "reports"]
+    assert await committee.services.database.read(peers.received, SESSION)
+
+
+async def test_a_running_session_is_refused_last_and_catches_up(pair: Pair) -> None:
+    cell, committee = pair
+    meeting = meeting_of(cell).gather().open().roll_call()
+    await cell.hold(meeting)
+    async with queue_of(committee, MAX_BACKLOG):
+        stranger = {"X-Key-Id": "unknown"}  # let in, and then refused without a write
+        assert (await signed_post(*pair, "/api/peer/running", b"", **stranger)).status_code == 401
+        assert (await signed_post(*pair, "/api/peer/schedule", b"", **stranger)).status_code == 429
+    async with Sender(cell) as sender:
+        witness = LogHeadSender(sender.services, sender.app, sender.client)
+        async with queue_of(committee, MAX_BACKLOG_IF_URGENT):
+            due = await witness.send_due()
+        assert due >= sender.now + timedelta(seconds=RETRY_SECONDS)
+        sender.now = due
+        await witness.send_due()
+    assert (await cell.events("head-witnessed"))[0].event.seq >= meeting.state.seq
+
+
+async def test_only_a_report_with_a_new_decision_is_asked_about(pair: Pair) -> None:
+    cell, committee = pair
+    await cell.hold(closed(cell))
+    await report_delivered(cell)
+    async with Sender(cell) as sender, await committee.officer() as officer:
+        kinds = ReviewPoller(sender.services, sender.client, sender.app).kinds()
+        outbox = Outbox(sender.services, sender.client, lambda: 0.0, kinds)
+
+        async def next_poll() -> list[str]:
+            sender.now += timedelta(minutes=1)
+            sender.asked.clear()
+            await outbox.send_due()
+            return sender.asked
+
+        await next_poll()
+        assert await next_poll() == ["reviews"]
+        ok(await review(officer, accept=False, note="Thiếu phần giao việc"))
+        assert await next_poll() == ["reviews", f"reports/{SESSION}"]
+        assert await next_poll() == ["reviews"]
+    assert [one.event.state for one in await cell.events("report-reviewed")] == ["returned"]
+
+
+async def test_a_nonce_is_forgotten_only_when_its_request_is_too_old(committee: Installation):
+    def remember(conn: Connection) -> list[bool]:
+        ages = {"recent": timedelta(minutes=11), "old": timedelta(minutes=16)}
+        return [remember_nonce(conn, "p", n, datetime.now(UTC) - age) for n, age in ages.items()]
+
+    await committee.services.database.write(remember)
+    await forget_old_nonces(committee.services)
+    assert await committee.services.database.write(remember) == [False, True]
