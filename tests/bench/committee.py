@@ -1,0 +1,199 @@
+"""Day 03 at a province's committee: 3,000 sessions are witnessed, and then all report at once."""
+
+import asyncio
+import os
+import subprocess
+import sys
+import tempfile
+import time
+from collections.abc import AsyncIterator, Mapping, Sequence
+from contextlib import AsyncExitStack, asynccontextmanager
+from datetime import UTC, datetime
+from pathlib import Path
+from typing import Any
+
+import aiohttp
+import uvloop
+from sqlalchemy import func, select
+
+from server.base.keys import Keyring
+from server.federation.cell.witness import SEND_INTERVAL
+from server.store.database import Connection, Database
+from server.store.federation.peers import put_peer
+from server.store.schema import upgrade
+from server.store.tables.federation import followed, followed_header, inbox
+from server.store.tables.oversight import summary, verdict_summary
+from tests.bench.postgres import private_cluster
+from tests.bench.processes import machine_seconds, memory_megabytes, processor_seconds
+from tests.bench.province_senders import Line, Original, Sender
+from tests.bench.results import percentile
+from tests.ports import free_port
+from tests.server.federation.installations import Installation, until
+from voting.signing import to_base64url
+
+NAME = "committee"
+SESSIONS, OF_ONE_SENDER = 3000, 30
+INTERVAL = SEND_INTERVAL.total_seconds()
+WARM_UP, MEASURED = 2 * INTERVAL, 3 * INTERVAL
+
+
+@asynccontextmanager
+async def _process(env: Mapping[str, str], command: str) -> AsyncIterator[int]:
+    program = [str(Path(sys.executable).with_name("chibo")), command]
+    quiet = subprocess.DEVNULL
+    child = await asyncio.create_subprocess_exec(
+        *program, env={**os.environ, **env}, stdout=quiet, stderr=quiet
+    )
+    try:
+        yield child.pid
+    finally:
+        child.terminate()
+        await child.wait()
+
+
+async def _start_app(
+    stack: AsyncExitStack, http: aiohttp.ClientSession, env: Mapping[str, str], port: int
+) -> tuple[str, int]:
+    pid = await stack.enter_async_context(_process({**env, "CHIBO_PORT": str(port)}, "app"))
+    url = f"http://127.0.0.1:{port}"
+
+    async def answers() -> bool:
+        try:
+            async with http.get(f"{url}/healthz") as response:
+                return response.ok
+        except aiohttp.ClientError:
+            return False
+
+    await until(answers)
+    return url, pid
+
+
+def _pair(conn: Connection, senders: Sequence[Sender]) -> None:
+    now = datetime.now(UTC)
+    for keys in (one.keys for one in senders):
+        key = {"spki": to_base64url(keys.seal.public.spki), "key_id": keys.seal.key_id}
+        times = {"enrolled_at": now, "confirmed_at": now}
+        put_peer(conn, {"id": keys.installation_id, "kind": "cell", **key, **times})
+
+
+def _processor(pids: Sequence[int]) -> dict[str, float]:
+    apps, senders = sum(map(processor_seconds, pids)), time.process_time()
+    return {"application": apps, "senders": senders, "rest": machine_seconds() - apps - senders}
+
+
+async def _witness(line: Line, senders: Sequence[Sender], pids: Sequence[int]) -> dict[str, Any]:
+    begin = time.monotonic() + WARM_UP
+    end = begin + MEASURED
+    running = asyncio.gather(*(s.witness(line, one, end) for s in senders for one in s.sessions))
+    await asyncio.sleep(WARM_UP)
+    before = _processor(pids)
+    await asyncio.sleep(MEASURED)
+    after = _processor(pids)
+    await running
+    taken = [seconds for at, seconds in line.tally.answered if begin <= at < end]
+    slowed = sum(begin <= at < end for at in line.tally.slowed)
+    return {
+        "processes": len(pids),
+        "per second": round(len(taken) / MEASURED),
+        "slowed percent": round(100 * slowed / (slowed + len(taken))),
+        "failed": line.tally.failed,
+        "median ms": round(1000 * percentile(taken, 0.5)),
+        "p99 ms": round(1000 * percentile(taken, 0.99)),
+        "longest wait s": round(line.tally.longest_wait),
+        "processor ms": {
+            name: round(1000 * (after[name] - before[name]) / len(taken), 1) for name in after
+        },
+        "memory MB": round(sum(map(memory_megabytes, pids))),
+    }
+
+
+def _stored(conn: Connection) -> dict[str, Any]:
+    headers = select(followed_header.c.session_id, func.count()).group_by("session_id")
+    checked = select(func.count()).where(verdict_summary.c.checked_at.is_not(None))
+    return {
+        "headers": dict(conn.execute(headers).all()),
+        "reports": dict(conn.execute(select(inbox.c.session_id, inbox.c.sha256)).all()),
+        "closed": conn.scalar(select(func.count()).where(followed.c.stage == "closed")),
+        "indexed": conn.scalar(select(func.count()).select_from(summary)),
+        "checked": conn.scalar(checked),
+    }
+
+
+async def _report(line: Line, senders: Sequence[Sender], database: Database) -> dict[str, Any]:
+    began = time.monotonic()
+    await asyncio.gather(*(one.report(line) for one in senders))
+    seconds, stored = time.monotonic() - began, await database.read(_stored)
+    sessions = [one for sender in senders for one in sender.sessions]
+    assert stored["headers"] == {one.id: one.written for one in sessions}, "headers were lost"
+    assert stored["reports"] == {one.id: one.receipt.sha256 for one in sessions}
+    assert len({one.receipt.number for one in sessions}) == stored["closed"] == len(sessions)
+    return {
+        "seconds": round(seconds),
+        "kilobytes each": round(sessions[0].report.stat().st_size / 1000),
+        "slowed": len(line.tally.slowed),
+        "failed": line.tally.failed,
+        "indexed": stored["indexed"],
+        "checked": stored["checked"],
+    }
+
+
+def _senders(folder: Path, receiver: str, sessions: int) -> list[Sender]:
+    keys = [Keyring.open(folder / f"keys{n}") for n in range(-(-sessions // OF_ONE_SENDER))]
+    original = Original(keys[0])
+    senders = [Sender(one, receiver, original) for one in keys]
+    for n in range(sessions):
+        senders[n // OF_ONE_SENDER].add_session(f"s{n:05}", folder)
+    return senders
+
+
+async def _day(folder: Path, url: str, sessions: int) -> dict[str, Any]:
+    site = Installation.prepare(folder / "committee", "committee", "Tỉnh ủy Thử")
+    env, database = site.env | {"CHIBO_DATABASE_URL": url}, Database(url)
+    upgrade(database)
+    senders = _senders(folder, Keyring.open(site.config.keys_dir).installation_id, sessions)
+    await database.write(_pair, senders)
+    rows, urls, pids = [], [], []
+    async with AsyncExitStack() as stack:
+        stack.callback(database.close)
+        connector = aiohttp.TCPConnector(limit=0)
+        http = await stack.enter_async_context(aiohttp.ClientSession(connector=connector))
+        for port in (site.port, free_port()):
+            address, pid = await _start_app(stack, http, env, port)
+            if not urls:
+                await stack.enter_async_context(_process(env, "worker"))
+            urls.append(address)
+            pids.append(pid)
+            rows.append(await _witness(Line(http, urls), senders, pids))
+            print(rows[-1], flush=True)
+        reports = await _report(Line(http, urls), senders, database)
+    print(reports, flush=True)
+    return {"sessions": sessions, "witnessing": rows, "reports": reports}
+
+
+def measure(sessions: int = SESSIONS) -> dict[str, Any]:
+    with tempfile.TemporaryDirectory() as folder, private_cluster(NAME) as urls:
+        return uvloop.run(_day(Path(folder), urls[NAME], sessions))
+
+
+def as_table(found: Mapping[str, Any]) -> str:
+    head = ["application processes", "countersignatures a second", "slowed down, %", "failed"]
+    head += ["answer, ms: median, 99th percentile", "longest wait of a session, s"]
+    head += ["processor ms each: application, senders, the rest", "memory of the application, MB"]
+    rows = [
+        [
+            *(str(row[name]) for name in ("processes", "per second", "slowed percent", "failed")),
+            f"{row['median ms']}, {row['p99 ms']}",
+            str(row["longest wait s"]),
+            ", ".join(map(str, row["processor ms"].values())),
+            str(row["memory MB"]),
+        ]
+        for row in found["witnessing"]
+    ]
+    table = "\n".join(f"| {' | '.join(row)} |" for row in (head, ["---"] * len(head), *rows))
+    last = found["reports"]
+    return (
+        f"{table}\n\nThe last of {found['sessions']:,} reports of {last['kilobytes each']} kB had "
+        f"its receipt after {last['seconds']} s; {last['slowed']:,} requests were slowed down and "
+        f"{last['failed']} failed. By then the worker had the figures of {last['indexed']:,} "
+        f"reports and the verdicts of {last['checked']:,}."
+    )

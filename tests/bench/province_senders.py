@@ -1,0 +1,191 @@
+"""A province's installations as its committee sees them: signed requests about many sessions.
+
+Every session is a copy of one real log, with its own id, hash chain and seal. The senders wait
+and retry as a cell's worker does.
+"""
+
+import asyncio
+import hashlib
+import random
+import time
+from dataclasses import dataclass, field, replace
+from datetime import UTC, datetime, timedelta
+from pathlib import Path
+
+import aiohttp
+import httpx
+
+from server.base.keys import Keyring
+from server.base.model import Model
+from server.documents.reports.bundle import (
+    LOG,
+    ReportPackage,
+    build_signed_report,
+    log_as_jsonl,
+    pack_report,
+)
+from server.federation.cell.progress import build_live_status, event_payloads, header_of
+from server.federation.cell.witness import SEND_INTERVAL
+from server.federation.outbox import backoff_delay
+from server.federation.protocol.client import (
+    REQUEST_TIMEOUT,
+    M,
+    PeerBusy,
+    PeerUnavailable,
+    parse_response,
+)
+from server.federation.protocol.formats import Formats, own_formats
+from server.federation.protocol.models import Countersignature, ReportReceipt
+from server.http.peer_signatures import signed_headers
+from server.session.log.chain import GENESIS, Entry
+from server.session.log.fold import fold
+from tests.server.session.meeting import Meeting, convened
+from voting.signing import statement_hash
+
+MEMBERS = 30
+NEW_ENTRIES = 2  # in each interval
+
+
+class Original:
+    """The session that all others copy."""
+
+    def __init__(self, keys: Keyring) -> None:
+        began = datetime.now(UTC) - timedelta(hours=1)
+        meeting = Meeting(convened(MEMBERS, 0, seal=keys.seal, starts_at=began))
+        meeting.gather().open().roll_call().to_items().to_vote()
+        self.running = fold("s1", [entry.logged() for entry in meeting.entries])
+        meeting.voted(**dict.fromkeys(meeting.state.members, "approve")).to_close()
+        self.entries = meeting.entries
+        self.report = build_signed_report("s1", self.entries, keys.seal)
+        self.payloads = event_payloads(self.entries)
+
+    def copy(self, session: str) -> list[Entry]:
+        entries, prev = [], GENESIS
+        for one in self.entries:
+            entry = replace(one, session=session, prev=prev)
+            prev = statement_hash(entry.header())
+            entries.append(replace(entry, hash=prev))
+        return entries
+
+    def seal(self, entries: list[Entry], keys: Keyring) -> bytes:
+        log, last = log_as_jsonl(entries), entries[-1]
+        digest = {"sha256": hashlib.sha256(log).hexdigest(), "size": len(log)}
+        files = [f | digest if f["name"] == LOG else f for f in self.report.manifest["files"]]
+        manifest = self.report.manifest | {
+            "installation": keys.installation_id,
+            "session": last.session,
+            "cell_id": last.session,
+            "head": {"seq": last.seq, "hash": last.hash},
+            "files": files,
+        }
+        signed = keys.seal.key_id, keys.seal.sign(manifest)
+        package = ReportPackage(manifest, self.report.files | {LOG: log}, *signed)
+        return pack_report(package, keys.seal.public.spki)
+
+
+@dataclass
+class Session:
+    id: str
+    headers: list[dict[str, object]]
+    report: Path
+    written: int = 0  # entries that its cell has by now
+    countersigned: int = 0
+    receipt: ReportReceipt | None = None
+
+
+@dataclass
+class Tally:
+    """By the monotonic clock."""
+
+    answered: list[tuple[float, float]] = field(default_factory=list)  # when, after how long
+    slowed: list[float] = field(default_factory=list)
+    failed: int = 0
+    longest_wait: float = 0  # from one countersignature of a session to its next
+
+
+class Sender:
+    """One installation."""
+
+    def __init__(self, keys: Keyring, receiver: str, original: Original) -> None:
+        self.keys, self.receiver, self.original = keys, receiver, original
+        self.sessions: list[Session] = []
+        self.random = random.Random(keys.installation_id)
+
+    def add_session(self, session_id: str, folder: Path) -> None:
+        entries, report = self.original.copy(session_id), folder / session_id
+        report.write_bytes(self.original.seal(entries, self.keys))
+        self.sessions.append(Session(session_id, [header_of(one) for one in entries], report))
+
+    async def witness(self, line: "Line", session: Session, until: float) -> None:
+        """Sends the session's new headers at the worker's interval."""
+        interval, last = SEND_INTERVAL.total_seconds(), None
+        await asyncio.sleep(self.random.random() * interval)
+        while time.monotonic() < until:
+            session.written += NEW_ENTRIES
+            wait = interval
+            try:
+                await self.send_headers(line, session)
+            except PeerUnavailable as error:
+                wait = self._delay(error, 0)
+            else:
+                now = time.monotonic()
+                line.tally.longest_wait = max(line.tally.longest_wait, now - (last or now))
+                last = now
+            await asyncio.sleep(min(wait, until - time.monotonic()))
+
+    async def send_headers(self, line: "Line", session: Session) -> None:
+        known = self.original.running, session.headers, self.original.payloads
+        body = build_live_status(*known, session.countersigned, session.written)
+        body = body.model_copy(update={"session_id": session.id, "cell_id": session.id})
+        answer = await line.post(self, "/api/peer/running", body, Countersignature)
+        session.countersigned = answer.seq
+
+    async def report(self, line: "Line") -> None:
+        """One report after another, each after its last headers and a question about formats."""
+        for session in self.sessions:
+            failures = 0
+            while session.receipt is None:
+                try:
+                    if session.countersigned < session.written:
+                        await self.send_headers(line, session)
+                    await line.post(self, "/api/peer/formats", own_formats(), Formats)
+                    data = session.report.read_bytes()
+                    session.receipt = await line.post(
+                        self, "/api/peer/reports", data, ReportReceipt
+                    )
+                except PeerUnavailable as error:
+                    await asyncio.sleep(self._delay(error, failures))
+                    failures += 1
+
+    def _delay(self, error: PeerUnavailable, failures: int) -> float:
+        if isinstance(error, PeerBusy):
+            return error.delay(self.random.random()).total_seconds()
+        return backoff_delay(failures, self.random.random())
+
+
+class Line:
+    """Sends each request to the next application process, as a load balancer would."""
+
+    def __init__(self, http: aiohttp.ClientSession, urls: list[str]) -> None:
+        self.http, self.urls, self.tally, self._sent = http, urls, Tally(), 0
+
+    async def post(self, sender: Sender, path: str, body: Model | bytes, answer: type[M]) -> M:
+        data = body if isinstance(body, bytes) else body.model_dump_json().encode()
+        headers = signed_headers(
+            sender.keys, sender.receiver, "POST", path, data, datetime.now(UTC)
+        )
+        self._sent += 1
+        url, began = self.urls[self._sent % len(self.urls)] + path, time.monotonic()
+        timeout = aiohttp.ClientTimeout(REQUEST_TIMEOUT)
+        try:
+            async with self.http.post(url, data=data, headers=headers, timeout=timeout) as response:
+                received = httpx.Response(response.status, content=await response.read())
+            found = parse_response(received, answer)
+        except PeerBusy:
+            self.tally.slowed.append(time.monotonic())
+            raise
+        except (aiohttp.ClientError, TimeoutError, PeerUnavailable) as error:
+            self.tally.failed += 1
+            raise PeerUnavailable(str(error)) from error
+        self.tally.answered.append((time.monotonic(), time.monotonic() - began))
+        return found
