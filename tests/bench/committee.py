@@ -140,7 +140,7 @@ async def _report(line: Line, senders: Sequence[Sender], database: Database) -> 
 def _senders(folder: Path, receiver: str, sessions: int) -> list[Sender]:
     keys = [Keyring.open(folder / f"keys{n}") for n in range(-(-sessions // OF_ONE_SENDER))]
     original = Original(keys[0])
-    senders = [Sender(one, receiver, original) for one in keys]
+    senders = [Sender(one, f"127.0.1.{n}", receiver, original) for n, one in enumerate(keys, 1)]
     for n in range(sessions):
         senders[n // OF_ONE_SENDER].add_session(f"s{n:05}", folder)
     return senders
@@ -155,17 +155,17 @@ async def _day(folder: Path, url: str, sessions: int) -> dict[str, Any]:
     rows, urls, pids = [], [], []
     async with AsyncExitStack() as stack:
         stack.callback(database.close)
-        connector = aiohttp.TCPConnector(limit=0)
-        http = await stack.enter_async_context(aiohttp.ClientSession(connector=connector))
+        for sender in senders:
+            await stack.enter_async_context(sender.http)
         for port in (site.port, free_port()):
-            address, pid = await _start_app(stack, http, env, port)
+            address, pid = await _start_app(stack, senders[0].http, env, port)
             if not urls:
                 await stack.enter_async_context(_process(env, "worker"))
             urls.append(address)
             pids.append(pid)
-            rows.append(await _witness(Line(http, urls), senders, pids))
+            rows.append(await _witness(Line(urls), senders, pids))
             print(rows[-1], flush=True)
-        reports = await _report(Line(http, urls), senders, database)
+        reports = await _report(Line(urls), senders, database)
     print(reports, flush=True)
     return {"sessions": sessions, "witnessing": rows, "reports": reports}
 

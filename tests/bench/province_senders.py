@@ -104,10 +104,14 @@ class Tally:
 
 
 class Sender:
-    """One installation."""
+    """One installation, with an address of its own."""
 
-    def __init__(self, keys: Keyring, receiver: str, original: Original) -> None:
+    def __init__(self, keys: Keyring, address: str, receiver: str, original: Original) -> None:
         self.keys, self.receiver, self.original = keys, receiver, original
+        self.http = aiohttp.ClientSession(
+            connector=aiohttp.TCPConnector(local_addr=(address, 0)),
+            timeout=aiohttp.ClientTimeout(REQUEST_TIMEOUT),
+        )
         self.sessions: list[Session] = []
         self.random = random.Random(keys.installation_id)
 
@@ -166,8 +170,8 @@ class Sender:
 class Line:
     """Sends each request to the next application process, as a load balancer would."""
 
-    def __init__(self, http: aiohttp.ClientSession, urls: list[str]) -> None:
-        self.http, self.urls, self.tally, self._sent = http, urls, Tally(), 0
+    def __init__(self, urls: list[str]) -> None:
+        self.urls, self.tally, self._sent = urls, Tally(), 0
 
     async def post(self, sender: Sender, path: str, body: Model | bytes, answer: type[M]) -> M:
         data = body if isinstance(body, bytes) else body.model_dump_json().encode()
@@ -176,9 +180,8 @@ class Line:
         )
         self._sent += 1
         url, began = self.urls[self._sent % len(self.urls)] + path, time.monotonic()
-        timeout = aiohttp.ClientTimeout(REQUEST_TIMEOUT)
         try:
-            async with self.http.post(url, data=data, headers=headers, timeout=timeout) as response:
+            async with sender.http.post(url, data=data, headers=headers) as response:
                 received = httpx.Response(response.status, content=await response.read())
             found = parse_response(received, answer)
         except PeerBusy:

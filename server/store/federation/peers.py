@@ -8,6 +8,7 @@ from sqlalchemy import (
     Connection,
     Table,
     and_,
+    bindparam,
     delete,
     exists,
     func,
@@ -50,6 +51,16 @@ _SENDER = (
     peer.c.key_id.label("peer_key_id"),
 )
 A_YEAR = timedelta(days=365)
+# Run for every message of every running session, and dearer to build than to run.
+_PEER = select(peer).where(peer.c.id == bindparam("peer"))
+_OF_SESSION = {"peer_id": bindparam("peer"), "session_id": bindparam("session")}
+_LOCK_FOLLOWED = select(followed).filter_by(**_OF_SESSION).with_for_update()
+_UPDATE_FOLLOWED = update(followed).filter_by(**_OF_SESSION)
+_HASHES = (
+    select(*followed_header.c["seq", "hash"])
+    .filter_by(**_OF_SESSION)
+    .where(followed_header.c.seq.between(bindparam("first"), bindparam("last")))
+)
 
 
 class WriteConflict(Exception):
@@ -64,7 +75,7 @@ def peers(conn: Connection) -> Sequence[PeerRow]:
 
 
 def peer_by_id(conn: Connection, peer_id: str) -> PeerRow | None:
-    return fetch_first(conn, PeerRow, select(peer).where(peer.c.id == peer_id))
+    return fetch_first(conn, PeerRow, _PEER, {"peer": peer_id})
 
 
 def lock_peer(conn: Connection, peer_id: str) -> PeerRow | None:
@@ -174,10 +185,7 @@ def report_message(conn: Connection, session_id: str) -> SentReport | None:
 
 
 def followed_row(conn: Connection, peer_id: str, session_id: str) -> FollowedRow | None:
-    query = select(followed).where(
-        followed.c.peer_id == peer_id, followed.c.session_id == session_id
-    )
-    return fetch_first(conn, FollowedRow, query.with_for_update())
+    return fetch_first(conn, FollowedRow, _LOCK_FOLLOWED, {"peer": peer_id, "session": session_id})
 
 
 def claimed_by_other_peer(conn: Connection, peer_id: str, session_id: str) -> bool:
@@ -191,10 +199,8 @@ def claimed_by_other_peer(conn: Connection, peer_id: str, session_id: str) -> bo
 
 def put_followed(conn: Connection, values: Values) -> None:
     """Adds or replaces the latest status of a session."""
-    key = and_(
-        followed.c.peer_id == values["peer_id"], followed.c.session_id == values["session_id"]
-    )
-    if conn.execute(update(followed).where(key).values(**values)).rowcount == 0:
+    key = {"peer": values["peer_id"], "session": values["session_id"]}
+    if conn.execute(_UPDATE_FOLLOWED, {**key, **values}).rowcount == 0:
         _insert(conn, followed, [values])
 
 
@@ -245,12 +251,8 @@ def hashes(
     conn: Connection, peer_id: str, session_id: str, first: int, last: int
 ) -> dict[int, str]:
     """The hashes of the entries we have countersigned, by seq."""
-    query = select(followed_header.c.seq, followed_header.c.hash).where(
-        followed_header.c.peer_id == peer_id,
-        followed_header.c.session_id == session_id,
-        followed_header.c.seq.between(first, last),
-    )
-    return {row.seq: row.hash for row in conn.execute(query)}
+    asked = {"peer": peer_id, "session": session_id, "first": first, "last": last}
+    return {row.seq: row.hash for row in conn.execute(_HASHES, asked)}
 
 
 def arrivals(conn: Connection, peer_id: str, session_id: str) -> dict[int, datetime | None]:
