@@ -9,6 +9,10 @@ from starlette.responses import Response
 from server.accounts.access import assignments
 from server.accounts.access import models as n
 from server.accounts.access.audit_models import AccessRecord, ReadingRecord, UnusualReadings
+from server.accounts.bodies import api as bodies
+from server.accounts.bodies import models as bm
+from server.accounts.bodies import reorganising
+from server.accounts.bodies import staff_api as staff
 from server.accounts.identity import api as identity
 from server.accounts.identity import models as i
 from server.accounts.identity import own_factors, passkeys, recovery
@@ -222,19 +226,19 @@ ROUTES: list[Route] = [
     Route("POST", "/api/members/{member_id}/invitation", None, i.Invitation, Who.INVITER_OF_MEMBER, recovery.invite),
     Route("POST", "/api/members/{member_id}/card", None, i.Card, Who.SECRETARY_OF_MEMBER, recovery.issue_card),
     Route("POST", "/api/members/{member_id}/reset", i.ResetBody, i.Reset, Who.SECRETARY_OF_MEMBER, recovery.request_reset),
-    Route("GET", "/api/admin/resets", None, i.Resets, Who.ADMINISTRATOR, recovery.list_resets),
-    Route("POST", "/api/admin/resets/{reset_id}/approve", None, i.Reset, Who.ADMINISTRATOR_STEPPED_UP, recovery.approve_reset),
+    Route("GET", "/api/admin/resets", None, i.Resets, Who.ANY_ADMINISTRATOR, recovery.list_resets),
+    Route("POST", "/api/admin/resets/{reset_id}/approve", None, i.Reset, Who.ANY_ADMINISTRATOR_STEPPED_UP, recovery.approve_reset),
     # people
     Route("GET", "/api/cells", None, p.Cells, Who.SIGNED_IN, people.list_cells),
-    Route("POST", "/api/cells", p.CellBody, p.Cell, Who.ADMINISTRATOR, people.create_cell),
-    Route("PUT", "/api/cells/{cell_id}", p.CellBody, p.Cell, Who.ADMINISTRATOR, people.change_cell),
-    Route("DELETE", "/api/cells/{cell_id}", None, Done, Who.ADMINISTRATOR, people.delete_cell),
+    Route("POST", "/api/cells", p.CellBody, p.Cell, Who.ANY_ADMINISTRATOR, people.create_cell),
+    Route("PUT", "/api/cells/{cell_id}", p.CellBody, p.Cell, Who.ADMINISTRATOR_OF_CELL, people.change_cell),
+    Route("DELETE", "/api/cells/{cell_id}", None, Done, Who.ADMINISTRATOR_OF_CELL, people.delete_cell),
     Route("GET", "/api/cells/{cell_id}/members", None, p.Members, Who.CELL_KEEPER, people.list_members),
     Route("POST", "/api/cells/{cell_id}/members", p.MemberBody, p.Member, Who.CELL_KEEPER, people.create_member),
     Route("POST", "/api/cells/{cell_id}/members/effects", member_effects.MemberChange, member_effects.MemberEffects, Who.CELL_KEEPER, member_effects.preview_effects),
     Route("PUT", "/api/members/{member_id}", p.MemberBody, p.Member, Who.KEEPER_OF_MEMBER, people.change_member),
     Route("DELETE", "/api/members/{member_id}", None, Done, Who.KEEPER_OF_MEMBER, people.delete_member),
-    Route("PUT", "/api/members/{member_id}/roles", p.RolesBody, p.Member, Who.ADMINISTRATOR_STEPPED_UP, people.change_roles),
+    Route("PUT", "/api/members/{member_id}/roles", p.RolesBody, p.Member, Who.ADMINISTRATOR_OF_MEMBER_STEPPED_UP, people.change_roles),
     Route("POST", "/api/cells/{cell_id}/members/csv/preview", p.CsvBody, p.CsvPreview, Who.CELL_KEEPER, people.preview_csv, max_body=8 * 1024 * 1024, rate=PREVIEW_RATE),
     Route("POST", "/api/cells/{cell_id}/members/csv", p.CsvBody, p.CsvPreview, Who.CELL_KEEPER, people.import_csv, max_body=8 * 1024 * 1024, rate=IMPORT_RATE),
     Route("GET", "/api/cells/{cell_id}/authorisations", None, p.Authorisations, Who.CELL_LEADER, people.list_authorisations),
@@ -244,6 +248,23 @@ ROUTES: list[Route] = [
     Route("POST", "/api/admin/rulings", p.RulingBody, p.RulesInForce, Who.ADMINISTRATOR_STEPPED_UP, people.rule_on),
     Route("POST", "/api/admin/rulings/{ruling_id}/withdraw", p.WithdrawalBody, p.RulesInForce, Who.ADMINISTRATOR_STEPPED_UP, people.withdraw_ruling),
     Route("GET", "/api/admin/audit", None, p.Audit, Who.ADMINISTRATOR, people.show_audit),
+    # the tree of bodies, and their staff
+    Route("GET", "/api/admin/bodies", None, bm.ManagedBodies, Who.ANY_ADMINISTRATOR, bodies.list_bodies),
+    Route("GET", "/api/admin/bodies/{body_id}", None, bm.BodyDetail, Who.ADMINISTRATOR_OF_BODY, bodies.show_body),
+    Route("PUT", "/api/admin/bodies/{body_id}", bm.RenameBodyBody, Done, Who.ADMINISTRATOR_OF_BODY, bodies.rename_body),
+    Route("DELETE", "/api/admin/bodies/{body_id}", None, Done, Who.ADMINISTRATOR_OF_BODY, bodies.delete_body),
+    Route("POST", "/api/admin/bodies/{body_id}/bodies", bm.NewBodyBody, bm.BodyCreated, Who.ADMINISTRATOR_OF_BODY, bodies.create_body),
+    Route("POST", "/api/admin/bodies/{body_id}/cells", reorganising.MoveCells, bm.TreeChanged, Who.ADMINISTRATOR_OF_BODY_STEPPED_UP, bodies.reorganise, max_body=reorganising.MAX_BYTES),
+    Route("POST", "/api/admin/bodies/{body_id}/move", reorganising.MoveBody, bm.TreeChanged, Who.ADMINISTRATOR_OF_BODY_STEPPED_UP, bodies.reorganise),
+    Route("POST", "/api/admin/bodies/{body_id}/merge", reorganising.MergeBody, bm.TreeChanged, Who.ADMINISTRATOR_OF_BODY_STEPPED_UP, bodies.reorganise),
+    Route("POST", "/api/admin/bodies/{body_id}/split", reorganising.SplitBody, bm.TreeChanged, Who.ADMINISTRATOR_OF_BODY_STEPPED_UP, bodies.reorganise, max_body=reorganising.MAX_BYTES),
+    Route("POST", "/api/admin/bodies/{body_id}/end", reorganising.EndBody, bm.TreeChanged, Who.ADMINISTRATOR_OF_BODY_STEPPED_UP, bodies.reorganise),
+    Route("GET", "/api/admin/staff", None, bm.Staff, Who.ANY_ADMINISTRATOR, staff.list_staff),
+    Route("POST", "/api/admin/bodies/{body_id}/staff", bm.NewStaffBody, bm.StaffAdded, Who.ADMINISTRATOR_OF_BODY_STEPPED_UP, staff.add_staff),
+    Route("PUT", "/api/admin/staff/{account_id}", bm.StaffPersonBody, Done, Who.ADMINISTRATOR_OF_STAFF_STEPPED_UP, staff.change_person),
+    Route("DELETE", "/api/admin/staff/{account_id}/roles/{role_id}", None, Done, Who.ADMINISTRATOR_OF_STAFF_STEPPED_UP, staff.end_role),
+    Route("POST", "/api/admin/staff/{account_id}/invitation", None, i.Invitation, Who.ADMINISTRATOR_OF_STAFF_STEPPED_UP, staff.invite),
+    Route("POST", "/api/admin/staff/{account_id}/reset", i.ResetBody, Done, Who.ADMINISTRATOR_OF_STAFF_STEPPED_UP, staff.request_reset),
     # convening
     Route("GET", "/api/sessions", None, c.Sessions, Who.SIGNED_IN, convening.list_sessions),
     Route("GET", "/api/cells/{cell_id}/calendar", None, CellCalendar, Who.CELL_LEADER, followup.show_calendar),

@@ -16,9 +16,11 @@ from server.base.errors import Forbidden, NotFound, NotSignedIn
 from server.base.keys import Keyring, token_hash
 from server.base.times import VIETNAM
 from server.config import Config
+from server.http import administrators
 from server.http.routing import Route, Who
 from server.http.step_up import playback_lifetime, step_up_lifetime
 from server.store.accounts import assignments, permissions, scopes, sign_ins
+from server.store.bodies.administration import ADMINISTRATORS
 from server.store.bodies.tree import tree_on
 from server.store.caller import Principal
 from server.store.core import CoreServices
@@ -145,9 +147,7 @@ async def cell_keeper(
     s: CoreServices, path: Path, principal: Principal, now: datetime
 ) -> Principal:
     principal = await signed_in(s, path, principal, now)
-    if is_administrator(principal):
-        if not await s.database.read(permissions.cell_exists, path["cell_id"]):
-            raise NotFound
+    if await _administers(administrators.cell, s, path, principal, now):
         return principal
     return await cell_leader(s, path, principal, now)
 
@@ -238,11 +238,9 @@ async def _or_administrator(
     otherwise: Check, s: CoreServices, path: Path, principal: Principal, now: datetime
 ) -> Principal:
     principal = await signed_in(s, path, principal, now)
-    if not is_administrator(principal):
-        return await otherwise(s, path, principal, now)
-    if await s.database.read(permissions.cell_of_member, path["member_id"]) is None:
-        raise NotFound
-    return principal
+    if await _administers(administrators.member, s, path, principal, now):
+        return principal
+    return await otherwise(s, path, principal, now)
 
 
 async def officer(s: CoreServices, path: Path, principal: Principal, now: datetime) -> Principal:
@@ -326,6 +324,32 @@ async def administrator(
     return principal
 
 
+async def any_administrator(
+    s: CoreServices, path: Path, principal: Principal, now: datetime
+) -> Principal:
+    principal = await signed_in(s, path, principal, now)
+    if not is_any_administrator(principal):
+        raise Forbidden
+    return principal
+
+
+def _administrator_of(manages: administrators.Manages) -> Check:
+    async def check(s: CoreServices, path: Path, principal: Principal, now: datetime) -> Principal:
+        principal = await any_administrator(s, path, principal, now)
+        if not await _administers(manages, s, path, principal, now):
+            raise NotFound
+        return principal
+
+    return check
+
+
+async def _administers(
+    manages: administrators.Manages, s: CoreServices, path: Path, who: Principal, now: datetime
+) -> bool:
+    asked = who.account_id or "", path, now.astimezone(VIETNAM).date()
+    return is_any_administrator(who) and await s.database.read(manages, *asked)
+
+
 async def require_step_up(s: CoreServices, principal: Principal, now: datetime) -> Principal:
     """Returns the principal. Raises Forbidden unless the second factor is recent."""
     return _require_step_up(principal, now, await s.database.read(step_up_lifetime, now))
@@ -397,6 +421,11 @@ def is_administrator(principal: Principal) -> bool:
     return ("administrator", None) in principal.roles
 
 
+def is_any_administrator(principal: Principal) -> bool:
+    """Of the installation or of a body."""
+    return any(role in ADMINISTRATORS for role, _ in principal.roles)
+
+
 async def _in_cell(s: CoreServices, cell_id: str, principal: Principal) -> Principal:
     assert principal.account_id is not None
     member_id = await s.database.read(permissions.member_in, principal.account_id, cell_id)
@@ -450,6 +479,19 @@ CHECKS: dict[Who, Check] = {
     Who.GRANTER_STEPPED_UP: _with_step_up(granter, step_up_lifetime),
     Who.ADMINISTRATOR: administrator,
     Who.ADMINISTRATOR_STEPPED_UP: _with_step_up(administrator, step_up_lifetime),
+    Who.ANY_ADMINISTRATOR: any_administrator,
+    Who.ANY_ADMINISTRATOR_STEPPED_UP: _with_step_up(any_administrator, step_up_lifetime),
+    Who.ADMINISTRATOR_OF_BODY: _administrator_of(administrators.body),
+    Who.ADMINISTRATOR_OF_BODY_STEPPED_UP: _with_step_up(
+        _administrator_of(administrators.body), step_up_lifetime
+    ),
+    Who.ADMINISTRATOR_OF_CELL: _administrator_of(administrators.cell),
+    Who.ADMINISTRATOR_OF_MEMBER_STEPPED_UP: _with_step_up(
+        _administrator_of(administrators.member), step_up_lifetime
+    ),
+    Who.ADMINISTRATOR_OF_STAFF_STEPPED_UP: _with_step_up(
+        _administrator_of(administrators.staff), step_up_lifetime
+    ),
     Who.RECORDER: recorder,
     Who.WORKER: worker,
     Who.PEER: _peer_of_kind("cell"),

@@ -18,7 +18,7 @@ class Who(Enum):
     WATCHING = "watching"  # with a step-up recent enough for playing a recording
     CELL_MEMBER = "cell_member"  # of {cell_id}, not a former one
     CELL_LEADER = "cell_leader"  # secretary or deputy of {cell_id}
-    CELL_KEEPER = "cell_keeper"  # leader of {cell_id}, or an administrator
+    CELL_KEEPER = "cell_keeper"  # leader of {cell_id}, or its administrator
     PARTICIPANT = "participant"  # on the roster of {session_id}, not removed
     PARTICIPANT_STEPPED_UP = "participant_stepped_up"  # and proved the second factor lately
     COUNTING_BOARD = "counting_board"  # a participant who holds a part of the key of {box}
@@ -44,7 +44,15 @@ class Who(Enum):
     READER_WATCHING = "reader_watching"
     GRANTER_STEPPED_UP = "granter_stepped_up"  # follows the cell of {grant_id}, or administrator
     ADMINISTRATOR_STEPPED_UP = "administrator_stepped_up"
-    ADMINISTRATOR = "administrator"
+    ADMINISTRATOR = "administrator"  # of the installation
+    ANY_ADMINISTRATOR = "any_administrator"  # or of a body: the handler keeps to `managed_by`
+    ANY_ADMINISTRATOR_STEPPED_UP = "any_administrator_stepped_up"
+    # Of the installation, or of a body at or above what the path names.
+    ADMINISTRATOR_OF_BODY = "administrator_of_body"  # {body_id}
+    ADMINISTRATOR_OF_BODY_STEPPED_UP = "administrator_of_body_stepped_up"
+    ADMINISTRATOR_OF_CELL = "administrator_of_cell"  # {cell_id}
+    ADMINISTRATOR_OF_MEMBER_STEPPED_UP = "administrator_of_member_stepped_up"  # {member_id}
+    ADMINISTRATOR_OF_STAFF_STEPPED_UP = "administrator_of_staff_stepped_up"  # {account_id}
     RECORDER = "recorder"  # service key
     WORKER = "worker"  # a key that only holders of the installation's key files can derive
     PEER = "peer"  # a cells' installation that reports here, by the signature of its paired key

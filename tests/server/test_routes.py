@@ -76,6 +76,13 @@ MAY: dict[Who, set[str]] = {
     Who.GRANTER_STEPPED_UP: {"officer", "administrator"},
     Who.ADMINISTRATOR: ADMINISTRATORS,
     Who.ADMINISTRATOR_STEPPED_UP: {"administrator"},
+    Who.ANY_ADMINISTRATOR: ADMINISTRATORS,
+    Who.ANY_ADMINISTRATOR_STEPPED_UP: {"administrator"},
+    Who.ADMINISTRATOR_OF_BODY: ADMINISTRATORS,
+    Who.ADMINISTRATOR_OF_BODY_STEPPED_UP: {"administrator"},
+    Who.ADMINISTRATOR_OF_CELL: ADMINISTRATORS,
+    Who.ADMINISTRATOR_OF_MEMBER_STEPPED_UP: {"administrator"},
+    Who.ADMINISTRATOR_OF_STAFF_STEPPED_UP: {"administrator"},
     Who.RECORDER: {"recorder"},
     Who.WORKER: {"worker"},
     **{who: {"peer"} for who in PEERS},  # of the kind that the route is for

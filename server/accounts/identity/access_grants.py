@@ -7,7 +7,7 @@ which accounts a leader may act on at all.
 """
 
 from collections.abc import Callable, Iterable
-from dataclasses import dataclass
+from dataclasses import dataclass, replace
 from datetime import datetime
 from typing import Protocol
 
@@ -80,6 +80,11 @@ ENTRY = PrivilegeGrant(
     "entry", "POST /api/cells/{cell_id}/members", MEMBER, "one more cell's sessions"
 )
 ROLE = PrivilegeGrant("role", "PUT /api/members/{member_id}/roles", MEMBER, "a role")
+STAFF = "/api/admin/staff/{account_id}"
+STAFF_ROLE = replace(ROLE, route="POST /api/admin/bodies/{body_id}/staff")
+STAFF_INVITATION = replace(INVITATION, route=f"POST {STAFF}/invitation")
+STAFF_ASKED = replace(ASKED, route=f"POST {STAFF}/reset")
+STAFF_NUMBER = replace(NUMBER, route=f"PUT {STAFF}")
 AUTHENTICATOR = PrivilegeGrant("authenticator", ENROLLING, SELF, "a second factor")
 PASSKEY = PrivilegeGrant("passkey", "POST /api/sign-in/new-passkey", SELF, "a second factor")
 OUTSIDE_IDENTITY = PrivilegeGrant(
@@ -99,6 +104,7 @@ PEER_ADDRESS = PrivilegeGrant(
 )
 PRIVILEGE_GRANTS = (
     *(INVITATION, CARD, ASKED, RESET, NUMBER, RETURN, ENTRY, ROLE, AUTHENTICATOR),
+    *(STAFF_ROLE, STAFF_INVITATION, STAFF_ASKED, STAFF_NUMBER),
     *(PASSKEY, OUTSIDE_IDENTITY, PAIRING, PEER_KEY, PEER_NEXT_KEY, PEER_ADDRESS),
 )
 

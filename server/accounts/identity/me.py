@@ -18,6 +18,7 @@ from server.http.services import Services
 from server.http.step_up import factor_lifetime, step_up_lifetime
 from server.store.accounts import accounts
 from server.store.accounts.sign_ins import LONGEST
+from server.store.bodies import administration
 from server.store.caller import Principal
 from server.store.database import Connection
 
@@ -32,6 +33,7 @@ class AccountFacts:
     factor_lasts: timedelta
     step_up_lasts: timedelta
     factors: list[models.FactorChoice]
+    staff_roles: list[models.RoleHeld]
 
 
 def load_account_facts(conn: Connection, principal: Principal, now: datetime) -> AccountFacts:
@@ -50,7 +52,20 @@ def load_account_facts(conn: Connection, principal: Principal, now: datetime) ->
         factor_lifetime(conn, now),
         step_up_lifetime(conn, now),
         factor_choices(conn, principal.account_id or ""),
+        _staff_roles(conn, principal),
     )
+
+
+def _staff_roles(conn: Connection, principal: Principal) -> list[models.RoleHeld]:
+    if all(cell_id for _, cell_id in principal.roles):  # as with most members
+        return []
+    return [
+        models.RoleHeld.model_validate(
+            {"role": role, "cell_id": None, "cell_name": None}
+            | {"body_id": body_id, "body_name": administration.body_name(conn, body_id)}
+        )
+        for role, body_id in administration.staff_roles(conn, principal.account_id or "")
+    ]
 
 
 async def build_me(services: Services, principal: Principal, now: datetime) -> models.Me:
@@ -60,6 +75,7 @@ async def build_me(services: Services, principal: Principal, now: datetime) -> m
             {"role": role, "cell_id": cell_id, "cell_name": found.cells.get(cell_id or "")}
         )
         for role, cell_id in sorted(principal.roles, key=str)
+        if cell_id
     ]
     proven, stepped_up = principal.factor_at, principal.stepped_up_at
     return models.Me(
@@ -69,7 +85,7 @@ async def build_me(services: Services, principal: Principal, now: datetime) -> m
         phone=found.phone,
         cell_id=principal.cell_id,
         cell_name=found.cell_name,
-        roles=held,
+        roles=sorted(held + found.staff_roles, key=lambda one: one.role),
         factor_at=proven,
         factor_fresh_until=proven + found.factor_lasts if proven else None,
         stepped_up_until=stepped_up + found.step_up_lasts if stepped_up else None,

@@ -134,9 +134,12 @@ class FactorLabel(Model):
 
 
 class RoleHeld(Model):
-    role: Role
+    role: Role | Literal["body_administrator"]
     cell_id: str | None
     cell_name: str | None
+    # Of an officer or an administrator. One who serves several bodies has an entry for each.
+    body_id: str | None = None
+    body_name: str | None = None
 
 
 class Me(Model):

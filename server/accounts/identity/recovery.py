@@ -10,12 +10,14 @@ from server.base.errors import BadInput, Conflict, Forbidden, NotFound
 from server.base.keys import Keyring, new_id, token_hash
 from server.base.model import Done
 from server.base.names import normalise_name, normalise_phone
+from server.base.times import vietnam_day
 from server.base.user_text import one_line
 from server.http.call import Call
 from server.http.client_addresses import client_address
 from server.http.services import Services
 from server.store.accounts import accounts, approvals, people, permissions, sign_ins
 from server.store.accounts.rows import AccountRow, MemberAccount, NamedReset
+from server.store.bodies import administration
 from server.store.caller import Actor
 from server.store.database import Connection
 
@@ -50,7 +52,7 @@ def _use_link(
     if used is None:
         raise BadInput("link_unknown")
     account_id, issuer_id = used.account_id or "", used.given_by
-    if issuer_id is not None and not _may_invite(conn, issuer_id, account_id):
+    if issuer_id is not None and not _may_invite(conn, issuer_id, account_id, now):
         raise BadInput("link_unknown")  # its issuer, or the account, holds another role by now
     second_person.require_link_approved(conn, account_id, used.id)
     if used.purpose == "first_administrator":
@@ -82,12 +84,16 @@ def _administrator(conn: Connection, name: str, phone: str, now: datetime) -> st
 async def invite(call: Call) -> models.Invitation:
     """For a member who has never had a password; one who has, or whose was taken by a reset, needs
     two people."""
-    services, actor = call.services, call.actor
     account = await _account(call)
+    return await invite_account(call, account, account.member_name)
+
+
+async def invite_account(call: Call, account: AccountRow, name: str) -> models.Invitation:
+    services, actor = call.services, call.actor
     token, expires = services.keys.token(), call.now + INVITATION_LASTS
     waits = await services.database.write(_invite, actor, account, token, expires)
     return models.Invitation(
-        member_name=account.member_name,
+        member_name=name,
         link=one_time_link_url(services.config, token),
         expires_at=expires,
         awaits_approval=waits,
@@ -101,7 +107,7 @@ def _invite(
     known = accounts.by_id(conn, account.id)
     if known is None or known.password_hash or accounts.was_reset(conn, account.id):
         raise Conflict("has_password")
-    if not _may_invite(conn, giver.account_id or "", account.id):
+    if not _may_invite(conn, giver.account_id or "", account.id, giver.now):
         raise Forbidden("account_elsewhere")
     access_grants.prepare_grant(conn, access_grants.INVITATION, giver, account.id)
     link_id = _write_link(conn, giver, account.id, "invitation", token, expires)
@@ -115,8 +121,8 @@ def _invite(
     return False
 
 
-def _may_invite(conn: Connection, giver: str, account_id: str) -> bool:
-    administers = ("administrator", None) in permissions.roles_held(conn, giver)
+def _may_invite(conn: Connection, giver: str, account_id: str, now: datetime) -> bool:
+    administers = administration.administers_account(conn, giver, account_id, vietnam_day(now))
     return administers or permissions.may_manage_account(conn, giver, account_id)
 
 
@@ -144,31 +150,39 @@ async def _account(call: Call) -> MemberAccount:
 async def request_reset(call: Call[models.ResetBody]) -> models.Reset:
     """A leader says that the member lost password or phone; an administrator must agree."""
     database, actor = call.services.database, call.actor
-    reason = one_line(call.body.reason)
-    if not 3 <= len(reason) <= 300:
-        raise BadInput("reason_needed")
-    account = await _account(call)
-    reset_id = new_id()
-    values = {
-        "id": reset_id,
-        "account_id": account.id,
-        "reason": reason,
-        "requested_at": call.now,
-        "secretary_id": actor.account_id,
-    }
+    reason, account = valid_reason(call.body.reason), await _account(call)
 
-    def ask(conn: Connection) -> None:
+    def ask(conn: Connection) -> str:
         access_grants.prepare_grant(conn, access_grants.ASKED, actor, account.id)
-        accounts.request_reset(conn, values)
-        actor.audit(conn, "reset.request", account.name)
+        return vouch_for_reset(conn, actor, account.id, reason)
 
-    await database.write(ask)
-    return await _reset(call.services, reset_id)
+    return await _reset(call.services, await database.write(ask))
+
+
+def valid_reason(typed: str) -> str:
+    if not 3 <= len(reason := one_line(typed)) <= 300:
+        raise BadInput("reason_needed")
+    return reason
+
+
+def vouch_for_reset(conn: Connection, actor: Actor, account_id: str, reason: str) -> str:
+    """Records the first of the two people of a reset, and returns its id."""
+    ids = {"id": new_id(), "account_id": account_id, "secretary_id": actor.account_id}
+    accounts.request_reset(conn, {**ids, "reason": reason, "requested_at": actor.now})
+    actor.audit(conn, "reset.request", accounts.name_of(conn, account_id))
+    return str(ids["id"])
 
 
 async def list_resets(call: Call) -> models.Resets:
-    rows = await call.services.database.read(accounts.resets)
+    rows = await call.services.database.read(_resets_managed, call.actor)
     return models.Resets(resets=[_reset_view(row) for row in rows])
+
+
+def _resets_managed(conn: Connection, actor: Actor, only: str | None = None) -> list[NamedReset]:
+    managed, today = administration.managed_by(conn, actor.account_id, actor.today), actor.today
+    among = None if managed.whole else administration.accounts_within(managed.bodies, today)
+    rows = accounts.resets(conn, only, among)
+    return [r for r in rows if administration.manages_account(conn, managed, r.account_id, today)]
 
 
 async def approve_reset(call: Call) -> models.Reset:
@@ -182,7 +196,7 @@ async def approve_reset(call: Call) -> models.Reset:
 
 
 def _approve(conn: Connection, call: Call, reset_id: str, token: str) -> str:
-    rows = accounts.resets(conn, reset_id)
+    rows = _resets_managed(conn, call.actor, reset_id)
     if not rows:
         raise NotFound
     row, me = rows[0], call.principal.account_id or ""

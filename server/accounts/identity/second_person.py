@@ -6,7 +6,7 @@ nobody, so that one person can set an installation up: no other person can sign 
 account is not the administrator's own and there are no sessions or members' records to read.
 """
 
-from datetime import datetime, timedelta
+from datetime import date, datetime, timedelta
 from typing import Any
 
 from server.accounts.identity.access_grants import notify_accounts
@@ -14,6 +14,8 @@ from server.base.errors import Conflict
 from server.base.texts import say
 from server.store.accounts import accounts, permissions
 from server.store.accounts import approvals as store
+from server.store.bodies.administration import STAFF, staff_of, staff_roles
+from server.store.bodies.tree import tree_on
 from server.store.caller import Actor
 from server.store.database import Connection
 
@@ -21,16 +23,22 @@ PAGE = "/de-nghi"
 WAITS = timedelta(days=7)
 
 
-def deciders(conn: Connection, cell_id: str, *concerned: str | None) -> set[str]:
-    """The cell's leaders or else its members; without a cell, officers and administrators."""
+def deciders(conn: Connection, cell_id: str, *concerned: str | None, body_id: str = "") -> set[str]:
+    """The cell's leaders or else its members.
+
+    Without a cell, the officers and administrators of the body (by default the root) and of those
+    above it, or else those of any body.
+    """
     if not cell_id:
-        return store.active_holders(conn, ("officer", "administrator"), None) - set(concerned)
+        tree = tree_on(conn, date.max)
+        near = staff_of(conn, STAFF, tree.chain(body_id or tree.root), active=True) - set(concerned)
+        return near or store.active_holders(conn, STAFF, None) - set(concerned)
     leaders = store.active_holders(conn, permissions.LEADERS, cell_id) - set(concerned)
     return leaders or store.active_members(conn, cell_id) - set(concerned)
 
 
 def role_needs_approval(conn: Connection, actor: Actor, account_id: str, cell_id: str) -> bool:
-    """`cell_id` is empty for a role of the installation."""
+    """`cell_id` is empty for a role in a body or of the installation."""
     acting = people_behind(conn, actor.account_id or "")
     if account_id in acting:
         return bool(deciders(conn, cell_id, actor.account_id, account_id))
@@ -67,6 +75,7 @@ def ask(
     cell_id: str,
     change: dict[str, Any],
     subject: str,
+    body_id: str = "",
 ) -> None:
     """Records the request in place of an equal one, and notifies those who may decide."""
     for earlier in store.find(conn, kind=kind, account_id=account_id, state="waiting"):
@@ -74,11 +83,11 @@ def ask(
             store.settle(conn, earlier.id, "replaced", None, actor.now)
     by = actor.account_id or ""
     row = store.ApprovalRow(
-        actor.new_id(), kind, account_id, cell_id, change, subject, by, actor.now
+        actor.new_id(), kind, account_id, cell_id, change, subject, by, actor.now, body_id=body_id
     )
     store.create(conn, row)
     words = {"by": accounts.name_of(conn, by), "subject": subject, "link": PAGE}
-    to = deciders(conn, cell_id, by, account_id)
+    to = deciders(conn, cell_id, by, account_id, body_id=body_id)
     notify_accounts(conn, "approval_asked", to, words, actor.now)
     actor.audit(conn, "approval.ask", subject)
 
@@ -96,17 +105,20 @@ def ask_about_invitation(conn: Connection, actor: Actor, account_id: str, link_i
     """Whether the link must wait, because it opens a role or a record that the inviter lacks."""
     withdraw(conn, account_id, "invitation", actor.now)  # the earlier links have ended
     held = sorted(permissions.roles_held(conn, account_id), key=str)
-    opened = [(held_in or "", say(f"role.{role}")) for role, held_in in held]
+    opened = [(held_in, "", say(f"role.{role}")) for role, held_in in held if held_in]
+    opened += [
+        ("", body_id, say(f"role.{role}")) for role, body_id in staff_roles(conn, account_id)
+    ]
     recorded = store.cells_with_private_entries(conn, account_id=account_id)
     for cell_id in sorted(recorded - {held_in for _, held_in in held}):
-        opened.append((cell_id, say("approval.has_record")))
+        opened.append((cell_id, "", say("approval.has_record")))
     waits = False
-    for cell_id, role in opened:
+    for cell_id, body_id, role in opened:
         if _opens_content(conn, actor, account_id, cell_id):
             name = accounts.name_of(conn, account_id)
             subject = say("approval.invitation", name=name, role=role)
-            change = {"link_id": link_id, "cell_id": cell_id}
-            ask(conn, actor, "invitation", account_id, cell_id, change, subject)
+            change = {"link_id": link_id, "cell_id": cell_id, "body_id": body_id}
+            ask(conn, actor, "invitation", account_id, cell_id, change, subject, body_id)
             waits = True
     return waits
 

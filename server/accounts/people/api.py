@@ -3,6 +3,8 @@
 from dataclasses import replace
 from datetime import date
 
+from server.accounts.bodies import cells
+from server.accounts.bodies.rules import locked_tree
 from server.accounts.people import members, rulings
 from server.accounts.people import models as m
 from server.accounts.people.cited_documents import validate_document
@@ -16,12 +18,15 @@ from server.base.names import name_order, title_order
 from server.base.revisions import require_revision, revision_of
 from server.base.texts import say
 from server.base.times import VIETNAM
-from server.base.user_text import one_line
-from server.http.authorise import leads
+from server.http.authorise import is_administrator, leads
 from server.http.call import Call
 from server.store.accounts import people as store
 from server.store.accounts.rows import AuthorisationRow, CountedCell, MemberWithFactor, RoleRow
 from server.store.accounts.rulings import rules_on
+from server.store.bodies.administration import staff_roles
+from server.store.bodies.cells import forget_cell, placed_cells
+from server.store.bodies.tree import body_of_cell, placements_on, tree_on
+from server.store.caller import Principal
 from server.store.database import Connection
 from server.store.federation import permits
 from server.store.meeting import convening
@@ -30,40 +35,61 @@ AUDIT_LINES = 500
 
 
 async def list_cells(call: Call) -> m.Cells:
-    """All for administrators and officers; for others the cells they belong to or lead."""
-    principal = call.principal
+    """Those that the caller belongs to or leads, administers, or is an officer for."""
+    return await call.services.database.read(_cells, call.principal, _today(call))
+
+
+def _cells(conn: Connection, principal: Principal, today: date) -> m.Cells:
+    account_id, placements = principal.account_id or "", placements_on(conn, today)
     only: set[str] | None = None
-    if not {role for role, _ in principal.roles} & {"administrator", "officer"}:
+    if not is_administrator(principal):
         only = {cell_id for _, cell_id in principal.roles if cell_id is not None}
         only |= {principal.cell_id} if principal.cell_id is not None else set()
-    rows = await call.services.database.read(store.cells, only)
-    ordered = sorted(rows, key=lambda row: title_order(row.name))
-    return m.Cells(cells=[_cell(row) for row in ordered])
+        if tops := {body_id for _, body_id in staff_roles(conn, account_id)}:
+            bodies = tree_on(conn, today).subtree(tops)
+            placed = placed_cells(conn, today).items()
+            only |= {key[1] for key, one in placed if not key[0] and one.body_id in bodies}
+    ordered = sorted(store.cells(conn, only), key=lambda row: title_order(row.name))
+    return m.Cells(
+        cells=[_cell(row, placements.body_of(("", row.id)), placements.root) for row in ordered]
+    )
 
 
 async def create_cell(call: Call[m.CellBody]) -> m.Cell:
-    actor, cell_id = call.actor, call.services.new_id()
+    actor, new = call.actor, call.body
 
-    def create(conn: Connection) -> None:
-        values = _cell_values(conn, call.body, None)
-        store.create_cell(conn, {"id": cell_id, "created_at": call.now, **values})
-        actor.audit(conn, "cell.create", values["name"])
+    def create(conn: Connection) -> m.Cell:
+        managed = locked_tree(conn, actor)
+        if not new.body_id and len(managed.tops) != 1:
+            raise BadInput("body_needed")
+        body_id = new.body_id or managed.tops[0]
+        cell_id = cells.create_cell(
+            conn, actor, body_id, new.name, new.code, new.committee, managed
+        )
+        return _cell(members.locked_cell(conn, cell_id), body_id, managed.tree.root)
 
-    await call.services.database.write(create)
-    return await _cell_view(call, cell_id)
+    return await call.services.database.write(create)
 
 
 async def change_cell(call: Call[m.CellBody]) -> m.Cell:
-    actor, cell_id = call.actor, call.path["cell_id"]
+    """The cell stays in its body: a move needs a decision."""
+    actor, cell_id, new = call.actor, call.path["cell_id"], call.body
 
-    def change(conn: Connection) -> None:
-        require_revision(call.body.revision, _cell(members.locked_cell(conn, cell_id)).revision)
-        values = _cell_values(conn, call.body, cell_id)
+    def change(conn: Connection) -> m.Cell:
+        tree, body_id = (
+            locked_tree(conn, actor).tree,
+            body_of_cell(conn, ("", cell_id), actor.today),
+        )
+        require_revision(new.revision, _cell_revision(members.locked_cell(conn, cell_id)))
+        if new.body_id not in ("", body_id):
+            raise BadInput("tree_cell_not_moved")
+        typed = new.name, new.code, new.committee
+        values = cells.cell_values(conn, actor, tree, body_id, cell_id, *typed)
         store.change_cell(conn, cell_id, values)
         actor.audit(conn, "cell.change", values["name"])
+        return _cell(members.locked_cell(conn, cell_id), body_id, tree.root)
 
-    await call.services.database.write(change)
-    return await _cell_view(call, cell_id)
+    return await call.services.database.write(change)
 
 
 async def delete_cell(call: Call) -> Done:
@@ -74,6 +100,7 @@ async def delete_cell(call: Call) -> Done:
         if store.cell_has_history(conn, cell.id):
             raise Conflict("cell_in_use", name=cell.name)
         store.delete_cell(conn, cell.id)
+        forget_cell(conn, cell.id)
         call.actor.audit(conn, "cell.delete", cell.name)
 
     await call.services.database.write(delete)
@@ -211,25 +238,13 @@ async def _import(call: Call[m.CsvBody], *, keep: bool) -> m.CsvPreview:
     return await import_members(call.services.database, call.actor, cell_id, call.body, keep=keep)
 
 
-def _cell_values(conn: Connection, body: m.CellBody, cell_id: str | None) -> dict[str, str]:
-    values = {name: one_line(text) for name, text in body.model_dump(exclude={"revision"}).items()}
-    named = 2 <= len(values["name"]) <= 120 and 2 <= len(values["committee"]) <= 120
-    if not named or len(values["code"]) > 40:
-        raise BadInput("bad_cell")
-    if store.cell_named(conn, values["name"]) not in (None, cell_id):
-        raise Conflict("cell_exists", name=values["name"])
-    return values
+def _cell(row: CountedCell, body_id: str, root: str) -> m.Cell:
+    below_root = "" if body_id == root else body_id
+    return m.Cell.from_row(row, revision=_cell_revision(row), body_id=below_root)
 
 
-async def _cell_view(call: Call, cell_id: str) -> m.Cell:
-    row = await call.services.database.read(store.cell_by_id, cell_id)
-    if row is None:
-        raise NotFound()
-    return _cell(row)
-
-
-def _cell(row: CountedCell) -> m.Cell:
-    return m.Cell.from_row(row, revision=revision_of(row.name, row.committee, row.code))
+def _cell_revision(row: CountedCell) -> str:
+    return revision_of(row.name, row.committee, row.code)
 
 
 def _roster(conn: Connection, cell_id: str) -> tuple[list[MemberWithFactor], list[RoleRow]]:

@@ -4,15 +4,21 @@ from dataclasses import replace
 from datetime import datetime
 
 from server.accounts.access.assignments import apply_assignment
+from server.accounts.bodies.reorganising import apply_approved
+from server.accounts.bodies.staff import apply_staff_role
 from server.accounts.identity import access_grants
+from server.accounts.identity.recovery import vouch_for_reset
 from server.accounts.identity.second_person import WAITS, deciders
 from server.accounts.people.members import apply_role
 from server.accounts.people.offices import OfficeChange, apply_change
 from server.base.errors import Conflict, Forbidden, NotFound
 from server.base.model import Model
+from server.base.times import vietnam_day
 from server.http.call import Call
-from server.store.accounts import accounts, permissions
+from server.store.accounts import accounts
 from server.store.accounts import approvals as store
+from server.store.bodies.administration import managed_by
+from server.store.bodies.tree import body_of_cell
 from server.store.caller import Actor
 from server.store.database import Connection
 
@@ -43,7 +49,7 @@ async def list_approvals(call: Call) -> Approvals:
 def _approvals(conn: Connection, actor: Actor) -> Approvals:
     shown = []
     for row in store.find(conn, state="waiting"):
-        may = deciders(conn, row.cell_id, row.asked_by, row.account_id)
+        may = deciders(conn, row.cell_id, row.asked_by, row.account_id, body_id=row.body_id)
         if actor.account_id in {row.asked_by, *may} and not has_lapsed(conn, row, actor.now):
             view = Approval.from_row(
                 row,
@@ -60,7 +66,10 @@ def has_lapsed(conn: Connection, row: store.ApprovalRow, now: datetime) -> bool:
     if row.kind == "office":
         may_still_ask = row.asked_by in accounts.leaders_of(conn, row.cell_id)
     else:
-        may_still_ask = ("administrator", None) in permissions.roles_held(conn, row.asked_by)
+        managed = managed_by(conn, row.asked_by, vietnam_day(now))
+        cell = "", row.cell_id
+        in_reach = not row.cell_id or body_of_cell(conn, cell, vietnam_day(now)) in managed
+        may_still_ask = bool(managed.bodies) and in_reach
     return now - row.asked_at > WAITS or not (may_still_ask or row.kind == "invitation")
 
 
@@ -75,7 +84,7 @@ def _decide(conn: Connection, actor: Actor, approval_id: str, approve: bool) -> 
     if row and actor.account_id in (row.asked_by, row.account_id):
         raise Forbidden("approval_own")
     if row is None or actor.account_id not in deciders(
-        conn, row.cell_id, row.asked_by, row.account_id
+        conn, row.cell_id, row.asked_by, row.account_id, body_id=row.body_id
     ):
         raise NotFound
     access_grants.require_recent_factor(conn, actor)
@@ -91,5 +100,11 @@ def _decide(conn: Connection, actor: Actor, approval_id: str, approve: bool) -> 
         apply_change(conn, asker, OfficeChange.model_validate(row.change))
     if approve and row.kind == "assignment":
         apply_assignment(conn, asker, **row.change)
+    if approve and row.kind == "staff":
+        apply_staff_role(conn, asker, **row.change)
+    if approve and row.kind == "tree":
+        apply_approved(conn, asker, row.change)
+    if approve and row.kind == "reset":
+        vouch_for_reset(conn, actor, row.account_id, **row.change)
     words = {"by": accounts.name_of(conn, actor.account_id), "subject": row.subject}
     access_grants.notify_accounts(conn, f"approval_{state}", [row.asked_by], words, actor.now)

@@ -11,7 +11,7 @@ from server.accounts.identity.models import Role
 from server.accounts.messages.queue import resend_to_new_address
 from server.accounts.people.models import MemberBody
 from server.accounts.people.record_fields import RECORD_FIELDS, record_values
-from server.base.errors import BadInput, Conflict, NotFound
+from server.base.errors import BadInput, Conflict, Forbidden, NotFound
 from server.base.names import (
     is_generated_number,
     normalise_name,
@@ -27,6 +27,7 @@ from server.base.user_text import one_line
 from server.store.accounts import accounts, approvals, permissions
 from server.store.accounts import people as store
 from server.store.accounts.rows import CountedCell, MemberRow, RoleRow
+from server.store.bodies import administration
 from server.store.caller import Actor
 from server.store.database import Connection
 from server.store.meeting import convening
@@ -37,13 +38,18 @@ _EDITABLE = sorted(MemberBody.model_fields.keys() - {"revision", *RECORD_FIELDS}
 
 
 def held_roles(member: MemberRow, roles: Iterable[RoleRow]) -> list[Role]:
-    """The member's roles in their cell and in the installation; not those in another cell."""
-    held = {
-        role.role
-        for role in roles
-        if role.account_id == member.account_id and role.cell_id in (None, member.cell_id)
-    }
+    held = _roster_roles(member, roles)
     return [role for role in get_args(Role) if role in held]
+
+
+def _roster_roles(member: MemberRow, roles: Iterable[RoleRow]) -> dict[str, RoleRow]:
+    """The roles that a roster shows: those in the member's cell and in the root of the tree."""
+    return {
+        one.role: one
+        for one in roles
+        if one.account_id == member.account_id and one.role in get_args(Role)
+        if one.cell_id in (None, member.cell_id) and one.body_id is None
+    }
 
 
 def member_revision(member: MemberRow, roles: Iterable[RoleRow], *, with_record: bool) -> str:
@@ -141,7 +147,10 @@ def change_roles(
     """Makes the member's roles exactly those, and returns those that wait for a second person."""
     member, cell = locked_member(conn, actor, member_id, revision)
     account_id = _require_may_hold(conn, member, wanted)
-    held = {r.role: r for r in roles_of(conn, member) if r.cell_id in (None, cell.id)}
+    held = _roster_roles(member, roles_of(conn, member))
+    beyond_cell = (wanted ^ held.keys()) - set(LEADERS)
+    if beyond_cell and not administration.managed_by(conn, actor.account_id, actor.today).whole:
+        raise Forbidden("staff_installation_role")
     waiting: list[Role] = []
     for name in sorted(wanted - set(held)):
         cell_id = cell.id if name in LEADERS else ""
@@ -168,7 +177,7 @@ def apply_role(conn: Connection, actor: Actor, member_id: str, role: Role) -> No
     """Grants a role that a second person has approved. Raises Refused if it no longer fits."""
     member, cell = locked_member(conn, actor, member_id, None)
     _require_may_hold(conn, member, {role})
-    held = {r.role: r for r in roles_of(conn, member) if r.cell_id in (None, cell.id)}
+    held = _roster_roles(member, roles_of(conn, member))
     if role in held:
         return
     for other in held.keys() & set(LEADERS) if role in LEADERS else ():
@@ -309,7 +318,7 @@ def may_lead(member: MemberRow) -> bool:
 def _require_account_manager(conn: Connection, actor: Actor, account_id: str) -> None:
     """Name and phone are the account's, by which its owner signs in everywhere. Raises Conflict."""
     actor_id = actor.account_id or ""
-    if ("administrator", None) in permissions.roles_held(conn, actor_id):
+    if administration.administers_account(conn, actor_id, account_id, actor.today):
         return
     nobodys = not permissions.memberships(conn, account_id) and not permissions.roles_held(
         conn, account_id

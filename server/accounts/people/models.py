@@ -23,6 +23,7 @@ class Cell(Model):
     official: int
     probationary: int
     revision: str
+    body_id: str = ""  # empty: the root, where `committee` is free text
 
 
 class Cells(Model):
@@ -31,8 +32,9 @@ class Cells(Model):
 
 class CellBody(Edit):
     name: str
-    committee: str
+    committee: str = ""  # counts only for a cell of the root
     code: str = ""
+    body_id: str = ""  # of a new cell; empty: the top of what the administrator manages
 
 
 class Member(Model):

@@ -4,7 +4,7 @@ from collections.abc import Mapping, Sequence
 from datetime import datetime
 from typing import Any
 
-from sqlalchemy import Connection, delete, func, insert, select, update
+from sqlalchemy import CompoundSelect, Connection, delete, func, insert, select, update
 
 from server.base.keys import new_id
 from server.store.accounts.app_devices import push_notice
@@ -129,8 +129,10 @@ def was_reset(conn: Connection, account_id: str) -> bool:
     return conn.execute(done.limit(1)).first() is not None
 
 
-def resets(conn: Connection, only: str | None = None) -> Sequence[NamedReset]:
-    """Open ones first, then the newest."""
+def resets(
+    conn: Connection, only: str | None = None, among: CompoundSelect[Any] | None = None
+) -> Sequence[NamedReset]:
+    """Open ones first, then the newest. `among` selects the accounts."""
     secretary, administrator = account.alias(), account.alias()
     query = (
         select(
@@ -149,6 +151,8 @@ def resets(conn: Connection, only: str | None = None) -> Sequence[NamedReset]:
     )
     if only:
         query = query.where(reset.c.id == only)
+    if among is not None:
+        query = query.where(reset.c.account_id.in_(among))
     return fetch_all(conn, NamedReset, query)
 
 

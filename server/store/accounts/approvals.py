@@ -7,6 +7,7 @@ from typing import Any, Literal
 
 from sqlalchemy import Connection, Select, exists, func, insert, or_, select, update
 
+from server.store.bodies.administration import ADMINISTRATORS
 from server.store.rows import fetch_all
 from server.store.tables.approvals import approval
 from server.store.tables.dues import dues_mark
@@ -17,7 +18,7 @@ from server.store.tables.opinions import cell_opinion
 from server.store.tables.review import self_assessment
 from voting.kinds import REHEARSAL
 
-ApprovalKind = Literal["role", "invitation", "assignment", "office"]
+ApprovalKind = Literal["role", "invitation", "assignment", "office", "staff", "tree", "reset"]
 ApprovalState = Literal["waiting", "approved", "refused", "replaced"]
 # What only a member and the leaders of their cell may read.
 _PRIVATE = (dues_mark, record_entry, record_request, cell_opinion, self_assessment)
@@ -36,6 +37,7 @@ class ApprovalRow:
     state: ApprovalState = "waiting"
     decided_by: str | None = None
     decided_at: datetime | None = None
+    body_id: str = ""
 
 
 def create(conn: Connection, row: ApprovalRow) -> None:
@@ -78,7 +80,7 @@ def active_members(conn: Connection, cell_id: str) -> set[str]:
 def link_issuers(conn: Connection, account_ids: Collection[str]) -> set[str]:
     """The administrators, also former ones, who have held a link that sets such a password."""
     issuers = select(one_time_link.c.given_by).where(one_time_link.c.account_id.in_(account_ids))
-    among = role.c.role == "administrator", role.c.account_id.in_(issuers)
+    among = role.c.role.in_(ADMINISTRATORS), role.c.account_id.in_(issuers)
     return set(conn.execute(select(role.c.account_id).where(*among)).scalars())
 
 

@@ -19,4 +19,6 @@ approval = Table(  # never removed
     Column("state", BoundedString(10), nullable=False),
     ref("decided_by", "account", nullable=True),
     at("decided_at", nullable=True),
+    # Without a cell, the staff of this body and of those above it decide. Empty: the root.
+    Column("body_id", BoundedString(40), nullable=False, server_default=""),
 )

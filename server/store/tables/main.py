@@ -45,6 +45,7 @@ from server.store.tables import rehearsal as rehearsal
 from server.store.tables import review as review
 from server.store.tables import roster as roster
 from server.store.tables import transcripts as transcripts
+from server.store.tables import tree_changes as tree_changes
 from server.store.tables.columns import BoundedString, Id, at, ref, text
 
 metadata = assignments.metadata  # shared by all table modules

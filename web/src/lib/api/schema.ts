@@ -777,6 +777,246 @@ export interface paths {
         patch?: never;
         trace?: never;
     };
+    "/api/admin/bodies": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        /** list bodies */
+        get: operations["get_admin_bodies"];
+        put?: never;
+        post?: never;
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/api/admin/bodies/{body_id}": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        /** show body */
+        get: operations["get_admin_bodies_body_id"];
+        /** rename body */
+        put: operations["put_admin_bodies_body_id"];
+        post?: never;
+        /** delete body */
+        delete: operations["delete_admin_bodies_body_id"];
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/api/admin/bodies/{body_id}/bodies": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        get?: never;
+        put?: never;
+        /** create body */
+        post: operations["post_admin_bodies_body_id_bodies"];
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/api/admin/bodies/{body_id}/cells": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        get?: never;
+        put?: never;
+        /** reorganise */
+        post: operations["post_admin_bodies_body_id_cells"];
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/api/admin/bodies/{body_id}/move": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        get?: never;
+        put?: never;
+        /** reorganise */
+        post: operations["post_admin_bodies_body_id_move"];
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/api/admin/bodies/{body_id}/merge": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        get?: never;
+        put?: never;
+        /** reorganise */
+        post: operations["post_admin_bodies_body_id_merge"];
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/api/admin/bodies/{body_id}/split": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        get?: never;
+        put?: never;
+        /** reorganise */
+        post: operations["post_admin_bodies_body_id_split"];
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/api/admin/bodies/{body_id}/end": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        get?: never;
+        put?: never;
+        /** reorganise */
+        post: operations["post_admin_bodies_body_id_end"];
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/api/admin/staff": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        /** list staff */
+        get: operations["get_admin_staff"];
+        put?: never;
+        post?: never;
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/api/admin/bodies/{body_id}/staff": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        get?: never;
+        put?: never;
+        /** add staff */
+        post: operations["post_admin_bodies_body_id_staff"];
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/api/admin/staff/{account_id}": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        get?: never;
+        /** change person */
+        put: operations["put_admin_staff_account_id"];
+        post?: never;
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/api/admin/staff/{account_id}/roles/{role_id}": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        get?: never;
+        put?: never;
+        post?: never;
+        /** end role */
+        delete: operations["delete_admin_staff_account_id_roles_role_id"];
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/api/admin/staff/{account_id}/invitation": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        get?: never;
+        put?: never;
+        /** invite */
+        post: operations["post_admin_staff_account_id_invitation"];
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/api/admin/staff/{account_id}/reset": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        get?: never;
+        put?: never;
+        /** request reset */
+        post: operations["post_admin_staff_account_id_reset"];
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
     "/api/sessions": {
         parameters: {
             query?: never;
@@ -8232,6 +8472,18 @@ export interface components {
              */
             step: "discussion" | "questions" | "self_criticism";
         };
+        /** BodyCreated */
+        BodyCreated: {
+            /** Id */
+            id: string;
+        };
+        /** BodyDetail */
+        BodyDetail: {
+            /** Cells */
+            cells: components["schemas"]["CellOfBody"][];
+            /** History */
+            history: components["schemas"]["TreeChangeShown"][];
+        };
         /** BoxBallotBody */
         BoxBallotBody: {
             /** Ballot */
@@ -8487,6 +8739,11 @@ export interface components {
             probationary: number;
             /** Revision */
             revision: string;
+            /**
+             * Body Id
+             * @default
+             */
+            body_id: string;
         };
         /** CellBoard */
         CellBoard: {
@@ -8521,9 +8778,11 @@ export interface components {
             /** Name */
             name: string;
             /** Committee */
-            committee: string;
+            committee?: string;
             /** Code */
             code?: string;
+            /** Body Id */
+            body_id?: string;
         };
         /** CellCalendar */
         CellCalendar: {
@@ -8571,6 +8830,24 @@ export interface components {
             officers: components["schemas"]["OfficerListed"][];
             /** Revision */
             revision: string;
+        };
+        /** CellKey */
+        CellKey: {
+            /** Peer Id */
+            peer_id?: string;
+            /** Cell Id */
+            cell_id: string;
+        };
+        /** CellOfBody */
+        CellOfBody: {
+            /** Peer Id */
+            peer_id: string;
+            /** Cell Id */
+            cell_id: string;
+            /** Name */
+            name: string;
+            /** History */
+            history: components["schemas"]["TreeChangeShown"][];
         };
         /** CellOffices */
         CellOffices: {
@@ -10154,6 +10431,24 @@ export interface components {
             sha256: string;
         };
         /**
+         * EndBody
+         * @description A body without cells and lower bodies ends, and so do the roles in it.
+         */
+        EndBody: {
+            /**
+             * Day
+             * Format: date
+             */
+            day: string;
+            /** Document */
+            document: string;
+            /**
+             * Kind
+             * @constant
+             */
+            kind?: "end";
+        };
+        /**
          * EnrolBody
          * @description Our administrator types the other side's address and one-time code.
          */
@@ -11408,6 +11703,44 @@ export interface components {
             /** Person */
             person?: string | null;
         };
+        /**
+         * ManagedBodies
+         * @description Each body is followed by those below it. Those that have ended come last.
+         */
+        ManagedBodies: {
+            /** Root */
+            root: string;
+            /** Bodies */
+            bodies: components["schemas"]["ManagedBody"][];
+        };
+        /** ManagedBody */
+        ManagedBody: {
+            /** Id */
+            id: string;
+            /** Parent Id */
+            parent_id: string;
+            /**
+             * Level
+             * @enum {string}
+             */
+            level: "province" | "commune" | "base";
+            /** Name */
+            name: string;
+            /** Code */
+            code: string;
+            /** Former Names */
+            former_names: string[];
+            /** Since */
+            since: string | null;
+            /** Until */
+            until: string | null;
+            /** Successor Id */
+            successor_id: string;
+            /** Cells */
+            cells: number;
+            /** Revision */
+            revision: string;
+        };
         /** MarkAbsent */
         MarkAbsent: {
             /** Command Id */
@@ -11736,6 +12069,26 @@ export interface components {
             /** Before */
             before: string;
         };
+        /**
+         * MergeBody
+         * @description The body ends. Its successor takes its cells, lower bodies, staff and records.
+         */
+        MergeBody: {
+            /**
+             * Day
+             * Format: date
+             */
+            day: string;
+            /** Document */
+            document: string;
+            /**
+             * Kind
+             * @constant
+             */
+            kind?: "merge";
+            /** Successor Id */
+            successor_id: string;
+        };
         /** Message */
         Message: {
             /** Person */
@@ -11942,6 +12295,43 @@ export interface components {
             /** Text */
             text: string;
         };
+        /** MoveBody */
+        MoveBody: {
+            /**
+             * Day
+             * Format: date
+             */
+            day: string;
+            /** Document */
+            document: string;
+            /**
+             * Kind
+             * @constant
+             */
+            kind?: "move";
+            /** Parent Id */
+            parent_id: string;
+        };
+        /**
+         * MoveCells
+         * @description The body takes these cells.
+         */
+        MoveCells: {
+            /**
+             * Day
+             * Format: date
+             */
+            day: string;
+            /** Document */
+            document: string;
+            /**
+             * Kind
+             * @constant
+             */
+            kind?: "move_cells";
+            /** Cells */
+            cells: components["schemas"]["CellKey"][];
+        };
         /**
          * MuteOrder
          * @description The chair's last `mute-all`. Devices obey it too: the media engine cannot mute a microphone
@@ -11993,6 +12383,22 @@ export interface components {
                 [key: string]: components["schemas"]["AccessHead"];
             };
         };
+        /** NewBodyBody */
+        NewBodyBody: {
+            /**
+             * Level
+             * @enum {string}
+             */
+            level: "province" | "commune" | "base";
+            /** Name */
+            name: string;
+            /** Code */
+            code?: string;
+            /** Day */
+            day?: string | null;
+            /** Document */
+            document?: string;
+        };
         /** NewKeyBody */
         NewKeyBody: {
             /** Fingerprint */
@@ -12004,6 +12410,18 @@ export interface components {
             old_password: string;
             /** New Password */
             new_password: string;
+        };
+        /** NewStaffBody */
+        NewStaffBody: {
+            /**
+             * Role
+             * @enum {string}
+             */
+            role: "officer" | "body_administrator" | "administrator";
+            /** Name */
+            name: string;
+            /** Phone */
+            phone: string;
         };
         /**
          * NextStep
@@ -13975,6 +14393,24 @@ export interface components {
             /** Reason */
             reason: string;
         };
+        /** RenameBodyBody */
+        RenameBodyBody: {
+            /** Revision */
+            revision?: string | null;
+            /**
+             * Level
+             * @enum {string}
+             */
+            level: "province" | "commune" | "base";
+            /** Name */
+            name: string;
+            /** Code */
+            code?: string;
+            /** Day */
+            day?: string | null;
+            /** Document */
+            document?: string;
+        };
         /** ReplyBody */
         ReplyBody: {
             /** Coming */
@@ -14360,15 +14796,22 @@ export interface components {
         };
         /** RoleHeld */
         RoleHeld: {
-            /**
-             * Role
-             * @enum {string}
-             */
-            role: "secretary" | "deputy" | "officer" | "administrator";
+            /** Role */
+            role: ("secretary" | "deputy" | "officer" | "administrator") | "body_administrator";
             /** Cell Id */
             cell_id: string | null;
             /** Cell Name */
             cell_name: string | null;
+            /**
+             * Body Id
+             * @default null
+             */
+            body_id: string | null;
+            /**
+             * Body Name
+             * @default null
+             */
+            body_name: string | null;
         };
         /** RolesBody */
         RolesBody: {
@@ -15660,6 +16103,32 @@ export interface components {
             /** Skip */
             skip?: number;
         };
+        /**
+         * SplitBody
+         * @description A new body beside this one takes these cells and lower bodies. This one keeps the rest.
+         */
+        SplitBody: {
+            /**
+             * Day
+             * Format: date
+             */
+            day: string;
+            /** Document */
+            document: string;
+            /**
+             * Kind
+             * @constant
+             */
+            kind?: "split";
+            /** Name */
+            name: string;
+            /** Code */
+            code?: string;
+            /** Cells */
+            cells?: components["schemas"]["CellKey"][];
+            /** Bodies */
+            bodies?: string[];
+        };
         /** SpokenLine */
         SpokenLine: {
             /** Id */
@@ -15725,6 +16194,63 @@ export interface components {
             step: components["schemas"]["FactorStep"] | null;
             /** Return To */
             return_to: string;
+        };
+        /** Staff */
+        Staff: {
+            /** People */
+            people: components["schemas"]["StaffPerson"][];
+        };
+        /** StaffAdded */
+        StaffAdded: {
+            /** Account Id */
+            account_id: string;
+            /** Awaits Approval */
+            awaits_approval: boolean;
+        };
+        /** StaffPerson */
+        StaffPerson: {
+            /** Account Id */
+            account_id: string;
+            /** Name */
+            name: string;
+            /** Phone */
+            phone: string;
+            /** Roles */
+            roles: components["schemas"]["StaffRoleShown"][];
+            /**
+             * State
+             * @enum {string}
+             */
+            state: "new" | "active" | "reset";
+            /** Cell Id */
+            cell_id: string | null;
+            /** Managed */
+            managed: boolean;
+            /** Revision */
+            revision: string;
+        };
+        /** StaffPersonBody */
+        StaffPersonBody: {
+            /** Revision */
+            revision?: string | null;
+            /** Name */
+            name: string;
+            /** Phone */
+            phone: string;
+        };
+        /** StaffRoleShown */
+        StaffRoleShown: {
+            /** Id */
+            id: string;
+            /**
+             * Role
+             * @enum {string}
+             */
+            role: "officer" | "body_administrator" | "administrator";
+            /** Body Id */
+            body_id: string;
+            /** Body Name */
+            body_name: string;
         };
         /** StatedVote */
         StatedVote: {
@@ -16223,6 +16749,22 @@ export interface components {
             utterances: components["schemas"]["Recognised"][];
             /** Unread */
             unread?: number;
+        };
+        /** TreeChangeShown */
+        TreeChangeShown: {
+            /** Day */
+            day: string | null;
+            /** Subject */
+            subject: string;
+            /** Document */
+            document: string;
+            /** Entered By */
+            entered_by: string;
+        };
+        /** TreeChanged */
+        TreeChanged: {
+            /** Awaits Approval */
+            awaits_approval: boolean;
         };
         /**
          * Tried
@@ -18498,6 +19040,539 @@ export interface operations {
                 };
                 content: {
                     "application/json": components["schemas"]["Audit"];
+                };
+            };
+            /** @description Refused */
+            default: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["Problem"];
+                };
+            };
+        };
+    };
+    get_admin_bodies: {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            /** @description OK */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["ManagedBodies"];
+                };
+            };
+            /** @description Refused */
+            default: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["Problem"];
+                };
+            };
+        };
+    };
+    get_admin_bodies_body_id: {
+        parameters: {
+            query?: never;
+            header?: never;
+            path: {
+                body_id: string;
+            };
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            /** @description OK */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["BodyDetail"];
+                };
+            };
+            /** @description Refused */
+            default: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["Problem"];
+                };
+            };
+        };
+    };
+    put_admin_bodies_body_id: {
+        parameters: {
+            query?: never;
+            header?: never;
+            path: {
+                body_id: string;
+            };
+            cookie?: never;
+        };
+        requestBody: {
+            content: {
+                "application/json": components["schemas"]["RenameBodyBody"];
+            };
+        };
+        responses: {
+            /** @description OK */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["Done"];
+                };
+            };
+            /** @description Refused */
+            default: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["Problem"];
+                };
+            };
+        };
+    };
+    delete_admin_bodies_body_id: {
+        parameters: {
+            query?: never;
+            header?: never;
+            path: {
+                body_id: string;
+            };
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            /** @description OK */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["Done"];
+                };
+            };
+            /** @description Refused */
+            default: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["Problem"];
+                };
+            };
+        };
+    };
+    post_admin_bodies_body_id_bodies: {
+        parameters: {
+            query?: never;
+            header?: never;
+            path: {
+                body_id: string;
+            };
+            cookie?: never;
+        };
+        requestBody: {
+            content: {
+                "application/json": components["schemas"]["NewBodyBody"];
+            };
+        };
+        responses: {
+            /** @description OK */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["BodyCreated"];
+                };
+            };
+            /** @description Refused */
+            default: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["Problem"];
+                };
+            };
+        };
+    };
+    post_admin_bodies_body_id_cells: {
+        parameters: {
+            query?: never;
+            header?: never;
+            path: {
+                body_id: string;
+            };
+            cookie?: never;
+        };
+        requestBody: {
+            content: {
+                "application/json": components["schemas"]["MoveCells"];
+            };
+        };
+        responses: {
+            /** @description OK */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["TreeChanged"];
+                };
+            };
+            /** @description Refused */
+            default: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["Problem"];
+                };
+            };
+        };
+    };
+    post_admin_bodies_body_id_move: {
+        parameters: {
+            query?: never;
+            header?: never;
+            path: {
+                body_id: string;
+            };
+            cookie?: never;
+        };
+        requestBody: {
+            content: {
+                "application/json": components["schemas"]["MoveBody"];
+            };
+        };
+        responses: {
+            /** @description OK */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["TreeChanged"];
+                };
+            };
+            /** @description Refused */
+            default: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["Problem"];
+                };
+            };
+        };
+    };
+    post_admin_bodies_body_id_merge: {
+        parameters: {
+            query?: never;
+            header?: never;
+            path: {
+                body_id: string;
+            };
+            cookie?: never;
+        };
+        requestBody: {
+            content: {
+                "application/json": components["schemas"]["MergeBody"];
+            };
+        };
+        responses: {
+            /** @description OK */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["TreeChanged"];
+                };
+            };
+            /** @description Refused */
+            default: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["Problem"];
+                };
+            };
+        };
+    };
+    post_admin_bodies_body_id_split: {
+        parameters: {
+            query?: never;
+            header?: never;
+            path: {
+                body_id: string;
+            };
+            cookie?: never;
+        };
+        requestBody: {
+            content: {
+                "application/json": components["schemas"]["SplitBody"];
+            };
+        };
+        responses: {
+            /** @description OK */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["TreeChanged"];
+                };
+            };
+            /** @description Refused */
+            default: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["Problem"];
+                };
+            };
+        };
+    };
+    post_admin_bodies_body_id_end: {
+        parameters: {
+            query?: never;
+            header?: never;
+            path: {
+                body_id: string;
+            };
+            cookie?: never;
+        };
+        requestBody: {
+            content: {
+                "application/json": components["schemas"]["EndBody"];
+            };
+        };
+        responses: {
+            /** @description OK */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["TreeChanged"];
+                };
+            };
+            /** @description Refused */
+            default: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["Problem"];
+                };
+            };
+        };
+    };
+    get_admin_staff: {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            /** @description OK */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["Staff"];
+                };
+            };
+            /** @description Refused */
+            default: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["Problem"];
+                };
+            };
+        };
+    };
+    post_admin_bodies_body_id_staff: {
+        parameters: {
+            query?: never;
+            header?: never;
+            path: {
+                body_id: string;
+            };
+            cookie?: never;
+        };
+        requestBody: {
+            content: {
+                "application/json": components["schemas"]["NewStaffBody"];
+            };
+        };
+        responses: {
+            /** @description OK */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["StaffAdded"];
+                };
+            };
+            /** @description Refused */
+            default: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["Problem"];
+                };
+            };
+        };
+    };
+    put_admin_staff_account_id: {
+        parameters: {
+            query?: never;
+            header?: never;
+            path: {
+                account_id: string;
+            };
+            cookie?: never;
+        };
+        requestBody: {
+            content: {
+                "application/json": components["schemas"]["StaffPersonBody"];
+            };
+        };
+        responses: {
+            /** @description OK */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["Done"];
+                };
+            };
+            /** @description Refused */
+            default: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["Problem"];
+                };
+            };
+        };
+    };
+    delete_admin_staff_account_id_roles_role_id: {
+        parameters: {
+            query?: never;
+            header?: never;
+            path: {
+                account_id: string;
+                role_id: string;
+            };
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            /** @description OK */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["Done"];
+                };
+            };
+            /** @description Refused */
+            default: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["Problem"];
+                };
+            };
+        };
+    };
+    post_admin_staff_account_id_invitation: {
+        parameters: {
+            query?: never;
+            header?: never;
+            path: {
+                account_id: string;
+            };
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            /** @description OK */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["Invitation"];
+                };
+            };
+            /** @description Refused */
+            default: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["Problem"];
+                };
+            };
+        };
+    };
+    post_admin_staff_account_id_reset: {
+        parameters: {
+            query?: never;
+            header?: never;
+            path: {
+                account_id: string;
+            };
+            cookie?: never;
+        };
+        requestBody: {
+            content: {
+                "application/json": components["schemas"]["ResetBody"];
+            };
+        };
+        responses: {
+            /** @description OK */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["Done"];
                 };
             };
             /** @description Refused */

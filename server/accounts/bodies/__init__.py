@@ -1,0 +1,1 @@
+"""The administration of the tree of bodies: bodies, the places of cells, and staff."""

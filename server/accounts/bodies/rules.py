@@ -1,0 +1,119 @@
+"""What every change of the tree must satisfy, and how it is recorded."""
+
+from dataclasses import dataclass
+from datetime import date
+
+from server.base.errors import BadInput, Conflict, Forbidden, NotFound
+from server.base.names import canonical_spelling
+from server.base.texts import say
+from server.base.tree import ALWAYS, LEVELS, Body, Level, Tree
+from server.base.user_text import one_line
+from server.store.bodies import tree_changes
+from server.store.bodies.administration import Managed, managed_by
+from server.store.bodies.tree import lock_tree
+from server.store.caller import Actor
+from server.store.database import Connection
+
+PARTY_FOUNDED = date(1930, 2, 3)
+MAX_DOCUMENT = 200
+
+
+@dataclass(frozen=True, slots=True)
+class Decision:
+    """The day from which a change holds, and the document that decided it."""
+
+    day: date
+    document: str
+
+
+NO_DECISION = Decision(ALWAYS, "")  # for what existed before it was entered
+
+
+def valid_decision(day: date, document: str, today: date) -> Decision:
+    """Raises BadInput. A change is entered once it holds, so today's tree is always the latest."""
+    document = one_line(document)
+    if not PARTY_FOUNDED <= day <= today:
+        raise BadInput("tree_day_unfit")
+    if not 2 <= len(document) <= MAX_DOCUMENT:
+        raise BadInput("tree_document_needed", most=MAX_DOCUMENT)
+    return Decision(day, document)
+
+
+def locked_tree(conn: Connection, actor: Actor) -> Managed:
+    """Today's tree and the actor's part of it. Other changes wait for this transaction."""
+    lock_tree(conn)
+    return managed_by(conn, actor.account_id, actor.today)
+
+
+def existing_body(managed: Managed, body_id: str) -> Body:
+    """Raises NotFound outside the administrator's part, and Conflict for a body that has ended."""
+    if body_id not in managed:
+        raise NotFound("body_not_found")
+    body = managed.tree.bodies[body_id]
+    if body_id not in managed.bodies:
+        raise Conflict("body_has_ended", name=body.name)
+    return body
+
+
+def valid_name(tree: Tree, body_id: str, parent_id: str, name: str, code: str) -> tuple[str, str]:
+    """The tidied name and code. A name is unique among siblings, a code in the whole tree."""
+    name, code = one_line(name), one_line(code)
+    if not 2 <= len(name) <= 120 or len(code) > 40:
+        raise BadInput("body_name_unfit")
+    siblings = (tree.bodies[one] for one in tree.children(parent_id) if one != body_id)
+    if canonical_spelling(name) in {canonical_spelling(one.name) for one in siblings}:
+        raise Conflict("body_name_taken", name=name)
+    others = tree.subtree([tree.root]) - {body_id}
+    if code and any(tree.bodies[one].code == code for one in others):
+        raise Conflict("body_code_taken", taken=code)
+    return name, code
+
+
+def require_parent_managed(managed: Managed, body: Body) -> None:
+    """Whether a body exists, and where, is for the administrator above it to record."""
+    if body.id == managed.tree.root:
+        raise Conflict("body_is_root", name=body.name)
+    if managed.tree.parents[body.id] not in managed:
+        raise Forbidden("body_decided_above", name=body.name)
+
+
+def require_below(name: str, level: Level, parent_name: str, parent_level: Level) -> None:
+    """A body's level is lower than its parent's, which also rules out cycles."""
+    if LEVELS.index(level) <= LEVELS.index(parent_level):
+        lower, upper = say(f"body_level.{level}"), say(f"body_level.{parent_level}")
+        raise Conflict("body_level_order", name=name, lower=lower, parent=parent_name, upper=upper)
+
+
+def require_not_before(decision: Decision, last: date, name: str) -> None:
+    if decision.day < last:
+        raise Conflict("tree_change_too_early", name=name, day=f"{last:%d/%m/%Y}")
+
+
+def require_latest(conn: Connection, decision: Decision, body: Body) -> None:
+    """No change of a body is dated before one that is already recorded."""
+    require_not_before(decision, tree_changes.last_change_of_body(conn, body.id), body.name)
+
+
+def record(
+    conn: Connection,
+    actor: Actor,
+    kind: tree_changes.ChangeKind,
+    decision: Decision,
+    body_id: str,
+    subject: str,
+    **more: str,
+) -> None:
+    """Writes the change to the history and to the audit log."""
+    who, now = actor.account_id, actor.now
+    change = tree_changes.TreeChange(
+        kind, decision.day, decision.document, body_id, subject, who, now, **more
+    )
+    tree_changes.record(conn, change)
+    actor.audit(conn, f"tree.{kind}", with_decision(subject, decision))
+
+
+def with_decision(subject: str, decision: Decision) -> str:
+    if not decision.document:
+        return subject
+    day = f"{decision.day:%d/%m/%Y}"
+    return say("tree.decided", subject=subject, day=day, document=decision.document)

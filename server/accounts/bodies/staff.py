@@ -1,0 +1,189 @@
+"""Officers and administrators: accounts that hold a role in a body and need no membership."""
+
+from typing import Literal
+
+from server.accounts.bodies import rules
+from server.accounts.identity import access_grants, recovery, second_person
+from server.base.errors import BadInput, Conflict, Forbidden, NotFound
+from server.base.names import normalise_name, normalise_phone, same_name
+from server.base.revisions import require_revision, revision_of
+from server.base.shortening import shorten
+from server.base.texts import say
+from server.base.tree import Body
+from server.store.accounts import accounts, people
+from server.store.accounts.rows import AccountRow, RoleRow
+from server.store.bodies import administration as store
+from server.store.bodies.administration import Managed
+from server.store.caller import Actor
+from server.store.database import Connection
+
+StaffRole = Literal["officer", "body_administrator", "administrator"]
+
+
+def add_staff(
+    conn: Connection, actor: Actor, body_id: str, role: StaffRole, name: str, phone: str
+) -> tuple[str, bool]:
+    """Gives the role to the account of that phone, or to a new one without a password.
+
+    Returns the account, and whether the role waits for a second person. Raises Refused.
+    """
+    managed = rules.locked_tree(conn, actor)
+    body = _require_may_give(managed, body_id, role)
+    name, phone = _valid_person(name, phone, "")
+    found = people.account_by_phone(conn, phone)
+    if found is not None and not same_name(found.name, name):
+        raise Conflict("staff_phone_of_another", phone=phone)
+    account_id = found.id if found else actor.new_id()
+    if found is None:
+        people.create_account(conn, account_id, phone, name, actor.now)
+    elif (role, body_id) in store.staff_roles(conn, account_id):
+        return account_id, False
+    elif not managed.whole and _has_role_outside(conn, actor, managed, account_id):
+        raise Forbidden("staff_elsewhere")
+    if second_person.role_needs_approval(conn, actor, account_id, ""):
+        access_grants.require_recent_factor(conn, actor)
+        subject = say("approval.role", name=name, role=say(f"role.{role}"), cell=body.name)
+        change = {"account_id": account_id, "body_id": body_id, "role": role}
+        second_person.ask(conn, actor, "staff", account_id, "", change, subject, body_id)
+        return account_id, True
+    _grant(conn, actor, managed, account_id, body, role)
+    return account_id, False
+
+
+def apply_staff_role(
+    conn: Connection, actor: Actor, account_id: str, body_id: str, role: StaffRole
+) -> None:
+    """Grants a role that a second person has approved. Raises Refused if it no longer fits."""
+    managed = rules.locked_tree(conn, actor)
+    body = _require_may_give(managed, body_id, role)
+    if (role, body_id) not in store.staff_roles(conn, account_id):
+        _grant(conn, actor, managed, account_id, body, role)
+
+
+def _require_may_give(managed: Managed, body_id: str, role: str) -> Body:
+    body = rules.existing_body(managed, body_id)
+    if role == "administrator" and not managed.whole:
+        raise Forbidden("staff_installation_role")
+    if role == "administrator" and body_id != managed.tree.root:
+        raise BadInput("staff_administrator_of_root")
+    return body
+
+
+def _has_role_outside(conn: Connection, actor: Actor, managed: Managed, account_id: str) -> bool:
+    has_roles = bool(people.roles_of(conn, [account_id]))
+    return has_roles and not store.manages_account(conn, managed, account_id, actor.today)
+
+
+def _grant(
+    conn: Connection, actor: Actor, managed: Managed, account_id: str, body: Body, role: StaffRole
+) -> None:
+    others = store.administrators_over(conn, managed.tree, body.id)
+    words = {"role": say(f"role.{role}"), "cell": body.name}
+    access_grants.prepare_grant(conn, access_grants.STAFF_ROLE, actor, account_id, others, **words)
+    write_role(conn, actor, account_id, role, None if body.id == managed.tree.root else body.id)
+    actor.audit(conn, "role.grant", _subject(conn, account_id, body, role))
+
+
+def write_role(
+    conn: Connection, actor: Actor, account_id: str, role: str, body_id: str | None
+) -> None:
+    ids = {"id": actor.new_id(), "account_id": account_id, "cell_id": None, "body_id": body_id}
+    people.grant_role(conn, {**ids, "role": role, "granted_at": actor.now})
+
+
+def end_staff_role(conn: Connection, actor: Actor, account_id: str, role_id: str) -> None:
+    """The account stays, with its other roles and its memberships."""
+    managed = rules.locked_tree(conn, actor)
+    held = {one.id: one for one in people.roles_of(conn, [account_id]) if one.role in store.STAFF}
+    if role_id not in held:
+        raise NotFound
+    ended = held[role_id]
+    body = _require_may_give(managed, ended.body_id or managed.tree.root, ended.role)
+    if ended.role == "administrator":
+        others = store.staff_of(conn, ["administrator"], [body.id], active=True) - {account_id}
+        if not others:
+            raise Conflict("last_administrator")
+    end_role(conn, actor, ended, body)
+
+
+def end_role(conn: Connection, actor: Actor, held: RoleRow, body: Body) -> None:
+    by, name = accounts.name_of(conn, actor.account_id), accounts.name_of(conn, held.account_id)
+    words = {"by": by, "name": name, "role": say(f"role.{held.role}"), "cell": body.name}
+    told = {held.account_id} - {actor.account_id}
+    access_grants.notify_accounts(conn, "role_ended", told, words, actor.now)
+    people.end_role(conn, held.id, actor.now)
+    actor.audit(conn, "role.end", _subject(conn, held.account_id, body, held.role))
+
+
+def person_revision(name: str, phone: str) -> str:
+    return revision_of(name, phone)
+
+
+def change_person(
+    conn: Connection, actor: Actor, account_id: str, name: str, phone: str, revision: str | None
+) -> None:
+    """Changes the name and number of somebody who is in no cell's roster."""
+    managed = rules.locked_tree(conn, actor)
+    account = managed_account(conn, actor, managed, account_id)
+    require_revision(revision, person_revision(account.name, account.phone))
+    name, phone = _valid_person(name, phone, account.phone)
+    if (name, phone) == (account.name, account.phone):
+        return
+    if people.members_of_account(conn, account_id):
+        raise Conflict("staff_is_member", name=account.name)
+    owner = people.account_by_phone(conn, phone)
+    if owner is not None and owner.id != account_id:
+        raise Conflict("staff_phone_of_another", phone=phone)
+    if phone != account.phone:
+        access_grants.prepare_grant(
+            conn, access_grants.STAFF_NUMBER, actor, account_id, phone=phone
+        )
+    people.change_account(conn, account_id, phone, name)
+    actor.audit(conn, "staff.change", name if name == account.name else f"{account.name} → {name}")
+
+
+def request_reset(conn: Connection, actor: Actor, account_id: str, reason: str) -> None:
+    """Asks a colleague to vouch for a reset, as a cell's leader does for a member.
+
+    Once the colleague has agreed, the reset waits for an administrator like any other.
+    """
+    managed = rules.locked_tree(conn, actor)
+    account, reason = (
+        managed_account(conn, actor, managed, account_id),
+        recovery.valid_reason(reason),
+    )
+    bodies = (body_id for _, body_id in store.staff_roles(conn, account_id))
+    highest = min(bodies, key=lambda one: len(managed.tree.chain(one)), default="")
+    if not second_person.deciders(conn, "", actor.account_id, account_id, body_id=highest):
+        raise Conflict("staff_reset_alone")
+    access_grants.prepare_grant(conn, access_grants.STAFF_ASKED, actor, account_id)
+    second_person.withdraw(conn, account_id, "reset", actor.now)
+    subject = say("approval.staff_reset", name=account.name, reason=reason)
+    second_person.ask(conn, actor, "reset", account_id, "", {"reason": reason}, subject, highest)
+
+
+def managed_account(
+    conn: Connection, actor: Actor, managed: Managed, account_id: str
+) -> AccountRow:
+    """Raises Forbidden for an account that also belongs outside the administrator's part."""
+    account = accounts.by_id(conn, account_id)
+    if account is None:
+        raise NotFound
+    if not store.manages_account(conn, managed, account_id, actor.today):
+        raise Forbidden("staff_elsewhere")
+    return account
+
+
+def _valid_person(name: str, phone: str, present: str) -> tuple[str, str]:
+    """`present` is the number they have: it may stay, whatever it is."""
+    tidy_name = normalise_name(name)
+    tidy_phone = present if present and phone.strip() == present else normalise_phone(phone)
+    if tidy_name is None:
+        raise BadInput("bad_name", name=shorten(name, 80))
+    if tidy_phone is None:
+        raise BadInput("staff_phone_unfit", phone=shorten(phone, 30))
+    return tidy_name, tidy_phone
+
+
+def _subject(conn: Connection, account_id: str, body: Body, role: str) -> str:
+    return f"{accounts.name_of(conn, account_id)} ({body.name}): {say(f'role.{role}')}"

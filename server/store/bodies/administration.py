@@ -1,0 +1,201 @@
+"""Queries for what an administrator manages: bodies, their cells, and accounts."""
+
+from collections.abc import Collection
+from dataclasses import dataclass
+from datetime import date
+from typing import Any
+
+from sqlalchemy import CompoundSelect, Connection, delete, exists, func, select, update
+
+from server.base.tree import Cell, Tree
+from server.store.accounts import permissions
+from server.store.accounts.rows import RoleRow
+from server.store.bodies.tree import OWN_BODY, bodies_of_role, body_of_cell, on_day, tree_on
+from server.store.rows import fetch_all
+from server.store.tables.bodies import body, body_parent, cell_body
+from server.store.tables.federation import peer
+from server.store.tables.main import account, member, reset, role
+from server.store.tables.tree_changes import tree_change
+
+BODY_ADMINISTRATOR = "body_administrator"
+ADMINISTRATORS = ("administrator", BODY_ADMINISTRATOR)
+STAFF = ("officer", *ADMINISTRATORS)  # the roles that are held in a body, not in a cell
+ROLE_BODY = func.coalesce(role.c.body_id, OWN_BODY)
+
+
+@dataclass(frozen=True, slots=True)
+class Managed:
+    """The part of the tree that one account administers. It is empty for anybody else."""
+
+    tree: Tree
+    whole: bool  # an administrator of the installation
+    bodies: frozenset[str]  # those that exist on the day
+    ended: frozenset[str]
+
+    def __contains__(self, body_id: str) -> bool:
+        return body_id in self.bodies or body_id in self.ended
+
+    @property
+    def tops(self) -> list[str]:
+        return sorted(one for one in self.bodies if self.tree.parents.get(one) not in self.bodies)
+
+
+def managed_by(conn: Connection, account_id: str | None, day: date) -> Managed:
+    """Without an account, the caller is the operator at the command line, who manages all."""
+    tree = tree_on(conn, day)
+    existing = tree.subtree([tree.root])
+    if account_id is None or bodies_of_role(conn, account_id, "administrator"):
+        return Managed(tree, True, existing, frozenset(tree.bodies) - existing)
+    bodies = tree.subtree(bodies_of_role(conn, account_id, BODY_ADMINISTRATOR) & existing)
+    last = last_parents(conn) if bodies else {}
+    ended = {one for one, parent in last.items() if {tree.heir(one), tree.heir(parent)} & bodies}
+    return Managed(tree, False, bodies, frozenset(ended - existing))
+
+
+def last_parents(conn: Connection) -> dict[str, str]:
+    """The parent that each ended body had last."""
+    query = (
+        select(*body_parent.c["body_id", "parent_id"])
+        .join(body, body.c.id == body_parent.c.body_id)
+        .where(body.c.until.is_not(None), body_parent.c.until.is_(None))
+    )
+    return {one.body_id: one.parent_id for one in conn.execute(query)}
+
+
+def manages_cell(conn: Connection, account_id: str | None, cell: Cell, day: date) -> bool:
+    return body_of_cell(conn, cell, day) in managed_by(conn, account_id, day)
+
+
+def manages_account(conn: Connection, managed: Managed, account_id: str, day: date) -> bool:
+    """Whether the administrator may give access to this account, or rename it.
+
+    For a body's administrator, the cell that manages the account and all of its roles must lie in
+    their part of the tree.
+    """
+    if managed.whole:
+        return True
+    held = permissions.roles_held(conn, account_id)
+    if ("administrator", None) in held:
+        return False
+    stays = member.c.account_id == account_id, member.c.left_at.is_(None)
+    first = select(member.c.cell_id).where(*stays).order_by(member.c.created_at, member.c.id)
+    cells = {*conn.scalars(first.limit(1)), *(cell_id for _, cell_id in held if cell_id)}
+    bodies = {body_of_cell(conn, ("", one), day) for one in cells}
+    bodies |= {body_id for _, body_id in staff_roles(conn, account_id)}
+    return bool(bodies) and bodies <= managed.bodies
+
+
+def administers_account(conn: Connection, giver: str, account_id: str, day: date) -> bool:
+    """`manages_account` for a giver who may be no administrator at all."""
+    held = {name for name, _ in staff_roles(conn, giver)}
+    if BODY_ADMINISTRATOR not in held or "administrator" in held:
+        return "administrator" in held
+    return manages_account(conn, managed_by(conn, giver, day), account_id, day)
+
+
+def staff_roles(conn: Connection, account_id: str) -> list[tuple[str, str]]:
+    """(role, body) for each role that the account holds in a body."""
+    query = select(role.c.role, ROLE_BODY).where(
+        role.c.account_id == account_id, role.c.role.in_(STAFF), role.c.ended_at.is_(None)
+    )
+    return sorted((name, body_id) for name, body_id in conn.execute(query))
+
+
+def staff_of(
+    conn: Connection, roles: Collection[str], bodies: Collection[str], *, active: bool = False
+) -> set[str]:
+    """The accounts that hold one of the roles in one of the bodies. `active`: with a password."""
+    query = (
+        select(account.c.id)
+        .join(role, role.c.account_id == account.c.id)
+        .where(role.c.role.in_(roles), role.c.ended_at.is_(None), ROLE_BODY.in_(bodies))
+        .where(account.c.disabled.is_(False))
+    )
+    return set(conn.scalars(query.where(account.c.password_hash.is_not(None)) if active else query))
+
+
+def administrators_over(conn: Connection, tree: Tree, body_id: str) -> set[str]:
+    """The administrators of the installation, of this body and of those above it."""
+    return staff_of(conn, ADMINISTRATORS, tree.chain(body_id))
+
+
+def body_name(conn: Connection, body_id: str) -> str:
+    return conn.scalar(select(body.c.name).where(body.c.id == body_id)) or ""
+
+
+def roles_in(conn: Connection, body_id: str) -> list[RoleRow]:
+    """The roles held now in a body that is not the root."""
+    query = select(role).where(role.c.body_id == body_id, role.c.ended_at.is_(None))
+    return fetch_all(conn, RoleRow, query.order_by(role.c.granted_at))
+
+
+@dataclass(frozen=True, slots=True)
+class StaffRoleHeld:
+    """One role of an officer or an administrator, with its holder."""
+
+    id: str
+    role: str
+    body_id: str
+    account_id: str
+    name: str
+    phone: str
+    has_password: bool
+    was_reset: bool
+    cell_id: str | None  # of a current membership
+
+
+def staff_in(conn: Connection, bodies: Collection[str]) -> list[StaffRoleHeld]:
+    stays = member.c.account_id == account.c.id, member.c.left_at.is_(None)
+    home = select(member.c.cell_id).where(*stays).order_by(member.c.created_at, member.c.id)
+    was_reset = exists().where(reset.c.account_id == account.c.id, reset.c.approved_at.is_not(None))
+    query = (
+        select(
+            *role.c["id", "role", "account_id"],
+            *account.c["name", "phone"],
+            ROLE_BODY.label("body_id"),
+            account.c.password_hash.is_not(None).label("has_password"),
+            was_reset.label("was_reset"),
+            home.limit(1).scalar_subquery().label("cell_id"),
+        )
+        .join_from(role, account, role.c.account_id == account.c.id)
+        .where(role.c.role.in_(STAFF), role.c.ended_at.is_(None), ROLE_BODY.in_(bodies))
+        .order_by(role.c.granted_at, role.c.id)
+    )
+    return fetch_all(conn, StaffRoleHeld, query)
+
+
+def accounts_within(bodies: Collection[str], day: date) -> CompoundSelect[Any]:
+    """A subquery for the members of these bodies' cells, and for their staff."""
+    placed = select(cell_body.c.body_id).filter_by(peer_id="", cell_id=member.c.cell_id)
+    body_id = func.coalesce(placed.where(on_day(cell_body, day)).scalar_subquery(), OWN_BODY)
+    staff = select(role.c.account_id).where(role.c.role.in_(STAFF), ROLE_BODY.in_(bodies))
+    return select(member.c.account_id).where(body_id.in_(bodies)).union(staff)
+
+
+def pass_peers_on(conn: Connection, body_id: str, successor_id: str) -> None:
+    """The installations that were paired for a body that ends belong to another from now on."""
+    conn.execute(update(peer).where(peer.c.body_id == body_id).values(body_id=successor_id))
+
+
+def body_has_history(conn: Connection, body_id: str) -> bool:
+    """Whether it was ever used: any table but those of its own creation names it."""
+    own = {body_parent.c.body_id, tree_change.c.body_id}
+    names = ("body_id", "parent_id", "successor_id", "other_id")
+    columns = [
+        column
+        for table in body.metadata.tables.values()
+        for column in table.c
+        if column.name in names and column not in own and table is not role
+    ]
+    holders = role.join(account, account.c.id == role.c.account_id)
+    used = role.c.ended_at.is_(None) | account.c.password_hash.is_not(None)
+    staffed = select(role.c.id).select_from(holders).where(role.c.body_id == body_id, used)
+    if conn.scalar(select(staffed.exists())):
+        return True
+    return any(conn.scalar(select(exists().where(column == body_id))) for column in columns)
+
+
+def delete_body(conn: Connection, body_id: str) -> None:
+    for table in (role, tree_change, body_parent):
+        conn.execute(delete(table).where(table.c.body_id == body_id))
+    conn.execute(delete(body).where(body.c.id == body_id))
