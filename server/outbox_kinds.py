@@ -24,6 +24,7 @@ from server.federation.peers.key_rotation import key_rotation_kind
 from server.federation.protocol.client import PeerClient
 from server.ops.fleet.reporting import health_kind
 from server.ops.recovery.outbox import Recovery
+from server.oversight.exchange.sync import HigherCommitteeSync
 from server.recordings.cell.handover import RecordingSender
 from server.recordings.cell.key_escrow import KeyEscrowSender
 from server.recordings.transcription.send import transcript_kind
@@ -36,6 +37,7 @@ def lanes(services: CoreServices, client: PeerClient, app: AppClient) -> dict[st
         "polls": [
             key_rotation_kind(services, client),
             *DispatchSync(services, client).kinds(),
+            *HigherCommitteeSync(services, client).kinds(),
             readers_kind(services, client),
             *ReviewPoller(services, client, app).kinds(),
             health_kind(services, client, app),

@@ -141,6 +141,9 @@ from server.oversight.dispatches import sending, visits
 from server.oversight.enrolment import member_api as enrolling
 from server.oversight.enrolment import models as en
 from server.oversight.enrolment import officer_api as enrolments
+from server.oversight.exchange import api as exchange
+from server.oversight.exchange.models import Exchange, PassBody, ReferralAnswerBody
+from server.oversight.exchange.sync import receive_petition
 from server.oversight.exports import api as reports
 from server.oversight.portal import api as portal
 from server.oversight.portal import attachments, documents, resolutions, tally_sheets
@@ -537,9 +540,16 @@ ROUTES: list[Route] = [
     Route("GET", "/api/peer/register", None, RostersHeld, Who.PEER, rosters.list_rosters, rate=PEER_RATE),
     Route("POST", "/api/peer/register", RosterBody, RosterHeld, Who.PEER, rosters.receive_roster, max_body=MAX_ROSTER_BYTES, rate=PEER_RATE),
     Route("POST", "/api/officer/sessions/{session_id}/signing-question", d.RemarkBody, d.SigningQuestion, Who.READER, sending.ask_signature, rate=HEAVY_RATE),
-    Route("POST", "/api/peer/dispatches", d.DispatchesHere, d.DispatchesThere, Who.PEER, dispatches.compare_dispatches, max_body=1024 * 1024, rate=PEER_RATE),
-    Route("GET", "/api/peer/dispatches/{dispatch_id}.{form}", None, None, Who.PEER, dispatches.download, rate=PEER_RATE),
-    Route("POST", "/api/peer/replies", d.Envelope, Done, Who.PEER, dispatches.receive_reply, rate=PEER_RATE),
+    Route("POST", "/api/peer/dispatches", d.DispatchesHere, d.DispatchesThere, Who.PEER_BELOW, dispatches.compare_dispatches, max_body=1024 * 1024, rate=PEER_RATE),
+    Route("GET", "/api/peer/dispatches/{dispatch_id}.{form}", None, None, Who.PEER_BELOW, dispatches.download, rate=PEER_RATE),
+    Route("POST", "/api/peer/replies", d.Envelope, Done, Who.PEER_BELOW, dispatches.receive_reply, rate=PEER_RATE),
+    Route("POST", "/api/peer/petitions", d.Envelope, Done, Who.LOWER_COMMITTEE, receive_petition, max_body=256 * 1024, rate=PEER_RATE),
+    Route("GET", "/api/officer/exchange", None, Exchange, Who.OFFICER, exchange.show_exchange),
+    Route("POST", "/api/officer/sessions/{session_id}/referrals", PassBody, Done, Who.READER, exchange.refer_petition),
+    Route("POST", "/api/officer/bodies/{body_id}/referrals/pass", PassBody, Done, Who.BODY_OFFICER, exchange.pass_referral),
+    Route("POST", "/api/officer/bodies/{body_id}/referrals/answer", ReferralAnswerBody, Done, Who.BODY_OFFICER, exchange.answer_referral),
+    Route("GET", "/api/officer/bodies/{body_id}/received/{dispatch_id}.{form}", None, None, Who.BODY_OFFICER, exchange.download_received, rate=HEAVY_RATE),
+    Route("POST", "/api/officer/bodies/{body_id}/received/{dispatch_id}/forward", None, Done, Who.BODY_OFFICER, exchange.forward_received, rate=HEAVY_RATE),
     Route("GET", "/api/cells/{cell_id}/dispatches", None, d.Threads, Who.CELL_LEADER, dispatch_api.list_dispatches),
     Route("GET", "/api/cells/{cell_id}/dispatches/{dispatch_id}.{form}", None, None, Who.CELL_LEADER, dispatches.download, rate=HEAVY_RATE),
     Route("POST", "/api/cells/{cell_id}/dispatches/{dispatch_id}/answer", d.DispatchAnswerBody, d.Threads, Who.CELL_LEADER, dispatch_api.answer_finding, rate=HEAVY_RATE),

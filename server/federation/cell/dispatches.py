@@ -51,10 +51,15 @@ class DispatchSync:
     async def _compare(self, to: Peer) -> None:
         read = self.services.database.read
         digest = dispatch_envelopes.digest(await read(store.kinds, to.id))
-        cells = {row.id: row.name for row in await read(people.cells)}
-        here = DispatchesHere(cells=cells, digest=digest)
+        here = DispatchesHere(cells=await read(self._cells, to), digest=digest)
         there = await self.client.post_model(address(to), PATH, here, DispatchesThere)
         self._sent, self._replies = list(there.sent), None if there.same else set(there.replies)
+
+    def _cells(self, conn: Connection, to: Peer) -> dict[str, str]:
+        return {row.id: row.name for row in people.cells(conn)}
+
+    def _reply_path(self, reply: Dispatch) -> str:
+        return "/api/peer/replies"
 
     def _to_download(self, conn: Connection, to: Peer) -> Sequence[Message[str]]:
         here = store.kinds(conn, to.id) if self._sent else {}
@@ -68,7 +73,8 @@ class DispatchSync:
 
     async def _upload_reply(self, to: Peer, name: str) -> None:
         (envelope,) = await self.services.database.read(store.find, id=name)
-        await self.client.post_model(address(to), "/api/peer/replies", envelope, Done)
+        path = self._reply_path(dispatch_envelopes.parse_dispatch(envelope))
+        await self.client.post_model(address(to), path, envelope, Done)
         if self._replies is not None:
             self._replies.add(name)
 

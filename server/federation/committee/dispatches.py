@@ -27,6 +27,7 @@ from server.store.federation.dispatch_models import (
 )
 from server.store.oversight import verdicts
 
+CELLS_REPLIES = ("receipt", "answer", "explanation")
 LATER_KINDS = {
     "revocation": REVOCATION,
     "notice_reminder": MEMBER_NOTICES,
@@ -40,8 +41,9 @@ async def compare_dispatches(call: Call[DispatchesHere]) -> DispatchesThere:
     There is no queue cursor, so a cell restored from a backup gets everything again.
     """
     database, peer_id = call.services.database, call.principal.peer_id or ""
-    if await database.read(store.reported_cells, peer_id) != call.body.cells:
-        await database.write(store.put_cells, peer_id, call.body.cells)
+    cells = call.body.cells if call.principal.peer_kind == "cell" else {}
+    if await database.read(store.reported_cells, peer_id) != cells:
+        await database.write(store.put_cells, peer_id, cells)
     kinds = await database.read(_known_kinds, peer_id)
     if dispatch_envelopes.digest(kinds) == call.body.digest:
         return DispatchesThere(same=True)
@@ -63,10 +65,9 @@ def _known_kinds(conn: Connection, peer_id: str) -> dict[str, str]:
 async def download(call: Call) -> Response:
     """The envelope as `json` or its enclosure as `pdf`: of the cell in the path, or of the
     installation that asks."""
-    name, form = call.path["dispatch_id"], call.path["form"]
     whose = {key: call.path[key] for key in ("peer_id", "cell_id") if key in call.path}
     whose = whose or {"peer_id": call.principal.peer_id or ""}
-    found = await call.services.database.read(store.find, id=name, **whose)
+    found = await call.services.database.read(store.find, id=call.path["dispatch_id"], **whose)
     if not found:
         raise NotFound
     one = dispatch_envelopes.parse_dispatch(found[0])
@@ -74,8 +75,15 @@ async def download(call: Call) -> Response:
         await audit_log.log_access_once(
             replace(call, path={"session_id": one.session_id}), "looked"
         )
+    return await serve_dispatch(call, found[0])
+
+
+async def serve_dispatch(call: Call, envelope: Envelope) -> Response:
+    """In the `form` that the path names."""
+    one = dispatch_envelopes.parse_dispatch(envelope)
+    name, form = one.id, call.path["form"]
     if form == "json":
-        return file_response(f"{name}.json", found[0].model_dump_json().encode())
+        return file_response(f"{name}.json", envelope.model_dump_json().encode())
     if form != "pdf" or not one.file:
         raise NotFound
     with suppress(BlobMissing):
@@ -87,16 +95,12 @@ async def download(call: Call) -> Response:
 
 async def receive_reply(call: Call[Envelope]) -> Done:
     """Only to something that we sent to that very cell, or about one of its own sessions."""
-    peer_id, ours = call.principal.peer_id or "", call.services.keys.installation_id
+    peer_id = call.principal.peer_id or ""
+    allowed = CELLS_REPLIES if call.principal.peer_kind == "cell" else ("receipt",)
 
     def write(conn: Connection) -> None:
-        try:
-            one = dispatch_envelopes.verify_dispatch(
-                call.body, peer_id, peer_keys.keys_of(conn, peer_id), ours
-            )
-        except dispatch_envelopes.InvalidDispatch:
-            raise BadInput("dispatch_unsigned") from None
-        if one.kind not in REPLIES or one.file or not _has_subject(conn, peer_id, one):
+        one = verify_reply(conn, call)
+        if one.kind not in allowed or one.file or not _has_subject(conn, peer_id, one):
             raise NotFound
         require_reply_quota(conn, one.about, one.kind)
         store.put(conn, peer_id, call.body, call.now)
@@ -105,6 +109,16 @@ async def receive_reply(call: Call[Envelope]) -> Done:
 
     await call.services.database.write(write)
     return Done()
+
+
+def verify_reply(conn: Connection, call: Call[Envelope]) -> Dispatch:
+    """What the caller has signed for us. Raises BadInput."""
+    peer_id, ours = call.principal.peer_id or "", call.services.keys.installation_id
+    try:
+        keys = peer_keys.keys_of(conn, peer_id)
+        return dispatch_envelopes.verify_dispatch(call.body, peer_id, keys, ours)
+    except dispatch_envelopes.InvalidDispatch:
+        raise BadInput("dispatch_unsigned") from None
 
 
 def _has_subject(conn: Connection, peer_id: str, reply: Dispatch) -> bool:

@@ -1,7 +1,7 @@
 """HTTP handlers with which officers send dispatches to cells or about one dossier."""
 
 import hashlib
-from datetime import timedelta
+from datetime import date, timedelta
 from typing import Any
 
 from starlette.requests import Request
@@ -15,7 +15,8 @@ from server.http.authorise import require_step_up
 from server.http.call import Call
 from server.meeting.convening.attachments import parse_upload, preview_upload, read_paper
 from server.meeting.convening.previews import Preview, destroy_confirmed
-from server.oversight.dispatches import personal
+from server.oversight.dispatches import committees, personal
+from server.oversight.dispatches.referrals import open_petitions
 from server.store.accounts import assignments, audit_log
 from server.store.blobs import BlobMissing
 from server.store.database import Connection
@@ -46,8 +47,14 @@ def followed_cells(conn: Connection, call: Call) -> dict[Cell, str]:
     return {one: cells[one] for one in cells if one[0] in enrolled and scope.assigned_to(one)}
 
 
+def addressees(conn: Connection, call: Call) -> dict[Cell, str]:
+    """The officer's cells, and the lower committees that have installations of their own."""
+    below = committees.lower_committees(conn, call.principal.account_id or "", call.actor.today)
+    return followed_cells(conn, call) | below
+
+
 async def list_cells(call: Call) -> m.Addressees:
-    found = await call.services.database.read(followed_cells, call)
+    found = await call.services.database.read(addressees, call)
     cells = [m.Addressee(peer_id=one[0], cell_id=one[1], name=found[one]) for one in found]
     return m.Addressees(cells=sorted(cells, key=lambda one: title_order(one.name)))
 
@@ -64,15 +71,13 @@ async def list_of_cell(call: Call) -> m.Threads:
 
 async def list_of_session(call: Call) -> m.Threads:
     row = await dossiers.access_dossier(call)
-    return await call.services.database.read(_session_threads, row.session_id)
+    return await call.services.database.read(_session_threads, row, call.actor.today)
 
 
-def _session_threads(conn: Connection, session_id: str) -> m.Threads:
-    threads = dispatch_envelopes.build_threads(store.find(conn, session_id=session_id))
+def _session_threads(conn: Connection, row: InboxRow, today: date) -> m.Threads:
+    threads = dispatch_envelopes.build_threads(store.find(conn, session_id=row.session_id))
     answered = {one.dispatch.about for one in threads}
-    asked = store.petitions(conn, session_id)
-    petitions = [m.OpenPetition(id=one, text=asked[one]) for one in asked if one not in answered]
-    return m.Threads(threads=threads, petitions=petitions)
+    return m.Threads(threads=threads, petitions=open_petitions(conn, row, answered, today))
 
 
 async def preview_enclosure(call: Call) -> Preview:
@@ -103,9 +108,11 @@ async def send(call: Call[m.SendBody]) -> Done:
     fields = body.model_dump(exclude={"cells"})
 
     def write(conn: Connection) -> None:
-        names = followed_cells(conn, call)
+        names = addressees(conn, call)
         if cells - names.keys():
             raise Forbidden("dispatch_cell")
+        if body.kind == "permit" and not all(cell_id for _, cell_id in cells):
+            raise BadInput("dispatch_committee_permit")
         for cell in sorted(cells):
             if body.kind == "permit":
                 permits.require_unrevoked(conn, cell[1], body.number, peer_id=cell[0])
@@ -144,7 +151,7 @@ async def send_remark(call: Call[m.RemarkBody]) -> m.Threads:
         if body.kind == "conclusion" and body.credential is not None:
             fields["personal"] = personal.signature(conn, call, fields, body.credential)
         queue_dispatch(conn, call, (row.peer_id, fields["cell_id"]), **fields)
-        return _session_threads(conn, row.session_id)
+        return _session_threads(conn, row, call.actor.today)
 
     return await call.services.database.write(write)
 

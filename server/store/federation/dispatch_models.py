@@ -11,11 +11,12 @@ from server.base.user_text import OneLine, Paragraphs
 OnDossier = Literal["finding", "conclusion", "petition_answer"]
 ToCells = Literal["reminder", "permit", "paper", "notice"]
 OnNotice = Literal["notice_reminder", "notice_withdrawal"]  # about a notice to members
-Reply = Literal["receipt", "answer", "explanation"]  # an explanation is about its session
+# What goes up. An explanation is about its session, and a petition comes from a lower committee.
+Reply = Literal["receipt", "answer", "explanation", "petition"]
 Ident = Annotated[str, Field(max_length=40)]
 DispatchId = Annotated[str, Field(pattern=r"^[0-9a-f]{32}$")]
 Digest = Annotated[str, Field(pattern=r"^([0-9a-f]{64})?$")]
-MAX_DISPATCH_TEXT = 4000
+MAX_DISPATCH_TEXT, MAX_NOTE = 4000, 1000
 
 
 class PersonalSignature(Model):
@@ -25,6 +26,16 @@ class PersonalSignature(Model):
     key_since: AwareDatetime  # when the passkey was added to the author's account
     origin: str = Field(max_length=300)
     credential: dict[str, Any]  # as `navigator.credentials.get` gave it
+
+
+class ReferralStep(Model):
+    """An officer has passed a petition to the body above theirs."""
+
+    body_id: Ident
+    body: OneLine = Field(max_length=600)
+    by: OneLine = Field(max_length=600)
+    note: Paragraphs = Field(max_length=2 * MAX_NOTE)  # normalising may lengthen a note
+    at: AwareDatetime
 
 
 class Dispatch(Model):
@@ -53,6 +64,7 @@ class Dispatch(Model):
         default={}
     )  # other dispatches, with the SHA-256 of their bodies
     personal: PersonalSignature | None = None  # earlier releases ignore it
+    steps: list[ReferralStep] = Field(default=[])  # of a petition
 
     def is_for_members(self) -> bool:
         return self.kind in get_args(OnNotice) or (self.kind == "notice" and bool(self.about))
@@ -95,6 +107,8 @@ class Thread(Model):
 class OpenPetition(Model):
     id: str
     text: str
+    above: str = ""  # to whom it can be passed, by name
+    waits_at: str = ""  # to whom it was passed
 
 
 class Threads(Model):
@@ -104,7 +118,7 @@ class Threads(Model):
 
 class Addressee(Model):
     peer_id: str
-    cell_id: str
+    cell_id: str  # empty: the lower committee on that installation
     name: str = ""
 
 

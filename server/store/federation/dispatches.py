@@ -13,6 +13,7 @@ from server.store.federation.dispatch_models import Envelope
 from server.store.federation.rows import Unanswered
 from server.store.inserting import insert_if_absent
 from server.store.rows import fetch_all
+from server.store.tables.fleet import referral
 from server.store.tables.oversight import dispatch, petition, summary, told_cell
 
 
@@ -60,7 +61,8 @@ def petitions(conn: Connection, session_id: str) -> dict[str, str]:
 
 
 def awaiting_answer(conn: Connection, sight: AccessScope) -> Sequence[Unanswered]:
-    """By session: answers and explanations that no conclusion rests on, unanswered petitions."""
+    """By session: answers and explanations that no conclusion rests on, and the petitions
+    that were neither answered nor passed up."""
     other = dispatch.alias()
     to_finding = exists().where(other.c.id == dispatch.c.about, other.c.kind == "finding")
     from_cell = ((dispatch.c.kind == "answer") & to_finding) | (dispatch.c.kind == "explanation")
@@ -74,6 +76,9 @@ def awaiting_answer(conn: Connection, sight: AccessScope) -> Sequence[Unanswered
         other.c.kind == "petition_answer",
         other.c.about == petition.c.id,
     )
+    passed = exists().where(
+        referral.c.session_id == petition.c.session_id, referral.c.about == petition.c.id
+    )
 
     def counted(kind: str, table: Any, *open_: Any) -> Sequence[Unanswered]:
         named = summary.c["session_id", "cell_name", "starts_at"]
@@ -86,5 +91,5 @@ def awaiting_answer(conn: Connection, sight: AccessScope) -> Sequence[Unanswered
 
     return [
         *counted("answered", dispatch, from_cell, ~concluded),
-        *counted("petition", petition, ~answered),
+        *counted("petition", petition, ~answered, ~passed),
     ]

@@ -3,6 +3,7 @@ export const dispatches = {
   'kind.finding': 'Nhận xét',
   'kind.conclusion': 'Kết luận',
   'kind.petition_answer': 'Trả lời kiến nghị',
+  'kind.petition': 'Kiến nghị',
   'kind.reminder': 'Nhắc việc',
   'kind.permit': 'Đồng ý cho sinh hoạt trực tuyến',
   'kind.notice_reminder': 'Nhắc đọc thông báo',

@@ -1,0 +1,1 @@
+"""What passes between the levels of committees: petitions up, answers and papers down."""

@@ -1,0 +1,191 @@
+"""HTTP handlers with which officers pass petitions up, answer them, and pass dispatches on."""
+
+from dataclasses import replace
+from datetime import timedelta
+
+from starlette.responses import Response
+
+from server.base.errors import BadInput, Conflict, Forbidden, NotFound
+from server.base.model import Done
+from server.base.texts import say
+from server.base.tree import Cell, Tree
+from server.federation.committee import dossiers
+from server.federation.committee.dispatches import serve_dispatch
+from server.http.call import Call
+from server.oversight.dispatches import referrals, sending
+from server.oversight.exchange import models as m
+from server.store.accounts import audit_log, scopes
+from server.store.bodies.tree import own_body, tree_on
+from server.store.database import Connection
+from server.store.federation import committee_dispatches, dispatches, peers
+from server.store.federation import referrals as store
+from server.store.federation.dispatch_envelopes import (
+    build_threads,
+    digest,
+    has_valid_signature,
+    parse_dispatch,
+)
+from server.store.federation.dispatch_models import Envelope, ReferralStep
+from server.store.federation.referrals import ReferralRow
+
+ANSWERS_SHOWN, DISPATCHES_SHOWN = timedelta(days=90), timedelta(days=365)
+
+
+async def show_exchange(call: Call) -> m.Exchange:
+    """The petitions passed to the officer's bodies, and what the higher committee has sent."""
+    return await call.services.database.read(_exchange, call)
+
+
+def _exchange(conn: Connection, call: Call) -> m.Exchange:
+    tree = tree_on(conn, call.actor.today)
+    own, below = scopes.bodies_overseen(conn, tree, call.principal.account_id or "")
+    shown = []
+    for row in store.open_or_answered_since(conn, call.now - ANSWERS_SHOWN):
+        # The cell's own body follows it in the dossier, which not all its officers may read.
+        if row.body_id in own or any(step["body_id"] in own for step in row.steps[1:]):
+            mine = tree.heir(row.body_id) if row.body_id in own and not row.answered_at else ""
+            above = mine and referrals.name_above(conn, tree, mine)
+            holder = referrals.name_of_holder(conn, tree, row)
+            shown.append(m.Referral.from_row(row, body_id=mine, waits_at=holder, above=above))
+    lower = {tree.bodies[one].peer_id: tree.bodies[one].name for one in below}
+    lower.pop("", None)
+    waiting = committee_dispatches.count_undelivered(conn, lower.keys()) if lower else {}
+    return m.Exchange(
+        root=tree.root,
+        referrals=shown,
+        received=_received(conn, call) if tree.root in own else [],
+        undelivered=[m.Undelivered(name=lower[one], count=waiting[one]) for one in sorted(waiting)],
+    )
+
+
+def _received(conn: Connection, call: Call) -> list[m.ReceivedDispatch]:
+    threads = build_threads(committee_dispatches.received(conn, call.now - DISPATCHES_SHOWN))
+    if not threads:
+        return []
+    mine = _addressees(conn, call)
+    sent = committee_dispatches.forwarded_to(conn, [one.dispatch.id for one in threads])
+    return [
+        m.ReceivedDispatch(
+            dispatch=one.dispatch,
+            forwarded=len(mine & sent[one.dispatch.id]),
+            remaining=len(mine - sent[one.dispatch.id]),
+        )
+        for one in threads
+    ]
+
+
+def _addressees(conn: Connection, call: Call) -> set[Cell]:
+    return set(sending.addressees(conn, call))
+
+
+async def refer_petition(call: Call[m.PassBody]) -> Done:
+    """Passes a petition of this session to the body above its cell's."""
+    report = await dossiers.access_dossier(call)
+    session_id, petition_id = report.session_id, call.body.id
+
+    def write(conn: Connection) -> None:
+        session = peers.followed_row(conn, report.peer_id, session_id)
+        text = dispatches.petitions(conn, session_id).get(petition_id)
+        if session is None or text is None:
+            raise NotFound
+        cell, today = (report.peer_id, session.cell_id), call.actor.today
+        scope = scopes.access_scope(conn, call.principal.account_id or "", today, only=cell)
+        if not scope.assigned_to(cell):
+            raise Forbidden("referral_of_others")
+        if dispatches.find(conn, session_id=session_id, kind="petition_answer", about=petition_id):
+            raise Conflict("referral_gone")
+        name, body_id = (
+            referrals.referral_id(session_id, petition_id),
+            scope.placements.body_of(cell),
+        )
+        origin = *cell, session_id, petition_id
+        row = ReferralRow(name, *origin, session.cell_name, text, [], body_id, call.now)
+        if not store.create(conn, row):
+            raise Conflict("referral_gone")
+        tree = tree_on(conn, today)
+        referrals.pass_up(conn, call.services.keys, tree, row, _step(conn, call, tree, body_id))
+
+    await call.services.database.write(write)
+    return Done()
+
+
+async def pass_referral(call: Call[m.PassBody]) -> Done:
+    """Passes a petition that this body was given to the body above."""
+
+    def write(conn: Connection) -> None:
+        tree = tree_on(conn, call.actor.today)
+        row = _held(conn, tree, call.path["body_id"], call.body.id)
+        step = _step(conn, call, tree, tree.heir(row.body_id))
+        referrals.pass_up(conn, call.services.keys, tree, row, step)
+
+    await call.services.database.write(write)
+    return Done()
+
+
+async def answer_referral(call: Call[m.ReferralAnswerBody]) -> Done:
+    """Answers a petition that this body was given. The answer goes down to the cell by itself."""
+    if not call.body.text:
+        raise BadInput("dispatch_empty")
+
+    def write(conn: Connection) -> None:
+        tree = tree_on(conn, call.actor.today)
+        row = _held(conn, tree, call.path["body_id"], call.body.id)
+        by, body = _author(conn, call), tree.bodies[tree.heir(row.body_id)].name
+        answered = replace(row, answer=call.body.text, answered_by=by, answered_in=body)
+        referrals.send_answer(conn, call.services.keys, answered, call.now)
+
+    await call.services.database.write(write)
+    return Done()
+
+
+def _held(conn: Connection, tree: Tree, body_id: str, referral_id: str) -> ReferralRow:
+    """The referral, if it waits for this body. Raises NotFound or Conflict."""
+    row, body_id = store.lock(conn, referral_id), tree.heir(body_id)
+    if row is None:
+        raise NotFound
+    holds = tree.heir(row.body_id) == body_id
+    if not holds and all(tree.heir(step["body_id"]) != body_id for step in row.steps[1:]):
+        raise NotFound
+    if not holds or row.answered_at:
+        raise Conflict("referral_gone")
+    return row
+
+
+def _author(conn: Connection, call: Call) -> str:
+    return audit_log.name_of(conn, call.principal.account_id or "")
+
+
+def _step(conn: Connection, call: Call[m.PassBody], tree: Tree, body_id: str) -> ReferralStep:
+    name, by = tree.bodies[body_id].name, _author(conn, call)
+    return ReferralStep(body_id=body_id, body=name, by=by, note=call.body.note, at=call.now)
+
+
+def _from_above(conn: Connection, call: Call) -> Envelope:
+    found = committee_dispatches.received(conn, None, id=call.path["dispatch_id"])
+    if not found or call.path["body_id"] != own_body(conn):
+        raise NotFound
+    return found[0]
+
+
+async def download_received(call: Call) -> Response:
+    """A higher committee's dispatch as `json`, or its enclosure as `pdf`."""
+    return await serve_dispatch(call, await call.services.database.read(_from_above, call))
+
+
+async def forward_received(call: Call) -> Done:
+    """Passes a higher committee's dispatch on to all the officer's addressees that lack it."""
+
+    def write(conn: Connection) -> None:
+        envelope = _from_above(conn, call)
+        if not has_valid_signature(envelope):
+            raise Conflict("forward_altered")
+        one = parse_dispatch(envelope)
+        said = one.model_dump(include={"kind", "title", "number", "file"})
+        said["text"] = say("referral.forwarded", body=one.issuer, by=one.by, text=one.text).strip()
+        said["rests_on"] = {one.id: digest([envelope.body])}
+        cells = committee_dispatches.claim_forwarding(conn, one.id, _addressees(conn, call))
+        for cell in cells:
+            sending.queue_dispatch(conn, call, cell, **said)
+
+    await call.services.database.write(write)
+    return Done()

@@ -1,0 +1,63 @@
+"""Queries for referrals: petitions that were passed to a higher body."""
+
+from collections.abc import Sequence
+from dataclasses import asdict, dataclass
+from datetime import datetime
+from typing import Any
+
+from sqlalchemy import Connection, func, select, update
+
+from server.store.inserting import insert_if_absent
+from server.store.rows import Values, fetch_all, fetch_first
+from server.store.tables.fleet import referral
+
+
+@dataclass(frozen=True, slots=True)
+class ReferralRow:
+    id: str
+    peer_id: str
+    cell_id: str
+    session_id: str
+    about: str
+    cell_name: str
+    text: str
+    steps: list[dict[str, Any]]
+    body_id: str
+    passed_at: datetime
+    answer: str = ""
+    answered_by: str = ""
+    answered_in: str = ""
+    answered_at: datetime | None = None
+
+
+def create(conn: Connection, row: ReferralRow) -> bool:
+    """False if it is here already."""
+    return insert_if_absent(conn, referral, asdict(row))
+
+
+def lock(conn: Connection, referral_id: str) -> ReferralRow | None:
+    """The referral; other changes of it wait for this transaction."""
+    query = select(referral).filter_by(id=referral_id).with_for_update()
+    return fetch_first(conn, ReferralRow, query)
+
+
+def change(conn: Connection, referral_id: str, values: Values) -> None:
+    conn.execute(update(referral).filter_by(id=referral_id).values(**values))
+
+
+def of_session(conn: Connection, session_id: str) -> dict[str, ReferralRow]:
+    """By petition."""
+    rows = fetch_all(conn, ReferralRow, select(referral).filter_by(session_id=session_id))
+    return {row.about: row for row in rows}
+
+
+def open_or_answered_since(conn: Connection, since: datetime) -> Sequence[ReferralRow]:
+    """The oldest first."""
+    recent = referral.c.answered_at.is_(None) | (referral.c.answered_at >= since)
+    query = select(referral).where(recent).order_by(*referral.c["passed_at", "id"])
+    return fetch_all(conn, ReferralRow, query)
+
+
+def count_open(conn: Connection, peer_id: str) -> int:
+    query = select(func.count()).select_from(referral).filter_by(peer_id=peer_id, answered_at=None)
+    return conn.scalar(query) or 0
