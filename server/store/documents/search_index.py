@@ -2,9 +2,21 @@
 
 from collections.abc import Iterable, Sequence
 from dataclasses import dataclass
+from datetime import timedelta
 from typing import Any
 
-from sqlalchemy import Connection, delete, exists, func, insert, select, text
+from sqlalchemy import (
+    Connection,
+    and_,
+    delete,
+    exists,
+    func,
+    insert,
+    literal,
+    select,
+    text,
+    union_all,
+)
 
 from server.base.access_scope import AccessScope
 from server.base.search_passage import Passage
@@ -17,6 +29,9 @@ from server.store.tables.oversight import passage, summary
 
 LONGEST = 20_000  # characters of a passage; a vector of PostgreSQL holds a megabyte
 QUOTED = 20  # characters of a log's passage by which a document's passage is known to quote it
+# On PostgreSQL the passages of so many sessions are read one by one. The index would find a common
+# word in the whole province first, and the reader's few sessions among those.
+MAX_SCANNED_SESSIONS = 3000
 _PEER = func.coalesce(summary.c.peer_id, "")
 _CELL = func.coalesce(summary.c.cell_id, session.c.cell_id)
 
@@ -91,37 +106,61 @@ def find(
         .outerjoin(summary, summary.c.session_id == passage.c.session_id)
         .outerjoin(session, session.c.id == passage.c.session_id)
         .outerjoin(cell, cell.c.id == session.c.cell_id)
-        .where(_CELL.is_not(None), _match_clause(conn, phrases, "passage"), _access_filter(reach))
-        .order_by(passage.c.at.desc(), passage.c.n)
+        .where(_CELL.is_not(None), _access_filter(reach))
     )
+    newest: Any = passage.c.at
+    if (few := _few_sessions(conn, reach)) is None:
+        query = query.where(_match_clause(conn, phrases))
+    else:
+        query = query.where(passage.c.session_id.in_(few), _contains(conn, phrases, passage))
+        newest += timedelta(0)  # or the plan would walk through all passages by their time
+    query = query.order_by(newest.desc(), passage.c.n)
     query = query.where(passage.c.kind == kind if kind else _is_no_quotation(conn, phrases))
     return fetch_all(conn, FoundPassage, query.offset(skip).limit(most))
+
+
+def _few_sessions(conn: Connection, reach: SearchScope) -> set[str] | None:
+    """At least the sessions that the reader may search. None if the index is quicker."""
+    if conn.dialect.name == "sqlite":
+        return None
+    parts = [select(session.c.id).where(session.c.cell_id.in_(reach.leads))]
+    if reach.sight:
+        parts.append(select(summary.c.session_id).where(scope_filter(reach.sight, summary)))
+    found = conn.scalars(union_all(*parts).limit(MAX_SCANNED_SESSIONS + 1)).all()
+    return {*found, *reach.summoned} if len(found) <= MAX_SCANNED_SESSIONS else None
+
+
+def _position(conn: Connection, within: Any, part: Any) -> Any:
+    return (func.instr if conn.dialect.name == "sqlite" else func.strpos)(within, part)
+
+
+def _contains(conn: Connection, phrases: Sequence[Phrase], table: Any) -> Any:
+    """What `_match_clause` finds, without the index."""
+    words = literal(" ") + table.c.words + " "
+    return and_(*(_position(conn, words, f" {' '.join(one)} ") > 0 for one in phrases))
 
 
 def _is_no_quotation(conn: Connection, phrases: Sequence[Phrase]) -> Any:
     """Documents quote the log. Where both match, the log's passage is shown: it has the time."""
     logged = passage.alias("logged")
-    position = func.instr if conn.dialect.name == "sqlite" else func.strpos
     return (passage.c.kind != "document") | ~exists().where(
         logged.c.session_id == passage.c.session_id,
         logged.c.kind != "document",
         logged.c.told | ~passage.c.told,
-        position(passage.c.text, func.substr(logged.c.text, 1, QUOTED)) > 0,
-        _match_clause(conn, phrases, "logged"),
+        _position(conn, passage.c.text, func.substr(logged.c.text, 1, QUOTED)) > 0,
+        _contains(conn, phrases, logged),
     )
 
 
-def _match_clause(conn: Connection, phrases: Sequence[Phrase], table: str) -> Any:
+def _match_clause(conn: Connection, phrases: Sequence[Phrase]) -> Any:
     if conn.dialect.name == "sqlite":
         asked = " ".join('"' + " ".join(phrase) + '"' for phrase in phrases)
-        # The plus makes SQLite look a row up by its session, not among all matches.
-        match = "passage.n" if table == "passage" else f"+{table}.n"
-        match += " IN (SELECT rowid FROM passage_words WHERE passage_words MATCH :asked)"
+        match = "passage.n IN (SELECT rowid FROM passage_words WHERE passage_words MATCH :asked)"
     else:
         # A rare word and a common one want different plans: do not reuse a cached plan.
         conn.execute(text("SET LOCAL plan_cache_mode = force_custom_plan"))
         asked = " & ".join(" <-> ".join(phrase) for phrase in phrases)
-        match = f"to_tsvector('simple', {table}.words) @@ to_tsquery('simple', :asked)"
+        match = "to_tsvector('simple', passage.words) @@ to_tsquery('simple', :asked)"
     return text(match).bindparams(asked=asked)
 
 
