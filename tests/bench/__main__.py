@@ -12,8 +12,8 @@ from signaling.native import build
 from tests.bench import (
     ballots,
     boxes,
+    committee,
     day03,
-    desk,
     fanout,
     flood,
     hundred,
@@ -22,6 +22,7 @@ from tests.bench import (
     lines,
     media,
     pairs,
+    province,
     receipt,
     screens,
     soak,
@@ -38,7 +39,8 @@ PARTS: dict[str, Callable[[argparse.Namespace], dict[str, Any]]] = {
     flood.NAME: lambda options: flood.measure(options.members),
     screens.NAME: lambda _options: screens.measure(),
     media.NAME: lambda options: media.measure(options.seconds, options.rounds, options.room),
-    desk.NAME: lambda _options: desk.measure(),
+    province.NAME: lambda _options: province.measure(),
+    committee.NAME: lambda _options: committee.measure(),
     fanout.NAME: lambda options: fanout.measure(),
     join.NAME: lambda options: join.measure(options.joins),
     lines.NAME: lambda options: lines.measure(

@@ -32,6 +32,7 @@ from tests.server.federation.installations import Installation, until
 from voting.signing import to_base64url
 
 NAME = "committee"
+CHIBO = str(Path(sys.executable).with_name("chibo"))
 SESSIONS, OF_ONE_SENDER = 3000, 30
 INTERVAL = SEND_INTERVAL.total_seconds()
 WARM_UP, MEASURED = 2 * INTERVAL, 3 * INTERVAL
@@ -39,10 +40,9 @@ WARM_UP, MEASURED = 2 * INTERVAL, 3 * INTERVAL
 
 @asynccontextmanager
 async def _process(env: Mapping[str, str], command: str) -> AsyncIterator[int]:
-    program = [str(Path(sys.executable).with_name("chibo")), command]
     quiet = subprocess.DEVNULL
     child = await asyncio.create_subprocess_exec(
-        *program, env={**os.environ, **env}, stdout=quiet, stderr=quiet
+        CHIBO, command, env={**os.environ, **env}, stdout=quiet, stderr=quiet
     )
     try:
         yield child.pid
@@ -51,21 +51,20 @@ async def _process(env: Mapping[str, str], command: str) -> AsyncIterator[int]:
         await child.wait()
 
 
-async def _start_app(
-    stack: AsyncExitStack, http: aiohttp.ClientSession, env: Mapping[str, str], port: int
-) -> tuple[str, int]:
-    pid = await stack.enter_async_context(_process({**env, "CHIBO_PORT": str(port)}, "app"))
-    url = f"http://127.0.0.1:{port}"
+@asynccontextmanager
+async def running_app(env: Mapping[str, str], port: int) -> AsyncIterator[int]:
+    """An application process that answers on that port, by its process id."""
 
     async def answers() -> bool:
         try:
-            async with http.get(f"{url}/healthz") as response:
+            async with aiohttp.request("GET", f"http://127.0.0.1:{port}/healthz") as response:
                 return response.ok
         except aiohttp.ClientError:
             return False
 
-    await until(answers)
-    return url, pid
+    async with _process({**env, "CHIBO_PORT": str(port)}, "app") as pid:
+        await until(answers)
+        yield pid
 
 
 def _pair(conn: Connection, senders: Sequence[Sender]) -> None:
@@ -158,11 +157,10 @@ async def _day(folder: Path, url: str, sessions: int) -> dict[str, Any]:
         for sender in senders:
             await stack.enter_async_context(sender.http)
         for port in (site.port, free_port()):
-            address, pid = await _start_app(stack, senders[0].http, env, port)
+            pids.append(await stack.enter_async_context(running_app(env, port)))
             if not urls:
                 await stack.enter_async_context(_process(env, "worker"))
-            urls.append(address)
-            pids.append(pid)
+            urls.append(f"http://127.0.0.1:{port}")
             rows.append(await _witness(Line(urls), senders, pids))
             print(rows[-1], flush=True)
         reports = await _report(Line(urls), senders, database)
