@@ -94,10 +94,10 @@ def copy(conn: Connection, communes: int, to: int) -> None:
     run = conn.exec_driver_sql
     run("SET LOCAL maintenance_work_mem = '1GB'")
     # Building an index at once is far cheaper than adding to it row by row.
-    names = ", ".join(f"'{table.name}'" for table in LARGE)
     indexes = run(
         "SELECT indexname, indexdef FROM pg_indexes WHERE indexdef NOT LIKE 'CREATE UNIQUE%%' "
-        f"AND tablename IN ({names})"
+        "AND tablename = ANY(%s)",
+        ([table.name for table in LARGE],),
     ).all()
     for name, _ in indexes:
         run(f"DROP INDEX {name}")

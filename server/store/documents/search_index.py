@@ -7,6 +7,7 @@ from typing import Any
 
 from sqlalchemy import (
     Connection,
+    Interval,
     and_,
     delete,
     exists,
@@ -113,7 +114,7 @@ def find(
         query = query.where(_match_clause(conn, phrases))
     else:
         query = query.where(passage.c.session_id.in_(few), _contains(conn, phrases, passage))
-        newest += timedelta(0)  # or the plan would walk through all passages by their time
+        newest += literal(timedelta(0), Interval())  # or all passages are read by their time
     query = query.order_by(newest.desc(), passage.c.n)
     query = query.where(passage.c.kind == kind if kind else _is_no_quotation(conn, phrases))
     return fetch_all(conn, FoundPassage, query.offset(skip).limit(most))
