@@ -17,7 +17,7 @@ from server.base.user_text import one_line
 from server.federation.committee import inbox
 from server.federation.committee.access_heads import load_access_log
 from server.federation.committee.chunks import read_upload
-from server.federation.peers import enrolment, key_rotation
+from server.federation.peers import enrolment, hierarchy, key_rotation
 from server.federation.peers.formats import remember_formats
 from server.federation.protocol.client import PeerAddress, PeerClient, PeerRefused, PeerUnavailable
 from server.federation.protocol.formats import Formats, own_formats
@@ -63,7 +63,12 @@ from voting.signing import from_base64url
 
 async def list_peers(call: Call) -> Peers:
     ours = fingerprint(call.services.keys.seal.public.spki)
-    return Peers(ours=ours, peers=await call.services.database.read(_peers_with_outbox))
+    read, at_committee = (
+        call.services.database.read,
+        call.services.config.installation_kind != "cell",
+    )
+    bodies = await read(hierarchy.pairable_bodies, call.actor.today) if at_committee else ()
+    return Peers(ours=ours, peers=await read(_peers_with_outbox), bodies=bodies)
 
 
 def _peers_with_outbox(conn: Connection) -> list[Peer]:

@@ -81,6 +81,8 @@ export const answers = {
   '/api/officer/tasks': (): DeskTasks => ({
     tasks: [{ ...session, kind: 'answered', starts_at: at, count: 1 }],
   }),
+  '/api/officer/exchange': () => ({ root: 'root', referrals: [], received: [], undelivered: [] }),
+  '/api/admin/peers/health': () => ({ installations: [] }),
   '/api/admin/searches': () => ({ lines: [], intact: true }),
   '/api/search': (): SearchHits => ({
     hits: [

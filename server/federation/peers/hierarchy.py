@@ -1,7 +1,11 @@
 """Which installation may report to which, and for which body a peer is paired."""
 
+from datetime import date
+
 from server.base.errors import BadInput, Conflict
+from server.base.names import title_order
 from server.base.tree import ALWAYS, LEVELS, Body, Level, Tree
+from server.federation.protocol.models import PairableBody
 from server.store.bodies import tree as bodies
 from server.store.caller import Actor
 from server.store.database import Connection
@@ -38,6 +42,16 @@ def require_local_body(tree: Tree, body_id: str, peer_id: str = "") -> Body:
         if tree.bodies[one].peer_id not in ("", peer_id):
             raise Conflict("peer_body_taken", name=tree.bodies[one].name)
     return tree.bodies[body_id]
+
+
+def pairable_bodies(conn: Connection, today: date) -> tuple[PairableBody, ...]:
+    """Those that no lower committee serves. Namesakes differ by the bodies above them."""
+    tree, found = bodies.tree_on(conn, today), []
+    for body_id in tree.parents:
+        chain = [tree.bodies[one] for one in tree.chain(body_id)[:-1]]
+        if not any(one.peer_id for one in chain):
+            found.append(PairableBody(id=body_id, name=", ".join(one.name for one in chain)))
+    return tuple(sorted(found, key=lambda one: title_order(one.name)))
 
 
 def place_peer(

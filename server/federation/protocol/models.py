@@ -144,9 +144,15 @@ class Peer(Model):
     outbox: tuple[WaitingMessage, ...] = ()
 
 
+class PairableBody(Model):
+    id: str
+    name: str
+
+
 class Peers(Model):
     ours: str  # our fingerprint
     peers: list[Peer]
+    bodies: tuple[PairableBody, ...] = ()  # below the root, at a committee
 
 
 class KeyPayload(Model):

@@ -32,6 +32,7 @@ class PeerHealth(Model):
     state: State
     seen_at: datetime | None
     reported_at: datetime | None
+    outdated: bool  # the report is too old to say how it is now
     release: str
     backup_at: datetime | None = None
     certificate_ends: datetime | None = None
@@ -62,14 +63,17 @@ def peer_health(
     told = report.model_dump(exclude={"urgent", "warnings"}) if report else {"release": release}
     codes = [*report.urgent, *report.warnings] if report else []
     alarms = [_alarm(code, bool(report and code in report.urgent)) for code in dict.fromkeys(codes)]
+    outdated = row.reported_at is None or abs(now - row.reported_at) > REPORT_LASTS
     state: State = "good"
     if now - (seen_at or row.confirmed_at) > PEER_SILENT:
         state = "silent"
     elif alarms:
         state = "urgent" if alarms[0].urgent else "warning"
-    elif row.reported_at is None or abs(now - row.reported_at) > REPORT_LASTS:
+    elif outdated:
         state = "unreported"
-    return PeerHealth.from_row(row, state=state, seen_at=seen_at, alarms=alarms, **told)
+    return PeerHealth.from_row(
+        row, state=state, seen_at=seen_at, alarms=alarms, outdated=outdated, **told
+    )
 
 
 def _alarm(code: str, urgent: bool) -> PeerAlarm:

@@ -6349,6 +6349,125 @@ export interface paths {
         patch?: never;
         trace?: never;
     };
+    "/api/peer/petitions": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        get?: never;
+        put?: never;
+        /** receive petition */
+        post: operations["post_peer_petitions"];
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/api/officer/exchange": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        /** show exchange */
+        get: operations["get_officer_exchange"];
+        put?: never;
+        post?: never;
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/api/officer/sessions/{session_id}/referrals": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        get?: never;
+        put?: never;
+        /** refer petition */
+        post: operations["post_officer_sessions_session_id_referrals"];
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/api/officer/bodies/{body_id}/referrals/pass": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        get?: never;
+        put?: never;
+        /** pass referral */
+        post: operations["post_officer_bodies_body_id_referrals_pass"];
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/api/officer/bodies/{body_id}/referrals/answer": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        get?: never;
+        put?: never;
+        /** answer referral */
+        post: operations["post_officer_bodies_body_id_referrals_answer"];
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/api/officer/bodies/{body_id}/received/{dispatch_id}.{form}": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        /** download received */
+        get: operations["get_officer_bodies_body_id_received_dispatch_id_form"];
+        put?: never;
+        post?: never;
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/api/officer/bodies/{body_id}/received/{dispatch_id}/forward": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        get?: never;
+        put?: never;
+        /** forward received */
+        post: operations["post_officer_bodies_body_id_received_dispatch_id_forward"];
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
     "/api/cells/{cell_id}/dispatches": {
         parameters: {
             query?: never;
@@ -9732,7 +9851,7 @@ export interface components {
              * Kind
              * @enum {string}
              */
-            kind: "finding" | "conclusion" | "petition_answer" | "reminder" | "permit" | "paper" | "notice" | "notice_reminder" | "notice_withdrawal" | "receipt" | "answer" | "explanation" | "visit" | "revocation";
+            kind: "finding" | "conclusion" | "petition_answer" | "reminder" | "permit" | "paper" | "notice" | "notice_reminder" | "notice_withdrawal" | "receipt" | "answer" | "explanation" | "petition" | "visit" | "revocation";
             /** Sender */
             sender: string;
             /** Receiver */
@@ -9802,6 +9921,11 @@ export interface components {
             };
             /** @default null */
             personal: components["schemas"]["PersonalSignature"] | null;
+            /**
+             * Steps
+             * @default []
+             */
+            steps: components["schemas"]["ReferralStep"][];
             /** Key Id */
             key_id: string;
             /** Intact */
@@ -10625,6 +10749,17 @@ export interface components {
             payload_hash: string;
             /** Hash */
             hash: string;
+        };
+        /** Exchange */
+        Exchange: {
+            /** Root */
+            root: string;
+            /** Referrals */
+            referrals: components["schemas"]["Referral"][];
+            /** Received */
+            received: components["schemas"]["ReceivedDispatch"][];
+            /** Undelivered */
+            undelivered: components["schemas"]["Undelivered"][];
         };
         /** ExtendVote */
         ExtendVote: {
@@ -12714,6 +12849,16 @@ export interface components {
             id: string;
             /** Text */
             text: string;
+            /**
+             * Above
+             * @default
+             */
+            above: string;
+            /**
+             * Waits At
+             * @default
+             */
+            waits_at: string;
         };
         /** OpenSignatures */
         OpenSignatures: {
@@ -12920,6 +13065,13 @@ export interface components {
         PairBody: {
             /** Code */
             code: string;
+        };
+        /** PairableBody */
+        PairableBody: {
+            /** Id */
+            id: string;
+            /** Name */
+            name: string;
         };
         /**
          * PairedRoom
@@ -13148,11 +13300,6 @@ export interface components {
             /** Groups */
             groups: components["schemas"]["PartyGroup"][];
         };
-        /** PassBody */
-        PassBody: {
-            /** Person */
-            person: string;
-        };
         /**
          * PasskeyAnswer
          * @description What `navigator.credentials` gave, written likewise.
@@ -13294,6 +13441,8 @@ export interface components {
             seen_at: string | null;
             /** Reported At */
             reported_at: string | null;
+            /** Outdated */
+            outdated: boolean;
             /** Release */
             release: string;
             /**
@@ -13370,6 +13519,11 @@ export interface components {
             ours: string;
             /** Peers */
             peers: components["schemas"]["Peer"][];
+            /**
+             * Bodies
+             * @default []
+             */
+            bodies: components["schemas"]["PairableBody"][];
         };
         /**
          * Person
@@ -13869,6 +14023,14 @@ export interface components {
             /** Key Id */
             key_id: string;
         };
+        /** ReceivedDispatch */
+        ReceivedDispatch: {
+            dispatch: components["schemas"]["DispatchShown"];
+            /** Forwarded */
+            forwarded: number;
+            /** Remaining */
+            remaining: number;
+        };
         /** ReceivedResolution */
         ReceivedResolution: {
             draft: components["schemas"]["DraftShown"];
@@ -14216,6 +14378,60 @@ export interface components {
         RecoveryCodes: {
             /** Codes */
             codes: string[];
+        };
+        /**
+         * Referral
+         * @description It has the petition's text, and nothing else of the session.
+         */
+        Referral: {
+            /** Id */
+            id: string;
+            /** Cell Name */
+            cell_name: string;
+            /** Text */
+            text: string;
+            /** Steps */
+            steps: components["schemas"]["ReferralStep"][];
+            /** Body Id */
+            body_id: string;
+            /** Waits At */
+            waits_at: string;
+            /** Above */
+            above: string;
+            /** Answer */
+            answer: string;
+            /** Answered By */
+            answered_by: string;
+            /** Answered In */
+            answered_in: string;
+            /** Answered At */
+            answered_at: string | null;
+        };
+        /** ReferralAnswerBody */
+        ReferralAnswerBody: {
+            /** Id */
+            id: string;
+            /** Text */
+            text: string;
+        };
+        /**
+         * ReferralStep
+         * @description An officer has passed a petition to the body above theirs.
+         */
+        ReferralStep: {
+            /** Body Id */
+            body_id: string;
+            /** Body */
+            body: string;
+            /** By */
+            by: string;
+            /** Note */
+            note: string;
+            /**
+             * At
+             * Format: date-time
+             */
+            at: string;
         };
         /**
          * Refusal
@@ -16813,6 +17029,13 @@ export interface components {
              */
             wanted_since: string;
         };
+        /** Undelivered */
+        Undelivered: {
+            /** Name */
+            name: string;
+            /** Count */
+            count: number;
+        };
         /**
          * UnusualReading
          * @description `dossiers`: of a night all, else the most within the minutes of the limit.
@@ -17336,6 +17559,11 @@ export interface components {
                 [key: string]: string;
             };
         };
+        /** PassBody */
+        server__documents__issuing__models__PassBody: {
+            /** Person */
+            person: string;
+        };
         /** HeldSession */
         server__federation__protocol__recovery_models__HeldSession: {
             /** Session Id */
@@ -17358,6 +17586,13 @@ export interface components {
              * Format: date-time
              */
             starts_at: string;
+        };
+        /** PassBody */
+        server__oversight__exchange__models__PassBody: {
+            /** Id */
+            id: string;
+            /** Note */
+            note: string;
         };
     };
     responses: never;
@@ -27385,7 +27620,7 @@ export interface operations {
         };
         requestBody: {
             content: {
-                "application/json": components["schemas"]["PassBody"];
+                "application/json": components["schemas"]["server__documents__issuing__models__PassBody"];
             };
         };
         responses: {
@@ -30768,6 +31003,236 @@ export interface operations {
                 "application/json": components["schemas"]["Envelope"];
             };
         };
+        responses: {
+            /** @description OK */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["Done"];
+                };
+            };
+            /** @description Refused */
+            default: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["Problem"];
+                };
+            };
+        };
+    };
+    post_peer_petitions: {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        requestBody: {
+            content: {
+                "application/json": components["schemas"]["Envelope"];
+            };
+        };
+        responses: {
+            /** @description OK */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["Done"];
+                };
+            };
+            /** @description Refused */
+            default: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["Problem"];
+                };
+            };
+        };
+    };
+    get_officer_exchange: {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            /** @description OK */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["Exchange"];
+                };
+            };
+            /** @description Refused */
+            default: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["Problem"];
+                };
+            };
+        };
+    };
+    post_officer_sessions_session_id_referrals: {
+        parameters: {
+            query?: never;
+            header?: never;
+            path: {
+                session_id: string;
+            };
+            cookie?: never;
+        };
+        requestBody: {
+            content: {
+                "application/json": components["schemas"]["server__oversight__exchange__models__PassBody"];
+            };
+        };
+        responses: {
+            /** @description OK */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["Done"];
+                };
+            };
+            /** @description Refused */
+            default: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["Problem"];
+                };
+            };
+        };
+    };
+    post_officer_bodies_body_id_referrals_pass: {
+        parameters: {
+            query?: never;
+            header?: never;
+            path: {
+                body_id: string;
+            };
+            cookie?: never;
+        };
+        requestBody: {
+            content: {
+                "application/json": components["schemas"]["server__oversight__exchange__models__PassBody"];
+            };
+        };
+        responses: {
+            /** @description OK */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["Done"];
+                };
+            };
+            /** @description Refused */
+            default: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["Problem"];
+                };
+            };
+        };
+    };
+    post_officer_bodies_body_id_referrals_answer: {
+        parameters: {
+            query?: never;
+            header?: never;
+            path: {
+                body_id: string;
+            };
+            cookie?: never;
+        };
+        requestBody: {
+            content: {
+                "application/json": components["schemas"]["ReferralAnswerBody"];
+            };
+        };
+        responses: {
+            /** @description OK */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["Done"];
+                };
+            };
+            /** @description Refused */
+            default: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["Problem"];
+                };
+            };
+        };
+    };
+    get_officer_bodies_body_id_received_dispatch_id_form: {
+        parameters: {
+            query?: never;
+            header?: never;
+            path: {
+                body_id: string;
+                dispatch_id: string;
+                form: string;
+            };
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            /** @description OK */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content?: never;
+            };
+            /** @description Refused */
+            default: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["Problem"];
+                };
+            };
+        };
+    };
+    post_officer_bodies_body_id_received_dispatch_id_forward: {
+        parameters: {
+            query?: never;
+            header?: never;
+            path: {
+                body_id: string;
+                dispatch_id: string;
+            };
+            cookie?: never;
+        };
+        requestBody?: never;
         responses: {
             /** @description OK */
             200: {

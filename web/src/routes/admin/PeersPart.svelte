@@ -16,20 +16,42 @@
   import FormDialog from '$lib/ui/FormDialog.svelte';
   import OthersChanges from '$lib/ui/OthersChanges.svelte';
   import Rows from '$lib/ui/Rows.svelte';
+  import Select from '$lib/ui/Select.svelte';
   import ErrorText from '$lib/ui/ErrorText.svelte';
   import { admin } from '$texts/vi/admin';
   import { firstSteps } from '$texts/vi/first-steps';
+  import { fleet } from '$texts/vi/fleet';
   import { handover } from '$texts/vi/handover';
   import StepUp from '../member/StepUp.svelte';
+  import ConfirmPeer from './ConfirmPeer.svelte';
+  import PeerHealth from './PeerHealth.svelte';
   import PeerOutbox from './PeerOutbox.svelte';
   import Loaded from '$lib/ui/Loaded.svelte';
   import { editPeer } from './peer-edit';
 
   const t = texts(admin);
+  const say = texts(fleet);
   const first = texts(firstSteps);
   const copies = texts(handover);
   const peers = resource(() => get('/api/admin/peers'));
   peers.poll(10_000);
+  const atCommittee = self.installation?.kind === 'committee';
+  const health = resource(() => (atCommittee ? get('/api/admin/peers/health') : null)).poll(30_000);
+  const below = $derived(health.value?.installations ?? []);
+  /** Those that the table does not have, and those that need a decision. */
+  const listed = $derived(
+    (peers.value?.peers ?? []).filter(
+      (peer) =>
+        peer.proposed ||
+        peer.outbox?.length ||
+        !peer.confirmed ||
+        !(health.value ? below.some((one) => one.id === peer.id) : atCommittee && !health.error),
+    ),
+  );
+  const bodies = $derived(
+    (peers.value?.bodies ?? []).map(({ id, name }) => ({ value: id, label: name })),
+  );
+  let body = $state('');
   let code = $state.raw<EnrolmentCode | null>(null);
   let confirming = $state.raw<Peer | null>(null);
   let judging = $state.raw<Peer | null>(null);
@@ -48,7 +70,7 @@
 
   const makeCode = () =>
     action.run(async () => {
-      code = await post('/api/admin/peers/code');
+      code = await post(`/api/admin/peers/code?body=${body}`);
     });
   const enrol = () =>
     action.run(async () => {
@@ -58,10 +80,9 @@
       url = theirs = '';
       void peers.reload();
     });
-  async function confirm() {
-    const { id, fingerprint } = confirming!;
-    await post(`/api/admin/peers/${id}/confirm`, { fingerprint });
+  function confirmed() {
     confirming = null;
+    void health.reload();
     void peers.reload();
   }
 
@@ -91,6 +112,7 @@
   async function remove() {
     await post(`/api/admin/peers/${removing?.id}/removal`, { reason });
     removing = null;
+    void health.reload();
     void peers.reload();
   }
 
@@ -121,6 +143,53 @@
     });
 </script>
 
+{#snippet row(peer: Peer)}
+  {@const body = bodies.find((one) => one.value === peer.body_id)}
+  <li>
+    <div>
+      <b>{peer.name}</b>
+      <span class="meta">{t(`peers.kind.${peer.kind}`)}, {peer.url}</span>
+      {#if body}<span class="meta">{say('body')}: {body.label}</span>{/if}
+      {#if peer.phone}<span class="meta">{peer.contact}, {peer.phone}</span>{/if}
+      <span class="meta">{t('peers.fingerprint')}: {peer.fingerprint}</span>
+      {#if peer.recordings}
+        <span class="meta">
+          {copies('waiting', { n: peer.recordings.sessions })}
+        </span>
+      {/if}
+      <PeerOutbox {peer} />
+    </div>
+    {#if peer.proposed}
+      <span class="warn"><TriangleAlert size={18} />{t('peers.new')}</span>
+      <Button small onclick={() => judge(peer)}>{t('peers.new.judge')}</Button>
+    {:else if peer.confirmed}
+      <span class="ok">
+        <Check size={18} />{t('peers.confirmed', { day: day(peer.enrolled_at) })}
+      </span>
+      {#if peer.kind === 'cell'}
+        <Button small onclick={() => askWhom(peer)}>
+          {t('peers.contact')}<span class="sr"> {peer.name}</span>
+        </Button>
+      {/if}
+      <Button small onclick={() => relocate(peer)}>
+        {t('peers.move')}<span class="sr"> {peer.name}</span>
+      </Button>
+      {#if atCommittee}<Button small kind="quiet" onclick={() => askWhy(peer)}
+          >{t('peers.remove')}<span class="sr"> {peer.name}</span></Button
+        >{/if}
+    {:else if peer.removed_at}
+      <span class="meta">{t('peers.removed', { day: day(peer.removed_at) })}</span>
+      <Button small onclick={() => ask(peer)}>{t('peers.readmit')}</Button>
+    {:else}
+      <span class="warn"><TriangleAlert size={18} />{t('peers.unconfirmed')}</span>
+      <Button small onclick={() => ask(peer)}>{t('peers.confirm')}</Button>
+      {#if atCommittee}<Button small kind="quiet" onclick={() => askWhy(peer)}
+          >{t('peers.remove')}<span class="sr"> {peer.name}</span></Button
+        >{/if}
+    {/if}
+  </li>
+{/snippet}
+
 <Loaded of={peers}>
   {#snippet children(value)}
     <Card label={t('peers.ours')}>
@@ -128,52 +197,14 @@
       <p class="print">{value.ours}</p>
       <p class="meta">{t('peers.ours.help')}</p>
     </Card>
-    <h3>{t('peers.title')}</h3>
-    {#if value.peers.length}
+    {#if listed.length || !below.length}<h3>{t('peers.title')}</h3>{/if}
+    {#if listed.length}
       <Rows>
-        {#each value.peers as peer (peer.id)}
-          <li>
-            <div>
-              <b>{peer.name}</b>
-              <span class="meta">{t(`peers.kind.${peer.kind}`)}, {peer.url}</span>
-              {#if peer.phone}<span class="meta">{peer.contact}, {peer.phone}</span>{/if}
-              <span class="meta">{t('peers.fingerprint')}: {peer.fingerprint}</span>
-              {#if peer.recordings}
-                <span class="meta">
-                  {copies('waiting', { n: peer.recordings.sessions })}
-                </span>
-              {/if}
-              <PeerOutbox {peer} />
-            </div>
-            {#if peer.proposed}
-              <span class="warn"><TriangleAlert size={18} />{t('peers.new')}</span>
-              <Button small onclick={() => judge(peer)}>{t('peers.new.judge')}</Button>
-            {:else if peer.confirmed}
-              <span class="ok">
-                <Check size={18} />{t('peers.confirmed', { day: day(peer.enrolled_at) })}
-              </span>
-              {#if peer.kind === 'cell'}
-                <Button small onclick={() => askWhom(peer)}>
-                  {t('peers.contact')}<span class="sr"> {peer.name}</span>
-                </Button>
-              {/if}
-              <Button small onclick={() => relocate(peer)}>
-                {t('peers.move')}<span class="sr"> {peer.name}</span>
-              </Button>
-              {#if peer.kind === 'cell'}<Button small kind="quiet" onclick={() => askWhy(peer)}
-                  >{t('peers.remove')}<span class="sr"> {peer.name}</span></Button
-                >{/if}
-            {:else if peer.removed_at}
-              <span class="meta">{t('peers.removed', { day: day(peer.removed_at) })}</span>
-              <Button small onclick={() => ask(peer)}>{t('peers.readmit')}</Button>
-            {:else}
-              <span class="warn"><TriangleAlert size={18} />{t('peers.unconfirmed')}</span>
-              <Button small onclick={() => ask(peer)}>{t('peers.confirm')}</Button>
-            {/if}
-          </li>
+        {#each listed as peer (peer.id)}
+          {@render row(peer)}
         {/each}
       </Rows>
-    {:else}
+    {:else if !below.length}
       <p class="second">{t('peers.none')}</p>
       <p>
         {self.installation?.kind === 'committee'
@@ -181,12 +212,29 @@
           : first('way.cell')}
       </p>
     {/if}
+    <ErrorText text={health.error} />
+    {#if below.length}
+      <PeerHealth rows={below}>
+        {#snippet details(id)}
+          {@const peer = value.peers.find((one) => one.id === id)}
+          {#if peer}<Rows>{@render row(peer)}</Rows>{/if}
+        {/snippet}
+      </PeerHealth>
+    {/if}
   {/snippet}
 </Loaded>
 <div class="two">
   <Card label={t('peers.code')}>
     <h3>{t('peers.code')}</h3>
     <p class="meta">{t('peers.code.help')}</p>
+    {#if atCommittee}<p class="meta">{say('direction')}</p>{/if}
+    {#if bodies.length}
+      <Select
+        label={say('body')}
+        options={[{ value: '', label: say('body.later') }, ...bodies]}
+        bind:value={() => body, (chosen) => ([body, code] = [chosen, null])}
+      />
+    {/if}
     {#if code}
       <p class="code">{code.code}</p>
       <p class="meta">{t('peers.code.until', { time: clock(code.expires_at) })}</p>
@@ -216,18 +264,14 @@
 {#if !confirming && !judging && !moving && !naming && !removing}<ErrorText
     text={action.error}
   />{/if}
-{#if confirming && !action.awaitingStepUp}
-  <FormDialog
-    title={t('peers.confirm.title', { name: confirming.name })}
-    act={t('peers.confirm.yes')}
-    cancel={t('cancel')}
+{#if confirming}
+  <ConfirmPeer
+    peer={confirming}
+    {bodies}
     {action}
-    onact={confirm}
+    ondone={confirmed}
     onclose={() => (confirming = null)}
-  >
-    <p class="print">{confirming.fingerprint}</p>
-    <p>{t('peers.confirm.help')}</p>
-  </FormDialog>
+  />
 {/if}
 {#if moving && address && !action.awaitingStepUp}
   <FormDialog

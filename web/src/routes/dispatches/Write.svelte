@@ -17,6 +17,8 @@
     draft: string;
     title: string;
     about?: string;
+    label?: string;
+    maxlength?: number;
     send: (text: string) => Promise<unknown>;
     /** Sends it with the author's personal signature, if they have a passkey. */
     sign?: (text: string) => Promise<unknown>;
@@ -60,10 +62,10 @@
   >
     {#if asked.about}<p>{asked.about}</p>{/if}
     <Field
-      label={t('text')}
+      label={asked.label ?? t('text')}
       hint={t('final')}
       rows={5}
-      maxlength={4000}
+      maxlength={asked.maxlength ?? 4000}
       bind:value={drafts[draft]}
     />
     {#if asked.sign}

@@ -9,12 +9,15 @@
   import { resource } from '$lib/resource.svelte';
   import { router } from '$lib/router.svelte';
   import Button from '$lib/ui/Button.svelte';
+  import Chip from '$lib/ui/Chip.svelte';
   import Rows from '$lib/ui/Rows.svelte';
   import ErrorText from '$lib/ui/ErrorText.svelte';
   import { dispatches } from '$texts/vi/dispatches';
+  import { exchange } from '$texts/vi/exchange';
   import ThreadList from '../dispatches/ThreadList.svelte';
   import Write from '../dispatches/Write.svelte';
   import type { Player } from '../dossier/player.svelte';
+  import { passing } from '../exchange/passing';
   import Summary from './Summary.svelte';
 
   let { base, player }: { base: DossierUrl; player: Player | null } = $props();
@@ -53,6 +56,9 @@
           : undefined,
     });
 
+  const pass = (petition: Parameters<typeof passing>[0]) =>
+    write.open(passing(petition, (body) => post(`${base}/referrals`, body).finally(sent.reload)));
+
   export const asked = () => threads.some((one) => one.dispatch.kind === 'finding');
   export const explained = () => threads.some((one) => one.dispatch.kind === 'explanation');
   export const find = () => ask(finding, { kind: 'finding', moment }, moment ? '' : t('find.how'));
@@ -85,12 +91,19 @@
   {#if sent.value?.petitions.length}
     {@const title = t('kind.petition_answer')}
     <Rows>
-      {#each sent.value.petitions as { id, text } (id)}
+      {#each sent.value.petitions as petition (petition.id)}
+        {@const { id, text, above, waits_at } = petition}
         <li>
           <div><b>{t('petition')}</b>{text}</div>
           <Button small onclick={() => ask(title, { kind: 'petition_answer', petition: id }, text)}
             >{title}</Button
           >
+          {#if waits_at}<Chip>{texts(exchange)('waits', { body: waits_at })}</Chip>
+          {:else if above}
+            <Button small kind="quiet" onclick={() => pass(petition)}>
+              {texts(exchange)('pass', { body: above })}
+            </Button>
+          {/if}
         </li>
       {/each}
     </Rows>

@@ -13,6 +13,7 @@
   import { desk } from '$texts/vi/desk';
   import { dispatches } from '$texts/vi/dispatches';
   import { opinions } from '$texts/vi/opinions';
+  import { exchangeTasks } from '../exchange/tasks';
   import Answers from './Answers.svelte';
   import { hourOrDay, shortName } from './board';
 
@@ -27,7 +28,9 @@
   const more = $derived(replies.value?.tasks ?? []);
   const written = resource(() => get('/api/officer/opinions')).poll(60_000);
   const asked = $derived(written.value?.opinions.filter((one) => !one.answered_at) ?? []);
-  const count = $derived(board.disputes.length + tasks.length + more.length + asked.length);
+  const between = resource(() => get('/api/officer/exchange')).poll(60_000);
+  const passed = $derived(exchangeTasks(between.value));
+  const count = $derived([board.disputes, tasks, more, asked, passed].flat().length);
 
   const action = new Action();
   const reminded = $state<CellTile['session_id'][]>([]);
@@ -46,7 +49,7 @@
   <h2>{t('board.tasks')}</h2>
   <span class="meta">{t('board.tasks.n', { n: count })}</span>
 </header>
-<ErrorText text={action.error || replies.error || written.error} />
+<ErrorText text={action.error || replies.error || written.error || between.error} />
 {#if count}
   <ul class="tasks">
     {#each board.disputes as dispute, i (dispute.session_id)}
@@ -131,8 +134,16 @@
         >
       </li>
     {/each}
+    {#each whole ? passed : passed.slice(0, 3) as { id, title, detail } (id)}
+      <li>
+        <div id="passed-{id}"><b>{title}</b><span class="meta">{detail}</span></div>
+        <Button small kind="quiet" href="/cap-tren/y-kien" aria-describedby="passed-{id}"
+          >{say('task.open')}</Button
+        >
+      </li>
+    {/each}
   </ul>
-  {#if !whole && (tasks.length > 5 || more.length > 3 || asked.length > 3)}
+  {#if !whole && (tasks.length > 5 || more.length > 3 || asked.length > 3 || passed.length > 3)}
     <Button small kind="quiet" onclick={() => (whole = true)}>
       {t('board.more', { n: count })}
     </Button>

@@ -12,6 +12,7 @@
   import Loaded from '$lib/ui/Loaded.svelte';
   import Rows from '$lib/ui/Rows.svelte';
   import { opinions as words } from '$texts/vi/opinions';
+  import BetweenCommittees from '../exchange/BetweenCommittees.svelte';
   import StepUp from '../member/StepUp.svelte';
   import CommitteeNotices from '../notices/CommitteeNotices.svelte';
   import AnswerDialog from './AnswerDialog.svelte';
@@ -72,6 +73,7 @@
 
 <main class="page wide">
   <h1>{t('officer.title')}</h1>
+  <BetweenCommittees />
   <div class="both">
     <section>
       <h2>{t('leader.title')}</h2>

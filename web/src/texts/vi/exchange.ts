@@ -1,0 +1,23 @@
+/** Petitions on their way up, and the papers of a higher committee on their way down. */
+export const exchange = {
+  petitions: 'Kiến nghị cấp dưới chuyển lên',
+  step: '{body} ({by}), {day}:',
+  answer: 'Trả lời',
+  'answer.title': 'Trả lời kiến nghị của {cell}',
+  answered: '{body} ({by}) trả lời ngày {day}:',
+  pass: 'Chuyển lên {body}',
+  'pass.about': 'Cấp trên chỉ thấy tên chi bộ, kiến nghị này và ý kiến kèm theo: “{text}”',
+  'pass.note': 'Ý kiến kèm theo',
+  waits: 'Chờ {body} trả lời',
+  done: 'Đã xử lý ({n})',
+  received: 'Cấp trên gửi xuống',
+  from: '{by}, {issuer}, {day}. Chữ ký của máy chủ cấp trên khớp.',
+  forward: 'Chuyển cho {n} nơi tôi theo dõi',
+  forwarded: 'Đã chuyển cho {n} nơi',
+  undelivered: 'Cấp ủy cấp dưới chưa nhận',
+  'undelivered.n': '{name}: {n} văn bản',
+  'task.petition': 'Kiến nghị do {body} chuyển lên',
+  'task.forward': 'Cấp trên gửi, chưa chuyển xuống',
+  'send.committees': 'Cấp ủy có máy chủ riêng',
+  'send.committees.all': 'Tất cả {n} cấp ủy có máy chủ riêng',
+} as const;
