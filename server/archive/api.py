@@ -31,7 +31,7 @@ from server.recordings.keys.session_keys import is_cell
 from server.store import key_values
 from server.store.accounts import assignments
 from server.store.accounts.audit_log import name_of
-from server.store.accounts.rulings import rules_on
+from server.store.accounts.rulings import RuleBook, rules_of_session, rules_on
 from server.store.archive import sessions as store
 from server.store.archive.rows import ArchivedSession, FilingRow
 from server.store.database import Connection
@@ -113,9 +113,10 @@ async def show_archive_status(call: Call) -> Archived:
     if stored is None:
         raise Conflict("archive_not_ended")
     filings = await read(store.filings, stored.session_id)
+    rules = await read(rules_of_session, stored.session_id, call.actor.today, stored.peer_id)
     owner = "officer" if row else f"cells/{stored.cell_id}"
     return Archived(
-        retention=retention_schedule(await read(_rules, call.now), stored.starts_at),
+        retention=retention_schedule(rules, stored.starts_at),
         disposals=await read(disposal.of_session, stored.session_id, call.actor),
         filings=[Filing.from_row(one) for one in filings],
         checked_at=stored.checked_at,
@@ -162,10 +163,13 @@ async def download_transfer_list(call: Call) -> Response:
             ).covers_session
             stored = [s for s in stored if s.peer_id and sees((s.peer_id, s.cell_id), s.session_id)]
         stored = sorted(stored, key=lambda one: title_order(one.cell_name))
-        rules, gone = _rules(conn, call.now), store.transferred(conn)
+        book, gone = RuleBook(conn), store.transferred(conn)
+        rules = (
+            book.of_records((s.peer_id, s.cell_id), s.starts_at, call.actor.today) for s in stored
+        )
         return [
-            [n, *_transfer_list_row(s, rules, gone.get(s.session_id))]
-            for n, s in enumerate(stored, 1)
+            [n, *_transfer_list_row(s, its_rules, gone.get(s.session_id))]
+            for n, (s, its_rules) in enumerate(zip(stored, rules, strict=True), 1)
         ]
 
     head = [
@@ -205,7 +209,7 @@ async def show_fixity_status(call: Call) -> StoreChecked:
             disposals=disposal.pending(conn, call.actor),
             stored=whole.files if whole else 0,
             faults=[one for one in whole.faults if one not in named] if whole else [],
-            every_days=_rules(conn, call.now).number(CHECK_PERIOD_RULE),
+            every_days=rules_on(conn, call.actor.today).number(CHECK_PERIOD_RULE),
             damaged=damaged,
         )
 
@@ -215,10 +219,6 @@ async def show_fixity_status(call: Call) -> StoreChecked:
 async def request_fixity_check(call: Call) -> StoreChecked:
     await call.services.database.write(key_values.put, CHECK_REQUESTED_KEY, {}, call.now)
     return await show_fixity_status(call)
-
-
-def _rules(conn: Connection, now: datetime) -> RuleSet:
-    return rules_on(conn, now.astimezone(VIETNAM).date())
 
 
 async def _received_dossier(call: Call) -> ReceivedReport | None:

@@ -7,7 +7,7 @@ from server.base.errors import Conflict
 from server.base.times import VIETNAM
 from server.federation.protocol.client import PeerClient, PeerUnavailable
 from server.store.accounts import people
-from server.store.accounts.rulings import rules_on
+from server.store.accounts.rulings import rules_of_session
 from server.store.archive import disposals
 from server.store.boxes import ballots, secrets
 from server.store.core import CoreServices
@@ -33,8 +33,11 @@ async def destroy_old_ballots(services: CoreServices, client: PeerClient) -> Non
 
 def _past_their_term(conn: Connection, now: datetime) -> list[str]:
     today = now.astimezone(VIETNAM).date()
-    months = rules_on(conn, today).number(TERM_RULE)
-    return [one for one, at in ballots.sessions(conn).items() if months_after(at, months) < today]
+    return [
+        one
+        for one, at in ballots.sessions(conn).items()
+        if months_after(at, rules_of_session(conn, one, today).number(TERM_RULE)) < today
+    ]
 
 
 def _destroy(conn: Connection, session_id: str, now: datetime) -> None:

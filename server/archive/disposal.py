@@ -15,7 +15,7 @@ from server.base.times import date_vi, from_text
 from server.recordings.retention import status as retention_status
 from server.recordings.retention.rules import RetentionState, changes_for_action
 from server.recordings.retention_models import Keeping, KeepingBody
-from server.store.accounts.rulings import rules_on
+from server.store.accounts.rulings import rules_of_session
 from server.store.archive import disposals as store
 from server.store.archive import sessions as sessions_store
 from server.store.archive.rows import DisposalKind, DisposalRow
@@ -65,7 +65,9 @@ def load_disposal_state(
         raise Conflict("archive_not_ended")
     recording, subject = retention_status.load_retention_state(conn, session_id, today)
     terms, row = (
-        retention_schedule(rules_on(conn, today), ended.starts_at),
+        retention_schedule(
+            rules_of_session(conn, session_id, today, ended.peer_id), ended.starts_at
+        ),
         store.get_disposal(conn, session_id, kind),
     )
     now = DisposalState(

@@ -12,7 +12,7 @@ from server.archive.metadata import metadata_of, session_times
 from server.base.errors import Unavailable
 from server.base.scratch import scratch_file
 from server.base.threads import in_thread_pool
-from server.base.times import VIETNAM, to_text
+from server.base.times import VIETNAM, to_text, vietnam_day
 from server.documents.issuing.files import issued_files
 from server.federation.cell.reports import package_blob
 from server.federation.committee.inbox import report_status
@@ -22,7 +22,7 @@ from server.http.services import Services
 from server.oversight.exports import cell as of_cell
 from server.oversight.exports import committee as of_committee
 from server.recordings.playback.export import recording_files
-from server.store.accounts.rulings import rules_on
+from server.store.accounts.rulings import rules_of_session
 from server.store.archive import disposals
 from server.store.attachment_blobs import file_blob
 from server.store.blobs import BlobMissing, translate_os_errors
@@ -63,7 +63,10 @@ class DossierSource:
     async def metadata(self) -> dict[str, Any]:
         days = session_times(parts.metadata_from_log(self.log))[1], self.now
         read = self.services.database.read
-        then, now = [await read(rules_on, day.astimezone(VIETNAM).date()) for day in days]
+        peer_id = self.row.peer_id if self.row else ""
+        then, now = [
+            await read(rules_of_session, self.session, vietnam_day(day), peer_id) for day in days
+        ]
         return metadata_of(self.log, self.services.config.name, then, now)
 
     async def parts(self, with_recording: bool) -> AsyncIterator[Part]:

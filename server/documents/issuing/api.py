@@ -45,7 +45,7 @@ from server.documents.signatures.messages import Pkcs11Token, Signer, SoftwareKe
 from server.http.authorise import leads
 from server.http.call import Call
 from server.store.accounts import accounts
-from server.store.accounts.rulings import rules_on
+from server.store.accounts.rulings import rules_of_session
 
 
 async def list_issued(call: Call) -> IssuedDocuments:
@@ -215,7 +215,9 @@ async def _require_signing_turn(call: Call) -> tuple[SessionDocuments, DocumentV
 
 
 async def _signing_methods(call: Call) -> list[Way]:
-    rules = await call.services.database.read(rules_on, call.actor.today)
+    rules = await call.services.database.read(
+        rules_of_session, call.path["session_id"], call.actor.today
+    )
     offered: dict[Way, bool] = {
         "server": rules.flag(SERVER_KEY),
         "token": bool(call.services.config.signing.module),

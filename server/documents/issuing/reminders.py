@@ -4,7 +4,7 @@ A person is notified when their turn comes, and again at intervals until it is d
 """
 
 from collections import defaultdict
-from datetime import timedelta
+from datetime import datetime, timedelta
 
 from server.base.times import VIETNAM, stamp_vi
 from server.documents.issuing.kinds import REQUIRED_DOCUMENTS, title_of
@@ -15,11 +15,12 @@ from server.documents.issuing.session_documents import (
     load_session_documents,
 )
 from server.store.accounts import app_devices, messages
-from server.store.accounts.rulings import rules_on
+from server.store.accounts.rulings import RuleBook
 from server.store.core import CoreServices
 from server.store.database import Connection
 from server.store.documents import issuing as store
 
+INTERVAL_RULE = "signature.remind_hours"
 REMINDER_PERIOD = timedelta(
     days=14
 )  # after the end; from then on the officer's telephone does more
@@ -94,11 +95,18 @@ def _write_to(conn: Connection, services: CoreServices, folder: SessionDocuments
             app_devices.push_copies(conn, [{"member_id": member_id, **values}])
 
 
+def _due_sessions(conn: Connection, now: datetime) -> list[str]:
+    book, today = RuleBook(conn), now.astimezone(VIETNAM).date()
+    return [
+        session_id
+        for session_id, cell_id, last in store.last_reminders(conn, now - REMINDER_PERIOD)
+        if now - last >= timedelta(hours=book.of_cell(("", cell_id), today).number(INTERVAL_RULE))
+    ]
+
+
 async def send_due_reminders(services: CoreServices) -> None:
     database, now = services.database, services.clock()
-    rules = await database.read(rules_on, now.astimezone(VIETNAM).date())
-    every = timedelta(hours=rules.number("signature.remind_hours"))
-    for session_id in await database.read(store.to_remind, now - REMINDER_PERIOD, now - every):
+    for session_id in await database.read(_due_sessions, now):
         await database.write(
             store.mark_reminded, session_id, now
         )  # first: one odd log stops no others

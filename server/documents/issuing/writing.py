@@ -33,7 +33,7 @@ from server.documents.issuing.session_documents import SessionDocuments
 from server.documents.render.html import render_html
 from server.documents.render.pdf import render_pdf
 from server.session.minutes.numbers import register_years
-from server.store.accounts.rulings import rules_on
+from server.store.accounts.rulings import rules_of_cell
 from server.store.caller import Actor
 from server.store.core import CoreServices
 from server.store.database import Connection
@@ -192,7 +192,7 @@ def _numbered(
         store.put_draft(conn, session_id, issue.name, 0, issue.texts)
     if issue.number or issue.name in ANNEXES:
         return issue
-    years = register_years(rules_on(conn, actor.today), actor.now)
+    years = register_years(rules_of_cell(conn, cell_id, actor.today), actor.now)
     kind = "notice" if issue.name == "summons" else kind_of(issue.name)
     return replace(
         issue, number=store.number_of(conn, session_id, issue.name, cell_id, years, kind)

@@ -19,7 +19,7 @@ from server.federation.outbox import Kind, Message, Peer, address, has_failed
 from server.federation.protocol.chunked_upload import upload_resumable
 from server.federation.protocol.client import PeerClient, PeerRefused
 from server.federation.protocol.models import PapersHeld
-from server.store.accounts.rulings import rules_on
+from server.store.accounts.rulings import RuleBook
 from server.store.attachment_blobs import file_blob
 from server.store.blobs import BlobMissing
 from server.store.core import CoreServices
@@ -70,9 +70,12 @@ class AttachmentSender:
 
     def _forwardable(self, conn: Connection, to: Peer) -> list[ReportedAttachment]:
         today = self.services.clock().astimezone(VIETNAM).date()
-        if not rules_on(conn, today).flag(RULE):
-            return []
-        return list(filter(may_forward, store.reported(conn, to.id)))
+        book = RuleBook(conn)
+        return [
+            row
+            for row in store.reported(conn, to.id)
+            if may_forward(row) and book.of_cell(("", row.cell_id), today).flag(RULE)
+        ]
 
     def _pending(self, conn: Connection, to: Peer) -> Sequence[Message[ReportedAttachment]]:
         if not self._missing:

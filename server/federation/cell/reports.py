@@ -28,7 +28,7 @@ from server.session.log.events import DocumentsNumbered, ReportReceived, ReportS
 from server.session.log.state import State
 from server.session.minutes.facts import FoldedLog, extend_folded_log, fold_ended_log
 from server.session.minutes.numbers import kinds_of, register_years
-from server.store.accounts.rulings import rules_on
+from server.store.accounts.rulings import rules_of_cell
 from server.store.blobs import BlobMissing
 from server.store.core import CoreServices
 from server.store.database import Connection
@@ -128,7 +128,7 @@ class ReportPreparer:
         if state.numbers or state.report_sealed or state.ended_at is None:
             return
         day = state.ended_at.astimezone(VIETNAM).date()
-        rules = await self.services.database.read(rules_on, day)
+        rules = await self.services.database.read(rules_of_cell, state.convened.cell_id, day)
         years, cell_id = register_years(rules, state.ended_at), state.convened.cell_id
         numbers = await self.services.database.write(
             register.assign, session_id, cell_id, years, kinds_of(state)

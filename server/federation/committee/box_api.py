@@ -21,13 +21,12 @@ from server.federation.committee.witnessed_log import WitnessedLog, read_witness
 from server.federation.protocol import boxes as m
 from server.http.call import Call
 from server.session.log.events_box import COMMITTEE_TRUSTEE, BoxClosed
-from server.store.accounts.rulings import rules_on
+from server.store.accounts.rulings import rules_of_cell
 from server.store.boxes import ballots, secrets
 from server.store.boxes import committee as store
 from server.store.boxes.committee import CommitteeBox
 from server.store.database import Connection
 from server.store.federation import peer_keys, peers
-from server.store.oversight.register import body_of
 from voting import belenios
 from voting.errors import BoxInvalid, VotingError
 from voting.rules import RuleSet
@@ -250,7 +249,7 @@ def _rules(conn: Connection, call: Call[Any], at: datetime) -> RuleSet:
     peer_id, session_id, _ = _subject(call)
     session = peers.followed_row(conn, peer_id, session_id)
     assert session is not None
-    return rules_on(conn, at.astimezone(VIETNAM).date(), body_of(conn, peer_id, session.cell_id))
+    return rules_of_cell(conn, (peer_id, session.cell_id), at.astimezone(VIETNAM).date())
 
 
 async def _cell_keys(call: Call[Any]) -> list[PublicKey]:

@@ -14,7 +14,9 @@ from server.federation.committee.inbox import load_received_package
 from server.federation.protocol import boxes as m
 from server.http.call import Call
 from server.session.log import events as e
-from server.store.accounts.rulings import rules_on
+from server.store.accounts.rulings import RuleBook
+from server.store.bodies.history import cell_periods, period_on
+from server.store.bodies.tree import body_of_cell
 from server.store.boxes import ballots
 from server.store.boxes import committee as store
 from server.store.database import Connection
@@ -26,12 +28,26 @@ SHORTEST_MONTH = timedelta(days=28)
 
 
 async def show_status(call: Call) -> m.TrusteeStatus:
-    read = call.services.database.read
-    rules = await read(rules_on, call.now.astimezone(VIETNAM).date())
+    return await call.services.database.read(_status, call.principal.peer_id or "", call.now)
+
+
+def _status(conn: Connection, peer_id: str, now: datetime) -> m.TrusteeStatus:
+    book, today = RuleBook(conn), now.astimezone(VIETNAM).date()
+    periods = cell_periods(conn, peer_id).items()
+    placed = {cell[1]: at.body_id for cell, each in periods if (at := period_on(each, today))}
+    paired = body_of_cell(conn, (peer_id, ""), today)
+    rules = {one: book.of_body(one, today) for one in {paired, *placed.values()}}
+    allowed = {one: m.allowed_kinds(its) for one, its in rules.items()}
+    months = min(one.number("archive.ballots_months") for one in rules.values())
     return m.TrusteeStatus(
-        allowed=m.allowed_kinds(rules),
-        ballots=await read(store.ballots_by_report, call.principal.peer_id or ""),
-        wanted_since=call.now - rules.number("archive.ballots_months") * SHORTEST_MONTH,
+        allowed=allowed[paired],
+        allowed_by_cell={
+            cell_id: allowed[one]
+            for cell_id, one in placed.items()
+            if allowed[one] != allowed[paired]
+        },
+        ballots=store.ballots_by_report(conn, peer_id),
+        wanted_since=now - months * SHORTEST_MONTH,
     )
 
 

@@ -17,7 +17,7 @@ from server.documents.signatures.isolation import signing_queue
 from server.federation.committee.corrections import version_of
 from server.federation.committee.inbox import load_received_package
 from server.session.log.chain import Entry
-from server.store.accounts.rulings import rules_on
+from server.store.accounts.rulings import rules_of_session
 from server.store.blobs import BlobMissing
 from server.store.core import CoreServices
 from server.store.documents import issuing as store
@@ -40,7 +40,7 @@ async def verify_received_document(services: CoreServices, row: IssuedDocumentRo
         settings = services.config.signing
         # By the day of receipt: the signing time may come from the cell's own server.
         day = (row.received_at or now).astimezone(VIETNAM).date()
-        rules = await services.database.read(rules_on, day)
+        rules = await services.database.read(rules_of_session, row.session_id, day, row.peer_id)
         found = await signing_queue(
             offline_check.verify_signatures,
             record,

@@ -85,6 +85,7 @@ class TrusteeStatus(Model):
     """What the committee allows today, and which of the cell's ballots it holds."""
 
     allowed: list[Name]  # kinds of decision
+    allowed_by_cell: dict[Identifier, list[Name]] = Field(default={})  # where its body differs
     ballots: dict[Identifier, int]  # how many, for each session whose report it has
     wanted_since: AwareDatetime  # older ones are near the end of their term, or past it
 

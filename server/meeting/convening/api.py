@@ -38,7 +38,7 @@ from server.session.log.stages import RUNNING, Stage
 from server.session.log.state import State
 from server.session.view.agenda_models import Document
 from server.store.accounts import permissions
-from server.store.accounts.rulings import rules_on
+from server.store.accounts.rulings import rules_of_cell, rules_of_session
 from server.store.database import Connection
 from server.store.meeting import convening as store
 from server.store.meeting import sessions
@@ -77,7 +77,8 @@ async def create_session(call: Call[m.SessionBody]) -> m.SessionDetail:
     values |= {"id": session_id, "cell_id": call.path["cell_id"], "stage": "draft"}
 
     def create(conn: Connection) -> None:
-        items = validate_items(body, (), rules_on(conn, day), call.services.new_id)
+        rules = rules_of_cell(conn, values["cell_id"], day)
+        items = validate_items(body, (), rules, call.services.new_id)
         values["participants"] = validate_participants(conn, values["cell_id"], body)
         store.create_session(conn, {**values, "created_at": call.now})
         store.put_agenda(conn, session_id, items)
@@ -95,7 +96,8 @@ async def change_session(call: Call[m.SessionBody]) -> m.SessionDetail:
         attachments.require_draft(store.lock_session(conn, session_id))
         require_session_revision(conn, session_id, body.revision)
         known = [row.id for row in store.agenda(conn, session_id)]
-        items = validate_items(body, known, rules_on(conn, day), call.services.new_id)
+        rules = rules_of_session(conn, session_id, day)
+        items = validate_items(body, known, rules, call.services.new_id)
         attachments.require_none_secret(conn, session_id, items)
         values["participants"] = validate_participants(conn, call.principal.cell_id or "", body)
         store.change_session(conn, session_id, values)

@@ -39,7 +39,7 @@ from server.session.law.kinds import content_bars
 from server.session.log.events import DocumentLine
 from server.session.log.events_convened import Declared
 from server.session.log.state import State
-from server.store.accounts.rulings import rules_on
+from server.store.accounts.rulings import rules_of_cell
 from server.store.archive import disposals
 from server.store.attachment_blobs import attachment_folder, file_blob, page_blob
 from server.store.blobs import BlobMissing, translate_os_errors
@@ -338,7 +338,7 @@ def _require_place(conn: Connection, session_id: str, upload: Upload, call: Call
         raise Conflict("secret_paper")
     if upload.item_id and upload.item_id not in declared:
         raise BadInput("item_unknown", number=0)
-    rules = rules_on(conn, vietnamese_day(session.starts_at))
+    rules = rules_of_cell(conn, session.cell_id, vietnamese_day(session.starts_at))
     if bars := content_bars(session.mode, upload.contents, rules):
         raise Conflict("paper_barred", why=bars[0].text_vi)
     if needs_late_reason(rules, session.starts_at, call.now) and not upload.late_reason:

@@ -16,7 +16,7 @@ from server.meeting.convening.resolution.agenda_tie import copy_drafts
 from server.meeting.convening.resolution.circulation import logged_texts
 from server.meeting.convening.views import session_detail
 from server.session.law.convened import needs_late_reason
-from server.store.accounts.rulings import rules_on
+from server.store.accounts.rulings import rules_of_cell
 from server.store.database import Connection
 from server.store.meeting import convening as store
 from server.store.meeting.rows import AgendaItemRow, DocumentRow, SessionRow
@@ -30,7 +30,7 @@ async def copy_session(call: Call[CopyBody]) -> SessionDetail:
     texts = logged_texts(await services.session.state(old_id))
     draft = _as_body(old, agenda, body)
     values = validate_session(draft) | {"participants": old.participants}
-    rules = await services.database.read(rules_on, vietnamese_day(body.starts_at))
+    rules = await services.database.read(rules_of_cell, old.cell_id, vietnamese_day(body.starts_at))
     late = _late_reason(body, documents, rules, call)
     items = validate_items(draft, (), rules, services.new_id)
     new_id = services.new_id()

@@ -41,7 +41,7 @@ from server.session.log.rosters import COUNTED_FIELDS, compare_rosters
 from server.session.log.state import State
 from server.store.accounts import people
 from server.store.accounts.rows import AuthorisationRow, MemberRow, MemberWithFactor, RoleRow
-from server.store.accounts.rulings import rules_on
+from server.store.accounts.rulings import rules_of_cell
 from server.store.database import Connection
 from server.store.federation import permits
 from server.store.meeting import convening as store
@@ -172,7 +172,7 @@ def load_preparation(
         roles=roles,
         authorisation=permits.permit_on(conn, session.cell_id, day),
         revoked=permits.permit_on(conn, session.cell_id, day, revoked=True),
-        rules=rules_on(conn, day),
+        rules=rules_of_cell(conn, session.cell_id, day),
         cell_members=sum(row.temporary != "here" for row in members),
         group_months=group_months(conn, session, day),
         drafts=drafts.texts(conn, session.id),

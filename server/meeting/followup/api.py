@@ -18,7 +18,7 @@ from server.meeting.followup.calendar import (
 from server.meeting.followup.open_tasks import list_petitions, open_tasks
 from server.meeting.followup.session_summary import Roll
 from server.store.accounts import assignments, people
-from server.store.accounts.rulings import rules_on
+from server.store.accounts.rulings import RuleBook, rules_of_cell
 from server.store.database import Connection
 from server.store.meeting import followup as store
 from server.store.meeting.rows import CalendarEntry
@@ -31,7 +31,7 @@ async def show_calendar(call: Call) -> m.CellCalendar:
         sittings = [
             _calendar_session(row) for row in store.own_sessions(conn, cell_id, _since(call))
         ]
-        rules = rules_on(conn, call.actor.today)
+        rules = rules_of_cell(conn, cell_id, call.actor.today)
         congress = next_congress(sittings, rules, call.actor.today)
         tasks = [task.line for task in open_tasks(conn, cell_id)]
         current = {one.id for one in people.current_members(conn, cell_id)}
@@ -51,7 +51,7 @@ async def list_calendars(call: Call) -> m.Calendars:
     def read(conn: Connection) -> list[m.CellDuties]:
         today = call.actor.today
         scope = assignments.access_scope(conn, call.principal.account_id or "", today)
-        rules, held = rules_on(conn, today), defaultdict[Cell, list[CalendarSession]](list)
+        book, held = RuleBook(conn), defaultdict[Cell, list[CalendarSession]](list)
         for row in store.followed_sessions(conn, scope, _since(call)):
             held[row.peer_id, row.cell_id].append(_calendar_session(row))
         return [
@@ -59,7 +59,7 @@ async def list_calendars(call: Call) -> m.Calendars:
                 peer_id=cell[0],
                 cell_id=cell[1],
                 name=name,
-                duties=calendar_duties(held[cell], rules, call.now),
+                duties=calendar_duties(held[cell], book.of_cell(cell, today), call.now),
             )
             for cell, name in assignments.cells(conn).items()
             if scope.covers_cell(cell)

@@ -18,7 +18,7 @@ from server.notebook.month.replies import reply_counts
 from server.notebook.month.sources import needs_attention
 from server.notebook.month.tasks import Signatures, Upcoming, month_tasks, next_step
 from server.session.log.stages import GATHERING
-from server.store.accounts.rulings import rules_on
+from server.store.accounts.rulings import rules_of_cell
 from server.store.meeting import convening
 from server.store.meeting.rows import SessionRow
 from server.store.notebook.month import cell_sessions
@@ -73,7 +73,7 @@ async def show_month(call: Call) -> m.MonthView:
 
 async def _upcoming(call: Call, sessions: Sequence[SessionRow]) -> Upcoming:
     """An adjourned session is proposed for the hour that its chair named."""
-    rules = await call.services.database.read(rules_on, call.actor.today)
+    rules = await call.services.database.read(rules_of_cell, call.path["cell_id"], call.actor.today)
     starts_at = schedule.next_start(sessions, rules, call.now)
     this = schedule.broken_off(sessions, schedule.month_number(call.now))
     if this and this.stage == "adjourned":

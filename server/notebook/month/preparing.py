@@ -17,7 +17,7 @@ from server.notebook.month import schedule
 from server.notebook.month.models import PrepareMonthBody
 from server.session.log.resolution import ResolutionText
 from server.store.accounts import people
-from server.store.accounts.rulings import rules_on
+from server.store.accounts.rulings import rules_of_cell
 from server.store.database import Connection
 from server.store.meeting import convening as store
 from server.store.meeting import drafts
@@ -45,7 +45,8 @@ async def prepare_month(call: Call[PrepareMonthBody]) -> SessionDetail:
             if existing.stage != "draft":
                 raise Conflict("month_convened", month=f"{schedule.day_of(month):%m/%Y}")
             return existing.id
-        rules, local = rules_on(conn, vietnamese_day(starts_at)), starts_at.astimezone(VIETNAM)
+        rules = rules_of_cell(conn, cell_id, vietnamese_day(starts_at))
+        local = starts_at.astimezone(VIETNAM)
         agenda = store.agenda(conn, model.id)
         kept = [
             item

@@ -8,7 +8,7 @@ from server.base.times import VIETNAM
 from server.notebook.attention import Attention
 from server.store.accounts import people
 from server.store.accounts.rows import MemberRow
-from server.store.accounts.rulings import rules_on
+from server.store.accounts.rulings import rules_of_cell
 from server.store.core import CoreServices
 from server.store.database import Connection
 from server.store.notebook import review as store
@@ -18,9 +18,9 @@ ASKED_AFTER_DEADLINE = timedelta(days=60)  # then no home page asks for a missin
 RETENTION = timedelta(days=365)  # of typed texts, after the deadline
 
 
-def is_barred(conn: Connection, today: date) -> bool:
+def is_barred(conn: Connection, cell_id: str, today: date) -> bool:
     """A self-assessment is a personnel matter, and as barred online as these are."""
-    return bool(online_bars([Content.PERSONNEL], rules_on(conn, today)))
+    return bool(online_bars([Content.PERSONNEL], rules_of_cell(conn, cell_id, today)))
 
 
 def is_assessed(member: MemberRow) -> bool:

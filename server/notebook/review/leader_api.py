@@ -55,7 +55,7 @@ def _review(conn: Connection, call: Call) -> m.YearReview:
     return m.YearReview(
         year=year,
         due_on=due_on,
-        barred=assessments.is_barred(conn, call.actor.today),
+        barred=assessments.is_barred(conn, cell_id, call.actor.today),
         people=listed,
         session=m.ReviewSession.from_row(session, closed=bool(session.opened_at))
         if session
@@ -109,7 +109,7 @@ async def read_assessment(call: Call) -> m.HandedAssessment:
         member = people.member_by_id(conn, call.path["member_id"])
         if member is None or member.cell_id != cell_id or member.left_at:
             raise NotFound
-        if assessments.is_barred(conn, call.actor.today):
+        if assessments.is_barred(conn, cell_id, call.actor.today):
             raise Conflict("assessment_barred")
         row = store.assessment(conn, member.id, year)
         if row.handed_at is None:

@@ -22,7 +22,8 @@ def _own(conn: Connection, call: Call) -> OwnAssessment | None:
     if review is None or member is None or review.due_on < call.actor.today - assessments.RETENTION:
         return None
     today, row = call.actor.today, store.assessment(conn, member.id, review.year)
-    barred, expected = assessments.is_barred(conn, today), assessments.is_assessed(member)
+    barred = assessments.is_barred(conn, member.cell_id, today)
+    expected = assessments.is_assessed(member)
     owed = expected and not assessments.is_handed_in(row)
     return OwnAssessment(
         year=review.year,

@@ -11,7 +11,7 @@ from server.notebook.roster.proposals import open_proposals
 from server.store import key_values
 from server.store.accounts import accounts, people
 from server.store.accounts.rows import MemberRow
-from server.store.accounts.rulings import rules_on
+from server.store.accounts.rulings import rules_of_cell
 from server.store.core import CoreServices
 from server.store.database import Connection
 
@@ -70,7 +70,8 @@ def _unreminded(conn: Connection, now: datetime) -> list[tuple[MemberRow, date]]
 
 def _ending_probations(conn: Connection, cell_id: str, today: date) -> list[tuple[MemberRow, date]]:
     """Soon or already, of the cell's own members; the earliest first."""
-    until = today + timedelta(days=rules_on(conn, today).number("probation.remind_days"))
+    rules = rules_of_cell(conn, cell_id, today)
+    until = today + timedelta(days=rules.number("probation.remind_days"))
     found: list[tuple[MemberRow, date]] = [
         (one, ends)
         for one in people.current_members(conn, cell_id)

@@ -14,7 +14,7 @@ from server.http.call import Call
 from server.meeting.followup.open_tasks import event_of
 from server.session.log import events as e
 from server.session.log.stages import ENDED
-from server.store.accounts.rulings import rules_on
+from server.store.accounts.rulings import rules_of_cell
 from server.store.database import Connection
 from server.store.meeting import convening, followup
 from server.store.meeting.rows import CellSession
@@ -88,7 +88,7 @@ def _sheet(conn: Connection, session_id: str) -> PreparedScore:
 
 def _lines(conn: Connection, session: CellSession, points: Mapping[str, int]) -> list[PreparedLine]:
     """Points above a criterion's present maximum are dropped: the rules may have changed."""
-    rules = rules_on(conn, session.starts_at.astimezone(VIETNAM).date())
+    rules = rules_of_cell(conn, session.cell_id, session.starts_at.astimezone(VIETNAM).date())
     how = dict.fromkeys(_ALWAYS_MEASURED, "measured")
     how |= dict.fromkeys(_MEASURED_IF_ANY, "measured_if_any")
     return [

@@ -16,7 +16,7 @@ from server.ops.recovery import notices
 from server.session.minutes.numbers import SYMBOLS, register_years
 from server.store import key_values
 from server.store.accounts import people
-from server.store.accounts.rulings import rules_on
+from server.store.accounts.rulings import RuleBook
 from server.store.database import Connection, Database
 from server.store.documents import register
 from server.store.federation import restores
@@ -54,8 +54,9 @@ def _skip_numbers(conn: Connection, count: int, now: datetime) -> str:
     if not restores.numbers_wait(conn):
         return say("recovery.not_waiting")
     restores.release_numbers(conn)
-    years = register_years(rules_on(conn, now.astimezone(VIETNAM).date()), now)
+    book, today = RuleBook(conn), now.astimezone(VIETNAM).date()
     for cell_id, kind, _ in product(register.cell_ids(conn), SYMBOLS, range(count)):
+        years = register_years(book.of_cell(("", cell_id), today), now)
         register.take(conn, "", cell_id, years, kind)
     people.write_audit(conn, now, None, "copy.skip_numbers", str(count))
     notices.tell(conn, now, [say("recovery.skipped", count=count)])

@@ -41,7 +41,7 @@ from server.federation.protocol.recovery_models import HeldSession
 from server.session.log import events as e
 from server.session.log.chain import Entry
 from server.session.minutes.numbers import register_years
-from server.store.accounts.rulings import rules_on
+from server.store.accounts.rulings import rules_of_cell
 from server.store.archive import disposals
 from server.store.attachment_blobs import attachment_folder
 from server.store.core import CoreServices
@@ -204,7 +204,8 @@ def _is_wanted(
     if record.name not in DISPOSABLE_DOCUMENTS:
         return True
     today = services.clock().astimezone(VIETNAM).date()
-    terms = retention_schedule(rules_on(conn, today), course.state.starts_at)
+    rules = rules_of_cell(conn, course.state.convened.cell_id, today)
+    terms = retention_schedule(rules, course.state.starts_at)
     expired = any(one.kind == "documents" and one.until and one.until < today for one in terms)
     return not expired and not disposals.destroyed(conn, record.session, "documents")
 
@@ -257,8 +258,7 @@ def _keep_number(conn: Connection, course: SessionHistory, record: Record) -> No
     """Those of minutes, resolution and report are in the log."""
     kind = "notice" if record.name == "summons" else kind_of(record.name)
     if record.number and kind not in dict(course.state.numbers):
-        rules = rules_on(conn, record.issued_at.astimezone(VIETNAM).date())
+        cell_id = course.state.convened.cell_id
+        rules = rules_of_cell(conn, cell_id, record.issued_at.astimezone(VIETNAM).date())
         year = register_years(rules, record.issued_at)[0]
-        register.keep(
-            conn, record.session, course.state.convened.cell_id, year, kind, record.number
-        )
+        register.keep(conn, record.session, cell_id, year, kind, record.number)

@@ -27,9 +27,8 @@ from server.oversight.desk.anomalies import BASELINE_PERIOD, AnomalyThresholds, 
 from server.oversight.desk.figures import Kept
 from server.oversight.desk.index_check import check_index
 from server.oversight.desk.models import Anomaly, History, SessionSummary
-from server.oversight.register.own_rules import OwnRules
 from server.store.accounts import assignments
-from server.store.accounts.rulings import rules_on
+from server.store.accounts.rulings import RuleBook
 from server.store.database import Connection
 from server.store.oversight import summaries, verdicts
 from server.store.oversight.rows import SummaryRow
@@ -120,18 +119,19 @@ def _period_history(conn: Connection, call: Call) -> History:
 
 
 def _summarise(conn: Connection, call: Call, rows: Sequence[SummaryRow]) -> list[SessionSummary]:
-    limits = AnomalyThresholds.from_rules(rules_on(conn, call.actor.today))
-    own = OwnRules(conn)
+    book = RuleBook(conn)
     earlier, shown = defaultdict[Cell, list[Kept]](list), []
     unreadable = [Anomaly(kind="unreadable", sentence=say("desk.anomaly.unreadable"), at=None)]
     for row in rows:
         figures, found = None, unreadable
         if row.figures is not None:
-            stored = Kept.model_validate(row.figures)
+            stored, cell = Kept.model_validate(row.figures), (row.peer_id, row.cell_id)
             if row.peer_id:
                 day = row.starts_at.astimezone(VIETNAM).date()
-                stored = stored.measured_by(own.on((row.peer_id, row.cell_id), day))
-            before = earlier[row.peer_id, row.cell_id]
+                stored = stored.measured_by(book.of_cell(cell, day))
+            before = earlier[cell]
+            rules = book.of_records(cell, row.starts_at, call.actor.today)
+            limits = AnomalyThresholds.from_rules(rules)
             figures, found = stored.figures, find_anomalies(stored, before, limits)
             before.append(stored)
         shown.append(SessionSummary.from_row(row, figures=figures, anomalies=found))

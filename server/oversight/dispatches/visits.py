@@ -29,7 +29,7 @@ from server.session.view.agenda_models import ShownPlace
 from server.session.view.models import MediaToken
 from server.store import waiting_guests
 from server.store.accounts import assignments
-from server.store.accounts.rulings import rules_on
+from server.store.accounts.rulings import rules_of_session
 from server.store.attachment_blobs import page_blob
 from server.store.blobs import BlobMissing
 from server.store.database import Connection
@@ -80,9 +80,9 @@ def _guest(key: str) -> str:
     return dispatch_envelopes.digest([key])[:32]
 
 
-def _require_allowed(conn: Connection, call: Call) -> None:
+def _require_allowed(conn: Connection, call: Call, session_id: str) -> None:
     """Each side by its own rules."""
-    if not rules_on(conn, call.actor.today).flag("guest.officer_allowed"):
+    if not rules_of_session(conn, session_id, call.actor.today).flag("guest.officer_allowed"):
         raise Forbidden("guests_not_allowed")
 
 
@@ -91,7 +91,7 @@ async def announce_visit(call: Call[VisitBody]) -> VisitLink:
     key = call.services.keys.mac("guest", f"{call.principal.account_id} {session_id}".encode())
 
     def write(conn: Connection) -> VisitLink:
-        _require_allowed(conn, call)
+        _require_allowed(conn, call, session_id)
         cell = assignments.cell_of(conn, session_id)
         if cell is None or cell not in sending.followed_cells(conn, call):
             raise Forbidden("dispatch_cell")
@@ -118,7 +118,7 @@ async def attend(call: Call[GuestBody]) -> GuestScreen:
     if not found:
         return GuestScreen(stage="unknown")
     visit = dispatch_envelopes.parse_dispatch(found[0])
-    await services.database.read(_require_allowed, call)
+    await services.database.read(_require_allowed, call, visit.session_id)
 
     def decided(state: State, _: datetime) -> Events:
         if wish == "leave":
@@ -179,8 +179,8 @@ async def _require_shown(call: Call[GuestPaperBody]) -> None:
     guest, read = _guest(call.body.key), call.services.database.read
     if not (found := await read(store.find, kind="visit", about=guest)):
         raise NotFound
-    await read(_require_allowed, call)
     visit = dispatch_envelopes.parse_dispatch(found[0])
+    await read(_require_allowed, call, visit.session_id)
     state = await call.services.session.state(visit.session_id)
     paper = _shown_paper(state) if guests.stage_of(state, guest) == "in" else None
     if paper is None or paper.place.document != call.body.document:

@@ -24,7 +24,7 @@ from server.recordings.committee.received import RecordingIndex, load_recording_
 from server.recordings.committee.selection import RULE
 from server.recordings.storage import committee_copies
 from server.recordings.storage.committee_copies import MAX_FILE_BYTES
-from server.store.accounts.rulings import rules_on
+from server.store.accounts.rulings import rules_of_session
 from server.store.database import Connection
 from server.store.federation import peers
 from server.store.federation.rows import ReceivedReport
@@ -128,7 +128,8 @@ async def _want(
     end, _ = await last_head(services, row)
 
     def write(conn: Connection) -> None:
-        everything = rules_on(conn, now.astimezone(VIETNAM).date()).flag(RULE)
+        today = now.astimezone(VIETNAM).date()
+        everything = rules_of_session(conn, row.session_id, today, row.peer_id).flag(RULE)
         store.mark_wanted(conn, *key, [_manifest(end), *files_to_transfer(ours, everything)])
         if ours.whole:
             store.mark_stored(conn, *key, _manifest(end), now)

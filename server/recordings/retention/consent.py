@@ -18,7 +18,7 @@ from server.recordings.committee.received import RecordingIndex, load_recording_
 from server.recordings.committee.selection import RULE
 from server.recordings.retention import status as retention_status
 from server.recordings.retention.destruction import sign_with_key_history
-from server.store.accounts.rulings import rules_on
+from server.store.accounts.rulings import rules_of_session
 from server.store.core import CoreServices
 from server.store.database import Connection
 from server.store.federation.rows import ReceivedReport
@@ -98,7 +98,8 @@ def _wants_more(
     key = row.peer_id, row.session_id
     files = files_to_transfer(ours, everything=True)
     files.sort(key=lambda file: services.keys.mac("sample", file.sha256.encode()))
-    whole = rules_on(conn, services.clock().astimezone(VIETNAM).date()).flag(RULE)
+    today = services.clock().astimezone(VIETNAM).date()
+    whole = rules_of_session(conn, row.session_id, today, row.peer_id).flag(RULE)
     wanted = {file.name: file for file in (*files[:SAMPLE_SIZE], *files_to_transfer(ours, whole))}
     received_files.mark_wanted(conn, *key, wanted.values())
     # By what had come when the losses were read, and not by what has come since.

@@ -18,11 +18,11 @@ from server.recordings.retention.rules import (
 )
 from server.recordings.retention_models import Keeping, KeepingBody, Keepings
 from server.store.accounts import accounts, assignments, audit_log, people, permissions
-from server.store.accounts.rulings import rules_on
+from server.store.accounts.rulings import rules_of_session, rules_on
 from server.store.caller import Actor
 from server.store.database import Connection
 from server.store.recordings import retention
-from server.store.recordings.rows import RetainedSession
+from server.store.recordings.rows import RetainedSession, RetentionSubject
 from server.verify.destruction import describe_certificate, loss_sentences, months_after
 
 MAX_DUE_LISTED = 50  # listed at once
@@ -39,7 +39,7 @@ def load_retention_state(
         one["state"] for one in retention.logged_payloads(conn, session_id, "report-reviewed")
     ]
     term, accepted = (
-        RetentionPeriod.from_rules(rules_on(conn, today)),
+        RetentionPeriod.from_rules(rules_of_session(conn, session_id, today, row.peer_id)),
         "accepted" in (row.review, *reviews),
     )
     done = row.hold, row.asked, row.approved
@@ -133,10 +133,15 @@ def build_retention_view(
 
 def list_pending_and_due(conn: Connection, actor: Actor) -> Keepings:
     term = RetentionPeriod.from_rules(rules_on(conn, actor.today))
+
+    def months(row: RetentionSubject) -> int:
+        rules = rules_of_session(conn, row.id, actor.today, row.peer_id)
+        return RetentionPeriod.from_rules(rules).months
+
     due = [
         row.id
         for row in retention.oldest(conn, MAX_DUE_LISTED)
-        if row.since and months_after(row.since, term.months) <= actor.today
+        if row.since and months_after(row.since, months(row)) <= actor.today
     ]
     found = (
         describe_retention(conn, one, actor, True)

@@ -5,7 +5,7 @@ from datetime import datetime
 from server.base.times import VIETNAM
 from server.recordings.transcription.protocol import Span
 from server.session.log.state import State
-from server.store.accounts.rulings import rules_on
+from server.store.accounts.rulings import rules_of_cell
 from server.store.core import CoreServices
 
 RULE = "words.recognised"
@@ -19,7 +19,8 @@ async def transcription_allowed(services: CoreServices, state: State, now: datet
     """
     if not services.config.words.recognises or not state.rules.flag(RULE):
         return False
-    today = await services.database.read(rules_on, now.astimezone(VIETNAM).date())
+    day = now.astimezone(VIETNAM).date()
+    today = await services.database.read(rules_of_cell, state.convened.cell_id, day)
     return today.flag(RULE) and not state.convened.one_room
 
 

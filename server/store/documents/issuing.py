@@ -178,17 +178,14 @@ def put_key(conn: Connection, account_id: str, certificate: bytes, locked: bytes
     insert_if_absent(conn, signing_key, values)
 
 
-def to_remind(conn: Connection, since: datetime, before: datetime) -> Sequence[str]:
-    """Sessions that ended between those times and of which nobody was reminded after them."""
-    recently_reminded = select(signing_reminder.c.session_id).where(
-        signing_reminder.c.reminded_at > before
+def last_reminders(conn: Connection, since: datetime) -> list[tuple[str, str, datetime]]:
+    """Each session that ended since then, its cell, and its last reminder or else its end."""
+    query = (
+        select(*session.c["id", "cell_id", "closed_at"], signing_reminder.c.reminded_at)
+        .outerjoin(signing_reminder, signing_reminder.c.session_id == session.c.id)
+        .where(session.c.opened_at.is_not(None), session.c.closed_at >= since)
     )
-    query = select(session.c.id).where(
-        session.c.opened_at.is_not(None),
-        session.c.closed_at.between(since, before),
-        session.c.id.not_in(recently_reminded),
-    )
-    return conn.execute(query).scalars().all()
+    return [(row.id, row.cell_id, row.reminded_at or row.closed_at) for row in conn.execute(query)]
 
 
 def mark_reminded(conn: Connection, session_id: str, now: datetime) -> None:

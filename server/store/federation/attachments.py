@@ -9,7 +9,7 @@ from server.store.inserting import insert_if_absent
 from server.store.rows import fetch_all
 from server.store.tables.archive import received_paper, stored_file
 from server.store.tables.federation import outbox
-from server.store.tables.main import agenda_item, document
+from server.store.tables.main import agenda_item, document, session
 
 _ACKNOWLEDGED = select(outbox.c.session_id).filter_by(kind="report", state="acknowledged")
 
@@ -21,8 +21,14 @@ def count_reports(conn: Connection) -> int:
 def reported(conn: Connection, peer_id: str) -> Sequence[ReportedAttachment]:
     """The newest first, each with what its agenda item is about."""
     query = (
-        select(document, agenda_item.c.decision, agenda_item.c.contents.label("item_contents"))
+        select(
+            document,
+            agenda_item.c.decision,
+            agenda_item.c.contents.label("item_contents"),
+            session.c.cell_id,
+        )
         .outerjoin_from(document, agenda_item, agenda_item.c.id == document.c.item_id)
+        .join(session, session.c.id == document.c.session_id)
         .where(document.c.session_id.in_(_ACKNOWLEDGED.filter_by(peer_id=peer_id)))
     )
     return fetch_all(conn, ReportedAttachment, query.order_by(document.c.uploaded_at.desc()))

@@ -169,10 +169,11 @@ class KeyDirectoryRow:
 
 @dataclass(frozen=True, slots=True)
 class ReportedAttachment(DocumentRow):
-    """With what its agenda item, if it has one, is about."""
+    """With its cell, and what its agenda item, if it has one, is about."""
 
     decision: str | None
     item_contents: list[Declared] | None
+    cell_id: str
 
 
 @dataclass(frozen=True, slots=True)
