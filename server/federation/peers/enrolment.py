@@ -304,7 +304,7 @@ def remove(conn: Connection, actor: Actor, peer_id: str, reason: str) -> None:
     if not reason:
         raise BadInput("removal_reason")
     if known.removed_at is None:
-        hierarchy.release_body(conn, known)
+        hierarchy.release_body(conn, known, actor.today)
         store.remove_peer(conn, peer_id, actor.now)
         params = {
             "by": accounts.name_of(conn, actor.account_id),

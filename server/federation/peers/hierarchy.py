@@ -2,9 +2,10 @@
 
 from datetime import date
 
+from server.accounts.bodies import editing
 from server.base.errors import BadInput, Conflict
 from server.base.names import title_order
-from server.base.tree import ALWAYS, LEVELS, Body, Level, Tree
+from server.base.tree import Body, Level, Tree
 from server.federation.protocol.models import PairableBody
 from server.store.bodies import tree as bodies
 from server.store.caller import Actor
@@ -78,18 +79,16 @@ def place_peer(
     peers.set_peer_body(conn, peer.id, chosen)
 
 
-def release_body(conn: Connection, peer: PeerRow) -> None:
+def release_body(conn: Connection, peer: PeerRow, today: date) -> None:
     """Lets another installation be paired for the body of a lower committee that is removed."""
-    if peer.kind == "lower_committee" and peer.confirmed_at:
-        bodies.change_body(conn, peer.body_id, {"peer_id": ""})
+    for body in bodies.tree_on(conn, today).bodies.values():
+        if body.peer_id == peer.id:
+            bodies.change_body(conn, body.id, {"peer_id": ""})
 
 
 def _create_body(conn: Connection, actor: Actor, tree: Tree, name: str, level: Level) -> str:
     """Every root begins as a commune. It becomes a province when a commune reports to it."""
-    if LEVELS.index(tree.bodies[tree.root].level) >= LEVELS.index(level):
-        if level != "commune" or peers.higher_committees(conn):
-            raise Conflict("peer_level")
-        bodies.change_body(conn, tree.root, {"level": "province"})
-    body = Body(actor.new_id(), level, name, "", ALWAYS, None, "", "")
-    bodies.create_body(conn, body, tree.root)
-    return body.id
+    root = tree.bodies[tree.root]
+    if root.level == level == "commune" and not peers.higher_committees(conn):
+        editing.rename_body(conn, actor, root.id, "province", root.name, root.code)
+    return editing.create_body(conn, actor, root.id, level, name)

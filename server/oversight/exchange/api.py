@@ -13,6 +13,7 @@ from server.federation.committee import dossiers
 from server.federation.committee.dispatches import serve_dispatch
 from server.http.call import Call
 from server.oversight.dispatches import referrals, sending
+from server.oversight.dispatches.committees import lower_committees
 from server.oversight.exchange import models as m
 from server.store.accounts import audit_log, scopes
 from server.store.bodies.tree import own_body, tree_on
@@ -38,7 +39,7 @@ async def show_exchange(call: Call) -> m.Exchange:
 
 def _exchange(conn: Connection, call: Call) -> m.Exchange:
     tree = tree_on(conn, call.actor.today)
-    own, below = scopes.bodies_overseen(conn, tree, call.principal.account_id or "")
+    own, _ = scopes.bodies_overseen(conn, tree, call.principal.account_id or "")
     shown = []
     for row in store.open_or_answered_since(conn, call.now - ANSWERS_SHOWN):
         # The cell's own body follows it in the dossier, which not all its officers may read.
@@ -47,8 +48,8 @@ def _exchange(conn: Connection, call: Call) -> m.Exchange:
             above = mine and referrals.name_above(conn, tree, mine)
             holder = referrals.name_of_holder(conn, tree, row)
             shown.append(m.Referral.from_row(row, body_id=mine, waits_at=holder, above=above))
-    lower = {tree.bodies[one].peer_id: tree.bodies[one].name for one in below}
-    lower.pop("", None)
+    paired = lower_committees(conn, call.principal.account_id or "", call.actor.today)
+    lower = {peer_id: name for (peer_id, _), name in paired.items()}
     waiting = committee_dispatches.count_undelivered(conn, lower.keys()) if lower else {}
     return m.Exchange(
         root=tree.root,

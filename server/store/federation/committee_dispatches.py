@@ -35,7 +35,7 @@ def count_undelivered(conn: Connection, peer_ids: Collection[str]) -> dict[str, 
         dispatch.c.kind.in_((*PASSED_DOWN, "petition_answer")),
         ~receipt,
     )
-    return dict(conn.execute(query.group_by(dispatch.c.peer_id)).tuples().all())
+    return {row[0]: row[1] for row in conn.execute(query.group_by(dispatch.c.peer_id))}
 
 
 def forwarded_to(conn: Connection, dispatch_ids: Collection[str]) -> dict[str, set[Cell]]:
