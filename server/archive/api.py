@@ -155,13 +155,12 @@ async def download_transfer_list(call: Call) -> Response:
     """Of the cell in the path, or of all that the officer may see."""
 
     def rows(conn: Connection) -> list[list[Value]]:
-        stored = store.sessions(conn, call.path.get("cell_id"))
-        if "cell_id" not in call.path:
-            today = call.now.astimezone(VIETNAM).date()
-            sees = assignments.access_scope(
-                conn, call.principal.account_id or "", today
-            ).covers_session
-            stored = [s for s in stored if s.peer_id and sees((s.peer_id, s.cell_id), s.session_id)]
+        if "cell_id" in call.path:
+            stored = store.sessions_of_cell(conn, call.path["cell_id"])
+        else:
+            me = call.principal.account_id or ""
+            scope = assignments.access_scope(conn, me, call.actor.today)
+            stored = store.received_sessions(conn, scope)
         stored = sorted(stored, key=lambda one: title_order(one.cell_name))
         book, gone = RuleBook(conn), store.transferred(conn)
         rules = (

@@ -94,7 +94,7 @@ def apply_disposal_action(
     if now.destroyed:
         raise Conflict("disposal_done")
     action = retention_status.build_action_record(conn, actor, body)
-    role = retention_status.retention_role(conn, row, action["account"], admin)
+    role = retention_status.retention_role(conn, row, actor, admin)
     store.change(
         conn, session_id, body.kind, changes_for_action(now, body.act, role, action, actor.today)
     )

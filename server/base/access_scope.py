@@ -33,7 +33,8 @@ class AccessScope:
 
     `assigned` holds the officers of each cell that has any in its present body. `cells` and
     `sessions` are temporary grants. `own` and `below` include the bodies that were merged into
-    them; `placements` names only bodies that were not merged.
+    them; `placements` names only bodies that were not merged, and may lack cells that the officer
+    does not know.
     """
 
     account_id: str
@@ -55,6 +56,9 @@ class AccessScope:
     def in_own_body(self, cell: Cell) -> bool:
         return self.placements.body_of(cell) in self.own
 
+    def is_below(self, cell: Cell) -> bool:
+        return self.placements.body_of(cell) in self.below
+
     def knows_cell(self, cell: Cell) -> bool:
         return self.oversees(cell) or cell in self.former
 
@@ -63,7 +67,11 @@ class AccessScope:
 
     def sees_cell_figures(self, cell: Cell) -> bool:
         """Of all its sessions."""
-        return self.placements.body_of(cell) in self.below or self.covers_cell(cell)
+        return self.is_below(cell) or self.covers_cell(cell)
+
+    def sees_any_figures(self, cell: Cell) -> bool:
+        past = any(stay.figures for stay in self.former.get(cell, ()))
+        return past or self.sees_cell_figures(cell)
 
     def sees_figures(self, cell: Cell, session_id: str, starts_at: datetime) -> bool:
         stay = self._stay(cell, starts_at)

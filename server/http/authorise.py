@@ -291,18 +291,28 @@ follower = _officer_of_cell(AccessScope.covers_cell, "dossier_of_others")
 assigned = _officer_of_cell(AccessScope.assigned_to, "cell_of_others")
 
 
-async def reader(s: CoreServices, path: Path, principal: Principal, now: datetime) -> Principal:
-    principal = await officer(s, path, principal, now)
-    asked = principal.account_id or "", path["session_id"], now.astimezone(VIETNAM).date()
-    _require_access(await s.database.read(assignments.may_see, *asked), "dossier_of_others")
-    return principal
+def _reader(in_body: bool) -> Check:
+    async def check(s: CoreServices, path: Path, principal: Principal, now: datetime) -> Principal:
+        principal = await officer(s, path, principal, now)
+        asked = principal.account_id or "", path["session_id"], now.astimezone(VIETNAM).date()
+        if (access := await s.database.read(assignments.session_access, *asked)) is None:
+            raise NotFound
+        readable, own = access
+        _require_access(readable, "dossier_of_others")
+        _require_access(own or not in_body, "body_of_others")
+        return principal
+
+    return check
+
+
+reader = _reader(in_body=False)
 
 
 async def granter(s: CoreServices, path: Path, principal: Principal, now: datetime) -> Principal:
     principal = await signed_in(s, path, principal, now)
-    if not is_administrator(principal):
+    if not is_any_administrator(principal):
         principal = await officer(s, path, principal, now)
-    asked = principal.account_id or "", path["grant_id"], is_administrator(principal)
+    asked = principal.account_id or "", path["grant_id"], now.astimezone(VIETNAM).date()
     _require_access(await s.database.read(assignments.may_grant, *asked), "grant_of_others")
     return principal
 
@@ -472,8 +482,10 @@ CHECKS: dict[Who, Check] = {
     Who.BODY_OFFICER: body_officer,
     Who.BODY_OFFICER_STEPPED_UP: _with_step_up(body_officer, step_up_lifetime),
     Who.FOLLOWER: follower,
+    Who.CELL_OVERSEER: _officer_of_cell(AccessScope.sees_any_figures, "dossier_of_others"),
     Who.ASSIGNED_STEPPED_UP: _with_step_up(assigned, step_up_lifetime),
     Who.READER: reader,
+    Who.READER_IN_BODY: _reader(in_body=True),
     Who.READER_STEPPED_UP: _with_step_up(reader, step_up_lifetime),
     Who.READER_WATCHING: _with_step_up(reader, playback_lifetime),
     Who.GRANTER_STEPPED_UP: _with_step_up(granter, step_up_lifetime),

@@ -38,11 +38,13 @@ class Who(Enum):
     BODY_OFFICER = "body_officer"  # officer of {body_id} itself
     BODY_OFFICER_STEPPED_UP = "body_officer_stepped_up"
     FOLLOWER = "follower"  # officer who may see all of {cell_id} at {peer_id}
+    CELL_OVERSEER = "cell_overseer"  # a follower, an officer above, or one of its former body
     ASSIGNED_STEPPED_UP = "assigned_stepped_up"  # a follower by assignment, not by a grant
     READER = "reader"  # officer who follows the cell of {session_id}, or was granted to see it
+    READER_IN_BODY = "reader_in_body"  # and the cell is now in the officer's own body
     READER_STEPPED_UP = "reader_stepped_up"  # with a step-up as recent as the rules require
     READER_WATCHING = "reader_watching"
-    GRANTER_STEPPED_UP = "granter_stepped_up"  # follows the cell of {grant_id}, or administrator
+    GRANTER_STEPPED_UP = "granter_stepped_up"  # follows the cell of {grant_id}, or administers it
     ADMINISTRATOR_STEPPED_UP = "administrator_stepped_up"
     ADMINISTRATOR = "administrator"  # of the installation
     ANY_ADMINISTRATOR = "any_administrator"  # or of a body: the handler keeps to `managed_by`

@@ -4,8 +4,9 @@ These handlers assign officers to cells, manage temporary grants for other cells
 record the purpose for which a recording is opened.
 """
 
+from collections import defaultdict
 from collections.abc import Collection
-from datetime import date, timedelta
+from datetime import date, datetime, timedelta
 
 from server.accounts.access.models import (
     AskBody,
@@ -25,40 +26,54 @@ from server.base.model import Done
 from server.base.names import name_order, title_order
 from server.base.revisions import require_revision, revision_of
 from server.base.texts import say
-from server.http.authorise import is_administrator
 from server.http.call import Call
 from server.http.step_up import playback_lifetime
 from server.store.accounts import assignments as store
 from server.store.accounts.rows import NamedGrant
 from server.store.accounts.rulings import rules_on
+from server.store.bodies.tree import body_of_cell, tree_on
 from server.store.caller import Actor
 from server.store.database import Connection
 from server.store.federation.peers import lock_peer
 
 
 async def list_followers(call: Call) -> Followers:
-    return await call.services.database.read(_followers)
+    return await call.services.database.read(_followers, call.actor)
 
 
-def _followers(conn: Connection) -> Followers:
-    now, assigned = store.officers(conn), store.assigned(conn)
-    cells = [
-        CellFollowed(
+def _followers(conn: Connection, actor: Actor) -> Followers:
+    """Of the bodies that the actor administers."""
+    scope = store.administered(conn, actor.account_id or "", actor.today)
+    tree = tree_on(conn, actor.today)
+    staff = store.officers_by_body(conn, tree)
+
+    def followed(cell: Cell, name: str) -> CellFollowed:
+        body_id, named = scope.placements.body_of(cell), scope.assigned.get(cell, {})
+        return CellFollowed(
             peer_id=cell[0],
             cell_id=cell[1],
             name=name,
-            revision=_followers_revision(assigned.get(cell, {})),
+            body_id=body_id,
+            body_name=tree.bodies[body_id].name,
+            revision=_followers_revision(named),
             officers=[
-                OfficerListed(account_id=one, name=who, officer=one in now)
-                for one, who in sorted(
-                    assigned.get(cell, {}).items(), key=lambda pair: name_order(pair[1])
-                )
+                OfficerListed(account_id=one, name=who, officer=one in staff.get(body_id, {}))
+                for one, who in sorted(named.items(), key=lambda pair: name_order(pair[1]))
             ],
         )
-        for cell, name in sorted(store.cells(conn).items(), key=lambda pair: title_order(pair[1]))
+
+    bodies_of = defaultdict[tuple[str, str], list[str]](list)
+    for body_id in filter(scope.oversees_body, staff):
+        for officer in staff[body_id].items():
+            bodies_of[officer].append(body_id)
+    cells = [followed(*one) for one in store.cells_where(conn, scope, scope.oversees).items()]
+    officers = [
+        OfficerListed(account_id=one, name=who, body_ids=bodies)
+        for (one, who), bodies in bodies_of.items()
     ]
     return Followers(
-        cells=cells, officers=[OfficerListed(account_id=one, name=who) for one, who in now.items()]
+        cells=sorted(cells, key=lambda one: title_order(one.name)),
+        officers=sorted(officers, key=lambda one: name_order(one.name)),
     )
 
 
@@ -67,29 +82,32 @@ def _followers_revision(officers: Collection[str]) -> str:
 
 
 async def assign_followers(call: Call[FollowersBody]) -> Followers:
-    """These officers follow the cell; with none everybody does again."""
+    """These officers follow the cell; with none, all of its body do again."""
     cell, chosen, actor = (call.body.peer_id, call.body.cell_id), call.body.officers, call.actor
 
     def write(conn: Connection) -> Followers:
-        names, known = store.cells(conn), store.officers(conn)
-        if cell not in names:
+        scope = store.administered(conn, actor.account_id or "", actor.today, cell)
+        name = store.cell_name(conn, cell)
+        if name is None or not scope.oversees(cell):
             raise NotFound
+        body_id = scope.placements.body_of(cell)
+        known = store.officers_of(conn, body_id, actor.today)
         lock_peer(conn, call.body.peer_id)
-        current = _followers_revision(store.assigned(conn).get(cell, {}))
+        assigned = store.assigned(conn, actor.today, cell).get(cell, {})
+        current = _followers_revision(assigned)
         require_revision(call.body.revision, current)
         if set(chosen) - known.keys():
             raise BadInput("not_an_officer")
         change = {"cell": list(cell), "officers": chosen, "revision": current}
-        assigned = store.assigned(conn).get(cell, known)
-        gaining = set(chosen or known) - assigned.keys()
+        gaining = set(chosen or known) - (assigned or known).keys()
         own = min(gaining & second_person.people_behind(conn, actor.account_id or ""), default="")
-        if own and second_person.deciders(conn, "", actor.account_id, own):
+        if own and second_person.deciders(conn, "", actor.account_id, own, body_id=body_id):
             who = ", ".join(known[one] for one in chosen) or say("approval.everybody")
-            subject = say("approval.assignment", cell=names[cell], names=who)
-            second_person.ask(conn, actor, "assignment", own, "", change, subject)
-            return _followers(conn).model_copy(update={"awaits_approval": True})
+            subject = say("approval.assignment", cell=name, names=who)
+            second_person.ask(conn, actor, "assignment", own, "", change, subject, body_id)
+            return _followers(conn, actor).model_copy(update={"awaits_approval": True})
         apply_assignment(conn, actor, list(cell), chosen, current)
-        return _followers(conn)
+        return _followers(conn, actor)
 
     return await call.services.database.write(write)
 
@@ -98,31 +116,39 @@ def apply_assignment(
     conn: Connection, actor: Actor, cell: list[str], officers: list[str], revision: str
 ) -> None:
     """Raises Conflict if the cell's officers are no longer those of `revision`."""
-    key, known = (cell[0], cell[1]), store.officers(conn)
+    key = cell[0], cell[1]
+    known = store.officers_of(conn, body_of_cell(conn, key, actor.today), actor.today)
     lock_peer(conn, key[0])
-    current = _followers_revision(store.assigned(conn).get(key, {}))
+    current = _followers_revision(store.assigned(conn, actor.today, key).get(key, {}))
     if current != revision or set(officers) - known.keys():
         raise Conflict("approval_outdated")
     store.assign(conn, key, officers, actor.now)
-    name, who = store.cells(conn)[key], ", ".join(known[one] for one in officers)
+    name, who = store.cell_name(conn, key) or "", ", ".join(known[one] for one in officers)
     actor.audit(conn, "followers.assign", f"{name}: {who}" if who else name)
 
 
 async def list_grants(call: Call) -> Grants:
-    """All for an administrator; an officer's own, and those of the cells that they are assigned
-    to."""
+    """The caller's own, and those of the cells that they follow or administer."""
     return await call.services.database.read(_grants, call)
 
 
 def _grants(conn: Connection, call: Call) -> Grants:
-    me, every = call.principal.account_id, is_administrator(call.principal)
-    names, assigned, today = store.cells(conn), store.assigned(conn), call.actor.today
-    shown = []
-    for row in store.grants(conn):
+    me, today = call.principal.account_id or "", call.actor.today
+    officer, admin = store.access_scope(conn, me, today), store.administered(conn, me, today)
+    rows, tree = store.grants(conn, officer, admin), tree_on(conn, today)
+    names = store.cell_names(conn, {(row.peer_id, row.cell_id) for row in rows})
+    staff, shown = store.officers_by_body(conn, tree), []
+    for row in rows:
         cell, mine = (row.peer_id, row.cell_id), row.account_id == me
-        keeps = every or me in assigned.get(cell, {})
-        if keeps or mine:
-            shown.append(_grant(row, names.get(cell, ""), today, keeps and not mine))
+        grant = _grant(row, names.get(cell, ""), today, not mine)
+        if not mine:
+            body_id = (admin if admin.oversees(cell) else officer).placements.body_of(cell)
+            theirs = [one for one in tree.chain(body_id) if row.account_id in staff.get(one, ())]
+            if theirs and theirs[0] != body_id:
+                grant = grant.model_copy(update={"from_body": tree.bodies[theirs[0]].name})
+        elif grant.state == "running" and not officer.covers_session(cell, row.session_id):
+            grant = grant.model_copy(update={"state": "ended"})  # it lapsed with a move
+        shown.append(grant)
     return Grants(grants=shown, most_days=_most_days(conn, today))
 
 
@@ -163,25 +189,30 @@ async def request_grant(call: Call[AskBody]) -> Grants:
     me = actor.account_id or ""
 
     def write(conn: Connection) -> Grants:
-        names = store.cells(conn)
-        cell = _requested_cell(conn, body.session_id, (body.peer_id, body.cell_id), names)
-        scope = store.access_scope(conn, me, actor.today)
-        if scope.covers_session(cell, body.session_id):
+        cell, starts_at = _requested(conn, body)
+        scope = store.access_scope(conn, me, actor.today, cell)
+        name = store.cell_name(conn, cell)
+        known = scope.knows_session(cell, starts_at) if starts_at else scope.oversees(cell)
+        if name is None or not known:
+            raise NotFound
+        if scope.covers_session(cell, body.session_id, starts_at):
             raise Conflict("grant_not_needed")
         values = {"peer_id": cell[0], "cell_id": cell[1], "session_id": body.session_id}
         if store.has_pending_request(conn, me, values):
             raise Conflict("grant_waiting")
         asked = {"purpose": purpose, "account_id": me, "asked_at": actor.now}
         store.request_grant(conn, {"id": actor.new_id(), **values, **asked})
-        actor.audit(conn, "grant.ask", f"{names[cell]}: {purpose}")
+        actor.audit(conn, "grant.ask", f"{name}: {purpose}")
         return _grants(conn, call)
 
     return await call.services.database.write(write)
 
 
-def _requested_cell(conn: Connection, session_id: str, cell: Cell, known: Collection[Cell]) -> Cell:
-    found = store.cell_of(conn, session_id) if session_id else cell
-    if found is None or found not in known:
+def _requested(conn: Connection, body: AskBody) -> tuple[Cell, datetime | None]:
+    """The cell, and the time of the session if one is asked for. Raises NotFound."""
+    if not body.session_id:
+        return (body.peer_id, body.cell_id), None
+    if (found := store.locate(conn, body.session_id)) is None:
         raise NotFound
     return found
 
@@ -197,7 +228,7 @@ async def decide_grant(call: Call[DecisionBody]) -> Grants:
         if not store.decide_grant(conn, grant_id, actor.account_id or "", until, actor.now):
             raise Conflict("grant_decided")
         who, cell = store.grant_requester(conn, grant_id)
-        subject = f"{who}, {store.cells(conn).get(cell, '')}"
+        subject = f"{who}, {store.cell_name(conn, cell) or ''}"
         subject += f", {until:%d/%m/%Y}" if until else ""
         actor.audit(conn, "grant.give" if until else "grant.refuse", subject)
         return _grants(conn, call)
@@ -213,7 +244,7 @@ async def revoke_grant(call: Call) -> Grants:
         if not store.end_grant(conn, grant_id, actor.today, actor.now):
             raise Conflict("grant_not_running")
         who, cell = store.grant_requester(conn, grant_id)
-        actor.audit(conn, "grant.end", f"{who}, {store.cells(conn, cell[0]).get(cell, '')}")
+        actor.audit(conn, "grant.end", f"{who}, {store.cell_name(conn, cell) or ''}")
         return _grants(conn, call)
 
     return await call.services.database.write(write)

@@ -14,16 +14,19 @@ class OfficerListed(Model):
     account_id: str
     name: str
     officer: bool = True  # still
+    body_ids: list[str] = Field(default=[])  # in the list of those who can be assigned
 
 
 class CellFollowed(Model):
-    """Without officers every officer follows it."""
+    """Without officers every officer of its body follows it."""
 
     peer_id: str
     cell_id: str
     name: str
     officers: list[OfficerListed]
     revision: str
+    body_id: str = ""
+    body_name: str = ""
 
 
 class Followers(Model):
@@ -55,6 +58,7 @@ class Grant(Model):
     to_decide: bool  # by who reads this
     to_end: bool = False
     ended_at: datetime | None = None  # if somebody ended it early
+    from_body: str = ""  # the body of who asked, by name, if it is not the cell's
 
 
 class Grants(Model):

@@ -160,8 +160,6 @@ def _move_cells(
     if not moving:
         raise Conflict("tree_cells_there", name=target.name)
     cells.transfer_cells(conn, actor, managed.tree, moving, target, decision)
-    for key in moving:
-        cell_store.end_assignments(conn, key)
     sources = {one.body_id for one in moving.values()}
     words = {
         "cells": shorten(", ".join(sorted(one.name for one in moving.values())), 600),
@@ -231,8 +229,6 @@ def _split(
     for child in sorted(set(change.bodies)):
         _move_body(conn, actor, tree.bodies[child], new, decision)
     cells.transfer_cells(conn, actor, tree, {one: own[one] for one in keys}, new, decision)
-    for key in keys:
-        cell_store.end_assignments(conn, key)
     return _Effect(subject)
 
 

@@ -5,10 +5,12 @@ from dataclasses import replace
 from datetime import datetime, timedelta
 
 from server.base.errors import Conflict
+from server.base.times import vietnam_day
 from server.federation.committee import register_history as history
 from server.federation.committee.register_history import RegisterEntry, Step
 from server.federation.protocol.register import MAX_CELLS, RosterBody, RosterHeld, RostersHeld
 from server.http.call import Call
+from server.store.bodies.tree import body_of_cell
 from server.store.core import CoreServices
 from server.store.database import Connection
 from server.store.oversight import register as store
@@ -46,7 +48,7 @@ def enter_roster(
         raise Conflict("register_busy", most=MAX_DAILY_ENTRIES)
     before, last = steps[-1].members if steps else {}, rows[-1].n if rows else 0
     entry = RegisterEntry(
-        body_id=store.body_of(conn, peer_id, roster.cell_id),
+        body_id=body_of_cell(conn, (peer_id, roster.cell_id), vietnam_day(now)),
         peer_id=peer_id,
         cell_id=roster.cell_id,
         n=last + 1,

@@ -61,8 +61,7 @@ async def list_calendars(call: Call) -> m.Calendars:
                 name=name,
                 duties=calendar_duties(held[cell], book.of_cell(cell, today), call.now),
             )
-            for cell, name in assignments.cells(conn).items()
-            if scope.covers_cell(cell)
+            for cell, name in assignments.cells_where(conn, scope, scope.covers_cell).items()
         ]
 
     cells = await call.services.database.read(read)

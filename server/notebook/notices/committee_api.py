@@ -4,6 +4,7 @@ Such a notice is one dispatch of kind `notice` for each cell, all with the same 
 release ignores `about` and shows it to the cell's leaders.
 """
 
+from collections import defaultdict
 from datetime import timedelta
 
 from server.base.errors import BadInput, Conflict, Forbidden, NotFound
@@ -14,7 +15,8 @@ from server.federation.protocol.formats import MEMBER_NOTICES
 from server.federation.protocol.notices import NoticeReader, NoticeReport
 from server.http.call import Call
 from server.notebook.notices import models as m
-from server.oversight.dispatches.sending import followed_cells, queue_dispatch
+from server.oversight.dispatches.sender import Sender
+from server.store.accounts import assignments
 from server.store.database import Connection
 from server.store.federation import dispatches
 from server.store.federation.dispatch_envelopes import parse_dispatch
@@ -30,18 +32,18 @@ async def list_sent(call: Call) -> m.CommitteeNotices:
 
 
 def _sent(conn: Connection, call: Call) -> m.CommitteeNotices:
-    """Those to any cell that the officer follows."""
-    cells, copies = followed_cells(conn, call), dict[str, list[store.NoticeDispatch]]()
-    for one in store.dispatched(conn):
-        if (one.peer_id, one.cell_id) in cells:
-            copies.setdefault(one.about, []).append(one)
-    notices = []
-    for notice_id, group in list(copies.items())[:MAX_LISTED]:
-        said = _dispatch(conn, group[0])
-        withdrawn = all(one.withdrawn for one in group)
-        more = {"id": notice_id, "author": said.by, "sent_at": said.at, "withdrawn": withdrawn}
-        notices.append(m.CommitteeNotice.from_row(said, **more))
+    """Those to any cell that the officer follows, and those that their body sent further down."""
+    sender, notices = Sender(conn, call), []
+    for copy in store.latest_dispatched(conn, sender.scope, MAX_LISTED):
+        said = _dispatch(conn, copy)
+        more = {"id": copy.about, "author": said.by, "sent_at": said.at}
+        state = {"withdrawn": copy.withdrawn, "from_above": _is_from_above(sender, copy)}
+        notices.append(m.CommitteeNotice.from_row(said, **more, **state))
     return m.CommitteeNotices(notices=notices)
+
+
+def _is_from_above(sender: Sender, copy: store.NoticeDispatch) -> bool:
+    return sender.is_above(copy.body_id, sender.body_for((copy.peer_id, copy.cell_id)))
 
 
 def _dispatch(conn: Connection, copy: store.NoticeDispatch) -> Dispatch:
@@ -53,46 +55,73 @@ async def send(call: Call[m.CommitteeNoticeBody]) -> m.CommitteeNotices:
     body = call.body
     if not body.title:
         raise BadInput("notice_untitled")
-    cells = {(one.peer_id, one.cell_id) for one in body.cells}
     same = repr((call.actor.today, call.principal.account_id, body.title, body.text))
     notice_id = call.services.keys.mac("member-notice", same.encode())[:32]
 
     def write(conn: Connection) -> m.CommitteeNotices:
-        if cells - followed_cells(conn, call).keys():
-            raise Forbidden("dispatch_cell")
+        sender = Sender(conn, call)
+        to = sender.address(body.cells, body.bodies)
         earlier = store.dispatched(conn, about=notice_id)
         if any(one.withdrawn for one in earlier):
             raise Conflict("notice_withdrawn_today")
-        ages = [call.now - one.sent_at for one in _sent(conn, call).notices]
+        ages = [call.now - one.sent_at for one in _sent(conn, call).notices if not one.from_above]
         if not earlier and sum(age < timedelta(days=1) for age in ages) >= MAX_PER_DAY:
             raise Conflict("notices_too_many", most=MAX_PER_DAY)
         said = {"kind": "notice", "about": notice_id, "title": body.title, "text": body.text}
-        for cell in sorted(cells):
-            queue_dispatch(conn, call, cell, **said)
+        sender.send(to, **said)
         return _sent(conn, call)
 
     return await call.services.database.write(write)
 
 
-def _copies(conn: Connection, call: Call) -> dict[store.NoticeDispatch, str]:
-    """Of the notice in the path, for the cells that the officer follows, with their names."""
-    cells = followed_cells(conn, call)
-    every = store.dispatched(conn, about=call.path["notice_id"])
-    if found := {one: cells[key] for one in every if (key := (one.peer_id, one.cell_id)) in cells}:
-        return found
+def _copies(conn: Connection, call: Call) -> tuple[Sender, list[store.NoticeDispatch]]:
+    """Those of the notice in the path that the officer may see. Raises NotFound."""
+    sender = Sender(conn, call)
+    if found := store.dispatched(conn, sender.scope, about=call.path["notice_id"]):
+        return sender, found
     raise NotFound
 
 
 async def list_readers(call: Call) -> m.NoticeAtCells:
     def read(conn: Connection) -> m.NoticeAtCells:
-        cells = [_at_cell(conn, one, name) for one, name in _copies(conn, call).items()]
-        return m.NoticeAtCells(cells=sorted(cells, key=lambda one: title_order(one.name)))
+        sender, copies = _copies(conn, call)
+        reports = store.reports(conn, call.path["notice_id"])
+        own, below = {}, defaultdict[str, list[store.NoticeDispatch]](list)
+        for one in copies:
+            if sender.scope.assigned_to(cell := (one.peer_id, one.cell_id)):
+                own[cell] = one
+            else:
+                below[sender.branch_of(cell)].append(one)
+        names = assignments.cell_names(conn, own)
+        cells = [
+            _at_cell(conn, one, names.get(cell, ""), reports.get(one.id))
+            for cell, one in own.items()
+        ]
+        bodies = [_at_body(sender.name_of(one), below[one], reports) for one in below]
+        return m.NoticeAtCells(
+            cells=sorted(cells, key=lambda one: title_order(one.name)),
+            bodies=sorted(bodies, key=lambda one: title_order(one.name)),
+        )
 
     return await call.services.database.read(read)
 
 
-def _at_cell(conn: Connection, copy: store.NoticeDispatch, name: str) -> m.NoticeAtCell:
-    report = store.report(conn, copy.id)
+def _at_body(
+    name: str, copies: list[store.NoticeDispatch], reports: dict[str, store.NoticeReportRow]
+) -> m.NoticeAtBody:
+    readers = [who for one in copies if one.id in reports for who in reports[one.id].recipients]
+    return m.NoticeAtBody(
+        name=name,
+        cells=len(copies),
+        received=sum(one.received for one in copies),
+        recipients=len(readers),
+        read=sum(bool(who.get("read_at")) for who in readers),
+    )
+
+
+def _at_cell(
+    conn: Connection, copy: store.NoticeDispatch, name: str, report: store.NoticeReportRow | None
+) -> m.NoticeAtCell:
     readers = [NoticeReader.model_validate(one) for one in report.recipients] if report else []
     return m.NoticeAtCell(
         name=name,
@@ -107,10 +136,10 @@ async def remind(call: Call) -> Done:
     """Each cell tells those who have not read. An officer can do so once a day."""
 
     def write(conn: Connection) -> None:
-        copies = [one for one in _copies(conn, call) if not one.withdrawn]
-        if not copies:
+        sender, copies = _copies(conn, call)
+        if all(one.withdrawn for one in copies):
             raise Conflict("notice_withdrawn")
-        if not _follow_up(conn, call, copies, "notice_reminder"):
+        if not _follow_up(conn, sender, copies, "notice_reminder"):
             raise Conflict("notice_reminded")
 
     await call.services.database.write(write)
@@ -119,20 +148,23 @@ async def remind(call: Call) -> Done:
 
 async def withdraw(call: Call) -> m.CommitteeNotices:
     def write(conn: Connection) -> m.CommitteeNotices:
-        copies = [one for one in _copies(conn, call) if not one.withdrawn]
-        _follow_up(conn, call, copies, "notice_withdrawal")
+        sender, copies = _copies(conn, call)
+        if any(_is_from_above(sender, one) for one in copies):
+            raise Forbidden("notice_from_above")
+        _follow_up(conn, sender, copies, "notice_withdrawal")
         return _sent(conn, call)
 
     return await call.services.database.write(write)
 
 
-def _follow_up(conn: Connection, call: Call, copies: list[store.NoticeDispatch], kind: str) -> int:
-    """Returns how many of the dispatches are new."""
-    title = _dispatch(conn, copies[0]).title if copies else ""
-    return sum(
-        queue_dispatch(conn, call, (one.peer_id, one.cell_id), kind=kind, about=one.id, title=title)
-        for one in copies
-    )
+def _follow_up(
+    conn: Connection, sender: Sender, copies: list[store.NoticeDispatch], kind: str
+) -> int:
+    """To the cells where the notice is not withdrawn. Returns how many dispatches are new."""
+    standing = {(one.peer_id, one.cell_id): one for one in copies if not one.withdrawn}
+    to = {cell: sender.body_for(cell) for cell in standing}
+    about = {cell: {"about": one.id} for cell, one in standing.items()}
+    return len(sender.send(to, about, kind=kind, title=_dispatch(conn, copies[0]).title))
 
 
 async def receive_report(call: Call[NoticeReport]) -> Done:

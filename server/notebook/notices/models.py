@@ -61,11 +61,13 @@ class SentNotices(Model):
 
 
 class CommitteeNoticeBody(NoticeWords):
-    cells: list[Addressee] = Field(min_length=1, max_length=5000)
+    cells: list[Addressee] = Field(default=[], max_length=5000)
+    bodies: list[Ident] = Field(default=[], max_length=1000)  # with all cells in and below them
 
 
 class CommitteeNotice(NoticeText):
     withdrawn: bool
+    from_above: bool = False  # a higher body sent it, and only that body can withdraw it
 
 
 class CommitteeNotices(Model):
@@ -82,5 +84,16 @@ class NoticeAtCell(Model):
     recipients: list[NoticeReader]
 
 
+class NoticeAtBody(Model):
+    """The sums for a body below the officer's, without the names of members."""
+
+    name: str
+    cells: int
+    received: int  # cells
+    recipients: int  # in the cells that have reported
+    read: int
+
+
 class NoticeAtCells(Model):
     cells: list[NoticeAtCell]
+    bodies: list[NoticeAtBody] = Field(default=[])

@@ -17,12 +17,13 @@ async def list_tasks(call: Call) -> m.OpinionTasks:
 
     def read(conn: Connection) -> m.OpinionTasks:
         scope = assignments.access_scope(conn, call.principal.account_id or "", call.actor.today)
-        names = {(one.peer_id, one.cell_id): one.name for one in register.cells(conn)}
+        rows = store.of_cells(conn, scope)
+        asking = {(row.peer_id, row.cell_id) for row in rows}
+        names = {cell: held.name for cell in asking if (held := register.cell(conn, *cell))}
         return m.OpinionTasks(
             opinions=[
-                m.OpinionTask.from_row(row, cell_name=names.get(cell, ""))
-                for row in store.of_cells(conn)
-                if scope.assigned_to(cell := (row.peer_id, row.cell_id))
+                m.OpinionTask.from_row(row, cell_name=names.get((row.peer_id, row.cell_id), ""))
+                for row in rows
             ]
         )
 

@@ -29,6 +29,7 @@ from server.oversight.desk.index_check import check_index
 from server.oversight.desk.models import Anomaly, History, SessionSummary
 from server.store.accounts import assignments
 from server.store.accounts.rulings import RuleBook
+from server.store.bodies.tree import tree_on
 from server.store.database import Connection
 from server.store.oversight import summaries, verdicts
 from server.store.oversight.rows import SummaryRow
@@ -90,15 +91,12 @@ async def _sheet(call: Call, history: History, name: str) -> Response:
     return Response(data, headers=headers, media_type=kind)
 
 
-def _access_scope(conn: Connection, call: Call) -> AccessScope:
-    return assignments.access_scope(conn, call.principal.account_id or "", call.actor.today)
-
-
 def _cell_history(conn: Connection, call: Call, cell: Cell) -> History:
-    if (name := assignments.cells(conn, cell[0]).get(cell)) is None:
+    if (name := assignments.cell_name(conn, cell)) is None:
         raise NotFound
-    rows = summaries.cell_summaries(conn, _access_scope(conn, call), cell)
-    return History(name=name, sessions=_summarise(conn, call, rows))
+    scope = assignments.access_scope(conn, call.principal.account_id or "", call.actor.today, cell)
+    rows = summaries.cell_summaries(conn, scope, cell)
+    return History(name=name, sessions=_summarise(conn, call, scope, rows))
 
 
 def _period_history(conn: Connection, call: Call) -> History:
@@ -107,25 +105,41 @@ def _period_history(conn: Connection, call: Call) -> History:
     year, first, last = int(named[1]), int(named[2] or 1), int(named[2] or 12)
     begin = datetime(year, first, 1, tzinfo=VIETNAM)
     end = datetime(year + last // 12, last % 12 + 1, 1, tzinfo=VIETNAM)
+    scope = assignments.access_scope(conn, call.principal.account_id or "", call.actor.today)
+    bodies = _chosen_bodies(conn, call, scope)
     rows = summaries.summaries_between(
-        conn, _access_scope(conn, call), begin - BASELINE_PERIOD, end, MAX_SESSIONS + 1
+        conn, scope, begin - BASELINE_PERIOD, end, MAX_SESSIONS + 1, bodies
     )
     if len(rows) > MAX_SESSIONS:
         raise BadInput("period_too_large")
     return History(
         name=say("desk.month" if named[2] else "desk.year", month=first, year=year),
-        sessions=[one for one in _summarise(conn, call, rows) if one.starts_at >= begin],
+        sessions=[one for one in _summarise(conn, call, scope, rows) if one.starts_at >= begin],
     )
 
 
-def _summarise(conn: Connection, call: Call, rows: Sequence[SummaryRow]) -> list[SessionSummary]:
-    book = RuleBook(conn)
+def _chosen_bodies(conn: Connection, call: Call, scope: AccessScope) -> frozenset[str] | None:
+    """`?body=` names a body with all below it, or is `own` for the officer's own bodies alone."""
+    if not (chosen := call.request.query_params.get("body")):
+        return None
+    if chosen == "own":
+        return scope.own
+    if not scope.oversees_body(chosen):
+        raise NotFound
+    tree = tree_on(conn, call.actor.today)
+    return tree.subtree([tree.heir(chosen)])
+
+
+def _summarise(
+    conn: Connection, call: Call, scope: AccessScope, rows: Sequence[SummaryRow]
+) -> list[SessionSummary]:
+    book, bodies = RuleBook(conn), tree_on(conn, call.actor.today).bodies
     earlier, shown = defaultdict[Cell, list[Kept]](list), []
     unreadable = [Anomaly(kind="unreadable", sentence=say("desk.anomaly.unreadable"), at=None)]
     for row in rows:
-        figures, found = None, unreadable
+        cell, figures, found = (row.peer_id, row.cell_id), None, unreadable
         if row.figures is not None:
-            stored, cell = Kept.model_validate(row.figures), (row.peer_id, row.cell_id)
+            stored = Kept.model_validate(row.figures)
             if row.peer_id:
                 day = row.starts_at.astimezone(VIETNAM).date()
                 stored = stored.measured_by(book.of_cell(cell, day))
@@ -134,5 +148,12 @@ def _summarise(conn: Connection, call: Call, rows: Sequence[SummaryRow]) -> list
             limits = AnomalyThresholds.from_rules(rules)
             figures, found = stored.figures, find_anomalies(stored, before, limits)
             before.append(stored)
-        shown.append(SessionSummary.from_row(row, figures=figures, anomalies=found))
+        readable = scope.covers_session(cell, row.session_id, row.starts_at)
+        body_id = scope.placements.body_of(cell)
+        seen = {
+            "readable": readable,
+            "title": row.title if readable else "",
+            "body_name": bodies[body_id].name if body_id in scope.below else "",
+        }
+        shown.append(SessionSummary.from_row(row, figures=figures, anomalies=found, **seen))
     return shown

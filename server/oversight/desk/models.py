@@ -36,6 +36,8 @@ class SessionSummary(Model):
     starts_at: datetime
     figures: SessionFigures | None  # None: its log cannot be read
     anomalies: list[Anomaly]
+    readable: bool = True  # false: the officer sees only these figures, and no title
+    body_name: str = ""  # if the cell is in a body below the officer's
 
 
 class History(Model):

@@ -22,20 +22,27 @@ FORMULA_PREFIXES = tuple("=+-@＝＋－＠")
 def rows_of(sessions: Sequence[SessionSummary], marks: Sequence[StoredMarks]) -> Rows:
     names = ("cell", "day", "title", *FIGURES, "anomalies", *QUESTIONS, "checked")
     stored = {(one.peer_id, one.session_id): one for one in marks}
-    rows = ([*_row(one), *_answers(stored.get((one.peer_id, one.session_id)))] for one in sessions)
+    rows = (
+        [*_row(one), *_answers(stored.get((one.peer_id, one.session_id)), one.readable)]
+        for one in sessions
+    )
     return [[say(f"desk.column.{name}") for name in names], *rows]
 
 
-def _answers(stored: StoredMarks | None) -> list[Value]:
+def _answers(stored: StoredMarks | None, readable: bool) -> list[Value]:
+    """An answer's sentence may name members, so it is only for those who may read the dossier."""
     if stored is None:
         return [*(say("desk.unchecked") for _ in QUESTIONS), None]
-    answers = (one_line(f"{one['headline']}. {one['sentence']}") for one in stored.marks)
+    answers = (
+        one_line(f"{one['headline']}. {one['sentence']}" if readable else one["headline"])
+        for one in stored.marks
+    )
     return [*answers, stamp_vi(stored.checked_at)]
 
 
 def _row(one: SessionSummary) -> list[Value]:
     return [
-        one_line(one.cell_name),
+        one_line(f"{one.cell_name}, {one.body_name}" if one.body_name else one.cell_name),
         one.starts_at.astimezone(VIETNAM).date(),
         one_line(one.title),
         *(getattr(one.figures, name, None) for name in FIGURES),

@@ -7,20 +7,20 @@ from typing import Any
 from starlette.requests import Request
 
 from server.base.access_scope import Cell
-from server.base.errors import BadInput, Conflict, Forbidden, NotFound, TooLarge
+from server.base.errors import BadInput, Conflict, NotFound, TooLarge
 from server.base.model import Done
-from server.base.names import title_order
 from server.federation.committee import dossiers
 from server.http.authorise import require_step_up
 from server.http.call import Call
 from server.meeting.convening.attachments import parse_upload, preview_upload, read_paper
 from server.meeting.convening.previews import Preview, destroy_confirmed
-from server.oversight.dispatches import committees, personal
+from server.oversight.dispatches import permits, personal
 from server.oversight.dispatches.referrals import open_petitions
-from server.store.accounts import assignments, audit_log
+from server.oversight.dispatches.sender import Sender
+from server.store.accounts import assignments
 from server.store.blobs import BlobMissing
 from server.store.database import Connection
-from server.store.federation import dispatch_envelopes, peers, permits
+from server.store.federation import dispatch_envelopes, peers
 from server.store.federation import dispatch_models as m
 from server.store.federation import dispatches as store
 from server.store.federation.rows import InboxRow
@@ -39,24 +39,8 @@ async def list_tasks(call: Call) -> m.DeskTasks:
     return await call.services.database.read(read)
 
 
-def followed_cells(conn: Connection, call: Call) -> dict[Cell, str]:
-    """Return the cells the officer may send to. A grant allows reading, but not sending."""
-    scope = assignments.access_scope(conn, call.principal.account_id or "", call.actor.today)
-    enrolled = {row.id for row in peers.peers(conn) if row.confirmed_at}
-    cells = assignments.cells(conn)
-    return {one: cells[one] for one in cells if one[0] in enrolled and scope.assigned_to(one)}
-
-
-def addressees(conn: Connection, call: Call) -> dict[Cell, str]:
-    """The officer's cells, and the lower committees that have installations of their own."""
-    below = committees.lower_committees(conn, call.principal.account_id or "", call.actor.today)
-    return followed_cells(conn, call) | below
-
-
 async def list_cells(call: Call) -> m.Addressees:
-    found = await call.services.database.read(addressees, call)
-    cells = [m.Addressee(peer_id=one[0], cell_id=one[1], name=found[one]) for one in found]
-    return m.Addressees(cells=sorted(cells, key=lambda one: title_order(one.name)))
+    return await call.services.database.read(lambda conn: Sender(conn, call).addressees())
 
 
 async def list_of_cell(call: Call) -> m.Threads:
@@ -104,20 +88,20 @@ async def send(call: Call[m.SendBody]) -> Done:
     """To all of those cells, or to none."""
     body = call.body
     await _require_complete(call, body)
-    cells = {(one.peer_id, one.cell_id) for one in body.cells}
-    fields = body.model_dump(exclude={"cells"})
+    fields = body.model_dump(exclude={"cells", "bodies"})
 
     def write(conn: Connection) -> None:
-        names = addressees(conn, call)
-        if cells - names.keys():
-            raise Forbidden("dispatch_cell")
-        if body.kind == "permit" and not all(cell_id for _, cell_id in cells):
+        sender = Sender(conn, call)
+        on_permit = body.kind in ("permit", "revocation")
+        if on_permit and not all(one.cell_id for one in body.cells):
             raise BadInput("dispatch_committee_permit")
-        for cell in sorted(cells):
-            if body.kind == "permit":
-                permits.require_unrevoked(conn, cell[1], body.number, peer_id=cell[0])
-            if queue_dispatch(conn, call, cell, **fields) and body.kind == "permit":
-                call.actor.audit(conn, "permit.issue", f"{names[cell]}: {body.number}")
+        to = sender.address(body.cells, body.bodies, committees=not on_permit)
+        if body.kind == "permit":
+            permits.issue(conn, sender, to, fields)
+        elif body.kind == "revocation":
+            permits.revoke(conn, sender, to, body.number, body.text)
+        else:
+            sender.send(to, **fields)
 
     await call.services.database.write(write)
     return Done()
@@ -129,6 +113,8 @@ async def _require_complete(call: Call, body: m.SendBody) -> None:
     if body.kind == "permit":
         if len(body.number) < 2 or body.until is None or body.until < call.actor.today:
             raise BadInput("dispatch_permit")
+        await require_step_up(call.services, call.principal, call.now)
+    if body.kind == "revocation":
         await require_step_up(call.services, call.principal, call.now)
     if body.kind == "paper" and not body.file:
         raise BadInput("dispatch_file")
@@ -207,8 +193,5 @@ def _grounds(conn: Connection, session_id: str, seen: list[str]) -> dict[str, st
 
 def queue_dispatch(conn: Connection, call: Call, cell: Cell, **said: Any) -> bool:
     """Signed in the caller's name, for the cell to fetch. False when it was sent before."""
-    services, by = call.services, audit_log.name_of(conn, call.principal.account_id or "")
-    said |= {"receiver": cell[0], "cell_id": cell[1], "issuer": services.config.name, "by": by}
-    return store.put(
-        conn, cell[0], dispatch_envelopes.sign_dispatch(services.keys, call.now, **said), call.now
-    )
+    sender = Sender(conn, call, cell)
+    return bool(sender.send({cell: sender.body_for(cell)}, **said))

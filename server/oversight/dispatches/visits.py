@@ -19,6 +19,7 @@ from server.http.call import Call
 from server.meeting.live.media import guest_token
 from server.meeting.live.service import session_service
 from server.oversight.dispatches import sending
+from server.oversight.dispatches.sender import Sender
 from server.session.law import guests
 from server.session.law.case import Events
 from server.session.law.showing import is_general
@@ -93,7 +94,7 @@ async def announce_visit(call: Call[VisitBody]) -> VisitLink:
     def write(conn: Connection) -> VisitLink:
         _require_allowed(conn, call, session_id)
         cell = assignments.cell_of(conn, session_id)
-        if cell is None or cell not in sending.followed_cells(conn, call):
+        if cell is None or cell not in Sender(conn, call, cell).followed([cell]):
             raise Forbidden("dispatch_cell")
         session = peers.followed_row(conn, cell[0], session_id)
         peer = peers.peer_by_id(conn, cell[0])

@@ -8,12 +8,12 @@ from starlette.responses import Response
 from server.base.errors import BadInput, Conflict, Forbidden, NotFound
 from server.base.model import Done
 from server.base.texts import say
-from server.base.tree import Cell, Tree
+from server.base.tree import Tree
 from server.federation.committee import dossiers
 from server.federation.committee.dispatches import serve_dispatch
 from server.http.call import Call
-from server.oversight.dispatches import referrals, sending
-from server.oversight.dispatches.committees import lower_committees
+from server.oversight.dispatches import referrals
+from server.oversight.dispatches.sender import Sender
 from server.oversight.exchange import models as m
 from server.store.accounts import audit_log, scopes
 from server.store.bodies.tree import own_body, tree_on
@@ -48,7 +48,7 @@ def _exchange(conn: Connection, call: Call) -> m.Exchange:
             above = mine and referrals.name_above(conn, tree, mine)
             holder = referrals.name_of_holder(conn, tree, row)
             shown.append(m.Referral.from_row(row, body_id=mine, waits_at=holder, above=above))
-    paired = lower_committees(conn, call.principal.account_id or "", call.actor.today)
+    paired = Sender(conn, call).committees()
     lower = {peer_id: name for (peer_id, _), name in paired.items()}
     waiting = committee_dispatches.count_undelivered(conn, lower.keys()) if lower else {}
     return m.Exchange(
@@ -63,7 +63,7 @@ def _received(conn: Connection, call: Call) -> list[m.ReceivedDispatch]:
     threads = build_threads(committee_dispatches.received(conn, call.now - DISPATCHES_SHOWN))
     if not threads:
         return []
-    mine = _addressees(conn, call)
+    mine = set(Sender(conn, call).everybody())
     sent = committee_dispatches.forwarded_to(conn, [one.dispatch.id for one in threads])
     return [
         m.ReceivedDispatch(
@@ -73,10 +73,6 @@ def _received(conn: Connection, call: Call) -> list[m.ReceivedDispatch]:
         )
         for one in threads
     ]
-
-
-def _addressees(conn: Connection, call: Call) -> set[Cell]:
-    return set(sending.addressees(conn, call))
 
 
 async def refer_petition(call: Call[m.PassBody]) -> Done:
@@ -184,9 +180,10 @@ async def forward_received(call: Call) -> Done:
         said = one.model_dump(include={"kind", "title", "number", "file"})
         said["text"] = say("referral.forwarded", body=one.issuer, by=one.by, text=one.text).strip()
         said["rests_on"] = {one.id: digest([envelope.body])}
-        cells = committee_dispatches.claim_forwarding(conn, one.id, _addressees(conn, call))
-        for cell in cells:
-            sending.queue_dispatch(conn, call, cell, **said)
+        sender = Sender(conn, call)
+        to = sender.everybody()
+        cells = committee_dispatches.claim_forwarding(conn, one.id, set(to))
+        sender.send({cell: to[cell] for cell in cells}, **said)
 
     await call.services.database.write(write)
     return Done()

@@ -56,6 +56,7 @@ class CellInstallation:
     contact: str = ""
     phone: str = ""
     spki: str = ""
+    spread: bool = False  # its cells were placed in bodies one by one
 
 
 def build_board(
@@ -65,14 +66,16 @@ def build_board(
     deadline_days: int,
     now: datetime,
     marks: Iterable[StoredMarks] = (),
+    placed: Iterable[tuple[tuple[str, str], str]] = (),
 ) -> CellBoard:
+    """`placed` are cells, with their names, that get a tile even if they have never met."""
     verdicts = {(one.peer_id, one.session_id): one for one in marks}
     tiles: dict[tuple[str, str], CellTile] = {}
     waiting: list[CellTile] = []
     unsigned: list[CellTile] = []
     reported: set[tuple[str, str]] = set()
     dossiers = defaultdict[tuple[str, str], list[DossierListed]](list)
-    names: dict[tuple[str, str], str] = {}
+    names = dict(placed)
     month = month_start(now)
     for row in sessions:
         key = (row.peer_id, row.cell_id)
@@ -106,7 +109,7 @@ def build_board(
     silent = [
         _idle(peer.peer_id, "", peer.name)
         for peer in known.values()
-        if peer.peer_id not in peers_with_tiles
+        if peer.peer_id not in peers_with_tiles and not peer.spread
     ]
     cells = (*tiles.values(), *silent)
     twins = _twins(cells)

@@ -6,7 +6,10 @@ import time
 
 from starlette.websockets import WebSocket, WebSocketDisconnect
 
+from server.base.access_scope import AccessScope
+from server.base.names import title_order
 from server.base.times import VIETNAM
+from server.base.tree import Tree
 from server.federation.protocol.models import CellBoard, DisputeTask
 from server.http.call import Call
 from server.http.services import Services
@@ -21,6 +24,7 @@ from server.oversight.portal.scoped_board import filter_board
 from server.oversight.register.own_rules import OwnRules
 from server.store.accounts import assignments
 from server.store.accounts.rulings import rules_on
+from server.store.bodies.tree import tree_on
 from server.store.boxes import committee as committee_boxes
 from server.store.database import Connection
 from server.store.federation import peers as store
@@ -37,16 +41,14 @@ async def current_board(services: Services, account_id: str) -> CellBoard:
     today = now.astimezone(VIETNAM).date()
 
     def read(conn: Connection) -> CellBoard:
-        cells = [
-            CellInstallation(row.id, row.name, row.contact, row.phone, row.spki)
-            for row in store.peers(conn)
-            if row.kind == "cell" and row.confirmed_at is not None
-        ]
         days = rules_on(conn, today).number("report.deadline_days")
         scope = assignments.access_scope(conn, account_id, today)
         sessions = store.all_followed(conn, month_start(now), scope)
-        marks = verdicts.marks_on_board(conn, month_start(now))
-        whole = build_board(services.config.name, cells, sessions, days, now, marks)
+        marks = verdicts.marks_on_board(conn, month_start(now), scope)
+        listed = assignments.listed_cells(conn, scope).items()
+        placed = [(cell, name) for cell, name in listed if cell in scope.placements.placed]
+        title = _own_bodies_name(tree_on(conn, today), scope, services.config.name)
+        whole = build_board(title, _installations(conn, scope), sessions, days, now, marks, placed)
         own = OwnRules(conn)
         boxes = committee_boxes.uncounted(conn)
         tiles = [with_secret_vote(own.with_quorum(tile, today), boxes) for tile in whole.tiles]
@@ -56,6 +58,25 @@ async def current_board(services: Services, account_id: str) -> CellBoard:
         return filter_board(whole, scope, of).model_copy(update={"disputes": disputes})
 
     return await services.database.read(read)
+
+
+def _own_bodies_name(tree: Tree, scope: AccessScope, installation: str) -> str:
+    own = {tree.heir(one) for one in scope.own}
+    names = (installation if one == tree.root else tree.bodies[one].name for one in own)
+    return ", ".join(sorted(names, key=title_order))
+
+
+def _installations(conn: Connection, scope: AccessScope) -> list[CellInstallation]:
+    """Those that were paired for one of the officer's own bodies, or serve a cell there."""
+    placed = scope.placements.placed
+    spread = {peer_id for peer_id, _ in placed}
+    serving = {cell[0] for cell in placed if scope.in_own_body(cell)}
+    return [
+        CellInstallation(row.id, row.name, row.contact, row.phone, row.spki, row.id in spread)
+        for row in store.peers(conn)
+        if row.kind == "cell" and row.confirmed_at is not None
+        if row.id in serving or scope.in_own_body((row.id, ""))
+    ]
 
 
 async def serve(call: Call, socket: WebSocket) -> None:

@@ -7,7 +7,7 @@ from server.base.names import name_order
 from server.federation.protocol.models import CellBoard, CellTile
 from server.oversight.portal.board import EMPTY_TILE
 
-# What everybody may know of a cell.
+# What every officer of its body may know of a cell.
 PUBLIC_TILE_FIELDS = (
     "peer_id",
     "cell_id",

@@ -3,8 +3,8 @@
 from collections.abc import Sequence
 from datetime import date
 
-from server.base.access_scope import AccessScope, Cell
-from server.base.errors import BadInput, Conflict, NotFound
+from server.base.access_scope import Cell
+from server.base.errors import Conflict, NotFound
 from server.base.names import title_order
 from server.base.texts import say
 from server.federation.committee import register_history as history
@@ -14,9 +14,10 @@ from server.federation.protocol.formats import REVOCATION
 from server.federation.protocol.offices import CellOffices
 from server.federation.protocol.register import RosterMember
 from server.http.call import Call
-from server.oversight.dispatches.sending import queue_dispatch
+from server.oversight.dispatches.permits import require_reason, revoke
+from server.oversight.dispatches.sender import Sender
 from server.oversight.register import models as m
-from server.oversight.register.cells import namesakes, origin
+from server.oversight.register.cells import has_namesake, namesakes, origin
 from server.oversight.register.contacts import sharing_members
 from server.oversight.register.wording import describe_change
 from server.store.accounts import assignments
@@ -24,7 +25,6 @@ from server.store.database import Connection
 from server.store.federation import permits
 from server.store.notebook.roster import reported_offices
 from server.store.oversight import register as store
-from server.store.oversight import verdicts
 from server.store.oversight.rows import RegisteredCell, RegisteredMember
 
 
@@ -32,11 +32,12 @@ async def list_cells(call: Call) -> m.RegisterCells:
     """Those that the officer may read."""
 
     def read(conn: Connection) -> m.RegisterCells:
-        scope, names = _scope(conn, call), assignments.cells(conn)
-        held, alike = (
-            {(one.peer_id, one.cell_id): one for one in store.cells(conn)},
-            namesakes(names),
+        scope = assignments.access_scope(conn, call.principal.account_id or "", call.actor.today)
+        names = assignments.cells_where(
+            conn, scope, lambda cell: scope.in_own_body(cell) or scope.covers_cell(cell)
         )
+        held = {(one.peer_id, one.cell_id): one for one in store.cells_among(conn, names)}
+        alike = namesakes(names, scope.placements.body_of)
         found = [
             _cell(conn, cell, name, held.get(cell), cell in alike)
             for cell, name in names.items()
@@ -54,51 +55,44 @@ async def show_cell(call: Call) -> m.CellRegister:
 async def revoke_permit(call: Call[m.RevocationBody]) -> m.CellRegister:
     """The cell fetches the revocation as it does any dispatch."""
     cell = call.path["peer_id"], call.path["cell_id"]
-    if len(call.body.reason) < 3:
-        raise BadInput("permit_reason")
+    reason = call.body.reason
+    require_reason(reason)
 
     def write(conn: Connection) -> m.CellRegister:
-        issued = permits.permits_of(conn, store.body_of(conn, *cell), *cell)
+        issued = permits.permits_of(conn, *cell)
         permit = next((one for one in issued if one.issued.id == call.path["dispatch_id"]), None)
         if permit is None:
             raise NotFound
-        number = permit.issued.number
         if permit.revoked:
-            raise Conflict("permit_revoked_already", number=number)
-        said = {"title": say("register.permit_title", number=number), "text": call.body.reason}
-        queue_dispatch(
-            conn, call, cell, kind="revocation", about=permit.issued.id, number=number, **said
-        )
-        verdicts.mark_undecided_stale(conn, peer_id=cell[0], cell_id=cell[1])
-        shown = _cell_register(conn, call)
-        call.actor.audit(conn, "permit.revoke", f"{shown.cell.name}: {number}")
-        return shown
+            raise Conflict("permit_revoked_already", number=permit.issued.number)
+        sender = Sender(conn, call, cell)
+        revoke(conn, sender, {cell: sender.body_for(cell)}, permit.issued.number, reason)
+        return _cell_register(conn, call)
 
     return await call.services.database.write(write)
 
 
-def _scope(conn: Connection, call: Call) -> AccessScope:
-    return assignments.access_scope(conn, call.principal.account_id or "", call.actor.today)
-
-
 def _cell_register(conn: Connection, call: Call) -> m.CellRegister:
-    cell, names = (call.path["peer_id"], call.path["cell_id"]), assignments.cells(conn)
-    if cell not in names:
+    cell = call.path["peer_id"], call.path["cell_id"]
+    if (name := assignments.cell_name(conn, cell)) is None:
         raise NotFound
     held, entries = store.cell(conn, *cell), store.entries(conn, *cell)
     steps, rows = history.read_steps(entries), store.members_of(conn, *cell)
     members = {row.person_id: RosterMember.from_row(row, id=row.person_id) for row in rows}
-    issued = permits.permits_of(conn, store.body_of(conn, *cell), *cell)
+    issued, sender = permits.permits_of(conn, *cell), Sender(conn, call, cell)
+    ours, today = sender.body_for(cell), call.actor.today
     return m.CellRegister(
-        cell=_cell(conn, cell, names[cell], held, cell in namesakes(names)),
+        cell=_cell(conn, cell, name, held, has_namesake(conn, cell, name, today)),
         intact=history.is_intact(entries, call.services.keys.public_keys)
         and members == (steps[-1].members if steps else {}),
         head=history.head_of(entries),
         members=_members(rows, list(members.values()), steps),
         history=[_line(one, first=one is steps[0]) for one in reversed(steps)],
-        permits=[_permit(one, call.actor.today) for one in reversed(issued)],
+        permits=[
+            _permit(one, today, sender.is_above(one.issued_by, ours)) for one in reversed(issued)
+        ],
         offices=_offices(conn, cell),
-        can_revoke=_scope(conn, call).assigned_to(cell),
+        can_revoke=sender.scope.assigned_to(cell),
         can_be_told=has_announced(conn, cell[0], REVOCATION),
     )
 
@@ -111,14 +105,14 @@ def _offices(conn: Connection, cell: Cell) -> list[m.RegisterOffices]:
 
 
 def _cell(
-    conn: Connection, cell: Cell, name: str, held: RegisteredCell | None, has_namesake: bool
+    conn: Connection, cell: Cell, name: str, held: RegisteredCell | None, alike: bool
 ) -> m.RegisterCell:
     return m.RegisterCell(
         peer_id=cell[0],
         cell_id=cell[1],
         name=name,
         changed_at=held.changed_at if held else None,
-        **(origin(conn, cell[0]) if has_namesake else {"server": "", "key": ""}),
+        **(origin(conn, cell[0]) if alike else {"server": "", "key": ""}),
     )
 
 
@@ -152,7 +146,7 @@ def _line(step: Step, first: bool) -> m.RegisterLine:
     return m.RegisterLine.from_row(step.entry, members=len(step.members), changes=changes)
 
 
-def _permit(permit: permits.Permit, today: date) -> m.RegisterPermit:
+def _permit(permit: permits.Permit, today: date, from_above: bool) -> m.RegisterPermit:
     issued, revoked = permit.issued, permit.revoked
     return m.RegisterPermit.from_row(
         issued,
@@ -162,4 +156,5 @@ def _permit(permit: permits.Permit, today: date) -> m.RegisterPermit:
         revoked_by=revoked.by if revoked else "",
         reason=revoked.text if revoked else "",
         told_at=permit.told_at,
+        from_above=from_above,
     )

@@ -4,10 +4,11 @@ from collections.abc import Iterator, Sequence
 from datetime import timedelta
 
 from server.base.access_scope import Cell
+from server.base.times import vietnam_day
 from server.federation.committee import register_history as history
 from server.federation.peers.formats import has_announced
 from server.federation.protocol.formats import REVOCATION
-from server.oversight.register.cells import namesakes, origin
+from server.oversight.register.cells import has_namesake, origin
 from server.oversight.register.permit_grounds import permit_grounds
 from server.oversight.register.roster_grounds import (
     contact_grounds,
@@ -17,7 +18,6 @@ from server.oversight.register.roster_grounds import (
 )
 from server.oversight.register.ruling_grounds import ruling_grounds
 from server.oversight.register.session_claims import SessionClaims, earlier_names, read_claims
-from server.store.accounts import assignments
 from server.store.accounts.rulings import rules_on
 from server.store.core import CoreServices
 from server.store.database import Connection
@@ -70,7 +70,7 @@ def _compare(
     lawful += name_grounds(session, steps, names, recent)
     lawful += _cell_grounds(conn, row, cell, session.cell_name)
     lawful += ruling_grounds(session.rules, rules)
-    issued = permits.permits_of(conn, body_id, *cell)
+    issued = permits.permits_of(conn, *cell)
     lawful += permit_grounds(session, issued, has_announced(conn, row.peer_id, REVOCATION))
     witnesses = list(contact_grounds(session, steps, recent)) if steps else []
     return Outside(lawful=lawful, witnesses=witnesses)
@@ -80,5 +80,5 @@ def _cell_grounds(conn: Connection, row: ReceivedReport, cell: Cell, name: str) 
     first = not peers.reported_before(conn, row.peer_id, row.session_id, 1)
     if first:
         yield ground("info", "first_report")
-    if cell in namesakes(assignments.cells(conn) | {cell: name}):
+    if has_namesake(conn, cell, name, vietnam_day(row.received_at)):
         yield ground("doubt" if first else "info", "same_name", **origin(conn, row.peer_id))

@@ -57,6 +57,8 @@ class RegisterPermit(Model):
     revoked_by: str
     reason: str
     told_at: datetime | None  # when the cell's server received the revocation
+    issuer: str = ""  # the body
+    from_above: bool = False  # a higher body issued it, and only that body can revoke it
 
 
 class RegisterOffices(Model):

@@ -52,11 +52,8 @@ def apply_retention_action(
     """Apply a retention action, audit it and notify the others involved. Raises Refused."""
     load_retention_state(conn, session_id, actor.today)  # no row for what is no session
     retention.lock_row(conn, session_id)
-    (now, row), account = (
-        load_retention_state(conn, session_id, actor.today),
-        actor.account_id or "",
-    )
-    action, role = build_action_record(conn, actor, body), retention_role(conn, row, account, admin)
+    now, row = load_retention_state(conn, session_id, actor.today)
+    action, role = build_action_record(conn, actor, body), retention_role(conn, row, actor, admin)
     retention.change(conn, session_id, changes_for_action(now, body.act, role, action, actor.today))
     audit_and_notify(
         conn, actor, row, f"recording.{body.act}", f"{row.cell_name}, {row.title}", action
@@ -82,7 +79,7 @@ def audit_and_notify(
     reason = deed["reason"]
     actor.audit(conn, what, f"{subject}: {reason}" if reason else subject)
     others = {
-        *_responsible_accounts(conn, row),
+        *_responsible_accounts(conn, row, actor.today),
         *(p.id for p in people.holders(conn, "administrator", None)),
     }
     words = {"name": deed["name"], "title": row.title, "cell": row.cell_name}
@@ -125,7 +122,7 @@ def build_retention_view(
             "state": next((state for state, holds in states.items() if holds), "kept"),
             "sentences": list(said),
             "acts": allowed_actions(
-                now, retention_role(conn, row, account, admin), account, actor.today
+                now, retention_role(conn, row, actor, admin), account, actor.today
             ),
         }
     )
@@ -151,23 +148,22 @@ def list_pending_and_due(conn: Connection, actor: Actor) -> Keepings:
 
 
 def retention_role(
-    conn: Connection, row: RetainedSession, account: str, admin: bool
+    conn: Connection, row: RetainedSession, actor: Actor, admin: bool
 ) -> RetentionRole:
     return (
         "keeper"
-        if account in _responsible_accounts(conn, row)
+        if actor.account_id in _responsible_accounts(conn, row, actor.today)
         else "administrator"
         if admin
         else "reader"
     )
 
 
-def _responsible_accounts(conn: Connection, row: RetainedSession) -> set[str]:
+def _responsible_accounts(conn: Connection, row: RetainedSession, today: date) -> set[str]:
     if not row.peer_id:
         held = (people.holders(conn, role, row.cell_id) for role in permissions.LEADERS)
         return {one.id for holders in held for one in holders}
-    assigned = assignments.assigned(conn).get((row.peer_id, row.cell_id))
-    return set(assigned or assignments.officers(conn))
+    return set(assignments.followers(conn, (row.peer_id, row.cell_id), today))
 
 
 def _sentences(now: RetentionState, row: RetainedSession) -> Iterator[str]:

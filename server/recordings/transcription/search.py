@@ -20,6 +20,7 @@ from server.recordings.transcription.models import (
     Transcript,
 )
 from server.recordings.transcription.transcript import display_lines
+from server.store.accounts import assignments
 from server.store.database import Connection
 from server.store.recordings import transcripts as store
 from server.store.recordings.rows import TranscriptProgress
@@ -55,8 +56,11 @@ def _within_reach(conn: Connection, call: Call) -> list[TranscriptProgress]:
 
     def may_play(row: TranscriptProgress) -> bool:
         if row.peer_id:
+            if (sight := reach.sight) is None:
+                return False
             cell = row.peer_id, row.cell_id
-            return reach.sight is not None and reach.sight.covers_session(cell, row.session_id)
+            held = assignments.locate(conn, row.session_id) if cell in sight.former else None
+            return sight.covers_session(cell, row.session_id, held[1] if held else None)
         return row.cell_id in reach.leads and row.session_id not in reach.shut_out
 
     return list(filter(may_play, store.with_text(conn)))

@@ -1,11 +1,22 @@
 """Queries for need to know: officers' assignments, access requests and grants."""
 
-from collections.abc import Iterable, Sequence
+from collections.abc import Callable, Collection, Iterable, Sequence
 from datetime import date, datetime
 
-from sqlalchemy import Connection, and_, delete, func, insert, select, update
+from sqlalchemy import (
+    ColumnElement,
+    Connection,
+    Table,
+    and_,
+    delete,
+    func,
+    insert,
+    select,
+    true,
+    update,
+)
 
-from server.base.access_scope import Cell
+from server.base.access_scope import AccessScope, Cell
 from server.base.names import name_order
 from server.base.times import VIETNAM
 from server.base.tree import Tree
@@ -13,7 +24,7 @@ from server.store.accounts import scopes
 from server.store.accounts.rows import NamedGrant, ReadingGrantRow
 from server.store.accounts.scopes import access_scope as access_scope
 from server.store.accounts.scopes import scope_filter as scope_filter
-from server.store.bodies.tree import body_of_cell, tree_on
+from server.store.bodies.tree import bodies_of_role, body_of_cell, tree_on
 from server.store.rows import Values, fetch_all, fetch_first
 from server.store.tables.assignments import cell_officer, reading_grant, stated_purpose
 from server.store.tables.federation import followed, inbox
@@ -56,9 +67,7 @@ def followers(conn: Connection, cell: Cell, today: date) -> dict[str, str]:
     return named or officers_of(conn, body_of_cell(conn, cell, today), today)
 
 
-def assigned(
-    conn: Connection, today: date = date.max, only: Cell | None = None
-) -> dict[Cell, dict[str, str]]:
+def assigned(conn: Connection, today: date, only: Cell | None = None) -> dict[Cell, dict[str, str]]:
     """The officers of each cell that has any in its present body, those included who are officers
     no more: a cell is not open to all because its officer left."""
     tree = tree_on(conn, today)
@@ -77,13 +86,38 @@ def assign(conn: Connection, cell: Cell, accounts: Iterable[str], now: datetime)
         conn.execute(insert(cell_officer).values(**of, account_id=one, assigned_at=now))
 
 
-def cells(conn: Connection, peer_id: str | None = None) -> dict[Cell, str]:
-    """Every known cell, or those of one installation, by the name it had last."""
+def cells(conn: Connection) -> dict[Cell, str]:
+    """Every known cell, by the name it had last."""
+    return _names(conn, lambda _: true())
+
+
+def cells_where(
+    conn: Connection, scope: AccessScope, wanted: Callable[[Cell], bool]
+) -> dict[Cell, str]:
+    """The known cells for which a predicate of the scope holds."""
+    return _names(conn, lambda table: scopes.cell_filter(scope, table, wanted))
+
+
+def cell_names(conn: Connection, these: Collection[Cell]) -> dict[Cell, str]:
+    """Without those that are not known."""
+    return _names(conn, lambda table: scopes.among_cells(table, these))
+
+
+def cell_name(conn: Connection, cell: Cell) -> str | None:
+    return cell_names(conn, [cell]).get(cell)
+
+
+def _names(conn: Connection, where: Callable[[Table], ColumnElement[bool]]) -> dict[Cell, str]:
     named = followed.c["peer_id", "cell_id", "cell_name"]
     met = select(*named).group_by(*named).order_by(func.max(followed.c.starts_at))
-    of = {} if peer_id is None else {"peer_id": peer_id}
-    rows = [*conn.execute(met.filter_by(**of)), *conn.execute(select(told_cell).filter_by(**of))]
-    return {(peer, cell): name for peer, cell, name in rows}
+    queries = met.where(where(followed)), select(told_cell).where(where(told_cell))
+    return {(peer, cell): name for query in queries for peer, cell, name in conn.execute(query)}
+
+
+def listed_cells(conn: Connection, scope: AccessScope) -> dict[Cell, str]:
+    """The cells of the officer's own bodies that their installations say they serve."""
+    query = select(told_cell).where(scopes.cell_filter(scope, told_cell, scope.in_own_body))
+    return {(peer, cell): name for peer, cell, name in conn.execute(query)}
 
 
 def cell_of(conn: Connection, session_id: str) -> Cell | None:
@@ -104,19 +138,39 @@ def locate(conn: Connection, session_id: str) -> tuple[Cell, datetime] | None:
     return ((row.peer_id, row.cell_id), row.starts_at) if row else None
 
 
-def may_see(conn: Connection, account_id: str, session_id: str, today: date) -> bool | None:
-    """None when there is no such session, or the officer may not know of it."""
+def session_access(
+    conn: Connection, account_id: str, session_id: str, today: date
+) -> tuple[bool, bool] | None:
+    """Whether the officer may read the session, and whether its cell is in their own body.
+
+    None when there is no such session, or the officer may not know of it.
+    """
     if (found := locate(conn, session_id)) is None:
         return None
     cell, starts_at = found
     scope = access_scope(conn, account_id, today, cell)
     if not scope.knows_session(cell, starts_at):
         return None
-    return scope.covers_session(cell, session_id, starts_at)
+    return scope.covers_session(cell, session_id, starts_at), scope.in_own_body(cell)
 
 
-def grants(conn: Connection) -> Sequence[NamedGrant]:
-    """All there were, the newest first, with the names of who asked and who decided."""
+def administered(
+    conn: Connection, account_id: str, today: date, only: Cell | None = None
+) -> AccessScope:
+    """A scope that `oversees` the cells whose assignments and grants the account administers."""
+    whole = bodies_of_role(conn, account_id, "administrator")
+    name = "administrator" if whole else "body_administrator"
+    return access_scope(conn, account_id, today, only, name)
+
+
+def grants(conn: Connection, officer: AccessScope, admin: AccessScope) -> Sequence[NamedGrant]:
+    """Those that the account asked for or may decide, the newest first, with the names of who
+    asked and who decided."""
+    concerns = (
+        (reading_grant.c.account_id == officer.account_id)
+        | scopes.cell_filter(officer, reading_grant, officer.assigned_to)
+        | scopes.cell_filter(admin, reading_grant, admin.oversees)
+    )
     by = account.alias()
     query = (
         select(
@@ -137,7 +191,7 @@ def grants(conn: Connection) -> Sequence[NamedGrant]:
         )
         .order_by(reading_grant.c.asked_at.desc(), reading_grant.c.id)
     )
-    return fetch_all(conn, NamedGrant, query.limit(500))
+    return fetch_all(conn, NamedGrant, query.where(concerns).limit(500))
 
 
 def grant_row(conn: Connection, grant_id: str) -> ReadingGrantRow | None:
@@ -164,13 +218,21 @@ def has_pending_request(conn: Connection, account_id: str, of: Values) -> bool:
     return conn.execute(query.limit(1)).first() is not None
 
 
-def may_grant(conn: Connection, by: str, grant_id: str, administrator: bool) -> bool | None:
-    """None when nobody asked for it. Nobody grants what they asked for themselves."""
+def may_grant(conn: Connection, by: str, grant_id: str, today: date) -> bool | None:
+    """None when nobody asked for it, or it is about a cell that the account may not know of.
+
+    Nobody grants what they asked for themselves.
+    """
     row = grant_row(conn, grant_id)
     if row is None:
         return None
-    follows = by in assigned(conn).get((row.peer_id, row.cell_id), {})
-    return row.account_id != by and (administrator or follows)
+    if row.account_id == by:
+        return False
+    cell = row.peer_id, row.cell_id
+    if administered(conn, by, today, cell).oversees(cell):
+        return True
+    scope = access_scope(conn, by, today, cell)
+    return scope.assigned_to(cell) if scope.oversees(cell) else None
 
 
 def request_grant(conn: Connection, values: Values) -> None:

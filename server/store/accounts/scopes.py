@@ -4,12 +4,13 @@ from collections.abc import Callable, Collection, Iterator, Mapping, Sequence
 from dataclasses import replace
 from datetime import date, datetime, time
 
-from sqlalchemy import ColumnElement, Connection, String, Table, bindparam, false, or_, select, true
+from sqlalchemy import ColumnElement, Connection, FromClause, or_, select, true
 
 from server.base.access_scope import AccessScope, Stay
 from server.base.times import VIETNAM
 from server.base.tree import ALWAYS, Cell, Placements, Tree
 from server.store.bodies.tree import bodies_of_role, tree_on
+from server.store.conditions import one_of
 from server.store.tables.assignments import cell_officer, reading_grant
 from server.store.tables.bodies import cell_body
 from server.store.tables.federation import followed, peer
@@ -29,8 +30,9 @@ def access_scope(
     """
     tree = tree_on(conn, today)
     own, below = bodies_overseen(conn, tree, account_id, role)
-    placements, past = placement_history(conn, tree, today, only)
-    named = assignments_by_body(conn, tree, only)
+    near = None if tree.root in own else own | below
+    placements, past = placement_history(conn, tree, today, only, near)
+    named = assignments_by_body(conn, tree, only, near)
 
     def stay(cell: Cell, since: date, until: date, body: str) -> Stay:
         readable = body in own and account_id in named.get((cell, body), (account_id,))
@@ -46,6 +48,16 @@ def access_scope(
     return _with_grants(conn, replace(scope, former=former), today)
 
 
+def body_scope(conn: Connection, body_id: str, today: date) -> AccessScope:
+    """A scope whose `in_own_body` holds for the cells of this body."""
+    tree = tree_on(conn, today)
+    own = frozenset(
+        one for one in {*tree.bodies, tree.root} if tree.heir(one) == tree.heir(body_id)
+    )
+    placements, _ = placement_history(conn, tree, today, None, None if tree.root in own else own)
+    return AccessScope("", {}, own=own, placements=placements)
+
+
 def bodies_overseen(
     conn: Connection, tree: Tree, account_id: str, role: str = "officer"
 ) -> tuple[frozenset[str], frozenset[str]]:
@@ -59,15 +71,27 @@ def bodies_overseen(
 
 
 def placement_history(
-    conn: Connection, tree: Tree, today: date, only: Cell | None = None
+    conn: Connection,
+    tree: Tree,
+    today: date,
+    only: Cell | None = None,
+    bodies: Collection[str] | None = None,
 ) -> tuple[Placements, dict[Cell, list[Period]]]:
-    """Where the cells are, and where they were before. A merged body appears as its heir."""
+    """Where the cells are, and where they were before. A merged body appears as its heir.
+
+    With `bodies`, which must lack the root, only cells that were ever in one of them are read.
+    """
     paired = select(*peer.c["id", "body_id"]).where(peer.c.body_id != "")
     rows = select(*cell_body.c["peer_id", "cell_id", "since", "until", "body_id"])
     if only:
         paired = paired.filter_by(id=only[0])
         rows = rows.filter_by(peer_id=only[0], cell_id=only[1])
     of_peers = {one: tree.heir(body) for one, body in conn.execute(paired)}
+    if bodies is not None and not only:
+        ever = cell_body.alias()
+        placed_there = select(ever.c.cell_id).where(one_of(ever.c.body_id, bodies))
+        paired_there = one_of(cell_body.c.peer_id, [p for p in of_peers if of_peers[p] in bodies])
+        rows = rows.where(cell_body.c.cell_id.in_(placed_there) | paired_there)
     placed: dict[Cell, str] = {}
     past: dict[Cell, list[Period]] = {}
     begun = rows.where(cell_body.c.since <= today).order_by(cell_body.c.since)
@@ -82,12 +106,16 @@ def placement_history(
     return Placements(tree.root, placed, of_peers), past
 
 
-def assignments_by_body(conn: Connection, tree: Tree, only: Cell | None = None) -> Assignments:
+def assignments_by_body(
+    conn: Connection, tree: Tree, only: Cell | None = None, bodies: Collection[str] | None = None
+) -> Assignments:
     query = select(cell_officer, account.c.name).join(
         account, account.c.id == cell_officer.c.account_id
     )
     if only:
         query = query.where(cell_officer.c.peer_id == only[0], cell_officer.c.cell_id == only[1])
+    if bodies is not None:
+        query = query.where(one_of(cell_officer.c.body_id, bodies))
     found: Assignments = {}
     for row in conn.execute(query):
         key = (row.peer_id, row.cell_id), tree.heir(row.body_id or tree.root)
@@ -112,11 +140,12 @@ def _with_grants(conn: Connection, scope: AccessScope, today: date) -> AccessSco
         .where(reading_grant.c.ended_at.is_(None))
     )
     cells, sessions = set(), set()
-    for peer_id, cell_id, session_id, starts_at in conn.execute(query):
-        if not session_id and scope.oversees((peer_id, cell_id)):
-            cells.add((peer_id, cell_id))
-        elif starts_at and scope.knows_session((peer_id, cell_id), starts_at):
-            sessions.add(session_id)
+    for row in conn.execute(query):
+        cell = row.peer_id, row.cell_id
+        if not row.session_id and scope.oversees(cell):
+            cells.add(cell)
+        elif row.starts_at and scope.knows_session(cell, row.starts_at):
+            sessions.add(row.session_id)
     return replace(scope, cells=frozenset(cells), sessions=frozenset(sessions))
 
 
@@ -124,7 +153,7 @@ def _midnight(day: date) -> datetime:
     return datetime.combine(day, time(), VIETNAM)
 
 
-def scope_filter(scope: AccessScope, table: Table) -> ColumnElement[bool]:
+def scope_filter(scope: AccessScope, table: FromClause) -> ColumnElement[bool]:
     """`AccessScope.covers_session` as an SQL condition.
 
     The table must have the columns `peer_id`, `cell_id`, `session_id` and `starts_at`.
@@ -133,14 +162,19 @@ def scope_filter(scope: AccessScope, table: Table) -> ColumnElement[bool]:
     return or_(whole, *_single_sessions(scope, table, lambda stay: stay.readable))
 
 
-def figures_filter(scope: AccessScope, table: Table) -> ColumnElement[bool]:
+def work_filter(scope: AccessScope, table: FromClause) -> ColumnElement[bool]:
+    """The sessions that the officer may read and that their own bodies have to deal with."""
+    return scope_filter(scope, table) & cell_filter(scope, table, scope.in_own_body)
+
+
+def figures_filter(scope: AccessScope, table: FromClause) -> ColumnElement[bool]:
     """`AccessScope.sees_figures` as an SQL condition, for the same tables."""
     whole = cell_filter(scope, table, scope.sees_cell_figures)
     return or_(whole, *_single_sessions(scope, table, lambda stay: stay.figures))
 
 
 def cell_filter(
-    scope: AccessScope, table: Table, wanted: Callable[[Cell], bool]
+    scope: AccessScope, table: FromClause, wanted: Callable[[Cell], bool]
 ) -> ColumnElement[bool]:
     """One of the scope's predicates for cells as an SQL condition on `peer_id` and `cell_id`.
 
@@ -150,30 +184,30 @@ def cell_filter(
     by_default = {one: wanted((one, "")) for one in of_peers}
     unpaired = wanted(("", ""))
     differing = [one for one in of_peers if by_default[one] != unpaired]
-    of_peer = _one_of(table.c.peer_id, differing)
+    of_peer = one_of(table.c.peer_id, differing)
     added: list[Cell] = []
     removed: list[Cell] = []
     for cell in {*scope.placements.placed, *scope.assigned, *scope.cells, *scope.former}:
         if (answer := wanted(cell)) != by_default.get(cell[0], unpaired):
             (added if answer else removed).append(cell)
-    kept = ~_one_of(_key(table), ["/".join(cell) for cell in removed]) if removed else true()
+    kept = ~one_of(_key(table), ["/".join(cell) for cell in removed]) if removed else true()
     return or_((~of_peer if unpaired else of_peer) & kept, among_cells(table, added))
 
 
-def among_cells(table: Table, cells: Collection[Cell]) -> ColumnElement[bool]:
+def among_cells(table: FromClause, cells: Collection[Cell]) -> ColumnElement[bool]:
     """For a few cells, in a form that an index on installation and cell can serve."""
-    exact = _one_of(_key(table), ["/".join(cell) for cell in cells])
+    exact = one_of(_key(table), ["/".join(cell) for cell in cells])
     if len(cells) > INDEXED_CELLS:
         return exact
     peers, ids = {cell[0] for cell in cells}, {cell[1] for cell in cells}
-    indexed = _one_of(table.c.peer_id, peers) & _one_of(table.c.cell_id, ids)
+    indexed = one_of(table.c.peer_id, peers) & one_of(table.c.cell_id, ids)
     return indexed & exact if len(peers) > 1 else indexed
 
 
 def _single_sessions(
-    scope: AccessScope, table: Table, wanted: Callable[[Stay], bool]
+    scope: AccessScope, table: FromClause, wanted: Callable[[Stay], bool]
 ) -> Iterator[ColumnElement[bool]]:
-    yield _one_of(table.c.session_id, scope.sessions)
+    yield one_of(table.c.session_id, scope.sessions)
     for (since, until), cells in _by_period(scope, wanted).items():
         yield among_cells(table, cells) & (table.c.starts_at >= since) & (table.c.starts_at < until)
 
@@ -189,14 +223,5 @@ def _by_period(
     return found
 
 
-def _key(table: Table) -> ColumnElement[str]:
+def _key(table: FromClause) -> ColumnElement[str]:
     return table.c.peer_id.concat("/").concat(table.c.cell_id)
-
-
-def _one_of(column: ColumnElement[str], values: Collection[str]) -> ColumnElement[bool]:
-    """SQLAlchemy quotes the values into the statement. As parameters they could exceed SQLite's
-    limit, and PostgreSQL would reuse one officer's plan for another."""
-    if not values:
-        return false()
-    listed = bindparam(None, sorted(values), String(), expanding=True, literal_execute=True)
-    return column.in_(listed)

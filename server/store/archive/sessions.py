@@ -3,8 +3,10 @@
 from collections.abc import Mapping, Sequence
 from datetime import datetime
 
-from sqlalchemy import Connection, delete, func, insert, literal, select, true
+from sqlalchemy import ColumnElement, Connection, delete, func, insert, literal, select, true
 
+from server.base.access_scope import AccessScope
+from server.store.accounts.scopes import scope_filter
 from server.store.archive.rows import (
     ArchiveCheckRow,
     ArchivedSession,
@@ -34,15 +36,18 @@ _with_checks = _archived.outerjoin(archive_check, _c.session_id == _archived.c.s
 _ALL = select(_archived, _c.checked_at, _c.faults).select_from(_with_checks)
 
 
-def sessions(conn: Connection, cell_id: str | None) -> Sequence[ArchivedSession]:
-    query = (
-        _ALL
-        if cell_id is None
-        else _ALL.where(_archived.c.cell_id == cell_id, _archived.c.peer_id == "")
-    )
-    return fetch_all(
-        conn, ArchivedSession, query.order_by(_archived.c.cell_name, _archived.c.starts_at)
-    )
+def sessions_of_cell(conn: Connection, cell_id: str) -> Sequence[ArchivedSession]:
+    return _sessions(conn, _archived.c.cell_id == cell_id, _archived.c.peer_id == "")
+
+
+def received_sessions(conn: Connection, scope: AccessScope) -> Sequence[ArchivedSession]:
+    """Those that the officer may read."""
+    return _sessions(conn, _archived.c.peer_id != "", scope_filter(scope, _archived))
+
+
+def _sessions(conn: Connection, *which: ColumnElement[bool]) -> Sequence[ArchivedSession]:
+    query = _ALL.where(*which).order_by(_archived.c.cell_name, _archived.c.starts_at)
+    return fetch_all(conn, ArchivedSession, query)
 
 
 def get_session(conn: Connection, session_id: str) -> ArchivedSession | None:

@@ -9,7 +9,6 @@ from sqlalchemy import Connection, and_, delete, func, select, update
 from server.base.tree import Cell
 from server.store.accounts import assignments
 from server.store.bodies.tree import OWN_BODY, on_day, placements_on
-from server.store.tables.assignments import cell_officer
 from server.store.tables.bodies import cell_body
 from server.store.tables.main import cell
 from server.store.tables.tree_changes import tree_change
@@ -47,10 +46,6 @@ def set_committee(conn: Connection, cells: Collection[Cell], name: str) -> None:
     """Writes the name that the documents of this installation's cells give their committee."""
     own = [cell_id for peer_id, cell_id in cells if not peer_id]
     conn.execute(update(cell).where(cell.c.id.in_(own)).values(committee=name))
-
-
-def end_assignments(conn: Connection, key: Cell) -> None:
-    conn.execute(delete(cell_officer).filter_by(peer_id=key[0], cell_id=key[1]))
 
 
 def forget_cell(conn: Connection, cell_id: str) -> None:

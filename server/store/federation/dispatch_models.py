@@ -122,8 +122,18 @@ class Addressee(Model):
     name: str = ""
 
 
+class AddressedBody(Model):
+    id: str
+    name: str
+    cells: int  # in it and below it, on this installation
+
+
 class Addressees(Model):
+    """The cells that the officer follows, lower committees on other installations (without a
+    `cell_id`), and the bodies directly below the officer's that have cells here."""
+
     cells: list[Addressee]
+    bodies: list[AddressedBody] = Field(default=[])
 
 
 class Enclosure(Model):
@@ -131,8 +141,11 @@ class Enclosure(Model):
 
 
 class SendBody(Model):
-    kind: ToCells
-    cells: list[Addressee] = Field(min_length=1, max_length=5000)
+    """A `revocation` is of the permit with this `number`, and its `text` is the reason."""
+
+    kind: Literal[ToCells, "revocation"]
+    cells: list[Addressee] = Field(default=[], max_length=5000)
+    bodies: list[Ident] = Field(default=[], max_length=1000)  # with all cells in and below them
     title: OneLine = Field(max_length=600)
     text: Paragraphs = Field(default="", max_length=MAX_DISPATCH_TEXT)
     number: OneLine = Field(default="", max_length=160)

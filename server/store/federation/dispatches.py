@@ -6,8 +6,9 @@ from typing import Any
 
 from sqlalchemy import Connection, delete, exists, func, insert, literal, select
 
-from server.base.access_scope import AccessScope
-from server.store.accounts.assignments import scope_filter
+from server.base.access_scope import AccessScope, Cell
+from server.store.accounts.scopes import work_filter
+from server.store.conditions import one_of
 from server.store.federation.dispatch_envelopes import REPLIES, parse_dispatch
 from server.store.federation.dispatch_models import Envelope
 from server.store.federation.rows import Unanswered
@@ -19,11 +20,28 @@ from server.store.tables.oversight import dispatch, petition, summary, told_cell
 
 def put(conn: Connection, peer_id: str, envelope: Envelope, now: datetime) -> bool:
     """False when it is here already."""
+    return insert_if_absent(conn, dispatch, _row(peer_id, envelope, now))
+
+
+def put_sent(
+    conn: Connection, sent: Mapping[Cell, tuple[str, Envelope]], now: datetime
+) -> list[Cell]:
+    """Stores each cell's dispatch with the body that issued it. Returns those that lacked it."""
+    rows = {
+        cell: _row(cell[0], envelope, now) | {"body_id": body_id}
+        for cell, (body_id, envelope) in sent.items()
+    }
+    same = one_of(dispatch.c.id, [row["id"] for row in rows.values()])
+    before = set(conn.scalars(select(dispatch.c.id).where(same)))
+    new = [cell for cell, row in rows.items() if row["id"] not in before]
+    return new if insert_if_absent(conn, dispatch, *(rows[cell] for cell in new)) else []
+
+
+def _row(peer_id: str, envelope: Envelope, now: datetime) -> dict[str, Any]:
     one = parse_dispatch(envelope)
     named = one.model_dump(include={"id", "cell_id", "session_id", "kind", "about"})
     named["body_id"] = one.receiver if one.kind in REPLIES else one.sender
-    values = {**named, **envelope.model_dump(), "peer_id": peer_id, "kept_at": now}
-    return insert_if_absent(conn, dispatch, values)
+    return {**named, **envelope.model_dump(), "peer_id": peer_id, "kept_at": now}
 
 
 def find(conn: Connection, /, **having: str) -> list[Envelope]:
@@ -85,7 +103,7 @@ def awaiting_answer(conn: Connection, sight: AccessScope) -> Sequence[Unanswered
         query = (
             select(*named, literal(kind).label("kind"), func.count().label("count"))
             .join_from(table, summary, summary.c.session_id == table.c.session_id)
-            .where(*open_, summary.c.peer_id != "", scope_filter(sight, summary))
+            .where(*open_, summary.c.peer_id != "", work_filter(sight, summary))
         )
         return fetch_all(conn, Unanswered, query.group_by(*named).order_by(summary.c.starts_at))
 

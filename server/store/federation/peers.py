@@ -20,7 +20,7 @@ from sqlalchemy import (
 from sqlalchemy.exc import IntegrityError
 
 from server.base.access_scope import AccessScope
-from server.store.accounts.assignments import scope_filter
+from server.store.accounts.scopes import cell_filter, scope_filter
 from server.store.federation.outbox import end_backoff
 from server.store.federation.rows import (
     BoardSession,
@@ -205,8 +205,8 @@ def put_followed(conn: Connection, values: Values) -> None:
 
 
 def all_followed(conn: Connection, since: datetime, seen: AccessScope) -> Sequence[BoardSession]:
-    """Sessions of every cell that begin since then, or still want something, and a year's of those
-    that are `seen`; with their reports."""
+    """Sessions in the officer's own bodies that begin since then, or still want something, and a
+    year's of those that are `seen`; with their reports."""
     query = (
         select(
             followed,
@@ -240,6 +240,7 @@ def all_followed(conn: Connection, since: datetime, seen: AccessScope) -> Sequen
                 (followed.c.starts_at >= since - A_YEAR) & scope_filter(seen, followed),
             )
         )
+        .where(cell_filter(seen, followed, seen.in_own_body))
         # Nothing more is waited for from an installation that was removed.
         .where(or_(peer.c.removed_at.is_(None), inbox.c.state.is_not(None)))
         .order_by(followed.c.starts_at, followed.c.session_id)

@@ -3,18 +3,23 @@
 A revocation applies to a number, so that it also covers a copy that the cell entered by hand.
 """
 
+from collections.abc import Collection, Iterator
 from dataclasses import dataclass
 from datetime import date, datetime
 
-from sqlalchemy import Connection
+from sqlalchemy import ColumnElement, Connection, select
 
 from server.base.errors import Conflict
 from server.base.names import fold_for_matching
+from server.base.tree import Cell
 from server.store.accounts import people
 from server.store.accounts.rows import AuthorisationRow
+from server.store.accounts.scopes import among_cells
+from server.store.conditions import one_of
 from server.store.federation import dispatches
 from server.store.federation.dispatch_envelopes import parse_dispatch
-from server.store.federation.dispatch_models import Dispatch
+from server.store.federation.dispatch_models import Dispatch, Envelope
+from server.store.tables.oversight import dispatch
 
 
 @dataclass(frozen=True, slots=True)
@@ -22,22 +27,27 @@ class Permit:
     issued: Dispatch
     revoked: Dispatch | None
     told_at: datetime | None  # when the cell's server first received the revocation, as it signed
+    issued_by: str = ""  # the body
+    revoked_by: str = ""
 
 
 def same_number(one: str, other: str) -> bool:
     """Whatever the case, diacritics, punctuation and leading zeros."""
-    first, second = (fold_for_matching(text).replace(" ", "").lstrip("0") for text in (one, other))
-    return first == second
+    return _plain(one) == _plain(other)
 
 
-def revocation_of(conn: Connection, cell_id: str, number: str, **having: str) -> Dispatch | None:
-    found = _find(conn, cell_id=cell_id, kind="revocation", **having)
+def _plain(number: str) -> str:
+    return fold_for_matching(number).replace(" ", "").lstrip("0")
+
+
+def revocation_of(conn: Connection, cell_id: str, number: str) -> Dispatch | None:
+    found = _find(conn, cell_id=cell_id, kind="revocation")
     return next((one for one in found if same_number(one.number, number)), None)
 
 
-def require_unrevoked(conn: Connection, cell_id: str, number: str, **having: str) -> None:
+def require_unrevoked(conn: Connection, cell_id: str, number: str) -> None:
     """Raises Conflict if a permit with this number was revoked for the cell."""
-    if revocation_of(conn, cell_id, number, **having):
+    if revocation_of(conn, cell_id, number):
         raise Conflict("permit_number_revoked", number=number)
 
 
@@ -52,13 +62,31 @@ def permit_on(
     )
 
 
-def permits_of(conn: Connection, body_id: str, peer_id: str, cell_id: str) -> list[Permit]:
-    """Those that this body issued to the cell, the oldest first."""
-    between, found = {"body_id": body_id, "peer_id": peer_id}, []
-    for issued in _find(conn, **between, cell_id=cell_id, kind="permit"):
-        revoked = revocation_of(conn, cell_id, issued.number, **between)
-        receipts = _find(conn, **between, about=revoked.id, kind="receipt") if revoked else []
-        found.append(Permit(issued, revoked, min((one.at for one in receipts), default=None)))
+def permits_of(conn: Connection, peer_id: str, cell_id: str) -> list[Permit]:
+    """Those that any body of this installation issued to the cell, the oldest first."""
+    return permits_by_cell(conn, [(peer_id, cell_id)]).get((peer_id, cell_id), [])
+
+
+def permits_by_cell(conn: Connection, cells: Collection[Cell]) -> dict[Cell, list[Permit]]:
+    sent = select(dispatch).where(among_cells(dispatch, cells)).order_by(dispatch.c.kept_at)
+
+    def read(*which: ColumnElement[bool]) -> Iterator[tuple[Cell, str, Dispatch]]:
+        for row in conn.execute(sent.where(*which)).all():
+            envelope = Envelope(body=row.body, spki=row.spki, signature=row.signature)
+            yield (row.peer_id, row.cell_id), row.body_id, parse_dispatch(envelope)
+
+    revoked: dict[tuple[Cell, str], tuple[Dispatch, str]] = {}
+    for cell, body_id, one in read(dispatch.c.kind == "revocation"):
+        revoked.setdefault((cell, _plain(one.number)), (one, body_id))
+    told: dict[str, datetime] = {}
+    about = one_of(dispatch.c.about, [one.id for one, _ in revoked.values()])
+    for _, _, one in read(dispatch.c.kind == "receipt", about):
+        told[one.about] = min(one.at, told.get(one.about, one.at))
+    found: dict[Cell, list[Permit]] = {}
+    for cell, body_id, issued in read(dispatch.c.kind == "permit"):
+        end, by = revoked.get((cell, _plain(issued.number)), (None, ""))
+        permit = Permit(issued, end, told.get(end.id) if end else None, body_id, by)
+        found.setdefault(cell, []).append(permit)
     return found
 
 

@@ -9,7 +9,7 @@ from datetime import datetime
 from sqlalchemy import Connection, and_, exists, literal, select
 
 from server.base.access_scope import AccessScope
-from server.store.accounts.assignments import scope_filter
+from server.store.accounts.scopes import scope_filter
 from server.store.meeting.rows import CalendarEntry, EndedSessionEntry
 from server.store.rows import fetch_all
 from server.store.tables.federation import followed, inbox

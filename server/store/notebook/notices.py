@@ -5,8 +5,11 @@ from dataclasses import asdict, dataclass
 from datetime import datetime
 from typing import Any
 
-from sqlalchemy import Connection, delete, func, insert, select, update
+from sqlalchemy import ColumnElement, Connection, delete, func, insert, select, update
 
+from server.base.access_scope import AccessScope
+from server.store.accounts.scopes import cell_filter
+from server.store.conditions import one_of
 from server.store.rows import Values, fetch_all, fetch_first
 from server.store.tables.main import member
 from server.store.tables.notices import cell_notice, notice_recipient, notice_report
@@ -56,6 +59,7 @@ class NoticeDispatch:
     about: str
     peer_id: str
     cell_id: str
+    body_id: str  # that sent it
     received: bool
     withdrawn: bool
 
@@ -121,22 +125,46 @@ def unreported(conn: Connection, peer_id: str) -> Sequence[str]:
     return conn.scalars(select(cell_notice.c.id).filter_by(peer_id=peer_id).where(behind)).all()
 
 
-def dispatched(conn: Connection, /, **having: str) -> list[NoticeDispatch]:
-    """At the committee: its notices to members, one for each cell; the newest first."""
-    other = dispatch.alias()
+def dispatched(
+    conn: Connection, scope: AccessScope | None = None, /, **having: str
+) -> list[NoticeDispatch]:
+    """At the committee: its notices to members, one for each cell; the newest first.
 
-    def followed_by(kind: str) -> Any:
-        return (
-            select(other.c.id).where(other.c.about == dispatch.c.id, other.c.kind == kind).exists()
-        )
-
+    With a `scope`, only the copies that this officer may see.
+    """
     query = select(
-        *dispatch.c["id", "about", "peer_id", "cell_id"],
-        followed_by("receipt").label("received"),
-        followed_by("notice_withdrawal").label("withdrawn"),
-    ).where(dispatch.c.kind == "notice", dispatch.c.about != "")
-    query = query.where(*(dispatch.c[name] == value for name, value in having.items()))
+        *dispatch.c["id", "about", "peer_id", "cell_id", "body_id"],
+        _followed_by("receipt").label("received"),
+        _followed_by("notice_withdrawal").label("withdrawn"),
+    ).where(_copies(scope), *(dispatch.c[name] == value for name, value in having.items()))
     return fetch_all(conn, NoticeDispatch, query.order_by(dispatch.c.kept_at.desc()))
+
+
+def latest_dispatched(conn: Connection, scope: AccessScope, most: int) -> list[NoticeDispatch]:
+    """One copy of each notice, the newest first; a withdrawn one only if all are withdrawn."""
+    seen = _copies(scope)
+    groups = select(dispatch.c.about, func.min(dispatch.c.id)).where(seen)
+    newest = groups.group_by(dispatch.c.about).order_by(func.max(dispatch.c.kept_at).desc())
+    standing = select(dispatch.c.id).where(seen, ~_followed_by("notice_withdrawal")).limit(1)
+    return [
+        dispatched(conn, id=conn.scalar(standing.where(dispatch.c.about == about)) or any_copy)[0]
+        for about, any_copy in conn.execute(newest.limit(most)).all()
+    ]
+
+
+def _copies(scope: AccessScope | None) -> ColumnElement[bool]:
+    """An officer sees those to the cells that they follow, and what their bodies sent down."""
+    notices = (dispatch.c.kind == "notice") & (dispatch.c.about != "")
+    if scope is None:
+        return notices
+    sent = one_of(dispatch.c.body_id, scope.own)
+    followed = cell_filter(scope, dispatch, scope.assigned_to)
+    return notices & (followed | (sent & cell_filter(scope, dispatch, scope.is_below)))
+
+
+def _followed_by(kind: str) -> Any:
+    other = dispatch.alias()
+    return select(other.c.id).where(other.c.about == dispatch.c.id, other.c.kind == kind).exists()
 
 
 def put_report(conn: Connection, row: NoticeReportRow) -> None:
@@ -144,6 +172,8 @@ def put_report(conn: Connection, row: NoticeReportRow) -> None:
     conn.execute(insert(notice_report).values(**asdict(row)))
 
 
-def report(conn: Connection, dispatch_id: str) -> NoticeReportRow | None:
-    query = select(notice_report).filter_by(dispatch_id=dispatch_id)
-    return fetch_first(conn, NoticeReportRow, query)
+def reports(conn: Connection, notice_id: str) -> dict[str, NoticeReportRow]:
+    """By the id of each cell's copy."""
+    copies = select(dispatch.c.id).where(dispatch.c.about == notice_id)
+    query = select(notice_report).where(notice_report.c.dispatch_id.in_(copies))
+    return {row.dispatch_id: row for row in fetch_all(conn, NoticeReportRow, query)}

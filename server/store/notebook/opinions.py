@@ -6,6 +6,8 @@ from datetime import datetime
 
 from sqlalchemy import Connection, Table, delete, func, insert, select, update
 
+from server.base.access_scope import AccessScope
+from server.store.accounts.scopes import cell_filter
 from server.store.rows import fetch_all, fetch_first
 from server.store.tables.enrolment import verified_contact
 from server.store.tables.main import member, message
@@ -83,13 +85,14 @@ def at_committee(conn: Connection, /, **having: str) -> list[CommitteeOpinionRow
     return fetch_all(conn, CommitteeOpinionRow, query)
 
 
-def of_cells(conn: Connection) -> list[OpinionOfCell]:
-    """All at the committee, the oldest first."""
+def of_cells(conn: Connection, scope: AccessScope) -> list[OpinionOfCell]:
+    """At the committee: of the cells that the officer is assigned to, the oldest first."""
     columns = (
         *committee_opinion.c["id", "sent_at", "answered_at"],
         *registered_member.c["peer_id", "cell_id"],
     )
     query = select(*columns).join_from(committee_opinion, registered_member)
+    query = query.where(cell_filter(scope, registered_member, scope.assigned_to))
     return fetch_all(conn, OpinionOfCell, query.order_by(committee_opinion.c.sent_at))
 
 

@@ -8,7 +8,7 @@ from datetime import datetime
 from sqlalchemy import Connection, delete, exists, func, insert, or_, select, update
 
 from server.base.access_scope import AccessScope
-from server.store.accounts.assignments import scope_filter
+from server.store.accounts.scopes import work_filter
 from server.store.confirmations.rows import (
     ConfirmationAnswerRow,
     ConfirmationLinkRow,
@@ -167,6 +167,6 @@ def open_disputes(conn: Connection, scope: AccessScope) -> Sequence[OpenDisputes
         select(*named, func.count(confirmation.c.id.distinct()).label("count"))
         .join_from(answer, confirmation)
         .join(followed, followed.c.session_id == confirmation.c.session_id)
-        .where(answer.c.answer == "disputed", answer.c.outcome == "", scope_filter(scope, followed))
+        .where(answer.c.answer == "disputed", answer.c.outcome == "", work_filter(scope, followed))
     )
     return fetch_all(conn, OpenDisputes, query.group_by(*named).order_by(followed.c.starts_at))

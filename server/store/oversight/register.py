@@ -1,11 +1,13 @@
 """Queries for the committee's register of its cells and their members."""
 
-from collections.abc import Sequence
+from collections.abc import Collection, Sequence
 from dataclasses import asdict
 
 from sqlalchemy import Connection, insert, select, update
 
 from server.base.names import name_order
+from server.base.tree import Cell
+from server.store.accounts.scopes import among_cells
 from server.store.bodies.tree import own_body
 from server.store.oversight.rows import RegisteredCell as RegisteredCell
 from server.store.oversight.rows import RegisteredMember as RegisteredMember
@@ -34,6 +36,11 @@ def cell(conn: Connection, peer_id: str, cell_id: str) -> RegisteredCell | None:
 def cells(conn: Connection, /, **having: str) -> Sequence[RegisteredCell]:
     """Those with these values in their columns."""
     return fetch_all(conn, RegisteredCell, select(registered_cell).filter_by(**having))
+
+
+def cells_among(conn: Connection, these: Collection[Cell]) -> Sequence[RegisteredCell]:
+    query = select(registered_cell).where(among_cells(registered_cell, these))
+    return fetch_all(conn, RegisteredCell, query)
 
 
 def put_cell(conn: Connection, row: RegisteredCell) -> None:

@@ -1,6 +1,6 @@
 """Queries for the summary figures of ended sessions, and sessions that lack them."""
 
-from collections.abc import Mapping, Sequence
+from collections.abc import Collection, Mapping, Sequence
 from datetime import datetime
 from typing import Any
 
@@ -8,7 +8,7 @@ from sqlalchemy import Connection, delete, exists, insert, literal, select
 
 from server.base.access_scope import AccessScope, Cell
 from server.session.log.stages import ENDED
-from server.store.accounts.assignments import scope_filter
+from server.store.accounts.scopes import cell_filter, figures_filter
 from server.store.oversight.rows import SummaryRow, UnsummarisedReport, UnsummarisedSession
 from server.store.rows import fetch_all
 from server.store.tables.federation import followed, inbox
@@ -82,13 +82,22 @@ def cell_summaries(conn: Connection, sight: AccessScope, which: Cell) -> Sequenc
 
 
 def summaries_between(
-    conn: Connection, sight: AccessScope, begin: datetime, end: datetime, most: int
+    conn: Connection,
+    sight: AccessScope,
+    begin: datetime,
+    end: datetime,
+    most: int,
+    bodies: Collection[str] | None = None,
 ) -> Sequence[SummaryRow]:
+    """With `bodies`, only of the cells that are now in one of them."""
     query = _visible_sessions(sight).where(summary.c.starts_at >= begin, summary.c.starts_at < end)
+    if bodies is not None:
+        body_of = sight.placements.body_of
+        query = query.where(cell_filter(sight, summary, lambda one: body_of(one) in bodies))
     return fetch_all(conn, SummaryRow, query.limit(most))
 
 
 def _visible_sessions(sight: AccessScope) -> Any:
-    """Reported sessions that this officer may see, the oldest first."""
-    query = select(summary).where(summary.c.peer_id != "", scope_filter(sight, summary))
+    """Reported sessions whose figures this officer may see, the oldest first."""
+    query = select(summary).where(summary.c.peer_id != "", figures_filter(sight, summary))
     return query.order_by(summary.c.starts_at, summary.c.session_id)

@@ -3,7 +3,7 @@
 A summary serves lists. The dossier's own page always computes the verdict anew.
 """
 
-from collections.abc import Sequence
+from collections.abc import Collection, Sequence
 from dataclasses import asdict, dataclass
 from datetime import UTC, datetime, timedelta
 from typing import Any
@@ -11,7 +11,9 @@ from typing import Any
 from pydantic import TypeAdapter
 from sqlalchemy import ColumnElement, Connection, and_, or_, select, update
 
+from server.base.access_scope import AccessScope, Cell
 from server.store import changes
+from server.store.accounts.scopes import among_cells, cell_filter
 from server.store.federation.rows import InboxRow
 from server.store.inserting import insert_if_absent
 from server.store.oversight.rows import StoredMarks
@@ -60,8 +62,15 @@ def mark_stale(conn: Connection, peer_id: str, session_id: str, by: datetime = A
 
 def mark_undecided_stale(conn: Connection, /, **of_cell: str) -> None:
     """Likewise for the reports that no officer has decided: all, or those of one cell."""
+    _mark_undecided(conn, *(followed.c[name] == value for name, value in of_cell.items()))
+
+
+def mark_undecided_stale_in(conn: Connection, cells: Collection[Cell]) -> None:
+    _mark_undecided(conn, among_cells(followed, cells))
+
+
+def _mark_undecided(conn: Connection, *chosen: ColumnElement[bool]) -> None:
     same = and_(followed.c.peer_id == inbox.c.peer_id, followed.c.session_id == inbox.c.session_id)
-    chosen = (followed.c[name] == value for name, value in of_cell.items())
     query = select(inbox.c.peer_id, inbox.c.session_id).join(followed, same).where(*chosen)
     for peer_id, session_id in conn.execute(query.where(inbox.c.state == "received")).all():
         mark_stale(conn, peer_id, session_id)
@@ -134,13 +143,11 @@ def put(conn: Connection, report: InboxRow, answers: Answers, checked_at: dateti
     )
 
 
-def marks_on_board(conn: Connection, since: datetime) -> list[StoredMarks]:
-    """Of sessions that begin since then or whose report is not accepted."""
-    return fetch_all(
-        conn,
-        StoredMarks,
-        _marks().where(or_(followed.c.starts_at >= since, inbox.c.state != "accepted")),
-    )
+def marks_on_board(conn: Connection, since: datetime, scope: AccessScope) -> list[StoredMarks]:
+    """Of sessions in the officer's own bodies that begin since then or are not accepted."""
+    current = or_(followed.c.starts_at >= since, inbox.c.state != "accepted")
+    own = cell_filter(scope, followed, scope.in_own_body)
+    return fetch_all(conn, StoredMarks, _marks().where(current, own))
 
 
 def marks_of(conn: Connection, session_ids: Sequence[str]) -> list[StoredMarks]:

@@ -42,7 +42,10 @@ async def test_what_is_damaged_is_due_sooner_and_twice_is_once(database: Databas
         assert sessions_store.archive_totals(conn, None) == ArchiveTotals(
             sessions=1, waiting=0, files=3, last_at=NOW
         )
-        assert [len(sessions_store.sessions(conn, cell)) for cell in ("c", "other")] == [1, 0]
+        assert [len(sessions_store.sessions_of_cell(conn, cell)) for cell in ("c", "other")] == [
+            1,
+            0,
+        ]
         for at in (NOW, LATER):
             sessions_store.add_filing(conn, "s", {"place": "archive", "reference": "3", "at": at})
             films.request_film(conn, "s", "video", "Chung", at)

@@ -1,5 +1,6 @@
 """Nobody gives themselves a role or access alone."""
 
+from datetime import date
 from typing import Any
 
 import pytest
@@ -157,11 +158,13 @@ async def test_one_person_sets_up_alone_until_somebody_can_be_asked(village: Vil
         answer = await alone.ok("PUT", "/api/admin/followers", {**cell, "officers": wanted})
         assert answer["awaits_approval"]
         village.clock.forward(seconds=1)
-    assert list((await database.read(assignments.assigned))["peer1", "cell1"]) == [other]
+    assert list((await database.read(assignments.assigned, date.max))["peer1", "cell1"]) == [other]
     officer = await village.signed_in("0900000140")
     first, second = (await officer.ok("GET", APPROVALS))["approvals"]
     await officer.ok("POST", f"{APPROVALS}/{second['id']}", {"approve": True})
-    assert list((await database.read(assignments.assigned))["peer1", "cell1"]) == [me["account_id"]]
+    assert list((await database.read(assignments.assigned, date.max))["peer1", "cell1"]) == [
+        me["account_id"]
+    ]
     late = await officer("POST", f"{APPROVALS}/{first['id']}", {"approve": True})
     assert late.json()["code"] == "approval_outdated"
 

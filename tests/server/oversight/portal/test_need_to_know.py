@@ -116,7 +116,9 @@ async def test_every_address_answers_who_may_see_and_writes_each_look_down(
     committee = pair[1]
     committee.services.rate_limiter.enforced = False
     asked = await urls(committee)
-    assert {Who.READER, Who.READER_STEPPED_UP, Who.READER_WATCHING} == {one.who for one in READS}
+    assert {Who.READER, Who.READER_IN_BODY, Who.READER_STEPPED_UP, Who.READER_WATCHING} == {
+        one.who for one in READS
+    }
 
     async def lines() -> int:
         rows = await committee.services.database.read(
@@ -244,7 +246,7 @@ async def test_a_cell_as_a_whole_is_for_who_follows_it_or_was_granted_all_of_it(
     async with await pair[1].officer() as officer:
         for assigned, grant in CASES:
             await standing(pair[1], assigned, grant)
-            for route in (one for one in ROUTES if one.who is Who.FOLLOWER):
+            for route in (one for one in ROUTES if one.who in (Who.FOLLOWER, Who.CELL_OVERSEER)):
                 given = await officer.request(route.method, route.path.format_map(names))
                 allowed = (200, 404) if assigned != "another" or grant == "cell" else (403,)
                 assert given.status_code in allowed, (assigned, grant, route.path)

@@ -1,0 +1,119 @@
+"""An officer as the sender of dispatches: whom they may address, and in which body's name."""
+
+from collections import Counter
+from collections.abc import Collection, Mapping, Sequence
+from typing import Any
+
+from server.base.errors import BadInput, Forbidden
+from server.base.names import title_order
+from server.base.tree import Cell
+from server.http.call import Call
+from server.store.accounts import assignments, audit_log
+from server.store.bodies.tree import tree_on
+from server.store.database import Connection
+from server.store.federation import dispatch_models as m
+from server.store.federation import dispatches as store
+from server.store.federation import peers
+from server.store.federation.dispatch_envelopes import sign_dispatch
+
+Addressed = Mapping[Cell, str]  # each cell, with the body in whose name it is addressed
+
+
+class Sender:
+    """Valid within one transaction; with `only`, for that cell alone."""
+
+    def __init__(self, conn: Connection, call: Call, only: Cell | None = None) -> None:
+        self._conn, self.call = conn, call
+        today = call.actor.today
+        self.scope = assignments.access_scope(conn, call.principal.account_id or "", today, only)
+        self.tree = tree_on(conn, today)
+
+    def followed(self, cells: Collection[Cell]) -> dict[Cell, str]:
+        """Those of the cells that the officer is assigned to. A grant does not allow sending."""
+        own = [cell for cell in cells if self.scope.assigned_to(cell)]
+        return self._paired(assignments.cell_names(self._conn, own))
+
+    def addressees(self) -> m.Addressees:
+        reached = self._reached()
+        own = {cell: name for cell, name in reached.items() if self.scope.assigned_to(cell)}
+        counts = Counter(self.branch_of(cell) for cell in reached if cell not in own)
+        own |= self.committees()
+        cells = [m.Addressee(peer_id=one[0], cell_id=one[1], name=own[one]) for one in own]
+        bodies = [
+            m.AddressedBody(id=one, name=self.name_of(one), cells=counts[one]) for one in counts
+        ]
+        return m.Addressees(
+            cells=sorted(cells, key=lambda one: title_order(one.name)),
+            bodies=sorted(bodies, key=lambda one: title_order(one.name)),
+        )
+
+    def everybody(self) -> Addressed:
+        return {cell: self.body_for(cell) for cell in self._reached() | self.committees()}
+
+    def address(
+        self, cells: Sequence[m.Addressee], bodies: Sequence[str], committees: bool = False
+    ) -> Addressed:
+        """These cells, and all in and below these bodies. Raises Forbidden or BadInput."""
+        reached = self._reached() | (self.committees() if committees else {})
+        named = {(one.peer_id, one.cell_id) for one in cells}
+        if named - reached.keys() or not all(map(self.scope.oversees_body, bodies)):
+            raise Forbidden("dispatch_cell")
+        within = self.tree.subtree(map(self.tree.heir, bodies))
+        named |= {cell for cell in reached if self.scope.placements.body_of(cell) in within}
+        if not named:
+            raise BadInput("dispatch_nobody")
+        return {cell: self.body_for(cell) for cell in sorted(named)}
+
+    def body_for(self, cell: Cell) -> str:
+        """The highest of the officer's own bodies that the cell is in or below."""
+        chain = self.tree.chain(self.scope.placements.body_of(cell))
+        return next((one for one in reversed(chain) if one in self.scope.own), chain[0])
+
+    def branch_of(self, cell: Cell) -> str:
+        """The body directly below the officer's that the cell is in or below."""
+        chain = self.tree.chain(self.scope.placements.body_of(cell))
+        return chain[max(0, chain.index(self.body_for(cell)) - 1)]
+
+    def is_above(self, upper: str, body_id: str) -> bool:
+        return self.tree.heir(upper) in self.tree.chain(body_id)[1:]
+
+    def name_of(self, body_id: str) -> str:
+        is_root = body_id == self.tree.root
+        return self.call.services.config.name if is_root else self.tree.bodies[body_id].name
+
+    def send(
+        self, to: Addressed, each: Mapping[Cell, Mapping[str, Any]] | None = None, /, **said: Any
+    ) -> list[Cell]:
+        """Signs a dispatch for each cell to fetch, and returns the cells for which it is new.
+
+        `each` has the fields that differ from cell to cell.
+        """
+        call = self.call
+        said["by"] = audit_log.name_of(self._conn, call.principal.account_id or "")
+        signed = {}
+        for cell, body_id in to.items():
+            fields = {"receiver": cell[0], "cell_id": cell[1], "issuer": self.name_of(body_id)}
+            fields |= each[cell] if each else {}
+            signed[cell] = body_id, sign_dispatch(call.services.keys, call.now, **said | fields)
+        return store.put_sent(self._conn, signed, call.now)
+
+    def _reached(self) -> dict[Cell, str]:
+        scope = self.scope
+
+        def is_reached(cell: Cell) -> bool:
+            return scope.assigned_to(cell) or scope.is_below(cell)
+
+        return self._paired(assignments.cells_where(self._conn, scope, is_reached))
+
+    def committees(self) -> dict[Cell, str]:
+        """Lower committees on other installations, each as an installation without a cell id."""
+        return {
+            (row.id, ""): self.tree.bodies[row.body_id].name
+            for row in peers.peers(self._conn)
+            if row.kind == "lower_committee" and row.confirmed_at
+            if row.body_id in self.scope.below
+        }
+
+    def _paired(self, cells: Mapping[Cell, str]) -> dict[Cell, str]:
+        confirmed = {row.id for row in peers.peers(self._conn) if row.confirmed_at}
+        return {cell: name for cell, name in cells.items() if cell[0] in confirmed}
