@@ -25,6 +25,7 @@ from server.federation.protocol.client import PeerClient
 from server.ops.fleet.reporting import health_kind
 from server.ops.recovery.outbox import Recovery
 from server.oversight.exchange.sync import HigherCommitteeSync
+from server.oversight.monthly.sending import summary_kinds
 from server.recordings.cell.handover import RecordingSender
 from server.recordings.cell.key_escrow import KeyEscrowSender
 from server.recordings.transcription.send import transcript_kind
@@ -52,6 +53,7 @@ def lanes(services: CoreServices, client: PeerClient, app: AppClient) -> dict[st
             *ReportReconciler(services, client).kinds(),
             box_status_kind(services, client),
             document_kind(services, client),
+            *summary_kinds(services, client),
             *AttachmentSender(services, client).kinds(),
         ],
         "recordings": [  # the key before the files, so that what arrives can be played

@@ -145,6 +145,10 @@ from server.oversight.exchange import api as exchange
 from server.oversight.exchange.models import Exchange, PassBody, ReferralAnswerBody
 from server.oversight.exchange.sync import receive_petition
 from server.oversight.exports import api as reports
+from server.oversight.monthly import api as monthly
+from server.oversight.monthly import models as mm
+from server.oversight.monthly import receiving as summary_inbox
+from server.oversight.monthly.record import SummariesHeld, SummaryReceipt
 from server.oversight.portal import api as portal
 from server.oversight.portal import attachments, documents, resolutions, tally_sheets
 from server.oversight.register import api as register
@@ -456,8 +460,8 @@ ROUTES: list[Route] = [
     Route("POST", "/api/peer/formats", Formats, Formats, Who.PEER_BELOW, peers.exchange_formats, rate=PEER_RATE),
     Route("POST", "/api/peer/schedule", f.ScheduleBody, Done, Who.PEER, peers.receive_schedule, rate=PEER_RATE),
     Route("POST", "/api/peer/running", f.RunningBody, f.Countersignature, Who.PEER, peers.receive_live_status, max_body=1024 * 1024, rate=PEER_RATE, urgent=True),
-    Route("GET", "/api/peer/parcels/{sha256}", None, f.PiecesHeld, Who.PEER, chunks.list_chunks, rate=PEER_RATE),
-    Route("POST", "/api/peer/parcels/{sha256}/{place}", None, Done, Who.PEER, chunks.receive_chunk, max_body=CHUNK_BYTES, rate=PEER_RATE),
+    Route("GET", "/api/peer/parcels/{sha256}", None, f.PiecesHeld, Who.PEER_BELOW, chunks.list_chunks, rate=PEER_RATE),
+    Route("POST", "/api/peer/parcels/{sha256}/{place}", None, Done, Who.PEER_BELOW, chunks.receive_chunk, max_body=CHUNK_BYTES, rate=PEER_RATE),
     Route("GET", "/api/peer/holdings", None, f.Holdings, Who.PEER, holdings.show_holdings, rate=HEAVY_RATE),
     Route("POST", "/api/peer/holdings", f.OwnWords, Done, Who.PEER, holdings.restore_signed_statements, max_body=256 * 1024, rate=PEER_RATE),
     Route("POST", "/api/peer/restores", rm.Restores, rm.HeldSinceBackup, Who.PEER, restores.receive_restores, rate=HEAVY_RATE),
@@ -564,6 +568,20 @@ ROUTES: list[Route] = [
     Route("GET", "/api/officer/periods/{period}/figures", None, History, Who.OFFICER, desk.show_period, rate=HEAVY_RATE),
     Route("GET", "/api/officer/periods/{period}/figures.{form}", None, None, Who.OFFICER, desk.export_period, rate=HEAVY_RATE),
     Route("GET", "/api/officer/sessions/{session_id}/figures", None, History, Who.READER, desk.show_session),
+    Route("GET", "/api/officer/own-bodies", None, mm.OwnBodies, Who.OFFICER, monthly.list_own_bodies),
+    Route("GET", "/api/officer/due-summaries", None, mm.DueSummaries, Who.OFFICER, monthly.list_due),
+    Route("GET", "/api/officer/bodies/{body_id}/months/{month}", None, mm.BodyMonth, Who.BODY_OVERSEER, monthly.show_month, rate=HEAVY_RATE),
+    Route("GET", "/api/officer/bodies/{body_id}/months/{month}/figures/{figure}", None, mm.ShownCells, Who.BODY_OVERSEER, monthly.show_cells, rate=HEAVY_RATE),
+    Route("GET", "/api/officer/bodies/{body_id}/months/{month}/draft", None, mm.SummaryDraft, Who.BODY_OFFICER, monthly.show_draft, rate=HEAVY_RATE),
+    Route("PUT", "/api/officer/bodies/{body_id}/months/{month}/draft", mm.SummaryEdit, mm.SummaryDraft, Who.BODY_OFFICER, monthly.write_draft, max_body=256 * 1024, rate=HEAVY_RATE),
+    Route("GET", "/api/officer/bodies/{body_id}/months/{month}/draft/{sha256}.{form}", None, None, Who.BODY_OFFICER, monthly.read_draft, rate=HEAVY_RATE),
+    Route("POST", "/api/officer/bodies/{body_id}/months/{month}/signature", mm.SummarySignature, Done, Who.BODY_OFFICER_STEPPED_UP, monthly.sign_here, rate=PREVIEW_RATE),
+    Route("POST", "/api/officer/bodies/{body_id}/months/{month}/signed/{sha256}", None, Done, Who.BODY_OFFICER_STEPPED_UP, monthly.take_signed, max_body=MAX_SIGNED_BYTES, rate=PREVIEW_RATE),
+    Route("GET", "/api/officer/bodies/{body_id}/summaries/{summary_id}.{form}", None, None, Who.BODY_OVERSEER, monthly.read_summary, rate=HEAVY_RATE),
+    Route("GET", "/api/officer/sessions/{session_id}/topics", None, mm.PetitionTopics, Who.READER, monthly.list_topics),
+    Route("POST", "/api/officer/sessions/{session_id}/topics", mm.TopicChoice, mm.PetitionTopics, Who.READER, monthly.choose_topic),
+    Route("GET", "/api/peer/summaries", None, SummariesHeld, Who.LOWER_COMMITTEE, summary_inbox.list_held, rate=PEER_RATE),
+    Route("POST", "/api/peer/summaries", None, SummaryReceipt, Who.LOWER_COMMITTEE, summary_inbox.receive_summary, max_body=summary_inbox.MAX_SUMMARY_BYTES, rate=HEAVY_RATE),
     Route("POST", "/api/search", SearchBody, SearchHits, Who.SIGNED_IN, desk.search, rate=HEAVY_RATE),
     Route("GET", "/api/admin/searches", None, ReadingRecord, Who.ADMINISTRATOR, access_alerts.list_searches, rate=HEAVY_RATE),
     # members confirm a session to the committee; a link's token or a device's signature is in the body

@@ -140,7 +140,7 @@ class Worker:
             Job("outbox_reports", self.outbox["reports"], PEERS, 300, 0.1),
             Job("outbox_polls", self.outbox["polls"], [*PEERS, "dispatch", "notice_recipient"]),
             Job("outbox_register", self.outbox["register"], [*PEERS, "cell", "member", "role"], 300, 1),
-            Job("outbox_documents", self.outbox["documents"], [*PEERS, "session", "issued_document"], 300, 2),
+            Job("outbox_documents", self.outbox["documents"], [*PEERS, "session", "issued_document", "monthly_summary"], 300, 2),
             Job("outbox_recordings", self.outbox["recordings"], [*PEERS, "session", "handover", "transcript"], 300, 1),
         ]
         # fmt: on

@@ -11,6 +11,7 @@ from server.accounts.identity.installation import describe_installation, witness
 from server.accounts.identity.sign_in import factor_choices
 from server.base.errors import NotSignedIn
 from server.base.model import Model
+from server.base.times import vietnam_day
 from server.http.authorise import cookie_name
 from server.http.call import Call
 from server.http.origin import csrf_token
@@ -19,6 +20,7 @@ from server.http.step_up import factor_lifetime, step_up_lifetime
 from server.store.accounts import accounts
 from server.store.accounts.sign_ins import LONGEST
 from server.store.bodies import administration
+from server.store.bodies.tree import tree_on
 from server.store.caller import Principal
 from server.store.database import Connection
 
@@ -52,17 +54,19 @@ def load_account_facts(conn: Connection, principal: Principal, now: datetime) ->
         factor_lifetime(conn, now),
         step_up_lifetime(conn, now),
         factor_choices(conn, principal.account_id or ""),
-        _staff_roles(conn, principal),
+        _staff_roles(conn, principal, now),
     )
 
 
-def _staff_roles(conn: Connection, principal: Principal) -> list[models.RoleHeld]:
+def _staff_roles(conn: Connection, principal: Principal, now: datetime) -> list[models.RoleHeld]:
     if all(cell_id for _, cell_id in principal.roles):  # as with most members
         return []
+    tree = tree_on(conn, vietnam_day(now))
     return [
         models.RoleHeld.model_validate(
             {"role": role, "cell_id": None, "cell_name": None}
             | {"body_id": body_id, "body_name": administration.body_name(conn, body_id)}
+            | {"bodies_below": bool(tree.children(tree.heir(body_id or tree.root)))}
         )
         for role, body_id in administration.staff_roles(conn, principal.account_id or "")
     ]

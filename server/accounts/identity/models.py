@@ -140,6 +140,7 @@ class RoleHeld(Model):
     # Of an officer or an administrator. One who serves several bodies has an entry for each.
     body_id: str | None = None
     body_name: str | None = None
+    bodies_below: bool = False
 
 
 class Me(Model):

@@ -5,18 +5,9 @@ members read what was signed for them. Somebody who has transferred away reads a
 only what waits for their signature.
 """
 
-from collections.abc import AsyncIterator
-from contextlib import asynccontextmanager
-
-from starlette.datastructures import UploadFile
-from starlette.exceptions import HTTPException
-from starlette.formparsers import MultiPartException
-from starlette.requests import Request
 from starlette.responses import Response
 
 from server.accounts.access import audit_log
-from server.accounts.identity import passwords
-from server.accounts.identity import throttling as slow
 from server.base.errors import BadInput, Conflict, Forbidden, NotFound
 from server.base.threads import in_thread_pool
 from server.documents.issuing import batch, files, listing, passing, signing, writing
@@ -38,13 +29,11 @@ from server.documents.issuing.session_documents import (
     SessionDocuments,
     load_session_documents,
 )
-from server.documents.issuing.signature_status import SERVER_KEY
+from server.documents.issuing.signing_methods import signed_upload, signing_key, signing_methods
 from server.documents.render.html import render_html
-from server.documents.signatures import personal_keys
-from server.documents.signatures.messages import Pkcs11Token, Signer, SoftwareKey
+from server.documents.signatures.messages import Signer
 from server.http.authorise import leads
 from server.http.call import Call
-from server.store.accounts import accounts
 from server.store.accounts.rulings import rules_of_session
 
 
@@ -90,7 +79,8 @@ async def sign_here(call: Call[SignBody]) -> IssuedDocuments:
     folder, version, signer = await _require_signing_turn(call)
     if call.body.sha256 != version.record.sha256:
         raise Conflict("issue_changed")
-    async with _signing_key(call, call.body, signer) as key:
+    ways = await _signing_methods(call)
+    async with signing_key(call, ways, call.body.way, call.body.secret, signer.name) as key:
         await signing.sign_version(call.services, call.actor, folder, version, key)
     return await _moved_on(call)
 
@@ -104,46 +94,17 @@ async def sign_all(call: Call[SignAllBody]) -> SignedAll:
     signers = [
         await in_thread_pool(batch.require_as_shown, folder, one, person, call.now) for one in shown
     ]
-    async with _signing_key(call, call.body, signers[0]) as key:
+    ways = await _signing_methods(call)
+    async with signing_key(call, ways, call.body.way, call.body.secret, signers[0].name) as key:
         signed, failure = await batch.sign_in_turn(
             call.services, call.actor, session_id, shown, key
         )
     return SignedAll(signed=signed, failure=failure, listing=await _moved_on(call))
 
 
-@asynccontextmanager
-async def _signing_key(
-    call: Call, body: SignBody | SignAllBody, signer: Signer
-) -> AsyncIterator[SoftwareKey | Pkcs11Token]:
-    """Counts as a wrong password or PIN unless the block ends without an error."""
-    services = call.services
-    if body.way not in await _signing_methods(call):
-        raise BadInput("sign_way")
-    tries = [slow.key(services.keys, slow.SIGN_IN, call.principal.sign_in_id or "")]
-    await services.database.write(slow.count_attempt, tries, call.now)
-    key: SoftwareKey | Pkcs11Token = Pkcs11Token(services.config.signing.module, body.secret)
-    if body.way == "server":
-        account = await services.database.read(accounts.by_id, call.principal.account_id or "")
-        if account is None or not await passwords.verify_password(
-            account.password_hash, body.secret
-        ):
-            raise Forbidden("sign_password")
-        key = await personal_keys.unlock_personal_key(
-            services, call.actor, signer.name, body.secret
-        )
-    yield key
-    await services.database.write(slow.record_success, tries, call.now)
-
-
 async def take_signed(call: Call) -> IssuedDocuments:
     """The file as the signer's own program has signed it."""
-    assert isinstance(call.request, Request)
-    try:
-        async with call.request.form(max_files=1, max_fields=0) as form:
-            file = form.get("file")
-            data = await file.read() if isinstance(file, UploadFile) else b""
-    except (MultiPartException, HTTPException):
-        data = b""
+    data = await signed_upload(call)
     folder, version, _ = await _require_signing_turn(call)
     if not data.startswith(b"%PDF"):
         raise BadInput("sign_file")
@@ -218,12 +179,7 @@ async def _signing_methods(call: Call) -> list[Way]:
     rules = await call.services.database.read(
         rules_of_session, call.path["session_id"], call.actor.today
     )
-    offered: dict[Way, bool] = {
-        "server": rules.flag(SERVER_KEY),
-        "token": bool(call.services.config.signing.module),
-        "outside": True,
-    }
-    return [way for way, there in offered.items() if there]
+    return signing_methods(call, rules)
 
 
 async def _moved_on(call: Call) -> IssuedDocuments:

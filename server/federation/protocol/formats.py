@@ -50,6 +50,8 @@ MEMBER_NOTICES = Formats(release=VERSION, versions={"member_notices": 1}, entry_
 SECRET_BALLOT = Formats(release=VERSION, versions={"secret_ballot": 1}, entry_types=[])
 # What it takes to receive the health of an installation below.
 HEALTH = Formats(release=VERSION, versions={"health": 1}, entry_types=[])
+# What it takes to receive the monthly summary of a committee below.
+MONTHLY_SUMMARY = Formats(release=VERSION, versions={"monthly_summary": 1}, entry_types=[])
 
 
 def own_formats() -> Formats:
@@ -65,6 +67,7 @@ def own_formats() -> Formats:
         **MEMBER_NOTICES.versions,
         **SECRET_BALLOT.versions,
         **HEALTH.versions,
+        **MONTHLY_SUMMARY.versions,
     }
     return Formats(release=VERSION, versions=versions, entry_types=sorted(e.BY_TYPE))
 

@@ -4,6 +4,7 @@ import csv
 import io
 from collections.abc import Callable, Sequence
 from datetime import date
+from typing import NamedTuple
 
 from server.base.texts import say
 from server.base.times import VIETNAM, stamp_vi
@@ -69,25 +70,38 @@ def _escape_formula(value: Value) -> Value:
     )
 
 
+class Sheet(NamedTuple):
+    """The first row is the head."""
+
+    name: str
+    rows: Rows
+    widths: Sequence[int]
+
+
 def as_xlsx(rows: Rows, widths: Sequence[int] = WIDTHS) -> bytes:
+    return as_workbook([Sheet(say("desk.sheet"), rows, widths)])
+
+
+def as_workbook(sheets: Sequence[Sheet]) -> bytes:
     import xlsxwriter  # few requests need it
 
-    out, last = io.BytesIO(), len(rows[0]) - 1
-    options = {"in_memory": True, "default_date_format": "dd/mm/yyyy"}
+    out, options = io.BytesIO(), {"in_memory": True, "default_date_format": "dd/mm/yyyy"}
     with xlsxwriter.Workbook(out, options) as book:
-        sheet = book.add_worksheet(say("desk.sheet"))
-        sheet.set_row(0, 48, book.add_format({"bold": True, "text_wrap": True, "valign": "top"}))
-        for column, width in enumerate(widths):
-            sheet.set_column(column, column, width)
-        for number, row in enumerate(rows):
-            for column, value in enumerate(row):
-                if isinstance(value, str):
-                    # The library takes what stands between <r> and </r> for its own markup.
-                    sheet.write_string(number, column, value + " " * value.endswith("</r>"))
-                else:
-                    sheet.write(number, column, value)
-        sheet.freeze_panes(1, 1)
-        sheet.autofilter(0, 0, len(rows) - 1, last)
+        head = book.add_format({"bold": True, "text_wrap": True, "valign": "top"})
+        for name, rows, widths in sheets:
+            sheet = book.add_worksheet(name)
+            sheet.set_row(0, 48, head)
+            for column, width in enumerate(widths):
+                sheet.set_column(column, column, width)
+            for number, row in enumerate(rows):
+                for column, value in enumerate(row):
+                    if isinstance(value, str):
+                        # The library takes what stands between <r> and </r> for its own markup.
+                        sheet.write_string(number, column, value + " " * value.endswith("</r>"))
+                    else:
+                        sheet.write(number, column, value)
+            sheet.freeze_panes(1, 1)
+            sheet.autofilter(0, 0, len(rows) - 1, len(rows[0]) - 1)
     return out.getvalue()
 
 

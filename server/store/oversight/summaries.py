@@ -9,6 +9,7 @@ from sqlalchemy import Connection, delete, exists, insert, literal, select
 from server.base.access_scope import AccessScope, Cell
 from server.session.log.stages import ENDED
 from server.store.accounts.scopes import cell_filter, figures_filter
+from server.store.oversight.months import put_figures
 from server.store.oversight.rows import SummaryRow, UnsummarisedReport, UnsummarisedSession
 from server.store.rows import fetch_all
 from server.store.tables.federation import followed, inbox
@@ -68,6 +69,7 @@ def put(conn: Connection, of: UnsummarisedSession, reckoning: int, figures: Any)
     conn.execute(delete(summary).where(summary.c.session_id == of.session_id))
     named = {name: getattr(of, name) for name in (*NAMED, "version")}
     conn.execute(insert(summary).values(**named, reckoning=reckoning, figures=figures))
+    put_figures(conn, of.peer_id, of.session_id, figures)
 
 
 def put_petitions(conn: Connection, session_id: str, texts: Mapping[str, str]) -> None:

@@ -34,6 +34,7 @@ from server.store.tables import enrolment as enrolment
 from server.store.tables import films as films
 from server.store.tables import fleet as fleet
 from server.store.tables import member_records as member_records
+from server.store.tables import monthly as monthly
 from server.store.tables import notices as notices
 from server.store.tables import opinions as opinions
 from server.store.tables import outside_identities as outside_identities

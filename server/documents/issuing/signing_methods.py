@@ -1,0 +1,60 @@
+"""The methods of signing that a caller has, and the key or the signed file that each provides."""
+
+from collections.abc import AsyncIterator
+from contextlib import asynccontextmanager
+
+from starlette.datastructures import UploadFile
+from starlette.exceptions import HTTPException
+from starlette.formparsers import MultiPartException
+from starlette.requests import Request
+
+from server.accounts.identity import passwords
+from server.accounts.identity import throttling as slow
+from server.base.errors import BadInput, Forbidden
+from server.documents.issuing.models import Way
+from server.documents.issuing.signature_status import SERVER_KEY
+from server.documents.signatures import personal_keys
+from server.documents.signatures.messages import Pkcs11Token, SoftwareKey
+from server.http.call import Call
+from server.store.accounts import accounts
+from voting.rules import RuleSet
+
+
+def signing_methods(call: Call, rules: RuleSet) -> list[Way]:
+    offered: dict[Way, bool] = {
+        "server": rules.flag(SERVER_KEY),
+        "token": bool(call.services.config.signing.module),
+        "outside": True,
+    }
+    return [way for way, there in offered.items() if there]
+
+
+@asynccontextmanager
+async def signing_key(
+    call: Call, offered: list[Way], way: Way, secret: str, name: str
+) -> AsyncIterator[SoftwareKey | Pkcs11Token]:
+    """Counts as a wrong password or PIN unless the block ends without an error."""
+    services = call.services
+    if way not in offered:
+        raise BadInput("sign_way")
+    tries = [slow.key(services.keys, slow.SIGN_IN, call.principal.sign_in_id or "")]
+    await services.database.write(slow.count_attempt, tries, call.now)
+    key: SoftwareKey | Pkcs11Token = Pkcs11Token(services.config.signing.module, secret)
+    if way == "server":
+        account = await services.database.read(accounts.by_id, call.principal.account_id or "")
+        if account is None or not await passwords.verify_password(account.password_hash, secret):
+            raise Forbidden("sign_password")
+        key = await personal_keys.unlock_personal_key(services, call.actor, name, secret)
+    yield key
+    await services.database.write(slow.record_success, tries, call.now)
+
+
+async def signed_upload(call: Call) -> bytes:
+    """The file that the signer's own program has signed; empty if the form has none."""
+    assert isinstance(call.request, Request)
+    try:
+        async with call.request.form(max_files=1, max_fields=0) as form:
+            file = form.get("file")
+            return await file.read() if isinstance(file, UploadFile) else b""
+    except (MultiPartException, HTTPException):
+        return b""

@@ -1,0 +1,162 @@
+"""HTTP handlers for a body's monthly figures, and for drafting and signing its summary."""
+
+from starlette.responses import Response
+
+from server.accounts.access import audit_log
+from server.base.errors import BadInput, Conflict, NotFound
+from server.base.model import Done
+from server.base.texts import say
+from server.base.threads import in_thread_pool
+from server.documents.issuing.models import Way
+from server.documents.issuing.signing_methods import signed_upload, signing_key, signing_methods
+from server.federation.committee import dossiers
+from server.http.call import Call
+from server.oversight.monthly import drafting, files, views
+from server.oversight.monthly.calendar import is_month, month_of, month_vi
+from server.oversight.monthly.drafting import Draft
+from server.oversight.monthly.figures import FIGURES
+from server.oversight.monthly.models import (
+    BodyMonth,
+    DueSummaries,
+    OwnBodies,
+    PetitionTopic,
+    PetitionTopics,
+    ShownCells,
+    SummaryDraft,
+    SummaryEdit,
+    SummarySignature,
+    TopicChoice,
+)
+from server.oversight.monthly.signing import sign_draft
+from server.oversight.monthly.topics import classify
+from server.store.accounts.audit_log import name_of
+from server.store.accounts.rulings import rules_on
+from server.store.bodies.tree import tree_on
+from server.store.oversight import monthly_summaries, months
+from server.store.oversight.months import ReportedPetition
+
+
+async def list_own_bodies(call: Call) -> OwnBodies:
+    asked = call.principal.account_id or "", call.actor.today
+    return OwnBodies(bodies=await call.services.database.read(views.own_bodies, *asked))
+
+
+async def list_due(call: Call) -> DueSummaries:
+    asked = call.principal.account_id or "", call.actor.today
+    return DueSummaries(due=await call.services.database.read(views.due_summaries, *asked))
+
+
+async def show_month(call: Call) -> BodyMonth:
+    asked = call.principal.account_id or "", call.path["body_id"], _month(call), call.actor.today
+    return await call.services.database.read(views.body_month, *asked)
+
+
+async def show_cells(call: Call) -> ShownCells:
+    """The cells and sessions behind one figure."""
+    if (figure := call.path["figure"]) not in FIGURES:
+        raise NotFound
+    asked = call.principal.account_id or "", call.path["body_id"], _month(call), call.actor.today
+    return ShownCells(cells=await call.services.database.read(views.cells_behind, *asked, figure))
+
+
+async def show_draft(call: Call) -> SummaryDraft:
+    draft = await _draft(call)
+    return SummaryDraft.from_row(
+        draft.content,
+        revision=draft.revision,
+        unchanged=draft.is_unchanged,
+        ways=await _ways(call),
+    )
+
+
+async def write_draft(call: Call[SummaryEdit]) -> SummaryDraft:
+    draft, body = await _draft(call), call.body
+    await call.services.database.write(drafting.save_text, draft, body.text, body.revision)
+    return await show_draft(call)
+
+
+async def read_draft(call: Call) -> Response:
+    """The draft with the hash in the path, which is the only one that can be signed."""
+    content, form = (await _draft(call, call.path["sha256"])).content, call.path["form"]
+    data = await in_thread_pool(files.render, content, form)
+    await _log_reading(call, content.body_name, content.month)
+    return files.file_response(content.body_name, content.month, content.version, form, data)
+
+
+async def sign_here(call: Call[SummarySignature]) -> Done:
+    """With the personal key on the server, or a token that is plugged in there."""
+    draft, body = await _draft(call, call.body.sha256), call.body
+    await call.services.database.read(drafting.require_signable, draft)
+    ways = await _ways(call)
+    async with signing_key(call, ways, body.way, body.secret, draft.content.signer) as key:
+        await sign_draft(call.services, call.actor, draft, key)
+    return Done()
+
+
+async def take_signed(call: Call) -> Done:
+    """The draft's PDF as the officer's own program has signed it."""
+    data = await signed_upload(call)
+    draft = await _draft(call, call.path["sha256"])
+    if not data.startswith(b"%PDF"):
+        raise BadInput("sign_file")
+    await call.services.database.read(drafting.require_signable, draft)
+    await sign_draft(call.services, call.actor, draft, data)
+    return Done()
+
+
+async def read_summary(call: Call) -> Response:
+    read, form = call.services.database.read, call.path["form"]
+    row = await read(monthly_summaries.get, call.path["summary_id"])
+    if row is None or row.body_id != call.path["body_id"]:
+        raise NotFound
+    data = await files.read_file(call.services, row.id, form)
+    name = (await read(tree_on, call.actor.today)).bodies[row.body_id].name
+    await _log_reading(call, name, row.month)
+    return files.file_response(name, row.month, row.version, form, data)
+
+
+async def list_topics(call: Call) -> PetitionTopics:
+    session_id = (await dossiers.access_dossier(call)).session_id
+    found = await call.services.database.read(months.petitions_of, session_id)
+    return PetitionTopics(petitions=[_with_topic(one) for one in found])
+
+
+async def choose_topic(call: Call[TopicChoice]) -> PetitionTopics:
+    if call.body.petition not in {one.id for one in (await list_topics(call)).petitions}:
+        raise NotFound
+    chosen = call.path["session_id"], call.body.petition, call.body.topic
+    await call.services.database.write(months.choose_topic, *chosen)
+    return await list_topics(call)
+
+
+def _with_topic(row: ReportedPetition) -> PetitionTopic:
+    topic, keywords = (row.topic, ()) if row.topic else classify(row.text)
+    return PetitionTopic.from_row(row, topic=topic, keywords=keywords, chosen=bool(row.topic))
+
+
+def _month(call: Call) -> str:
+    month = call.path["month"]
+    if not is_month(month) or month > month_of(call.actor.today):
+        raise BadInput("period_unknown")
+    return month
+
+
+async def _draft(call: Call, shown: str | None = None) -> Draft:
+    """Raises Conflict if it no longer has the hash `shown`."""
+    read, month = call.services.database.read, _month(call)
+    signer = await read(name_of, call.principal.account_id or "")
+    draft = await read(drafting.load_draft, call.path["body_id"], month, call.actor.today, signer)
+    if shown is not None and shown != draft.content.sha256:
+        raise Conflict("summary_changed")
+    return draft
+
+
+async def _ways(call: Call) -> list[Way]:
+    rules = await call.services.database.read(rules_on, call.actor.today, call.path["body_id"])
+    return signing_methods(call, rules)
+
+
+async def _log_reading(call: Call, body_name: str, month: str) -> None:
+    """A summary has the figures of all cells, also of those that other officers follow."""
+    about = say("monthly.read", name=body_name, month=month_vi(month))
+    await audit_log.log_cross_session_access(call, "tabled", about)

@@ -1,0 +1,220 @@
+"""The figures of a month: a row for each session and cell, and their sums. Pure.
+
+These models are part of a signed summary. They hold no title, no text and nobody's name.
+"""
+
+from collections import Counter
+from collections.abc import Callable, Iterable, Sequence
+from datetime import date
+from typing import Annotated, Literal
+
+from pydantic import Field
+
+from server.base.model import Model
+from server.oversight.monthly.calendar import MONTH_PATTERN
+from server.oversight.monthly.topics import TOPICS, Topic
+from server.store.oversight.months import MAX_FIGURE
+from voting.kinds import PARTIAL
+
+MAX_NAME, MAX_CELLS, MAX_BODIES = 300, 20_000, 2000
+Month = Annotated[str, Field(pattern=MONTH_PATTERN)]
+Name = Annotated[str, Field(max_length=MAX_NAME)]
+Ident = Annotated[str, Field(max_length=40)]
+Figure = Annotated[int, Field(ge=0, le=MAX_FIGURE)]
+Total = Annotated[int, Field(ge=0, le=10**12)]
+Progress = Literal["convened", "unreported", "broken_off", "reported"]
+Judged = Literal["sound", "unchecked", "doubtful", "bad"]
+CellProgress = Literal["met", "unreported", "partial", "convened", "silent", "moved"]
+
+
+class MonthSession(Model):
+    """None is unknown. With attendance known, a session may still have no score and no tasks."""
+
+    session_id: Ident
+    day: date
+    progress: Progress
+    kind: str = Field(max_length=20)  # empty: unknown
+    expected: Figure | None
+    attended: Figure | None
+    score: Figure | None  # recalculated from the log
+    tasks_due: Figure | None
+    tasks_done: Figure | None
+    verdict: Judged  # the worst of the three answers
+    disputes: Figure  # members who disputed it
+    disputes_open: Figure
+    petitions: list[Topic] = Field(max_length=MAX_FIGURE)
+    petitions_open: Figure
+
+    @property
+    def is_reported(self) -> bool:
+        return self.progress in ("reported", "broken_off")
+
+    @property
+    def is_meeting(self) -> bool:
+        """Whether it shows that the whole cell met."""
+        return self.progress == "reported" and self.kind not in PARTIAL
+
+
+class MonthCell(Model):
+    """`moved`: these sessions were held in this body, and the cell is counted in another."""
+
+    peer_id: Ident
+    cell_id: Ident
+    name: Name
+    body_name: Name
+    progress: CellProgress
+    sessions: list[MonthSession] = Field(max_length=MAX_FIGURE)
+
+
+class MonthCounts(Model):
+    """Sums, which can be added again. The verdicts add up to `sessions`, the reported ones."""
+
+    cells: Total = 0
+    met: Total = 0
+    bodies_missing: Total = 0  # on other installations, without a summary: not in any sum
+    sessions: Total = 0
+    unreported: Total = 0
+    unmeasured: Total = 0  # reported sessions whose figures are unknown
+    expected: Total = 0  # at meetings of whole cells, like `attended`
+    attended: Total = 0
+    scored: Total = 0
+    score_sum: Total = 0
+    sound: Total = 0
+    unchecked: Total = 0
+    doubtful: Total = 0
+    bad: Total = 0
+    disputes: Total = 0
+    disputes_open: Total = 0
+    tasks_due: Total = 0
+    tasks_done: Total = 0
+    petitions: dict[Topic, Total] = Field(default={})
+    petitions_open: Total = 0
+
+
+class MonthTrend(Model):
+    """What months are compared by."""
+
+    month: Month
+    cells: Total
+    met: Total
+    bodies_missing: Total
+    expected: Total
+    attended: Total
+    scored: Total
+    score_sum: Total
+
+
+class LowerBody(Model):
+    name: Name
+    counts: MonthCounts
+    summary_number: Name  # empty: its signed summary has not come
+
+
+class MonthFigures(Model):
+    """Of a body with all below it."""
+
+    counts: MonthCounts
+    earlier: list[MonthTrend] = Field(max_length=12)  # the latest first
+    bodies: list[LowerBody] = Field(max_length=MAX_BODIES)  # directly below
+    own_cells: list[MonthCell] = Field(max_length=MAX_CELLS)
+    lower_cells: list[MonthCell] = Field(max_length=MAX_CELLS)
+
+    @property
+    def cells(self) -> list[MonthCell]:
+        return [*self.own_cells, *self.lower_cells]
+
+
+def progress_of(sessions: Sequence[MonthSession]) -> CellProgress:
+    """How far a cell with these sessions has come in the month."""
+    if any(one.is_meeting for one in sessions):
+        return "met"
+    found = {one.progress for one in sessions}
+    if "unreported" in found:
+        return "unreported"
+    return "convened" if "convened" in found else "partial" if found else "silent"
+
+
+def count(cells: Iterable[MonthCell], bodies_missing: int = 0) -> MonthCounts:
+    sums, topics = Counter(bodies_missing=bodies_missing), Counter[Topic]()
+    for cell in cells:
+        sums["cells"] += cell.progress != "moved"
+        sums["met"] += cell.progress == "met"
+        for one in cell.sessions:
+            sums["unreported"] += one.progress == "unreported"
+            if one.is_reported:
+                _count_session(sums, one)
+                for topic in one.petitions:
+                    topics[topic] += 1
+    return _counts(sums, topics)
+
+
+def _count_session(sums: Counter[str], one: MonthSession) -> None:
+    sums["sessions"] += 1
+    sums[one.verdict] += 1
+    sums["unmeasured"] += one.expected is None
+    if one.is_meeting:
+        sums["expected"] += one.expected or 0
+        sums["attended"] += one.attended or 0
+        sums["scored"] += one.score is not None
+        sums["score_sum"] += one.score or 0
+    sums["tasks_due"] += one.tasks_due or 0
+    sums["tasks_done"] += one.tasks_done or 0
+    sums["disputes"] += one.disputes
+    sums["disputes_open"] += one.disputes_open
+    sums["petitions_open"] += one.petitions_open
+
+
+def total(parts: Iterable[MonthCounts]) -> MonthCounts:
+    sums, topics = Counter[str](), Counter[Topic]()
+    for part in parts:
+        sums.update(part.model_dump(exclude={"petitions"}))
+        topics.update(part.petitions)
+    return _counts(sums, topics)
+
+
+def _counts(sums: Counter[str], topics: Counter[Topic]) -> MonthCounts:
+    petitions = {topic: topics[topic] for topic in TOPICS if topics[topic]}
+    return MonthCounts.model_validate({**sums, "petitions": petitions})
+
+
+def urgency(counts: MonthCounts, summary_late: bool) -> tuple[object, ...]:
+    """Sorts first the bodies with faults or open disputes, then late or unknown ones, and so on."""
+    return (
+        not (counts.bad or counts.disputes_open),
+        not summary_late,
+        not counts.bodies_missing,
+        not counts.doubtful,
+        counts.met / counts.cells if counts.cells else 1,
+    )
+
+
+_SESSIONS_BEHIND: dict[str, Callable[[MonthSession], object]] = {
+    "attendance": lambda one: one.is_meeting and one.expected is not None,
+    "score": lambda one: one.is_meeting and one.score is not None,
+    "unmeasured": lambda one: one.expected is None,
+    "sound": lambda one: one.verdict == "sound",
+    "unchecked": lambda one: one.verdict == "unchecked",
+    "doubtful": lambda one: one.verdict == "doubtful",
+    "bad": lambda one: one.verdict == "bad",
+    "disputes": lambda one: one.disputes,
+    "tasks": lambda one: (one.tasks_done or 0) < (one.tasks_due or 0),
+    "petitions": lambda one: one.petitions,
+}
+_CELLS_BEHIND: dict[str, Callable[[MonthCell], bool]] = {
+    "cells": lambda _: True,
+    "met": lambda cell: cell.progress == "met",
+    "not_met": lambda cell: cell.progress not in ("met", "moved"),
+}
+FIGURES = frozenset({*_CELLS_BEHIND, *_SESSIONS_BEHIND, *TOPICS})
+
+
+def behind(figure: str, cells: Iterable[MonthCell]) -> list[MonthCell]:
+    """The cells and sessions that one of `FIGURES` is made of."""
+    if figure in _CELLS_BEHIND:
+        return list(filter(_CELLS_BEHIND[figure], cells))
+    counts_in = _SESSIONS_BEHIND.get(figure, lambda one: figure in one.petitions)
+    chosen = (
+        (cell, [one for one in cell.sessions if one.is_reported and counts_in(one)])
+        for cell in cells
+    )
+    return [cell.model_copy(update={"sessions": found}) for cell, found in chosen if found]

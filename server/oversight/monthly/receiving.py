@@ -1,0 +1,123 @@
+"""HTTP handlers for the monthly summaries that a lower committee's installation sends."""
+
+from collections.abc import Collection
+from datetime import datetime, timedelta
+
+from server.base.errors import BadInput, Conflict, Forbidden, NotFound, Unavailable
+from server.base.texts import say
+from server.base.threads import in_thread_pool
+from server.base.times import to_millisecond, vietnam_day
+from server.documents.issuing.record import signature_findings
+from server.documents.issuing.signature_status import SERVER_KEY
+from server.documents.signatures import isolation
+from server.documents.signatures.messages import INCONCLUSIVE_CODES, SignatureFault
+from server.federation.committee.chunks import read_upload
+from server.http.call import Call
+from server.oversight.monthly import files
+from server.oversight.monthly.calendar import first_day, midnight, month_of
+from server.oversight.monthly.figures import count
+from server.oversight.monthly.record import (
+    MAX_VERSIONS,
+    SummariesHeld,
+    SummaryReceipt,
+    SummaryRecord,
+    id_of,
+    is_signed_by,
+    receipt_statement,
+    sha256_of,
+    summary_statement,
+)
+from server.store.accounts.rulings import rules_on
+from server.store.federation import peer_keys, peers
+from server.store.federation.dispatch_models import Envelope
+from server.store.oversight import monthly_summaries as store
+from server.verify.findings import Finding
+from voting.errors import VotingError
+from voting.signing import from_base64url
+
+MAX_SUMMARY_BYTES = 32 << 20
+CLOCKS_DIFFER = timedelta(days=1)
+
+
+async def list_held(call: Call) -> SummariesHeld:
+    sender = call.principal.peer_id or ""
+    found = await call.services.database.read(lambda conn: store.find(conn, peer_id=sender))
+    return SummariesHeld(ids=[one.id for one in found])
+
+
+async def receive_summary(call: Call) -> SummaryReceipt:
+    """One line with the signed record, then the PDF. The same again gets the same receipt."""
+    services, sender = call.services, call.principal.peer_id or ""
+    read = services.database.read
+    sealed, _, pdf = (await read_upload(call)).partition(b"\n")
+    keys, peer = await read(peer_keys.keys_of, sender), await read(peers.peer_by_id, sender)
+    envelope, record = await in_thread_pool(_verified, sealed, pdf, keys, call.now)
+    content, summary_id = record.content, id_of(envelope)
+    if peer is None or not peer.body_id or content.body_id != sender:
+        raise Forbidden("summary_of_another")
+    earlier = await read(lambda conn: store.find(conn, peer_id=sender, month=content.month))
+    if summary_id not in {one.id for one in earlier}:
+        if len(earlier) >= MAX_VERSIONS:
+            raise Conflict("summary_too_many", most=MAX_VERSIONS)
+        row = files.row_of(envelope, record, await _findings(call, record, pdf, peer.body_id))
+        await files.store_files(services, envelope, content, pdf)
+        row |= {"body_id": peer.body_id, "peer_id": sender, "received_by": ""}
+        await services.database.write(store.add, row | {"received_at": to_millisecond(call.now)})
+    stored = await read(store.get, summary_id)
+    if stored is None or stored.received_at is None:
+        raise NotFound
+    signature = services.keys.seal.sign(receipt_statement(summary_id, stored.received_at))
+    return SummaryReceipt(id=summary_id, received_at=stored.received_at, signature=signature)
+
+
+def _verified(
+    sealed: bytes, pdf: bytes, keys: Collection[str], now: datetime
+) -> tuple[Envelope, SummaryRecord]:
+    """Raises BadInput unless the sender signed a record of this PDF whose sums are its rows'."""
+    try:
+        envelope = Envelope.model_validate_json(sealed)
+        own_key = {envelope.spki}.intersection(keys)
+        if not is_signed_by(own_key, summary_statement(id_of(envelope)), envelope.signature):
+            raise BadInput("summary_unusable")
+        record = SummaryRecord.model_validate_json(envelope.body)
+        from_base64url(record.authority)
+    except (ValueError, VotingError):
+        raise BadInput("summary_unusable") from None
+    month, figures = record.content.month, record.content.figures
+    days = (one.day for cell in figures.cells for one in cell.sessions)
+    sound = (
+        record.pdf_sha256 == sha256_of(pdf)
+        and record.unsigned_size < len(pdf)
+        and midnight(first_day(month)) <= record.signed_at <= now + CLOCKS_DIFFER
+        and all(month_of(day) == month for day in days)
+        and figures.counts == count(figures.cells, figures.counts.bodies_missing)
+    )
+    if not sound:
+        raise BadInput("summary_unusable")
+    return envelope, record
+
+
+async def _findings(call: Call, record: SummaryRecord, pdf: bytes, body_id: str) -> list[Finding]:
+    """Checks the PDF's signature, and that its pages are those of the record.
+
+    Raises BadInput for a false signature. What this server cannot decide is a finding.
+    """
+    services, size = call.services, record.unsigned_size
+    authority = from_base64url(record.authority)
+    expected = files.expectations(services, record.content, size, authority, call.now)
+    rules = await services.database.read(rules_on, vietnam_day(call.now), body_id)
+    try:
+        valid = (await isolation.signing_queue(isolation.verify_pdf, pdf, expected)).signatures
+    except SignatureFault as fault:
+        if fault.code == "failed":
+            raise Unavailable("peer_busy") from None
+        if fault.code not in INCONCLUSIVE_CODES:
+            raise BadInput("summary_unusable") from None
+        found = [Finding("unchecked", fault.sentence)]
+    else:
+        if not valid:
+            raise BadInput("summary_unusable")
+        found = signature_findings(valid, rules.flag(SERVER_KEY))
+    if await in_thread_pool(files.render, record.content, "pdf") != pdf[:size]:
+        found.append(Finding("unchecked", say("monthly.pages_differ")))
+    return found

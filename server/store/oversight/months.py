@@ -1,0 +1,203 @@
+"""Queries for the facts that a month's figures are added up from. None reads a log's JSON."""
+
+from collections.abc import Collection, Mapping
+from dataclasses import dataclass
+from datetime import date, datetime
+from typing import Any
+
+from sqlalchemy import ColumnElement, Connection, Select, case, delete, exists, func, null, select
+
+from server.store.inserting import insert_if_absent
+from server.store.rows import fetch_all
+from server.store.tables.bodies import cell_body
+from server.store.tables.confirmations import confirmation, confirmation_answer
+from server.store.tables.federation import followed, inbox
+from server.store.tables.monthly import petition_topic, session_figures
+from server.store.tables.oversight import dispatch, petition, told_cell, verdict_summary
+from server.store.tables.register import registered_cell
+
+MAX_FIGURE = 10_000  # no session has more members, points or tasks
+MAX_FILTERED_CELLS = 500  # with more, it is cheaper to read the sessions of all
+
+
+@dataclass(frozen=True, slots=True)
+class Span:
+    """The sessions that begin from `begin` until before `end`, at least those of these cells."""
+
+    begin: datetime
+    end: datetime
+    cell_ids: Collection[str]
+
+    def condition(self) -> ColumnElement[bool]:
+        during = (followed.c.starts_at >= self.begin) & (followed.c.starts_at < self.end)
+        if len(self.cell_ids) > MAX_FILTERED_CELLS:
+            return during
+        return during & followed.c.cell_id.in_(self.cell_ids)
+
+
+@dataclass(frozen=True, slots=True)
+class AnnouncedSession:
+    """`expected` is None while its figures are unknown, and `marks` until it was checked."""
+
+    peer_id: str
+    cell_id: str
+    session_id: str
+    starts_at: datetime
+    stage: str
+    reported: bool
+    status: dict[str, Any] | None  # only if it is not reported
+    kind: str | None
+    expected: int | None
+    attended: int | None
+    score: int | None
+    tasks_due: int | None
+    tasks_done: int | None
+    marks: list[dict[str, str]] | None
+
+
+@dataclass(frozen=True, slots=True)
+class ReportedPetition:
+    session_id: str
+    id: str
+    text: str
+    topic: str | None  # if an officer chose one
+    answered: bool
+
+
+@dataclass(frozen=True, slots=True)
+class Dispute:
+    session_id: str
+    confirmation_id: str
+    outcome: str
+
+
+@dataclass(frozen=True, slots=True)
+class MeetingCell:
+    """A cell under one of its names, with its first and last session under that name."""
+
+    peer_id: str
+    cell_id: str
+    name: str
+    first: datetime
+    last: datetime
+
+
+@dataclass(frozen=True, slots=True)
+class CellPeriod:
+    peer_id: str
+    cell_id: str
+    since: date
+    until: date | None
+    body_id: str
+
+
+def figures_row(peer_id: str, session_id: str, stored: Any) -> dict[str, Any] | None:
+    """The row of `session_figures` for a value of `summary.figures`. None if it has none."""
+    if not peer_id or stored is None:
+        return None
+    names = ("expected", "attended", "tasks_due", "tasks_done")
+    numbers = {name: stored["figures"].get(name) for name in names}
+    numbers["score"] = stored["figures"].get("score_reckoned")
+    if not all(0 <= (number or 0) <= MAX_FIGURE for number in numbers.values()):
+        return None
+    kind = (stored.get("roll") or {}).get("kind", "")
+    return {"session_id": session_id, "peer_id": peer_id, "kind": kind, **numbers}
+
+
+def put_figures(conn: Connection, peer_id: str, session_id: str, stored: Any) -> None:
+    conn.execute(delete(session_figures).filter_by(session_id=session_id))
+    if row := figures_row(peer_id, session_id, stored):
+        insert_if_absent(conn, session_figures, row)
+
+
+def sessions(conn: Connection, span: Span, with_verdicts: bool) -> list[AnnouncedSession]:
+    """The oldest first."""
+
+    def same(table: Any) -> Any:
+        return (table.c.session_id == followed.c.session_id) & (
+            table.c.peer_id == followed.c.peer_id
+        )
+
+    reported = inbox.c.number.is_not(None)
+    query = (
+        select(
+            *followed.c["peer_id", "cell_id", "session_id", "starts_at", "stage"],
+            reported.label("reported"),
+            case((~reported, followed.c.status)).label("status"),
+            *session_figures.c["kind", "expected", "attended", "score", "tasks_due", "tasks_done"],
+            (verdict_summary.c.marks if with_verdicts else null()).label("marks"),
+        )
+        .outerjoin_from(followed, inbox, same(inbox))
+        .outerjoin(session_figures, same(session_figures))
+    )
+    if with_verdicts:
+        newest = verdict_summary.c.version == inbox.c.number
+        query = query.outerjoin(verdict_summary, same(verdict_summary) & newest)
+    ordered = query.where(span.condition()).order_by(followed.c.starts_at, followed.c.session_id)
+    return fetch_all(conn, AnnouncedSession, ordered)
+
+
+def petitions(conn: Connection, span: Span) -> list[ReportedPetition]:
+    during = select(followed.c.session_id).where(span.condition())
+    return fetch_all(conn, ReportedPetition, _petitions().where(petition.c.session_id.in_(during)))
+
+
+def petitions_of(conn: Connection, session_id: str) -> list[ReportedPetition]:
+    query = _petitions().where(petition.c.session_id == session_id)
+    return fetch_all(conn, ReportedPetition, query)
+
+
+def _petitions() -> Select[Any]:
+    answered = exists().where(
+        dispatch.c.session_id == petition.c.session_id,
+        dispatch.c.kind == "petition_answer",
+        dispatch.c.about == petition.c.id,
+    )
+    chosen = (petition_topic.c.session_id == petition.c.session_id) & (
+        petition_topic.c.petition_id == petition.c.id
+    )
+    query = select(petition, petition_topic.c.topic, answered.label("answered"))
+    return query.outerjoin_from(petition, petition_topic, chosen).order_by(petition.c.id)
+
+
+def choose_topic(conn: Connection, session_id: str, petition_id: str, topic: str) -> None:
+    key = {"session_id": session_id, "petition_id": petition_id}
+    if not insert_if_absent(conn, petition_topic, key | {"topic": topic}):
+        conn.execute(petition_topic.update().filter_by(**key).values(topic=topic))
+
+
+def disputes(conn: Connection, span: Span) -> list[Dispute]:
+    answer, during = confirmation_answer, select(followed.c.session_id).where(span.condition())
+    query = (
+        select(confirmation.c.session_id, answer.c.confirmation_id, answer.c.outcome)
+        .join_from(answer, confirmation)
+        .where(answer.c.answer == "disputed", confirmation.c.session_id.in_(during))
+    )
+    return fetch_all(conn, Dispute, query)
+
+
+def meeting_cells(conn: Connection) -> list[MeetingCell]:
+    """The name that a cell had last comes last."""
+    named, last = followed.c["peer_id", "cell_id", "cell_name"], func.max(followed.c.starts_at)
+    query = select(
+        *followed.c["peer_id", "cell_id"],
+        followed.c.cell_name.label("name"),
+        func.min(followed.c.starts_at).label("first"),
+        last.label("last"),
+    )
+    return fetch_all(conn, MeetingCell, query.group_by(*named).order_by(last))
+
+
+def served_cells(conn: Connection) -> Mapping[tuple[str, str], str]:
+    """The names of the cells that each installation says it serves now."""
+    query = select(*told_cell.c["peer_id", "cell_id", "name"])
+    return {(peer_id, cell_id): name for peer_id, cell_id, name in conn.execute(query)}
+
+
+def registration_times(conn: Connection) -> Mapping[tuple[str, str], datetime]:
+    query = select(*registered_cell.c["peer_id", "cell_id", "registered_at"])
+    return {(peer_id, cell_id): since for peer_id, cell_id, since in conn.execute(query)}
+
+
+def cell_periods(conn: Connection) -> list[CellPeriod]:
+    return fetch_all(conn, CellPeriod, select(cell_body).where(cell_body.c.peer_id != ""))
