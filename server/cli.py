@@ -17,6 +17,7 @@ from pathlib import Path
 from server.base.release import VERSION
 from server.config import Config, ConfigError
 from server.ops.fleet.arguments import add_actions
+from server.ops.onboarding.flags import add_import_flags, add_invite_flags
 
 PROGRAM = "Sinh hoạt chi bộ trực tuyến"
 # New objects between garbage collections. Most of a request's are gone by then, and collecting
@@ -135,6 +136,8 @@ def parser(argv: Sequence[str] = ()) -> argparse.ArgumentParser:
     how.add_argument("--ask", action="store_true", help="chỉ hỏi bây giờ có nâng được không")
     how.add_argument("--back", action="store_true", help="trả về như trước lần nâng gần nhất")
     add_actions(add("pair", pair, "ghép với máy chủ khác, xem tình trạng các máy đã ghép"), common)
+    add_import_flags(add("import-list", import_list, "nhập danh sách cấp ủy, chi bộ và đảng viên"))
+    add_invite_flags(add("invite", invite, "mời những người chưa vào đặt mật khẩu"))
     add("openapi", openapi, "in mô tả OpenAPI 3.1 của máy chủ")
     add("rotate-key", rotate_key, "đổi khóa ký của máy chủ này; các máy đã ghép được báo")
     add("rotate-recording-key", rotate_recording_key, "đổi khóa mở các bản ghi của máy chủ này")
@@ -402,6 +405,18 @@ def recording_key(options: argparse.Namespace) -> int:
     print(f"CHIBO_RECORDING_RECIPIENT={recipient}")
     print(f"CHIBO_RECORDING_IDENTITY_FILE={options.file.resolve()}")
     return 0
+
+
+def import_list(options: argparse.Namespace) -> int:
+    from server.ops.onboarding.commands import import_command
+
+    return import_command(settings(at_work=False), options)
+
+
+def invite(options: argparse.Namespace) -> int:
+    from server.ops.onboarding.commands import invite_command
+
+    return invite_command(settings(at_work=False), options)
 
 
 def openapi(_options: argparse.Namespace) -> int:

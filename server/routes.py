@@ -20,6 +20,7 @@ from server.accounts.identity import single_sign_on as sso
 from server.accounts.people import api as people
 from server.accounts.people import approvals
 from server.accounts.people import models as p
+from server.accounts.people.lists.organisation import MAX_FILE as MAX_LIST_BYTES
 from server.archive import api as archive
 from server.archive.disposal import Disposal, DisposalBody
 from server.base.model import Done
@@ -128,6 +129,8 @@ from server.ops import api as ops
 from server.ops import models as o
 from server.ops.fleet import api as fleet
 from server.ops.fleet.overview import FleetHealth
+from server.ops.onboarding import api as onboarding
+from server.ops.onboarding import models as ob
 from server.oversight import access_alerts
 from server.oversight import leaders_view as leaders
 from server.oversight import peer_api as peers
@@ -254,6 +257,15 @@ ROUTES: list[Route] = [
     Route("GET", "/api/rules", None, p.RulesInForce, Who.SIGNED_IN, people.show_rules),
     Route("POST", "/api/admin/rulings", p.RulingBody, p.RulesInForce, Who.ADMINISTRATOR_STEPPED_UP, people.rule_on),
     Route("POST", "/api/admin/rulings/{ruling_id}/withdraw", p.WithdrawalBody, p.RulesInForce, Who.ADMINISTRATOR_STEPPED_UP, people.withdraw_ruling),
+    Route("GET", "/api/admin/list", None, ob.LatestList, Who.ANY_ADMINISTRATOR, onboarding.show_list),
+    Route("POST", "/api/admin/list", None, ob.LatestList, Who.ANY_ADMINISTRATOR, onboarding.upload_list, max_body=MAX_LIST_BYTES + 64 * 1024, rate=PREVIEW_RATE),
+    Route("POST", "/api/admin/list/import", ob.ListConfirmation, ob.LatestList, Who.ANY_ADMINISTRATOR_STEPPED_UP, onboarding.confirm_list),
+    Route("GET", "/api/admin/list/findings", None, None, Who.ANY_ADMINISTRATOR, onboarding.download_findings, rate=HEAVY_RATE),
+    Route("GET", "/api/admin/list/template", None, None, Who.ANY_ADMINISTRATOR, onboarding.download_template, rate=HEAVY_RATE),
+    Route("GET", "/api/admin/bodies/{body_id}/invitations", None, ob.InvitationProgress, Who.ADMINISTRATOR_OF_BODY, onboarding.show_invitations, rate=HEAVY_RATE),
+    Route("POST", "/api/admin/bodies/{body_id}/invitations", ob.InvitationsBody, ob.InvitationsMade, Who.ADMINISTRATOR_OF_BODY_STEPPED_UP, onboarding.invite),
+    Route("GET", "/api/admin/bodies/{body_id}/absent", None, None, Who.ADMINISTRATOR_OF_BODY, onboarding.download_absent, rate=IMPORT_RATE),
+    Route("GET", "/api/admin/invitation-cards", None, None, Who.ANY_ADMINISTRATOR_STEPPED_UP, onboarding.download_cards, rate=PREVIEW_RATE),
     Route("GET", "/api/admin/audit", None, p.Audit, Who.ADMINISTRATOR, people.show_audit),
     # the tree of bodies, and their staff
     Route("GET", "/api/admin/bodies", None, bm.ManagedBodies, Who.ANY_ADMINISTRATOR, bodies.list_bodies),

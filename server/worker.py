@@ -42,6 +42,7 @@ from server.ops.backup.restored_copy import require_original
 from server.ops.backup.schedule import back_up_when_due
 from server.ops.condition import HealthStatus
 from server.ops.monitoring.monitor import Monitor
+from server.ops.onboarding.job import handle_next_list
 from server.outbox_kinds import lanes
 from server.oversight.confirmations.asking import ask_members
 from server.oversight.desk.indexing import Indexer
@@ -125,6 +126,7 @@ class Worker:
             Job("manifests", ManifestCollector(services, client).poll, [], 30),
             Job("recording_samples", partial(sample_next_recording, services), ["handed_file"], 300, 5),
             Job("recordings", self._store_recordings, ["recording", "kept_recording"], 300, 2),
+            Job("list_imports", partial(handle_next_list, services), ["list_import"], 3600),
             Job("films", partial(render_next_film, services), ["film"]),
             Job("fixity_checks", partial(run_due_fixity_checks, services), [CHECK_REQUESTED_KEY]),
             Job("disposals", partial(dispose_due, services, client), ["disposal"]),

@@ -85,6 +85,7 @@ STAFF_ROLE = replace(ROLE, route="POST /api/admin/bodies/{body_id}/staff")
 STAFF_INVITATION = replace(INVITATION, route=f"POST {STAFF}/invitation")
 STAFF_ASKED = replace(ASKED, route=f"POST {STAFF}/reset")
 STAFF_NUMBER = replace(NUMBER, route=f"PUT {STAFF}")
+LIST_INVITATIONS = replace(INVITATION, route="GET /api/admin/invitation-cards")
 AUTHENTICATOR = PrivilegeGrant("authenticator", ENROLLING, SELF, "a second factor")
 PASSKEY = PrivilegeGrant("passkey", "POST /api/sign-in/new-passkey", SELF, "a second factor")
 OUTSIDE_IDENTITY = PrivilegeGrant(
@@ -103,6 +104,7 @@ PEER_ADDRESS = PrivilegeGrant(
     "peer_address", "POST /api/admin/peers/{peer_id}/address", PEER, "reports"
 )
 PRIVILEGE_GRANTS = (
+    LIST_INVITATIONS,
     *(INVITATION, CARD, ASKED, RESET, NUMBER, RETURN, ENTRY, ROLE, AUTHENTICATOR),
     *(STAFF_ROLE, STAFF_INVITATION, STAFF_ASKED, STAFF_NUMBER),
     *(PASSKEY, OUTSIDE_IDENTITY, PAIRING, PEER_KEY, PEER_NEXT_KEY, PEER_ADDRESS),

@@ -6,6 +6,7 @@ from server.accounts.identity import access_grants, codes, models, passwords, se
 from server.accounts.identity import throttling as slow
 from server.accounts.identity.device_keys import revoke_device_keys
 from server.accounts.identity.installation import one_time_link_url
+from server.accounts.messages.timing import INVITATION_LASTS
 from server.base.errors import BadInput, Conflict, Forbidden, NotFound
 from server.base.keys import Keyring, new_id, token_hash
 from server.base.model import Done
@@ -21,7 +22,6 @@ from server.store.bodies import administration
 from server.store.caller import Actor
 from server.store.database import Connection
 
-INVITATION_LASTS = timedelta(days=7)
 RESET_LINK_LASTS = timedelta(days=1)
 
 

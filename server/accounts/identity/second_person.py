@@ -58,10 +58,7 @@ def _opens_content(conn: Connection, actor: Actor, account_id: str, cell_id: str
     """Whether a role there reaches content beyond the actor's own, and somebody could be asked."""
     if cell_id:
         leads = actor.account_id in accounts.leaders_of(conn, cell_id)
-        gains = not leads and bool(
-            store.count_sessions(conn, cell_id)
-            or store.cells_with_private_entries(conn, cell_id=cell_id)
-        )
+        gains = not leads and store.has_content(conn, cell_id)
     else:  # an administrator counts, as the second person for the next request
         gains = store.has_reports(conn)
     return gains and bool(deciders(conn, cell_id, actor.account_id, account_id))

@@ -11,9 +11,10 @@ from datetime import datetime, timedelta
 
 import structlog
 
-from server.accounts.messages import direct, health, news, sms, wording
+from server.accounts.messages import direct, health, invitations, news, sms, wording
 from server.accounts.messages.calendar import Appointment, calendar
 from server.accounts.messages.failures import NotSent, Unconfirmed
+from server.accounts.messages.invitations import InvitationMessage
 from server.accounts.messages.mail import Mail, SmtpConnection
 from server.accounts.messages.push import PAGES, PushConnections
 from server.accounts.messages.timing import defer_past_quiet_hours, is_too_late, retry_backoff
@@ -39,6 +40,7 @@ async def send_due(services: CoreServices, way: str) -> datetime | None:
     """Sends the due messages until the server cannot be used. Returns when the next is due."""
     config, database, clock = services.config, services.database, services.clock
     due = await database.read(store.due, way, clock(), BATCH_SIZE)
+    invited = 0
     async with AsyncExitStack() as stack:
         mails = config.mail if due and way == "email" else None
         connection = stack.enter_context(SmtpConnection(mails)) if mails else None
@@ -60,6 +62,10 @@ async def send_due(services: CoreServices, way: str) -> datetime | None:
                     break
             else:
                 await database.write(record_success, message, clock())
+            invited += isinstance(message, InvitationMessage)
+            if invited == invitations.AT_A_TIME:  # a summons may have come meanwhile
+                break
+    await invitations.release_next(services, way)
     return await database.read(store.next_due_at, way)
 
 
@@ -77,6 +83,8 @@ async def _deliver(
         raise NotSent("email_unset")
     elif isinstance(message, AddressedMessage):
         await asyncio.to_thread(line.send, _member_mail(config, message))
+    elif isinstance(message, InvitationMessage):
+        await asyncio.to_thread(line.send, invitations.mail(services, message))
     elif isinstance(message, NewsMessage):
         await asyncio.to_thread(line.send, news.mail(config, message))
     else:
@@ -84,6 +92,8 @@ async def _deliver(
 
 
 def _sms_text(services: CoreServices, message: MessageRow) -> str:
+    if isinstance(message, InvitationMessage):
+        return invitations.sms_text(services, message)
     if isinstance(message, NewsMessage):
         return news.sms_text(services.config, message)
     if not isinstance(message, AddressedMessage):
@@ -137,6 +147,8 @@ def claim(conn: Connection, message_id: str, now: datetime) -> MessageRow | None
     pending = message is not None and message.state in ("waiting", "sending")
     if message is None or not pending or message.next_try_at > now:
         return None  # dropped, settled, or another worker's
+    if message.kind == "invite" and (message := invitations.addressed(conn, message)) is None:
+        return None
     if (isinstance(message, AddressedMessage) and _is_idle(conn, message)) or (
         isinstance(message, NewsMessage) and news.is_idle(message, now)
     ):
@@ -157,6 +169,8 @@ def _skip_or_postpone(
     conn: Connection, message: MessageRow, now: datetime
 ) -> dict[str, object] | None:
     """What becomes of a message that is not sent now."""
+    if isinstance(message, InvitationMessage):
+        return invitations.skip_or_postpone(conn, message, now)
     if isinstance(message, NewsMessage):
         return news.skip_or_postpone(message, address(message), now)
     if not isinstance(message, AddressedMessage):

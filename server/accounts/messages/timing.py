@@ -8,6 +8,7 @@ QUIET_FROM, QUIET_UNTIL = 22, 6  # hours of the day in Vietnam
 SOON = timedelta(minutes=10)
 RECENTLY_NOTIFIED = timedelta(hours=1)  # a member notified this recently needs no reminder
 LINK_LIFETIME = timedelta(days=14)  # of the committee's link to confirm a session
+INVITATION_LASTS = timedelta(days=7)  # the link for a first password
 NEWS_LIFETIME = timedelta(days=3)  # of a message that a notice or an answer waits
 
 

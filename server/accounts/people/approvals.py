@@ -9,6 +9,7 @@ from server.accounts.bodies.staff import apply_staff_role
 from server.accounts.identity import access_grants
 from server.accounts.identity.recovery import vouch_for_reset
 from server.accounts.identity.second_person import WAITS, deciders
+from server.accounts.people.listed_changes import ListedChange, apply_listed_change
 from server.accounts.people.members import apply_role
 from server.accounts.people.offices import OfficeChange, apply_change
 from server.base.errors import Conflict, Forbidden, NotFound
@@ -22,6 +23,8 @@ from server.store.bodies.tree import body_of_cell
 from server.store.caller import Actor
 from server.store.database import Connection
 
+MOST_OWN = 100  # shown of the caller's own requests; an imported list may make thousands
+
 
 class Approval(Model):
     id: str
@@ -29,6 +32,7 @@ class Approval(Model):
     asked_by: str
     asked_at: datetime
     for_self: bool  # whoever asks would gain it
+    from_list: bool = False  # an imported list proposes it
     may_decide: bool
     deciders: list[str]
 
@@ -48,13 +52,14 @@ async def list_approvals(call: Call) -> Approvals:
 
 def _approvals(conn: Connection, actor: Actor) -> Approvals:
     shown = []
-    for row in store.find(conn, state="waiting"):
+    for row in store.waiting_near(conn, actor.account_id or "", MOST_OWN):
         may = deciders(conn, row.cell_id, row.asked_by, row.account_id, body_id=row.body_id)
         if actor.account_id in {row.asked_by, *may} and not has_lapsed(conn, row, actor.now):
             view = Approval.from_row(
                 row,
                 asked_by=accounts.name_of(conn, row.asked_by),
                 for_self=row.asked_by == row.account_id,
+                from_list=row.kind == "listed",
                 may_decide=actor.account_id in may,
                 deciders=sorted(accounts.name_of(conn, one) for one in may),
             )
@@ -98,6 +103,8 @@ def _decide(conn: Connection, actor: Actor, approval_id: str, approve: bool) -> 
         apply_role(conn, asker, **row.change)
     if approve and row.kind == "office":
         apply_change(conn, asker, OfficeChange.model_validate(row.change))
+    if approve and row.kind == "listed":
+        apply_listed_change(conn, asker, ListedChange.model_validate(row.change))
     if approve and row.kind == "assignment":
         apply_assignment(conn, asker, **row.change)
     if approve and row.kind == "staff":
@@ -106,5 +113,7 @@ def _decide(conn: Connection, actor: Actor, approval_id: str, approve: bool) -> 
         apply_approved(conn, asker, row.change)
     if approve and row.kind == "reset":
         vouch_for_reset(conn, actor, row.account_id, **row.change)
+    if approve and row.kind == "listed":
+        return  # its asker would get hundreds of notices
     words = {"by": accounts.name_of(conn, actor.account_id), "subject": row.subject}
     access_grants.notify_accounts(conn, f"approval_{state}", [row.asked_by], words, actor.now)

@@ -18,7 +18,9 @@ from server.store.tables.opinions import cell_opinion
 from server.store.tables.review import self_assessment
 from voting.kinds import REHEARSAL
 
-ApprovalKind = Literal["role", "invitation", "assignment", "office", "staff", "tree", "reset"]
+ApprovalKind = Literal[
+    "role", "invitation", "assignment", "office", "staff", "tree", "reset", "listed"
+]
 ApprovalState = Literal["waiting", "approved", "refused", "replaced"]
 # What only a member and the leaders of their cell may read.
 _PRIVATE = (dues_mark, record_entry, record_request, cell_opinion, self_assessment)
@@ -48,6 +50,16 @@ def find(conn: Connection, **having: str) -> list[ApprovalRow]:
     """Those with these values in their columns, the oldest first."""
     query = select(approval).filter_by(**having).order_by(approval.c.asked_at)
     return fetch_all(conn, ApprovalRow, query)
+
+
+def waiting_near(conn: Connection, account_id: str, most_own: int) -> list[ApprovalRow]:
+    """Those of the account's cells or of no cell, and its own latest. The oldest first."""
+    waiting = select(approval).filter_by(state="waiting")
+    cells = select(member.c.cell_id).where(member.c.account_id == account_id)
+    own = waiting.filter_by(asked_by=account_id).order_by(approval.c.asked_at.desc(), approval.c.id)
+    near = waiting.where((approval.c.cell_id == "") | approval.c.cell_id.in_(cells))
+    rows = [*fetch_all(conn, ApprovalRow, near), *fetch_all(conn, ApprovalRow, own.limit(most_own))]
+    return sorted({one.id: one for one in rows}.values(), key=lambda one: one.asked_at)
 
 
 def settle(
@@ -95,6 +107,16 @@ def cells_with_private_entries(conn: Connection, **members_having: str) -> set[s
     entered = or_(*(exists().where(table.c.member_id == member.c.id) for table in _PRIVATE))
     query = select(member.c.cell_id).filter_by(**members_having).where(entered)
     return set(conn.execute(query.distinct()).scalars())
+
+
+def cells_with_content(conn: Connection) -> set[str]:
+    """Those with a convened session or a private entry."""
+    convened = select(session.c.cell_id).where(session.c.stage.not_in(("draft", REHEARSAL)))
+    return {*conn.scalars(convened.distinct()), *cells_with_private_entries(conn)}
+
+
+def has_content(conn: Connection, cell_id: str) -> bool:
+    return bool(count_sessions(conn, cell_id) or cells_with_private_entries(conn, cell_id=cell_id))
 
 
 def has_reports(conn: Connection) -> bool:

@@ -48,8 +48,11 @@ def drop_unsent(conn: Connection, session_id: str) -> None:
 
 
 def due(conn: Connection, way: str, now: datetime, most: int) -> Sequence[str]:
-    """Ids, the longest due first; also of those that a worker claimed and never finished."""
-    query = select(message.c.id).where(*_due(way, now))
+    """Ids, the longest due first; also of those that a worker claimed and never finished.
+
+    Invitations come last.
+    """
+    query = select(message.c.id).where(*_due(way, now)).order_by(message.c.kind == "invite")
     return conn.execute(query.order_by(message.c.next_try_at).limit(most)).scalars().all()
 
 

@@ -33,6 +33,7 @@ from server.store.tables import dues as dues
 from server.store.tables import enrolment as enrolment
 from server.store.tables import films as films
 from server.store.tables import fleet as fleet
+from server.store.tables import list_imports as list_imports
 from server.store.tables import member_records as member_records
 from server.store.tables import monthly as monthly
 from server.store.tables import notices as notices
@@ -374,7 +375,9 @@ message = Table(  # outbox to people, written with the change it announces, sent
     ),  # summons, moved, cancelled; day, soon: reminders
     Column("way", BoundedString(10), nullable=False),  # email, sms
     at("starts_at"),  # of the session, as this message announces it
-    Column("state", BoundedString(10), nullable=False),  # waiting, sending, sent, failed, unknown
+    Column(
+        "state", BoundedString(10), nullable=False
+    ),  # held, waiting, sending, sent, failed, unknown
     at("due_at"),
     at("next_try_at"),
     at("sent_at", nullable=True),

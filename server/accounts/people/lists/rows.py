@@ -4,6 +4,7 @@ import re
 from collections.abc import Iterator, Mapping
 from dataclasses import dataclass, field, replace
 from datetime import date
+from itertools import islice
 from typing import TypeVar
 
 from server.accounts.people.lists import cells as c
@@ -122,7 +123,7 @@ def read_list(
 def _read_largest(tables: list[Table], today: date, kind: MemberKind | None) -> ParsedList:
     table = max(tables, key=lambda one: (len(one.fields), len(one.rows)))
     others = [one for one in tables if one is not table and one.rows]
-    return _Reader(table, others, today, kind).read()
+    return TableReader(table, others, today, kind).read()
 
 
 def _split_by_cell(tables: list[Table], open_cell: str) -> dict[str, list[Table]]:
@@ -149,7 +150,7 @@ def _rows_by_cell(table: Table, named: str, names: dict[str, str]) -> dict[str, 
     for row in table.rows:
         between.append(row)
         written = row.cells.get("party_cell", "")
-        if _is_person(_with_name(row), table):
+        if is_person(with_name(row), table):
             named = named if c.has_no_phone(written) or written == "nt" else written
             named = " ".join(normalized("NFC", named).split())[:120]
             name = names.setdefault(party_cells.key_of(named), named)
@@ -162,7 +163,7 @@ def _rows_by_cell(table: Table, named: str, names: dict[str, str]) -> dict[str, 
     return found
 
 
-def _is_person(row: Row, table: Table) -> bool:
+def is_person(row: Row, table: Table) -> bool:
     name, phone = row.cells.get("name", ""), row.cells.get("phone", "")
     numbered = any(char.isdigit() for char in row.cells.get("number", ""))
     known = bool(c.phones(phone)) or fold_for_matching(row.cells.get("kind", "")) in c.KINDS
@@ -170,10 +171,10 @@ def _is_person(row: Row, table: Table) -> bool:
         return False
     if not known and (party_cells.named_in(name) or _is_header(row)):
         return False
-    if known or (numbered and name and not _section(name)):
+    if known or (numbered and name and not section_of(name)):
         return True
     words = [value for value in row.cells.values() if value]
-    if not name or _section(name) or any(_SIGNED.search(value) for value in words):
+    if not name or section_of(name) or any(_SIGNED.search(value) for value in words):
         return False
     return len(words) > 1 or "number" not in table.fields
 
@@ -183,14 +184,13 @@ def _is_header(row: Row) -> bool:
     return sum(field_of(value) == one for one, value in row.cells.items()) > 1
 
 
-class _Reader:
+class TableReader:
     def __init__(
         self, table: Table, others: list[Table], today: date, kind: MemberKind | None
     ) -> None:
         self._table = table
         self._others = others  # lists on other sheets of the file
         self._standing = MemberKindResolver(table, today, kind)
-        self._first_line: dict[str, tuple[int, str]] = {}  # by phone
         self._today = today
         self._month_first = month_first_date(table)
         self._undated: list[str] = []
@@ -208,23 +208,31 @@ class _Reader:
             return _refused(1, "too_many_lines", most=MAX_LINES)
         if is_lossy(row.cells.get("name", "") for row, _ in people):
             return _refused(people[0][0].line, "letters_lost")
-        lines = [self._line(row, section) for row, section in people]
-        return ParsedList(lines, self._notes(lines), self._guesses(lines), self._standing.asked)
+        first_lines: dict[str, tuple[int, str]] = {}
+        lines = [self.line(row, section, first_lines) for row, section in people]
+        return ParsedList(lines, self._notes(lines), self.guesses(), self.asks_kind)
+
+    @property
+    def asks_kind(self) -> bool:
+        return self._standing.asked
 
     def _people(self) -> Iterator[tuple[Row, MemberKind | None]]:
         """Those in the list, each with the kind that a heading between the lines gives them."""
         section: MemberKind | None = None
-        for row in map(_with_name, self._table.rows):
-            if not _is_person(row, self._table):
+        for row in map(with_name, self._table.rows):
+            if not is_person(row, self._table):
                 text = " ".join((*row.cells.values(), *row.others)).strip()
                 self._passed.append(shorten(" ".join(text.split()), 60))
-                section = _section(text) or section
+                section = section_of(text) or section
             elif not c.has_no_phone(row.cells.get("left", "")):
                 self._left.append(shorten(row.cells["name"], 60))
             else:
                 yield row, section
 
-    def _line(self, row: Row, section: MemberKind | None) -> ParsedLine:
+    def line(
+        self, row: Row, section: MemberKind | None, first_lines: dict[str, tuple[int, str]]
+    ) -> ParsedLine:
+        """`first_lines` has the line and name of each phone so far, and gets this row's."""
         errors: list[str] = []
         notes: list[str] = []
         hints: list[str] = []
@@ -269,7 +277,7 @@ class _Reader:
         }
         shares_with = None
         if phone:
-            first, owner = self._first_line.setdefault(phone, (row.line, name or ""))
+            first, owner = first_lines.setdefault(phone, (row.line, name or ""))
             if first != row.line:
                 if name is None or same_name(owner, name):
                     errors.append(say("csv.phone_twice", line=first))
@@ -315,6 +323,17 @@ class _Reader:
         notes += [say("csv.other_sheet", sheet=shorten(one.sheet, 40)) for one in self._others[:10]]
         if self._standing.by_date:
             notes.append(say("csv.kind_by_date"))
+        notes += self.passed_over()
+        if self._left:
+            notes.append(say("csv.left_passed", names=", ".join(self._left[:30])))
+        if self._passed:
+            rows = ", ".join(f"“{text}”" for text in self._passed[:10])
+            notes.append(say("csv.rows_passed", n=len(self._passed), rows=rows))
+        return notes
+
+    def passed_over(self) -> list[str]:
+        """Sentences about the columns, and the values in the lines so far, that were not taken."""
+        table, notes = self._table, []
         if table.passed:
             columns = ", ".join(f"“{shorten(title, 40)}”" for title in table.passed[:30])
             notes.append(say("csv.columns_passed", columns=columns))
@@ -327,14 +346,9 @@ class _Reader:
             notes.append(say("csv.month_first", example=self._month_first))
         if self._undated:
             notes.append(say("csv.dates_passed", names=", ".join(self._undated[:30])))
-        if self._left:
-            notes.append(say("csv.left_passed", names=", ".join(self._left[:30])))
-        if self._passed:
-            rows = ", ".join(f"“{text}”" for text in self._passed[:10])
-            notes.append(say("csv.rows_passed", n=len(self._passed), rows=rows))
         return notes
 
-    def _guesses(self, lines: list[ParsedLine]) -> list[str]:
+    def guesses(self) -> list[str]:
         guesses = []
         if self._table.font:
             samples = self._table.samples[:SHOWN]
@@ -343,20 +357,23 @@ class _Reader:
             )
             guesses.append(say("csv.old_font", font=self._table.font, samples=shown))
         elif self._table.guessed:
-            names = [line.cells["name"] for line in lines if not line.cells["name"].isascii()]
-            shown = ", ".join(f"“{shorten(name, 40)}”" for name in names[:SHOWN])
+            people = (
+                row for row in map(with_name, self._table.rows) if is_person(row, self._table)
+            )
+            names = (row.cells["name"] for row in people if not row.cells["name"].isascii())
+            shown = ", ".join(f"“{shorten(name, 40)}”" for name in islice(names, SHOWN))
             guesses.append(say("csv.old_encoding", samples=shown))
         return guesses
 
 
-def _with_name(row: Row) -> Row:
+def with_name(row: Row) -> Row:
     """With the name as one cell, also where the list has it in two."""
     family, given = row.cells.get("family", ""), row.cells.get("given", "")
     name = c.name_in(row.cells.get("name", "") or f"{family} {given}".strip())
     return replace(row, cells={**row.cells, "name": name})
 
 
-def _section(text: str) -> MemberKind | None:
+def section_of(text: str) -> MemberKind | None:
     """“II. Đảng viên dự bị” above the lines of those."""
     official, probationary = (
         "chinh thuc" in fold_for_matching(text),

@@ -6,16 +6,15 @@ import json
 import re
 import subprocess
 import sys
-from collections.abc import Iterable, Iterator
-from dataclasses import dataclass
+from collections.abc import Iterable, Iterator, Sequence
+from dataclasses import dataclass, replace
 from html.parser import HTMLParser
 
 from server.accounts.people.lists import workbook
 from server.accounts.people.lists.decoding import decode, fix_mojibake
 
-MAX_FILE = 5 * 1024 * 1024  # bytes; a list of three hundred people with a picture has one or two
-MAX_TEXT = 1024 * 1024  # characters
-TIMEOUT_SECONDS = 20  # seconds of wall clock for a workbook
+MB = 1024 * 1024
+SAMPLE = 100_000  # characters from which the separator of a large text is chosen
 SEPARATORS = ";\t,|"
 _WORKBOOKS = (b"PK\x03\x04", b"\xd0\xcf\x11\xe0")  # XLSX and ODS; XLS
 
@@ -25,40 +24,62 @@ class UnreadableSheet(Exception):
 
 
 @dataclass(frozen=True, slots=True)
+class Limits:
+    """Sheets and rows beyond these are not read; past the others, the file is refused."""
+
+    file: int  # bytes
+    text: int  # characters
+    sheets: int
+    rows: int  # of one sheet that hold anything, also above and below the list
+    memory: int  # bytes of address space for a workbook
+    seconds: int  # of processor time for a workbook; twice as many of wall clock
+
+
+# A list of three hundred people with a picture has one or two megabytes.
+OF_A_CELL = Limits(file=5 * MB, text=MB, sheets=20, rows=2000, memory=768 * MB, seconds=10)
+
+
+@dataclass(frozen=True, slots=True)
 class Sheet:
     rows: list[tuple[int, list[str]]]  # those that hold anything, with the line each begins on
     name: str = ""
     guessed: bool = False  # its letters were repaired, so a person must review them
+    merged: Sequence[tuple[int, int, int]] = ()  # column, first and last line of a merged cell
+    delimited: bool = False  # the same text, by one of its possible separators
 
 
-def sheets_of_file(data: bytes) -> list[Sheet]:
+def sheets_of_file(data: bytes, limits: Limits = OF_A_CELL) -> list[Sheet]:
     """Every way to read the file as a table. Raises UnreadableSheet."""
-    if len(data) > MAX_FILE:
+    if len(data) > limits.file:
         raise UnreadableSheet("too_large")
     if data.startswith(_WORKBOOKS):
-        return _workbook(data)
+        return _workbook(data, limits)
     if data.startswith((b"%PDF", b"\xff\xd8\xff", b"\x89PNG")):
         raise UnreadableSheet("not_a_table")
     text, guessed = decode(data)
-    return sheets_of_text(text, guessed)
+    return sheets_of_text(text, guessed, limits)
 
 
-def sheets_of_text(text: str, guessed: bool = False) -> list[Sheet]:
-    if len(text) > MAX_TEXT:
+def sheets_of_text(text: str, guessed: bool = False, limits: Limits = OF_A_CELL) -> list[Sheet]:
+    if len(text) > limits.text:
         raise UnreadableSheet("too_large")
     given = text.removeprefix("\ufeff")
     text = fix_mojibake(given)
     guessed = guessed or text != given
     if text.lstrip()[:1] == "<" and re.search(r"<(?:\w+:)?(?:table|workbook)\b", text, re.I):
-        page = _Page()
+        page = _Page(limits.rows)
         page.feed(text)
-        return [_sheet(enumerate(rows, 1), "", guessed) for rows in page.tables]
+        return [_sheet(enumerate(rows, 1), limits, guessed) for rows in page.tables]
     declared = re.match(r"sep=(.)\r?\n", text, re.I)
     separators = declared[1] if declared else [one for one in SEPARATORS if one in text] or ";"
+    if len(text) > OF_A_CELL.text:  # too large to be read in every way
+        separators = max(separators, key=text[:SAMPLE].count)
     found = []
     for separator in separators:
         try:
-            found.append(_sheet(_separated(text, separator), "", guessed))
+            found.append(
+                replace(_sheet(_separated(text, separator), limits, guessed), delimited=True)
+            )
         except csv.Error:
             continue
     if not found:
@@ -66,13 +87,14 @@ def sheets_of_text(text: str, guessed: bool = False) -> list[Sheet]:
     return found
 
 
-def _workbook(data: bytes) -> list[Sheet]:
+def _workbook(data: bytes, limits: Limits) -> list[Sheet]:
+    arguments = map(str, (limits.memory, limits.seconds, limits.sheets, limits.rows))
     try:
         child = subprocess.run(
-            [sys.executable, "-I", workbook.__file__],
+            [sys.executable, "-I", workbook.__file__, *arguments],
             input=data,
             capture_output=True,
-            timeout=TIMEOUT_SECONDS,
+            timeout=2 * limits.seconds,
             env={"LANG": "C.UTF-8"},  # none of our secrets
         )
     except subprocess.TimeoutExpired:
@@ -82,19 +104,22 @@ def _workbook(data: bytes) -> list[Sheet]:
     answer = json.loads(child.stdout)
     if isinstance(answer, dict):
         raise UnreadableSheet(answer["error"])
-    return [_sheet(one["rows"], one["name"], False) for one in answer]
+    return [
+        replace(_sheet(one["rows"], limits, False), name=one["name"], merged=one["merged"])
+        for one in answer
+    ]
 
 
-def _sheet(rows: Iterable[tuple[int, list[str]]], name: str, guessed: bool) -> Sheet:
+def _sheet(rows: Iterable[tuple[int, list[str]]], limits: Limits, guessed: bool) -> Sheet:
     held: list[tuple[int, list[str]]] = []
     for line, row in rows:
-        if len(held) == workbook.MAX_ROWS:
+        if len(held) == limits.rows:
             break  # far more than the people that are taken
         if any(value.strip() for value in row):
             repaired = [fix_mojibake(value) for value in row]
             guessed = guessed or repaired != row
             held.append((line, repaired))
-    return Sheet(held, name, guessed)
+    return Sheet(held, guessed=guessed)
 
 
 def _separated(text: str, separator: str) -> Iterator[tuple[int, list[str]]]:
@@ -109,8 +134,9 @@ def _separated(text: str, separator: str) -> Iterator[tuple[int, list[str]]]:
 class _Page(HTMLParser):
     """Tables of a web page, which many programs name .xls, and of Excel's own XML of 2003."""
 
-    def __init__(self) -> None:
+    def __init__(self, max_rows: int) -> None:
         super().__init__()
+        self._max_rows = max_rows
         self.tables: list[list[list[str]]] = []
         self._cell: list[str] | None = None  # the pieces of the one that is open
         self._wider = 0  # columns that it takes beside its own
@@ -121,7 +147,7 @@ class _Page(HTMLParser):
         match tag.rpartition(":")[2]:
             case "table":
                 self.tables.append([])
-            case "tr" | "row" if self.tables and self._rows < workbook.MAX_ROWS:
+            case "tr" | "row" if self.tables and self._rows < self._max_rows:
                 self._rows += 1
                 self.tables[-1].append([])
             case "td" | "th" | "cell" if self.tables and self.tables[-1]:

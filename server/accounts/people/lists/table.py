@@ -4,13 +4,14 @@ Its header may span two rows or merged columns.
 """
 
 import re
+from bisect import bisect_left, bisect_right
 from collections.abc import Mapping
 from dataclasses import dataclass, field, replace
 
 from server.accounts.people.lists import party_cells
 from server.accounts.people.lists.legacy_fonts import CONVERT, Font, detect_font, to_unicode
 from server.accounts.people.lists.sheets import Sheet
-from server.accounts.people.lists.titles import Field, field_of
+from server.accounts.people.lists.titles import PLACE_FIELDS, Field, field_of, organisation_field_of
 from server.base.names import fold_for_matching
 
 SEARCHED = 60  # rows in which the header is looked for
@@ -38,23 +39,32 @@ class Table:
     font: Font | None = None
     samples: list[tuple[str, str]] = field(default_factory=list)  # names before and after
     party_cell: str = ""  # that the titles above the header name
+    titles_above: tuple[str, ...] = ()
+    merged: frozenset[Field] = frozenset()  # columns whose merged cells were written into each row
 
 
-def find_table(sheet: Sheet) -> Table | None:
-    """None when no row has the titles of a list of people."""
+def find_table(sheet: Sheet, *, organisation: bool = False) -> Table | None:
+    """None when no row has the titles of a list of people.
+
+    With `organisation`, the columns of bodies, codes and offices are read too.
+    """
     rows = sheet.rows
     for at in range(min(SEARCHED, len(rows))):
         for font in (None, *CONVERT):
-            if (found := _header(rows, at, font)) is not None:
+            if (found := _header(rows, at, font, organisation)) is not None:
                 titles, below = found
-                above = (_read(text, font) for _, row in rows[:at] for text in row[:MAX_COLUMNS])
-                table = _table(sheet, titles, rows[below:], font)
-                return replace(table, party_cell=party_cells.last_named_in(above))
+                above = tuple(
+                    _read(text, font) for _, row in rows[:at] for text in row[:MAX_COLUMNS]
+                )
+                table = _table(sheet, titles, rows[below:], font, organisation)
+                return replace(
+                    table, party_cell=party_cells.last_named_in(above), titles_above=above
+                )
     return None
 
 
 def _header(
-    rows: list[tuple[int, list[str]]], at: int, font: Font | None
+    rows: list[tuple[int, list[str]]], at: int, font: Font | None, organisation: bool
 ) -> tuple[list[str], int] | None:
     """The titles when row `at` has them, and where the people begin."""
     titles = [_read(title, font) for title in rows[at][1][:MAX_COLUMNS]]
@@ -64,11 +74,15 @@ def _header(
     below = at + 1
     if _is_second(titles, second):
         titles, below = _joined(titles, second[:MAX_COLUMNS]), at + 2
-    fields = {field_of(title) for title in titles} - {None}
+    fields = {_field_of(title, organisation) for title in titles} - {None}
     named = "name" in fields or "given" in fields
     if not named or len(fields) < 2:
         return None
     return titles, below
+
+
+def _field_of(title: str, organisation: bool) -> Field | None:
+    return (organisation_field_of(title) if organisation else None) or field_of(title)
 
 
 def _read(text: str, font: Font | None) -> str:
@@ -100,11 +114,16 @@ def _joined(titles: list[str], second: list[str]) -> list[str]:
 
 
 def _table(
-    sheet: Sheet, titles: list[str], rows: list[tuple[int, list[str]]], font: Font | None
+    sheet: Sheet,
+    titles: list[str],
+    rows: list[tuple[int, list[str]]],
+    font: Font | None,
+    organisation: bool,
 ) -> Table:
     while rows and all(_HEADING.fullmatch(cell.strip()) for cell in rows[0][1] if cell.strip()):
         rows = rows[1:]
-    fields, twice = _fields(titles, rows)
+    fields, twice = _fields(titles, rows, organisation)
+    merged = _fill_merged(sheet, fields, rows) if organisation else frozenset()
     passed = [
         " ".join(title.split())
         for title, one in zip(titles, fields, strict=True)
@@ -125,12 +144,34 @@ def _table(
         twice=twice,
         font=font if samples else None,
         samples=samples,
+        merged=merged,
     )
 
 
-def _fields(titles: list[str], rows: list[tuple[int, list[str]]]) -> tuple[list[Field | None], str]:
+def _fill_merged(
+    sheet: Sheet, fields: list[Field | None], rows: list[tuple[int, list[str]]]
+) -> frozenset[Field]:
+    """Writes a merged body, cell or code into each of its rows. Returns the columns with any."""
+    lines, filled = [line for line, _ in rows], set[Field]()
+    ends: dict[int, int] = {}  # by column; a crafted file may have ranges that overlap
+    for column, first, last in sorted(sheet.merged):
+        one = fields[column] if column < len(fields) else None
+        if one is None or one not in PLACE_FIELDS or first <= ends.get(column, 0):
+            continue
+        ends[column] = last
+        covered = rows[bisect_left(lines, first) : bisect_right(lines, last)]
+        if covered and covered[0][0] == first and all(column < len(row) for _, row in covered):
+            filled.add(one)
+            for _, row in covered:
+                row[column] = covered[0][1][column]
+    return frozenset(filled)
+
+
+def _fields(
+    titles: list[str], rows: list[tuple[int, list[str]]], organisation: bool
+) -> tuple[list[Field | None], str]:
     """What each column holds; of two that hold the same, the one with the shorter title."""
-    fields = [field_of(title) for title in titles]
+    fields = [_field_of(title, organisation) for title in titles]
     twice = ""
     for n, title in enumerate(titles):
         if "party_cell" not in fields and fields[n] in (None, "temporary") and title:
@@ -138,7 +179,7 @@ def _fields(titles: list[str], rows: list[tuple[int, list[str]]]) -> tuple[list[
             if party_cells.is_column_of_cells(title, values):
                 fields[n] = "party_cell"
     for one in (
-        "party_cell",
+        *PLACE_FIELDS,
         "name",
         "phone",
         "email",
@@ -192,6 +233,9 @@ def _row(
             others.append(value)
         elif one == "left":
             cells[one] = cells.get(one, "") or value
+        elif one == "office":  # it may be given in several columns, and may tell a standing
+            cells[one] = "\n".join(filter(None, (cells.get(one), value)))
+            others.append(value)
         else:
             cells[one] = value
             if value != before and one in ("name", "family", "given"):

@@ -22,7 +22,18 @@ Field = Literal[
     "temporary",
     "circumstance",
     "party_cell",
+    # Only in the list of a whole organisation:
+    "commune",
+    "base",
+    "commune_code",
+    "base_code",
+    "code",  # of the lowest body or cell that the row names
+    "office",
 ]
+PLACE_FIELDS: tuple[Field, ...] = (
+    *("commune", "base", "party_cell"),
+    *("commune_code", "base_code", "code"),
+)
 
 _RELATIVE = re.compile(r"\b(cha|me|(?<!can )bo|vo|chong|con|than nhan|nguoi)\b")
 _ADMITTED = r"\b(vao dang|ket nap|du bi)\b"
@@ -50,6 +61,25 @@ _PATTERNS: tuple[tuple[Field, re.Pattern[str]], ...] = (
     ("temporary", re.compile(r"noi( sinh hoat)?")),
     ("circumstance", re.compile(r"hoan canh")),
 )
+_COMMUNE = r"((dang bo|dang uy) )?(cap )?(xa|phuong)( (xa|phuong|dac khu|thi tran))*"
+_ABOVE = r"(dang bo|dang uy|cap uy)( cap tren| truc thuoc)( truc tiep)?( co so)?"
+_BASE = r"(dang bo|dang uy)( co so)?( bo phan)?|to chuc co so dang|tccsd|dbcs|co so"
+_ORGANISATION_PATTERNS: tuple[tuple[Field, re.Pattern[str]], ...] = (
+    ("commune", re.compile(rf"(ten |thuoc )?({_COMMUNE}|commune)")),
+    ("base", re.compile(rf"(ten |thuoc )?({_BASE}|{_ABOVE})")),
+    ("commune_code", re.compile(rf"ma (so )?({_COMMUNE})")),
+    ("base_code", re.compile(rf"ma (so )?({_BASE})")),
+    ("code", re.compile(r"ma (so )?(chi bo|cb|to chuc( dang)?|tcd|don vi)")),
+    (
+        "office",
+        re.compile(r"(chuc vu|chuc danh)( (trong )?(dang|cap uy|chi bo))?( hien (nay|tai))?"),
+    ),
+)
+
+
+def organisation_field_of(title: str) -> Field | None:
+    words = fold_for_matching(title[:300])
+    return next((field for field, one in _ORGANISATION_PATTERNS if one.fullmatch(words)), None)
 
 
 def field_of(title: str) -> Field | None:

@@ -1,7 +1,7 @@
 """A resource-limited child process that reads an untrusted workbook's visible sheets.
 
-It reads the file from standard input and writes one JSON value: the sheets, or
-{"error": code}. It imports nothing of ours and sets its limits first: a small file may
+It takes its limits as arguments, reads the file from standard input and writes one JSON value:
+the sheets, or {"error": code}. It imports nothing of ours and sets its limits first: a small file may
 unpack to more than any machine holds, or name a cell in the last of a million rows.
 """
 
@@ -14,10 +14,6 @@ from itertools import islice
 
 import python_calamine
 
-MEMORY = 768 * 1024**2  # bytes of address space
-CPU = 10  # seconds
-MAX_SHEETS = 20
-MAX_ROWS = 2000  # that hold anything: a list of people with all that stands above and below it
 MAX_WIDTH = 1000  # columns
 
 
@@ -33,30 +29,39 @@ def format_cell(value: object) -> str:
     return str(value)
 
 
-def sheets(data: bytes) -> list[dict[str, object]]:
+def sheets(data: bytes, max_sheets: int, max_rows: int) -> list[dict[str, object]]:
     book = python_calamine.load_workbook(io.BytesIO(data))
     found: list[dict[str, object]] = []
-    for about in book.sheets_metadata[:MAX_SHEETS]:
+    for about in book.sheets_metadata:
+        if len(found) == max_sheets:
+            break
         if about.visible != python_calamine.SheetVisibleEnum.Visible:
             continue
         if about.typ != python_calamine.SheetTypeEnum.WorkSheet:
             continue
-        rows = book.get_sheet_by_name(about.name).to_python(skip_empty_area=False)
+        sheet = book.get_sheet_by_name(about.name)
+        rows = sheet.to_python(skip_empty_area=False)
         held = ((line, row[:MAX_WIDTH]) for line, row in enumerate(rows, 1) if any(row))
         cells = [
-            (line, [format_cell(value) for value in row]) for line, row in islice(held, MAX_ROWS)
+            (line, [format_cell(value) for value in row]) for line, row in islice(held, max_rows)
         ]
-        found.append({"name": about.name, "rows": cells})
+        merged = [
+            (left, top + 1, bottom + 1)
+            for (top, left), (bottom, _) in (sheet.merged_cell_ranges or [])
+            if bottom > top
+        ]
+        found.append({"name": about.name, "rows": cells, "merged": merged})
     return found
 
 
 def main() -> None:
-    resource.setrlimit(resource.RLIMIT_AS, (MEMORY, MEMORY))
-    resource.setrlimit(resource.RLIMIT_CPU, (CPU, CPU))
+    memory, seconds, max_sheets, max_rows = map(int, sys.argv[1:])
+    resource.setrlimit(resource.RLIMIT_AS, (memory, memory))
+    resource.setrlimit(resource.RLIMIT_CPU, (seconds, seconds))
     resource.setrlimit(resource.RLIMIT_FSIZE, (0, 0))
     resource.setrlimit(resource.RLIMIT_CORE, (0, 0))
     try:
-        answer: object = sheets(sys.stdin.buffer.read())
+        answer: object = sheets(sys.stdin.buffer.read(), max_sheets, max_rows)
     except python_calamine.PasswordError:
         answer = {"error": "locked"}
     except python_calamine.CalamineError:

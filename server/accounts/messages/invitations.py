@@ -1,0 +1,94 @@
+"""Messages with the link by which somebody sets their first password.
+
+They enter the queue a few at a time, so that a summons never waits behind thousands.
+"""
+
+from dataclasses import asdict, dataclass
+from datetime import datetime, timedelta
+
+from server.accounts.messages import direct
+from server.accounts.messages.mail import Mail
+from server.accounts.messages.timing import INVITATION_LASTS, defer_past_quiet_hours
+from server.accounts.messages.wording import without_diacritics
+from server.base.keys import Keyring
+from server.base.texts import say
+from server.store.accounts import invitations as store
+from server.store.accounts import messages
+from server.store.accounts.rows import MessageRow
+from server.store.core import CoreServices
+from server.store.database import Connection
+
+AT_A_TIME = 20
+MAX_PENDING = 200  # that wait for a retry; more are not released until some of these are settled
+TRIED_FOR = timedelta(days=2)
+
+
+@dataclass(frozen=True, slots=True)
+class InvitationMessage(MessageRow):
+    name: str
+    phone: str  # that they sign in with
+
+
+def token_of(keys: Keyring, link_id: str) -> str:
+    """Derived when it is needed, so that it is never stored."""
+    return keys.mac("invitation-link", link_id.encode())[: direct.TOKEN_LENGTH]
+
+
+def link_of(services: CoreServices, link_id: str) -> str:
+    return f"{services.config.public_url}/mot-lan#{token_of(services.keys, link_id)}"
+
+
+async def release_next(services: CoreServices, way: str) -> None:
+    now, database = services.clock(), services.database
+    if not _is_night(now) and await database.read(store.has_held, way):
+        await database.write(store.release, way, now, most=AT_A_TIME, most_pending=MAX_PENDING)
+
+
+def addressed(conn: Connection, message: MessageRow) -> InvitationMessage | None:
+    """None, and the message is dropped, if its link has been used or replaced."""
+    if (invited := store.invited_by_link(conn, message.id)) is None:
+        messages.drop(conn, message.id)
+        return None
+    return InvitationMessage(**asdict(message), **asdict(invited))
+
+
+def skip_or_postpone(
+    conn: Connection, message: InvitationMessage, now: datetime
+) -> dict[str, object] | None:
+    """If it is sent now, the days of its link count from now."""
+    if now >= message.due_at + TRIED_FOR:
+        return {"state": "failed", "error": message.error or say("outgoing.error.expired")}
+    if _is_night(now):
+        return {"next_try_at": defer_past_quiet_hours(now, now + TRIED_FOR)}
+    store.set_expiry(conn, message.id, now + INVITATION_LASTS)
+    return None
+
+
+def mail(services: CoreServices, message: InvitationMessage) -> Mail:
+    assert services.config.mail is not None
+    return Mail(
+        to=message.recipient,
+        subject=_say("subject", services, message),
+        text=_say("letter", services, message),
+        message_id=f"<{message.id}@{services.config.mail.domain}>",
+        calendar=None,
+    )
+
+
+def sms_text(services: CoreServices, message: InvitationMessage) -> str:
+    return without_diacritics(_say("short", services, message))
+
+
+def _say(part: str, services: CoreServices, message: InvitationMessage) -> str:
+    return say(
+        f"outgoing.invite.{part}",
+        sender=services.config.name,
+        name=message.name,
+        phone=message.phone,
+        days=INVITATION_LASTS.days,
+        link=link_of(services, message.id),
+    )
+
+
+def _is_night(now: datetime) -> bool:
+    return defer_past_quiet_hours(now, now + TRIED_FOR) > now

@@ -1,0 +1,81 @@
+"""Changes of a roster that an imported list proposes, and that somebody of the cell approves."""
+
+from typing import Any, Literal
+
+from server.accounts.people import members
+from server.accounts.people.models import MemberBody
+from server.accounts.people.record_fields import RECORD_FIELDS
+from server.base.errors import Conflict
+from server.base.model import Model
+from server.store.accounts import accounts, approvals, people
+from server.store.accounts.rows import LeftReason, MemberRow
+from server.store.caller import Actor
+from server.store.database import Connection
+
+Office = Literal["secretary", "deputy", ""]
+
+
+class ListedChange(Model):
+    """`member_id` is empty for an entry. An entry and a move have `person` and `cell_id`."""
+
+    what: Literal["entry", "move", "leave", "contact", "office"]
+    member_id: str = ""
+    cell_id: str = ""  # that the person enters
+    person: MemberBody | None = None
+    phone: str = ""
+    email: str = ""
+    office: Office = ""
+    reason: LeftReason = "transferred"
+
+    def stored(self) -> dict[str, Any]:
+        """Equal for equal changes."""
+        return self.model_dump(mode="json", exclude_defaults=True)
+
+
+def apply_listed_change(conn: Connection, actor: Actor, change: ListedChange) -> None:
+    """Makes it as the roster's own page would. Raises Refused if it no longer fits."""
+    if change.what == "entry":
+        assert change.person is not None
+        member_id = members.create_member(conn, actor, change.cell_id, change.person)
+        if change.office:
+            _set_office(conn, actor, member_id, change.office)
+        return
+    member = people.member_by_id(conn, change.member_id)
+    if member is None or member.left_at is not None:
+        raise Conflict("listed_change_outdated")
+    match change.what:
+        case "office":
+            _set_office(conn, actor, member.id, change.office)
+        case "contact":
+            phone, email = change.phone or member.phone, change.email or member.email
+            _change(conn, actor, member, phone=phone, email=email)
+            if change.email:  # an invitation may have gone to the wrong address
+                accounts.end_links(conn, member.account_id or "", actor.now)
+        case "leave":
+            _change(conn, actor, member, left_at=actor.today, left_reason=change.reason)
+        case "move":
+            assert change.person is not None
+            if approvals.has_content(conn, change.cell_id):  # by now its own leaders must agree
+                raise Conflict("listed_change_outdated")
+            person = change.person.model_copy(update={"name": member.name, "phone": member.phone})
+            members.create_member(conn, actor, change.cell_id, person)
+            _change(conn, actor, member, left_at=actor.today, left_reason="transferred")
+
+
+def _change(conn: Connection, actor: Actor, member: MemberRow, **values: object) -> None:
+    names = MemberBody.model_fields.keys() - {"revision", *RECORD_FIELDS}
+    body = MemberBody.model_validate({name: getattr(member, name) for name in names} | values)
+    members.change_member(conn, actor, member.id, body)
+
+
+def _set_office(conn: Connection, actor: Actor, member_id: str, office: Office) -> None:
+    """A new secretary takes the place of the present one."""
+    member, cell = members.locked_member(conn, actor, member_id, None)
+    roster = {one.account_id or "": one for one in people.current_members(conn, cell.id)}
+    for held in people.roles_of(conn, roster):
+        own = held.account_id == member.account_id
+        ends = held.role != office if own else held.role == office == "secretary"
+        if held.cell_id == cell.id and ends:
+            members.end_role(conn, actor, held, roster[held.account_id].name, cell.name)
+    if office:
+        members.apply_role(conn, actor, member_id, office)

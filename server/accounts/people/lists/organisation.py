@@ -1,0 +1,254 @@
+"""Reads the list of a whole organisation: its bodies, cells, members and offices. Pure."""
+
+import re
+from collections import Counter
+from dataclasses import dataclass, field, replace
+from datetime import date
+from functools import lru_cache
+from typing import Literal
+
+from server.accounts.people.lists import cells as c
+from server.accounts.people.lists import party_cells
+from server.accounts.people.lists.decoding import is_lossy
+from server.accounts.people.lists.places import Place, PlaceTracker, are_namesakes, normalise_code
+from server.accounts.people.lists.rows import TableReader, is_person, section_of, with_name
+from server.accounts.people.lists.sheets import MB, Limits, Sheet, UnreadableSheet, sheets_of_file
+from server.accounts.people.lists.table import Row, Table, find_table
+from server.accounts.people.models import MemberKind
+from server.base.names import fold_for_matching, normalized
+from server.base.shortening import shorten
+from server.base.texts import say
+
+Office = Literal["secretary", "deputy", "officer", ""]
+Severity = Literal["error", "skipped", "proposed", "changed", "note"]  # the gravest first
+
+MAX_FILE, MAX_SHEETS, MAX_ROWS = 30 * MB, 300, 150_000
+MAX_CELL = 1000  # members; more means that the list's cells were not recognised
+# One sheet and one row more are read, to tell that the list has too many.
+LIMITS = Limits(MAX_FILE, MAX_FILE, MAX_SHEETS + 1, MAX_ROWS + 1, memory=2048 * MB, seconds=120)
+_OFFICES: tuple[tuple[Office, re.Pattern[str]], ...] = (
+    ("secretary", re.compile(r"(bi thu|bt)( ?cb| chi bo( .*)?| chi uy)?")),
+    ("deputy", re.compile(r"(pho bi thu|p bi thu|pho bt|p ?bt)( ?cb| chi bo( .*)?| chi uy)?")),
+    ("officer", re.compile(r"can bo (theo doi|dang uy|cap uy|cap tren)( .*)?")),
+)
+
+
+@dataclass(frozen=True, slots=True)
+class Source:
+    """Where something stands in the file."""
+
+    sheet: str = ""
+    line: int = 0
+    name: str = ""
+
+    def __str__(self) -> str:
+        return say(f"list.{'sheet_' * bool(self.sheet)}line", sheet=self.sheet, line=self.line)
+
+
+@dataclass(frozen=True, slots=True)
+class Finding:
+    severity: Severity
+    source: Source
+    text: str
+
+
+@dataclass(frozen=True, slots=True)
+class Person:
+    """`details` are the other columns of a member, as far as the list tells them."""
+
+    source: Source
+    place: Place
+    name: str
+    phone: str
+    email: str
+    office: Office
+    has_left: bool
+    details: dict[str, object]
+
+
+@dataclass(slots=True)
+class Organisation:
+    places: dict[Place, Source] = field(default_factory=dict)  # each after those above it
+    codes: dict[Place, str] = field(default_factory=dict)
+    people: list[Person] = field(default_factory=list)
+    findings: list[Finding] = field(default_factory=list)
+    notes: list[str] = field(default_factory=list)  # about the file as a whole
+    asks_kind: bool = False
+    passed: int = 0  # rows of people whom this kind of installation does not store
+
+
+def read_organisation(
+    data: bytes, today: date, kind: MemberKind | None = None, *, officers: bool = False
+) -> Organisation:
+    """With `officers`, its people are the officers; without, the members of its cells."""
+    try:
+        tables, unread = _tables(sheets_of_file(data, LIMITS))
+    except UnreadableSheet as error:
+        return _refused(str(error))
+    reading = _Reading(today, kind, officers)
+    sheets_are_units = sum(party_cells.may_name_a_cell(one.sheet) for one in tables) > 1
+    for table in tables:
+        reading.read(table, PlaceTracker(table, sheets_are_units=sheets_are_units))
+    found = reading.found
+    if unread:
+        found.notes.append(say("list.sheets_passed", sheets=shorten(", ".join(unread), 300)))
+    found.notes = list(dict.fromkeys(found.notes))[:20]
+    for place, n in Counter(one.place for one in found.people if not officers).items():
+        if n > MAX_CELL:
+            reading.refuse(found.places[place], "cell_too_large", place=str(place), most=MAX_CELL)
+    return found if found.places or found.people or found.findings else _refused("empty")
+
+
+def _tables(sheets: list[Sheet]) -> tuple[list[Table], list[str]]:
+    """Also returns the names of the sheets that hold something else. Raises UnreadableSheet."""
+    sizes = [len(one.rows) for one in sheets] or [0]
+    delimited = any(one.delimited for one in sheets)
+    if len(sheets) > MAX_SHEETS or (max(sizes) if delimited else sum(sizes)) > MAX_ROWS:
+        raise UnreadableSheet("too_large")
+    found = [(one, find_table(one, organisation=True)) for one in sheets]
+    tables = [table for _, table in found if table is not None]
+    if not tables:
+        first = (text for one in sheets for _, row in one.rows[:20] for text in row[:50])
+        code = "letters_lost" if is_lossy(first) else "no_header" if any(sizes) else "empty"
+        raise UnreadableSheet(code)
+    if delimited:
+        return [max(tables, key=lambda one: (len(one.fields), len(one.rows)))], []
+    return tables, [one.name for one, table in found if table is None and one.rows and one.name]
+
+
+def _refused(code: str) -> Organisation:
+    limits = {"mb": MAX_FILE // MB, "sheets": MAX_SHEETS, "rows": f"{MAX_ROWS:,}".replace(",", ".")}
+    own = code in ("too_large", "no_header", "not_a_table")  # a cell's page words these otherwise
+    text = say(f"list.{code}", **limits) if own else say(f"csv.{code}")
+    return Organisation(findings=[Finding("error", Source(), text)])
+
+
+class _Reading:
+    def __init__(self, today: date, kind: MemberKind | None, officers: bool) -> None:
+        self.found = Organisation()
+        self._today, self._kind, self._officers = today, kind, officers
+        self._owners: dict[str, Place] = {}  # by code
+        self._first: dict[Place, Place] = {}  # as it was first written
+
+    def read(self, table: Table, tracker: PlaceTracker) -> None:
+        found, sheet = self.found, shorten(table.sheet, 40)
+        if table.twice:
+            text = say("csv.column_twice", column=shorten(table.twice, 40))
+            found.findings.append(Finding("error", Source(sheet), text))
+            return
+        reader = TableReader(table, [], self._today, self._kind)
+        section: MemberKind | None = None
+        for row in map(with_name, table.rows):
+            source, was = Source(sheet, row.line, shorten(row.cells["name"], 80)), tracker.place
+            if _is_person(row, table):
+                place = tracker.follow_person(row)
+                section = section if was.cell is None or place == was else None
+                self._add_place(place, row, source)
+                self._add_person(reader, row, source, place, section)
+            elif tracker.follow_heading(row):
+                section = None
+                self._add_place(tracker.place, row, source)
+            else:
+                text = " ".join(" ".join((*row.cells.values(), *row.others)).split())
+                section = section_of(text) or section
+                text = say("list.row_passed", text=shorten(text, 60))
+                found.findings.append(Finding("note", replace(source, name=""), text))
+        found.notes += [*reader.guesses(), *reader.passed_over()]
+        found.asks_kind |= reader.asks_kind
+
+    def refuse(self, source: Source, code: str, /, **words: object) -> None:
+        self.found.findings.append(Finding("error", source, say(f"list.{code}", **words)))
+
+    def _add_place(self, place: Place, row: Row, source: Source) -> None:
+        commune, base = Place(place.commune), Place(place.commune, place.base)
+        for one in (commune, base, place):
+            if one not in self.found.places and one != Place():
+                self.found.places[one] = replace(source, name="")
+                if is_lossy([str(one)]):
+                    self.found.findings.append(Finding("error", source, say("csv.letters_lost")))
+        first = self._first.setdefault(place, place)
+        if are_namesakes(first.cell, place.cell) or are_namesakes(first.commune, place.commune):
+            self.refuse(source, "alike", one=str(first), other=str(place))
+        for column, one in (("commune_code", commune), ("base_code", base), ("code", place)):
+            text = row.cells.get(column, "")
+            named = place.base if column == "base_code" else one != Place()
+            if named and text and text != self.found.codes.get(one) and text != "nt":
+                self._add_code(one, text, source)
+
+    def _add_code(self, place: Place, text: str, source: Source) -> None:
+        if c.has_no_phone(text):
+            return
+        if (code := normalise_code(text)) is None:
+            self.refuse(source, "bad_code", value=shorten(text, 40))
+        elif (other := self._owners.setdefault(code, place)) != place:
+            self.refuse(source, "code_twice", value=code, other=str(other))
+        elif (first := self.found.codes.setdefault(place, code)) != code:
+            self.refuse(source, "two_codes", place=str(place), one=first, other=code)
+
+    def _add_person(
+        self, reader: TableReader, row: Row, source: Source, place: Place, kind: MemberKind | None
+    ) -> None:
+        found, written = self.found, row.cells.get("office", "")[:300]
+        offices = _offices(written)
+        in_no_cell = place.cell is None or not row.cells.get("party_cell", "x")
+        only_officer = in_no_cell if "officer" in offices else bool(written) and not place.cell
+        has_left = not c.has_no_phone(row.cells.get("left", ""))
+        if self._officers:
+            if has_left or not (only_officer or "officer" in offices):
+                found.passed += 1
+                return
+            place, offices = Place(place.commune, place.base), frozenset(["officer"])
+        elif only_officer:
+            found.passed += 1
+            return
+        elif place.cell is None:
+            self.refuse(source, "no_cell")
+            return
+        if self._officers or has_left:  # their standing does not matter
+            cells = {one: row.cells.get(one, "") for one in ("name", "phone", "email")}
+            row = Row(row.line, cells | {"kind": "ct"}, (), row.beyond)
+        parsed = reader.line(row, kind, {})
+        errors = [say("csv.letters_lost")] if is_lossy([source.name]) else parsed.errors
+        found.findings += [Finding("error", source, text) for text in errors]
+        found.findings += [Finding("note", source, one) for one in (*parsed.notes, *parsed.told)]
+        if (member := parsed.member) is None:
+            return
+        details = member.model_dump(
+            mode="python", exclude_unset=True, exclude={"name", "phone", "email"}
+        )
+        if "circumstance" in details:
+            details["circumstance"] = member.circumstance.value
+        ours: tuple[Office, ...] = ("officer",) if self._officers else ("secretary", "deputy")
+        office = next((one for one in ours if one in offices), "")
+        contact = member.name, member.phone, member.email or ""
+        found.people.append(Person(source, place, *contact, office, has_left, details))
+
+
+def _is_person(row: Row, table: Table) -> bool:
+    """A heading or a sum may stand in the column of names; a leader's row is no signature."""
+    name = row.cells["name"]
+    if not c.phones(row.cells.get("phone", "")):
+        if not name or _names_a_body(name):
+            return fold_for_matching(row.cells.get("kind", "")) in c.KINDS
+        if _offices(row.cells.get("office", "")[:300]):
+            row = replace(row, cells={**row.cells, "office": "x"})
+    return is_person(row, table)
+
+
+def _names_a_body(name: str) -> bool:
+    """“Xa” is also a family name, so a commune counts only with its diacritics."""
+    folded = fold_for_matching(name[:300])
+    committee = re.match(r"(\w{1,4} )?(dang (bo|uy)|(cac |khoi )?chi bo) ", folded)
+    return bool(committee or re.match(r"(\S{1,5} )?(xã|phường|đặc khu) ", name[:20], re.I))
+
+
+@lru_cache(1024)
+def _offices(text: str) -> frozenset[Office]:
+    """“Bí thư chi bộ, trưởng bản” names one; “Bí thư chi đoàn” and “Nguyên bí thư” none."""
+    parts = re.split(r"[,;/\n&(]| [-–] |\b(?:kiem|va)\b", _without_marks(text))
+    folded = [fold_for_matching(part) for part in parts]
+    return frozenset(one for one, words in _OFFICES if any(map(words.fullmatch, folded)))
+
+
+def _without_marks(text: str) -> str:
+    return re.sub(r"[^\W\d_]+", lambda word: fold_for_matching(word[0]), normalized("NFC", text))

@@ -1,0 +1,181 @@
+"""Follows the commune, base committee and cell of each row down an organisation's list.
+
+A list gives them in columns, written in every row or only where they change, in heading rows, in
+the titles above the table, or as the names of its sheets.
+"""
+
+import re
+from dataclasses import dataclass, field, replace
+from functools import lru_cache
+from itertools import pairwise
+
+from server.accounts.people.lists import cells as c
+from server.accounts.people.lists import party_cells
+from server.accounts.people.lists.table import Row, Table
+from server.base.names import canonical_spelling, fold_for_matching, normalized
+from server.base.user_text import one_line
+
+_NUMBERING = r"(?:(?:[IVX]+|\d+(?:\.\d+)*|[A-H])\s*[.)/-]?\s+)?"
+_TITLE = r"(?:danh s[áa]ch(?: (?:đảng viên|chi bộ|tổ chức đảng))?[ :]+(?:của |thuộc )?)?"
+_COMMITTEE = r"(?:[đd][ảa]ng (?:b[ộo]|ủy|uỷ|uy)|đb|đu)\b[ .:]*"
+_AREA = r"(?:xã|xa|phường|phuong|đặc khu|thị trấn)\b"
+_COMMUNE = re.compile(rf"{_NUMBERING}{_TITLE}((?:{_COMMITTEE})?{_AREA}[ :]+(?!hội\b).+)", re.I)
+_BASE = re.compile(rf"{_NUMBERING}{_TITLE}({_COMMITTEE}(?!tỉnh\b|thành phố\b|xác nhận)\w.+)", re.I)
+_DIRECT = re.compile(r"(\w{1,4} )?(cac |khoi )?(chi bo (co so )?)?truc thuoc( (dang|xa|phuong).*)?")
+_TAIL = re.compile(r"\s*(?:\(|[,;]|[:-]\s*\d+ \w|\b(?:(?:năm|tháng|quý) \d|tính đến)).*", re.I)
+_PREFIX = re.compile(rf"^(?:{_COMMITTEE})?(?:(?:cơ sở|bộ phận) )?(?:{_AREA} ?)?", re.I)
+_KIND = re.compile(r"\b(xã|phường|đặc khu|thị trấn|bản|thôn|xóm|ấp)\b")
+_DITTO = frozenset(["nt", "nt.", "-nt-", "như trên", '"', "''", "//", "〃"])
+_OWN_CODE = re.compile(r"[\w./-]{1,40}")
+_LEVELS = ("commune", "base", "party_cell")
+
+
+@dataclass(frozen=True, slots=True)
+class Unit:
+    """A body or a cell as the list names it. Units with equal keys are equal."""
+
+    key: str
+    name: str = field(compare=False)
+
+
+@dataclass(frozen=True, slots=True)
+class Place:
+    commune: Unit | None = None
+    base: Unit | None = None
+    cell: Unit | None = None
+
+    def __str__(self) -> str:
+        return ", ".join(one.name for one in (self.cell, self.base, self.commune) if one)
+
+
+@lru_cache(4096)
+def body_key(name: str) -> str:
+    """Equal for “ĐẢNG ỦY XÃ MƯỜNG THA”, “Đảng bộ xã Mường Tha” and “Mường Tha”."""
+    words = " ".join(re.sub(r"[-–.:_]", " ", normalized("NFC", name)).split())
+    return canonical_spelling(_PREFIX.sub("", words) or words)
+
+
+def are_namesakes(one: Unit | None, other: Unit | None) -> bool:
+    """Whether units with one key are two all the same: “thôn 1” and “xóm 1”, a xã and a phường."""
+    if one is None or other is None or one.name == other.name:
+        return False
+    kinds = [_KIND.search(unit.name.casefold()) for unit in (one, other)]
+    return len({found[0] for found in kinds if found}) > 1
+
+
+def normalise_code(text: str) -> str | None:
+    """Fourteen digits become `NN.NNN.NNN.NNN.NNN`; other codes stay. None if it is no code.
+
+    A spreadsheet that takes the digits for a number drops a leading zero, or rounds them.
+    """
+    code = "".join(text.strip("'’ ").split())
+    if c.is_rounded(code):
+        return None
+    digits = re.sub(r"[.,-]", "", re.sub(r"^(\d{13,})\.0$", r"\1", code))
+    if re.fullmatch(r"[0-9]{13,14}", digits):
+        return re.sub(r"(?<=\d)(?=(\d{3})+$)", ".", digits.zfill(14))
+    return code.upper() if _OWN_CODE.fullmatch(code) else None
+
+
+class PlaceTracker:
+    """`place` is where the latest row stands."""
+
+    def __init__(self, table: Table, *, sheets_are_units: bool) -> None:
+        self.place = Place()
+        self._in_every_row = {one for one in _LEVELS if _is_in_every_row(table, one)}
+        self._columns = {one for one in _LEVELS if one in table.fields}
+        for title in table.titles_above:
+            for line in title.splitlines():
+                self._heading(line)
+        titled, name = self.place, table.sheet
+        self.place = Place()
+        if not self._heading(name) and sheets_are_units and party_cells.may_name_a_cell(name):
+            has_cells = "party_cell" in table.fields or titled.cell or _has_cell_headings(table)
+            self.place = Place(commune=_body(name)) if has_cells else Place(cell=_cell(name))
+        commune = titled.commune or self.place.commune
+        # Without a commune, the committee in the titles is whoever made the list.
+        base = (titled.base if commune else None) or self.place.base
+        self.place = Place(commune, base, titled.cell or self.place.cell)
+
+    def follow_heading(self, row: Row) -> bool:
+        """Whether this row without a person names a place."""
+        if any(row.cells.get(one) for one in _LEVELS):
+            alone = [value for one in _LEVELS if (value := row.cells.get(one))]
+            if len(alone) > 1 or not self._heading(alone[0]):
+                self._follow_columns(row, literal=False)
+            return True
+        texts = (*row.cells.values(), *row.others)
+        return any([self._heading(line) for text in texts for line in text.splitlines()])
+
+    def follow_person(self, row: Row) -> Place:
+        self._follow_columns(row, literal=True)
+        return self.place
+
+    def _follow_columns(self, row: Row, *, literal: bool) -> None:
+        """With `literal`, a blank in a column that is written in every row means none."""
+        was = self.place
+        texts = {one: row.cells.get(one, "")[:300] for one in _LEVELS}
+        if "commune" not in self._columns and _COMMUNE.fullmatch(texts["base"]):
+            texts["commune"], texts["base"] = texts["base"], ""
+        dittos = {one for one, text in texts.items() if text.casefold() in _DITTO}
+        written = {one for one, text in texts.items() if text} - dittos
+        blank = {one for one in self._columns if not texts[one]}
+        none = blank & self._in_every_row if literal else set()
+        cell = _cell(texts["party_cell"]) if "party_cell" in written else None
+        new_cell = cell is not None and cell != was.cell
+
+        commune = _body(texts["commune"]) if "commune" in written else was.commune
+        if "commune" in none and (new_cell or "party_cell" in none):
+            commune = None
+        base = was.base if commune == was.commune else None
+        if "base" in written:
+            base = _body(texts["base"])
+        elif "base" in none or ("base" in blank and "commune" in written and new_cell):
+            base = None
+        if base == commune:
+            base = None
+        if "party_cell" not in written | none and (commune, base) == (was.commune, was.base):
+            cell = was.cell
+        if str(now := Place(commune, base, cell)) != str(was):  # else rows share one object
+            self.place = now
+
+    def _heading(self, text: str) -> bool:
+        text = " ".join(normalized("NFC", text[:300]).split())
+        if found := _COMMUNE.fullmatch(text):
+            self.place = Place(_body(_TAIL.sub("", found[1])))
+        elif _DIRECT.fullmatch(fold_for_matching(text)):
+            self.place = Place(self.place.commune)
+        elif found := _BASE.fullmatch(text):
+            self.place = Place(self.place.commune, _body(_TAIL.sub("", found[1])))
+        elif name := party_cells.named_in(text):
+            self.place = replace(self.place, cell=_cell(name))
+        else:
+            return False
+        return True
+
+
+def _is_in_every_row(table: Table, column: str) -> bool:
+    """Whether the list repeats a value in the next row, and does not leave it to be inferred."""
+    if column in table.merged:
+        return True
+    values = [row.cells.get(column, "") for row in table.rows]
+    written = [pair for pair in pairwise(values) if pair[0] and pair[0].casefold() not in _DITTO]
+    return bool(written) and 2 * sum(a == b for a, b in written) >= len(written)
+
+
+def _has_cell_headings(table: Table) -> bool:
+    return any(party_cells.last_named_in((*one.cells.values(), *one.others)) for one in table.rows)
+
+
+@lru_cache(4096)
+def _body(text: str) -> Unit | None:
+    name = one_line(normalized("NFC", text)).strip(" :.-–")
+    if c.has_no_phone(name) or _DIRECT.fullmatch(fold_for_matching(name)):
+        return None
+    return Unit(body_key(name), name)
+
+
+@lru_cache(4096)
+def _cell(text: str) -> Unit | None:
+    name = one_line(normalized("NFC", text))
+    return None if c.has_no_phone(name) else Unit(party_cells.key_of(name), name)

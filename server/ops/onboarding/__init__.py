@@ -1,0 +1,1 @@
+"""Brings people in by the thousand: the import of an organisation's list, and invitations."""

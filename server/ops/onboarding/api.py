@@ -1,0 +1,119 @@
+"""Handlers for importing an organisation's list, and for inviting its people."""
+
+from starlette.datastructures import UploadFile
+from starlette.exceptions import HTTPException
+from starlette.formparsers import MultiPartException
+from starlette.requests import Request
+from starlette.responses import Response
+
+from server.base.errors import BadInput, Conflict, NotFound
+from server.base.shortening import shorten
+from server.base.texts import say
+from server.base.threads import in_long_task_pool, in_thread_pool
+from server.base.user_text import one_line
+from server.http.call import Call
+from server.http.download_names import file_stem
+from server.ops.onboarding import cards, inviting, sheets, stored_lists
+from server.ops.onboarding import models as m
+from server.oversight.desk.sheets import SHEET_FORMATS
+from server.store.accounts import invitations
+from server.store.blobs import translate_os_errors
+from server.store.bodies.tree import tree_on
+from server.store.database import Connection
+from server.store.ops import list_imports as store
+
+
+async def show_list(call: Call) -> m.LatestList:
+    row = await call.services.database.read(store.find, account_id=_account(call))
+    return m.LatestList(latest=m.ListImport.from_row(row) if row else None)
+
+
+async def upload_list(call: Call) -> m.LatestList:
+    """The form has the `file`, and may give the `kind` of those for whom the list gives none.
+
+    The worker checks it; nothing is imported until that is confirmed.
+    """
+    assert isinstance(call.request, Request)
+    try:
+        with translate_os_errors():
+            async with call.request.form(max_files=1, max_fields=1) as form:
+                file, kind = form.get("file"), form.get("kind", "")
+                if not isinstance(file, UploadFile) or kind not in ("", *stored_lists.KINDS):
+                    raise BadInput("file_missing")
+                name, data = shorten(one_line(file.filename or ""), 120), await file.read()
+    except (MultiPartException, HTTPException):
+        raise BadInput("bad_upload") from None
+    list_id = call.services.new_id()
+    sealed = await in_thread_pool(call.services.keys.encrypt, data, f"list/{list_id}")
+    values = {"id": list_id, "file_name": name, "kind": kind, "file": sealed, "state": "checking"}
+
+    def create(conn: Connection) -> None:
+        if not store.remove(conn, _account(call)):
+            raise Conflict("list_importing")
+        store.create(conn, {**values, "account_id": _account(call), "changed_at": call.now})
+
+    await call.services.database.write(create)
+    return await show_list(call)
+
+
+async def confirm_list(call: Call[m.ListConfirmation]) -> m.LatestList:
+    """Has the worker import the checked list. Sent again, it changes nothing."""
+
+    def confirm(conn: Connection) -> None:
+        row = store.find(conn, account_id=_account(call), id=call.body.id)
+        if row is None or row.summary is None or row.summary["errors"]:
+            raise Conflict("list_unchecked")
+        store.advance(conn, row.id, "checked", {"state": "importing", "changed_at": call.now})
+
+    await call.services.database.write(confirm)
+    return await show_list(call)
+
+
+async def download_findings(call: Call) -> Response:
+    read = call.services.database.read
+    row = await read(store.find, account_id=_account(call))
+    if row is None or (sealed := await read(store.content, row.id, "findings")) is None:
+        raise NotFound
+    data = await in_thread_pool(stored_lists.findings_of, call.services.keys, row.id, sealed)
+    return _download(say("list.findings_name"), "csv", data)
+
+
+async def download_template(_call: Call) -> Response:
+    return _download(say("list.template_name"), "xlsx", await in_thread_pool(sheets.template))
+
+
+async def show_invitations(call: Call) -> m.InvitationProgress:
+    read, config = call.services.database.read, call.services.config
+    return await read(inviting.progress, config, call.actor, call.path["body_id"])
+
+
+async def invite(call: Call[m.InvitationsBody]) -> m.InvitationsMade:
+    services, body_id = call.services, call.path["body_id"]
+    return await services.database.write(
+        inviting.invite, services.config, services.keys, call.actor, body_id, call.body
+    )
+
+
+async def download_absent(call: Call) -> Response:
+    """Everybody of the body, and of those below it, who has not come in."""
+    read, actor, body_id = call.services.database.read, call.actor, call.path["body_id"]
+    tree = await read(tree_on, actor.today)
+    people = await read(invitations.not_in_yet, tree.subtree([body_id]), actor.today, call.now)
+    data = await in_long_task_pool(sheets.absent_sheet, people, tree)
+    return _download(say("invitations.absent_name", body=tree.bodies[body_id].name), "csv", data)
+
+
+async def download_cards(call: Call) -> Response:
+    data = await cards.latest_cards(call.services, call.actor)
+    return _download(say("invitations.cards_name"), "pdf", data)
+
+
+def _account(call: Call) -> str:
+    return call.principal.account_id or ""
+
+
+def _download(title: str, form: str, data: bytes) -> Response:
+    disposition = f'attachment; filename="{file_stem(title)}.{form}"'
+    headers = {"Content-Disposition": disposition, "Cache-Control": "no-store"}
+    media_type = SHEET_FORMATS[form][0] if form in SHEET_FORMATS else "application/pdf"
+    return Response(data, headers=headers, media_type=media_type)

@@ -1,0 +1,171 @@
+"""Finds or creates the bodies of a list, and at a committee their officers."""
+
+import re
+
+from server.accounts.bodies import editing, staff
+from server.accounts.people.lists.organisation import Organisation, Person, Source
+from server.accounts.people.lists.places import Place, Unit, body_key
+from server.base.errors import Refused
+from server.base.names import fold_for_matching, same_name
+from server.base.texts import say
+from server.base.tree import Body, Level
+from server.ops.onboarding.outcome import Outcome
+from server.store.accounts import approvals, people
+from server.store.bodies.administration import managed_by, staff_in
+from server.store.caller import Actor
+from server.store.database import Connection
+from server.store.ops import rosters
+
+MAX_BODIES, MAX_OFFICERS = 2000, 2000  # each is written with the checks of its own page
+
+
+class BodyImport:
+    """`ids` has the body of each place without its cell, unless that was refused."""
+
+    def __init__(self, conn: Connection, actor: Actor, listed: Organisation, outcome: Outcome):
+        self._conn, self._actor, self._listed, self._outcome = conn, actor, listed, outcome
+        self.managed = managed_by(conn, actor.account_id, actor.today)
+        self.ids: dict[Place, str] = {}
+        self._new: set[str] = set()
+
+    def manages(self, body_id: str) -> bool:
+        return body_id in self.managed.bodies or body_id in self._new
+
+    def write_bodies(self) -> None:
+        places = {one: at for one, at in self._listed.places.items() if one.cell is None}
+        if len(places) > MAX_BODIES:
+            self._outcome.add("error", Source(), "too_many_bodies", most=MAX_BODIES)
+            return
+        tops = self.managed.tops
+        self.ids[Place()] = tops[0] if len(tops) == 1 else self.managed.tree.root
+        communes = [one for one in places if one.base is None]
+        for place, source in places.items():
+            try:
+                self._write_body(place, source, alone=len(communes) == 1)
+            except Refused as refusal:
+                self._outcome.refuse(source, refusal.message)
+
+    def _write_body(self, place: Place, source: Source, *, alone: bool) -> None:
+        tree, unit, code = self.managed.tree, place.base or place.commune, self._code(place)
+        level: Level = "base" if place.base else "commune"
+        parent = self.ids.get(Place(place.commune)) if place.base else tree.root
+        if unit is None or parent is None:
+            return
+        known = self._find(unit, level, code, parent, alone=alone)
+        if known and known.id != tree.root and known.id not in tree.parents:
+            self._outcome.add("error", source, "body_ended", name=unit.name)
+        elif known:
+            self.ids[place] = known.id
+            if known.id in self.managed.bodies:
+                self._compare(known, unit, code, parent, source)
+        elif not self.manages(parent):
+            self._outcome.add("error", source, "outside", place=str(place))
+        else:
+            if level == "commune" and not self._new and tree.bodies[parent].level == "commune":
+                root = tree.bodies[parent]
+                editing.rename_body(
+                    self._conn, self._actor, parent, "province", root.name, root.code
+                )
+                self._outcome.notes.append(say("list.root_raised", name=root.name))
+            name = committee_name(unit.name)
+            self.ids[place] = editing.create_body(
+                self._conn, self._actor, parent, level, name, code
+            )
+            self._new.add(self.ids[place])
+            self._outcome.counts["bodies"] += 1
+
+    def _code(self, place: Place) -> str:
+        return self._listed.codes.get(place, "")
+
+    def _find(
+        self, unit: Unit, level: Level, code: str, parent: str, *, alone: bool
+    ) -> Body | None:
+        """By code, else by name below its parent. One that exists goes before one that has ended."""
+        tree = self.managed.tree
+        near = [parent, *tree.children(parent)] if parent in tree.bodies else []
+        if level == "commune" and not alone:
+            near.remove(tree.root)
+        existing = [tree.bodies[one] for one in (tree.root, *tree.parents)]
+        ended = [tree.bodies[one] for one in sorted(self.managed.ended)]
+        found = [
+            *(one for one in existing if code and one.code == code),
+            *(tree.bodies[one] for one in near if body_key(tree.bodies[one].name) == unit.key),
+            *(one for one in ended if code and one.code == code),
+            *(one for one in ended if level == "commune" and body_key(one.name) == unit.key),
+        ]
+        if level == "commune" and alone and self._is_root(unit):
+            found.append(tree.bodies[tree.root])
+        return next((one for one in found if one.level == level), None)
+
+    def _is_root(self, unit: Unit) -> bool:
+        """An installation may be named after its commune, and its cells name their committee."""
+        root = self.managed.tree.bodies[self.managed.tree.root]
+        committees = {body_key(one) for one in rosters.committees_of_cells(self._conn)}
+        return f" {body_key(root.name)}".endswith(f" {unit.key}") or committees == {unit.key}
+
+    def _compare(self, known: Body, unit: Unit, code: str, parent: str, source: Source) -> None:
+        """A new name or parent needs its decision and date, which a list does not have."""
+        tree = self.managed.tree
+        moved = known.id not in (parent, tree.root) and tree.parents[known.id] != parent
+        renamed = known.id != tree.root and body_key(known.name) != unit.key
+        if moved or renamed or (code and known.code and code != known.code):
+            self._outcome.add("skipped", source, "body_differs", name=known.name)
+        elif code and not known.code:
+            editing.rename_body(self._conn, self._actor, known.id, known.level, known.name, code)
+            self._outcome.add("changed", source, "code_added", name=known.name, value=code)
+            self._outcome.counts["corrected"] += 1
+
+    def write_officers(self) -> None:
+        officers, outcome = self._listed.people, self._outcome
+        if len(officers) > MAX_OFFICERS:
+            outcome.add("error", Source(), "too_many_officers", most=MAX_OFFICERS)
+            return
+        held = [one for one in staff_in(self._conn, self.managed.bodies) if one.role == "officer"]
+        asked = {
+            (row.account_id, row.change["body_id"])
+            for state in ("waiting", "refused")
+            for row in approvals.find(self._conn, kind="staff", state=state)
+            if row.change["role"] == "officer"
+        }
+        listed = {one.phone for one in officers}
+        for person in officers:
+            if (body_id := self.ids.get(person.place)) is None:
+                continue
+            colleagues = [one for one in held if one.body_id == body_id]
+            named = [one for one in colleagues if same_name(one.name, person.name)]
+            known = people.account_by_phone(self._conn, person.phone)
+            if not self.manages(body_id):
+                outcome.add("error", person.source, "outside", place=str(person.place))
+            elif known and (
+                known.id in {one.account_id for one in named} or (known.id, body_id) in asked
+            ):
+                outcome.counts["unchanged"] += 1
+            elif any(one.phone not in listed for one in named):
+                outcome.add("skipped", person.source, "officer_number")
+            elif known and same_name(known.name, person.name) and known.password_hash:
+                outcome.add("skipped", person.source, "officer_enrolled")
+            else:
+                self._add_officer(person, body_id)
+
+    def _add_officer(self, person: Person, body_id: str) -> None:
+        if not person.phone:
+            self._outcome.refuse(person.source, say("csv.phone_missing"))
+            return
+        try:
+            _, waits = staff.add_staff(
+                self._conn, self._actor, body_id, "officer", person.name, person.phone
+            )
+        except Refused as refusal:
+            self._outcome.refuse(person.source, refusal.message)
+            return
+        self._outcome.counts["proposals" if waits else "officers"] += 1
+        if waits:
+            self._outcome.add("proposed", person.source, "officer_waits")
+
+
+def committee_name(written: str) -> str:
+    """“Xã Mường Tha” becomes “Đảng ủy xã Mường Tha”, which documents can name as their issuer."""
+    if re.match(r"(dang (bo|uy)|db|du) ", fold_for_matching(written)):
+        return written
+    name = re.sub(r"^(Xã|Phường|Đặc khu|Thị trấn) ", lambda area: area[0].lower(), written)
+    return say("list.committee", name=name)

@@ -1,0 +1,131 @@
+"""Recognises the cells of a list among those of the installation, and plans the new ones. Pure."""
+
+import re
+from collections import defaultdict
+from collections.abc import Callable, Mapping
+from dataclasses import dataclass
+
+from server.accounts.people.lists.organisation import Organisation
+from server.accounts.people.lists.party_cells import key_of
+from server.accounts.people.lists.places import Place, body_key, normalise_code
+from server.base.shortening import shorten
+from server.base.texts import say
+from server.base.tree import ALWAYS, Placements
+from server.ops.onboarding.outcome import Outcome
+from server.store.accounts.rows import CellRow
+from server.store.caller import Actor
+from server.store.ops.rosters import Rosters, RosterWrites
+
+MAX_NAME = 120
+
+
+@dataclass(frozen=True, slots=True)
+class Bodies:
+    """The tree as it is once the list's bodies are written."""
+
+    ids: Mapping[Place, str]
+    names: Mapping[str, str]
+    placements: Placements
+    manages: Callable[[str], bool]
+
+    def of_cell(self, cell_id: str) -> str:
+        return self.placements.body_of(("", cell_id))
+
+
+def plan_cells(
+    listed: Organisation,
+    bodies: Bodies,
+    rosters: Rosters,
+    actor: Actor,
+    outcome: Outcome,
+    writes: RosterWrites,
+) -> dict[Place, CellRow]:
+    """The cell of each place that has no error. A list neither renames nor moves a cell."""
+    places = [one for one in listed.places if one.cell and _above(one) in bodies.ids]
+    known = _recognise(places, listed, bodies, rosters)
+    found: dict[Place, CellRow] = {}
+    named: dict[tuple[str, str], Place] = {}
+    for place in places:
+        assert place.cell is not None
+        source, code = listed.places[place], listed.codes.get(place, "")
+        body_id, cell, name = bodies.ids[_above(place)], known.get(place), _name(place.cell.name)
+        if not bodies.manages(bodies.of_cell(cell.id) if cell else body_id):
+            outcome.add("error", source, "outside", place=str(place))
+        elif (other := named.setdefault((body_id, place.cell.key), place)) != place:
+            outcome.add("error", source, "alike", one=str(other), other=str(place))
+        elif cell:
+            found[place] = cell
+            differs = key_of(cell.name) != place.cell.key or bodies.of_cell(cell.id) != body_id
+            if differs or (code and cell.code and code != normalise_code(cell.code)):
+                outcome.add("skipped", source, "cell_differs", name=cell.name, body=cell.committee)
+            elif code and not cell.code:
+                writes.changed_cells[cell.id] = {"code": code}
+                outcome.add("changed", source, "code_added", name=cell.name, value=code)
+                outcome.counts["corrected"] += 1
+        elif len(name) > MAX_NAME:
+            outcome.add("error", source, "cell_name_long", name=shorten(name, 60), most=MAX_NAME)
+        else:
+            cell_id, committee = actor.new_id(), bodies.names[body_id]
+            found[place] = CellRow(cell_id, name, committee, code, actor.now)
+            values = {"name": name, "committee": committee, "code": code, "created_at": actor.now}
+            writes.cells.append({"id": cell_id, **values})
+            if body_id != bodies.placements.root:
+                key = {"peer_id": "", "cell_id": cell_id}
+                writes.placements.append({**key, "body_id": body_id, "since": ALWAYS})
+            outcome.counts["cells"] += 1
+    return found
+
+
+def _recognise(
+    places: list[Place], listed: Organisation, bodies: Bodies, rosters: Rosters
+) -> dict[Place, CellRow]:
+    """By code; else by name, in the same body, under the same committee, or with the same people."""
+    by_code, by_name = defaultdict[str, list[CellRow]](list), defaultdict[str, list[CellRow]](list)
+    for cell in rosters.cells:
+        by_code[normalise_code(cell.code) or ""].append(cell)
+        by_name[key_of(cell.name)].append(cell)
+    cell_of_phone = {one.phone: one.cell_id for one in rosters.members if one.left_at is None}
+    homes = defaultdict[Place, list[str]](list)
+    for person in listed.people:
+        homes[person.place].append(cell_of_phone.get(person.phone, ""))
+
+    def coded(place: Place) -> list[CellRow]:
+        return by_code[listed.codes[place]] if place in listed.codes else []
+
+    def namesakes(place: Place) -> list[CellRow]:
+        return by_name[place.cell.key] if place.cell else []
+
+    def in_body(place: Place) -> list[CellRow]:
+        body_id = bodies.ids[_above(place)]
+        return [one for one in namesakes(place) if bodies.of_cell(one.id) == body_id]
+
+    def in_root(place: Place) -> list[CellRow]:
+        """Before there was a tree, a cell named its committee in words."""
+        above, root = place.base or place.commune, bodies.placements.root
+        there = (one for one in namesakes(place) if bodies.of_cell(one.id) == root)
+        return [one for one in there if above and body_key(one.committee) == above.key]
+
+    def with_people(place: Place) -> list[CellRow]:
+        held = homes[place]
+        return [one for one in namesakes(place) if 2 * held.count(one.id) > len(held)]
+
+    found: dict[Place, CellRow] = {}
+    taken: set[str] = set()
+    for candidates in (coded, in_body, in_root, with_people):
+        for place in places:
+            free = [] if place in found else [c for c in candidates(place) if c.id not in taken]
+            if free:
+                found[place] = free[0]
+                taken.add(free[0].id)
+    return found
+
+
+def _above(place: Place) -> Place:
+    return Place(place.commune, place.base)
+
+
+def _name(written: str) -> str:
+    """“Nà Lầu” and “CB Nà Lầu” become “Chi bộ Nà Lầu”."""
+    if re.match(r"chi b[ộo]\b", written, re.I):
+        return written
+    return say("list.cell", name=re.sub(r"^cb\b[ .:]*", "", written, flags=re.I))

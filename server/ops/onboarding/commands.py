@@ -1,0 +1,176 @@
+"""The commands `chibo import-list` and `chibo invite`. Both only show, unless told to apply."""
+
+import asyncio
+import sys
+from argparse import Namespace
+from collections.abc import Iterator
+from contextlib import closing, contextmanager
+from dataclasses import replace
+from pathlib import Path
+
+from server.accounts.people.lists.organisation import MAX_FILE
+from server.accounts.people.lists.places import body_key, normalise_code
+from server.base.errors import BadInput
+from server.base.names import sign_in_number
+from server.base.texts import say
+from server.base.user_text import one_line
+from server.config import Config
+from server.ops.onboarding import cards, inviting, sheets
+from server.ops.onboarding.importing import ListFile, check_list, counted, import_list
+from server.ops.onboarding.models import InvitationProgress, InvitationsBody
+from server.ops.onboarding.outcome import Outcome
+from server.store.accounts import accounts, invitations, people
+from server.store.bodies.administration import Managed, managed_by
+from server.store.caller import Actor
+from server.store.composition import build_core
+from server.store.core import CoreServices
+from server.store.database import Connection, Database
+from server.store.installation_keys import require_keys
+from server.store.schema import require_current
+
+
+def import_command(config: Config, options: Namespace) -> int:
+    with options.file.open("rb") as source:
+        file = ListFile(options.file.name, source.read(MAX_FILE + 1), options.kind)
+    with _as_administrator(config, options.phone) as (services, actor):
+        if options.findings:
+            options.findings.touch()  # before anything is imported
+        if options.apply:
+            outcome, written = import_list(
+                services.database,
+                actor,
+                file,
+                then=lambda conn, _: actor.audit(conn, "command", "chibo import-list"),
+            )
+        else:
+            outcome, written = check_list(services.database, actor, file), False
+    _print_outcome(outcome)
+    if options.findings:
+        options.findings.write_bytes(sheets.findings_sheet(outcome.ordered()))
+    if outcome.has_errors:
+        print(f"chibo: {say('list.command.errors', n=outcome.summary().errors)}", file=sys.stderr)
+        return 1
+    print(say(f"list.command.{'imported' if written else 'checked'}"))
+    return 0
+
+
+def _print_outcome(outcome: Outcome) -> None:
+    summary = outcome.summary()
+    for line in (*counted(summary.counts), *summary.notes):
+        print(one_line(line))
+    for one in outcome.ordered()[: len(summary.findings)]:
+        where = ", ".join(filter(None, (one.source.line and str(one.source), one.source.name)))
+        parts = say(f"list.severity.{one.severity}"), where, one.text
+        print(one_line(": ".join(filter(None, parts))))
+    if more := summary.total_findings - len(summary.findings):
+        print(say("list.command.more", n=more))
+    if summary.asks_kind:
+        print(say("list.command.kind"))
+
+
+def invite_command(config: Config, options: Namespace) -> int:
+    if options.apply and not options.by:
+        raise BadInput("invitations_way_needed")
+    if options.apply and options.by == "card" and not options.cards:
+        raise BadInput("invitations_folder_needed")
+    with _as_administrator(config, options.phone) as (services, actor):
+        asyncio.run(_invite(services, actor, options))
+    return 0
+
+
+async def _invite(services: CoreServices, actor: Actor, options: Namespace) -> None:
+    read = services.database.read
+    managed = await read(managed_by, actor.account_id, actor.today)
+    body_id = _body_named(managed, options.body)
+    if options.absent:
+        bodies = managed.tree.subtree([body_id])
+        absent = await read(invitations.not_in_yet, bodies, actor.today, actor.now)
+        options.absent.write_bytes(sheets.absent_sheet(absent, managed.tree))
+    if options.apply:
+        asked = InvitationsBody(
+            way=options.by, leaders_only=options.leaders, again=options.again, as_of=actor.now
+        )
+        n = await _invite_all(services, actor, body_id, asked, options.cards)
+        print(say(f"invitations.command.{'printed' if options.by == 'card' else 'queued'}", n=n))
+    progress = await read(inviting.progress, services.config, actor, body_id)
+    _print_progress(progress, options)
+
+
+async def _invite_all(
+    services: CoreServices, actor: Actor, body_id: str, asked: InvitationsBody, folder: Path | None
+) -> int:
+    write, invited, part, more = services.database.write, 0, 0, True
+    if folder:
+        folder.mkdir(parents=True, exist_ok=True)
+    await write(actor.audit, "command", "chibo invite")
+    while more:
+        now = services.clock()
+        acting = replace(actor, now=now, stepped_up_at=now)
+        made = await write(inviting.invite, services.config, services.keys, acting, body_id, asked)
+        invited, part, more = invited + made.invited, part + 1, made.more
+        if folder and asked.way == "card" and made.invited:
+            file = folder / f"the-moi-{asked.as_of:%Y%m%d-%H%M%S}-{part:03d}.pdf"
+            file.write_bytes(await cards.latest_cards(services, acting))
+            print(file)
+    return invited
+
+
+def _print_progress(progress: InvitationProgress, options: Namespace) -> None:
+    for count in progress.stages:
+        print(f"{say(f'invitations.stage.{count.stage}')}: {count.n}")
+    for failure in progress.failures:
+        print(f"{failure.n}: {one_line(failure.cause)}")
+    if progress.awaiting_approval:
+        print(say("invitations.command.awaiting", n=progress.awaiting_approval))
+    if options.apply:
+        return
+    for one in progress.reach:
+        chosen = one.leaders_only == options.leaders and one.again == options.again
+        if chosen and options.by in (None, one.way):
+            way = say(f"invitations.way.{one.way}")
+            print(say("invitations.command.would", n=one.n, way=way, flag=one.way))
+    if options.by and options.by not in progress.ways:
+        raise BadInput(f"invitations_no_{options.by}")
+
+
+def _body_named(managed: Managed, name: str | None) -> str:
+    """By name, code or id. Raises BadInput unless it is exactly one."""
+    bodies = [managed.tree.bodies[one] for one in managed.bodies]
+    found = managed.tops
+    if name is not None:
+        key, code = body_key(name), normalise_code(name)
+        found = [
+            one.id
+            for one in bodies
+            if name == one.id or code == one.code or key == body_key(one.name)
+        ]
+    if len(found) != 1:
+        raise BadInput("invitations_body_unclear", n=len(found))
+    return found[0]
+
+
+@contextmanager
+def _as_administrator(config: Config, phone: str | None) -> Iterator[tuple[CoreServices, Actor]]:
+    """Whoever runs a command holds the keys, which stands for the second factor."""
+    with closing(Database(config.database_url)) as database:
+        database.write_blocking(require_current)
+        database.write_blocking(require_keys, config)
+    services = build_core(config)
+    with closing(services.database):
+        now = services.clock()
+        nobody = Actor(None, now, services.new_id, stepped_up_at=now)
+        account_id = services.database.write_blocking(_administrator, nobody, phone)
+        yield services, replace(nobody, account_id=account_id)
+
+
+def _administrator(conn: Connection, nobody: Actor, phone: str | None) -> str:
+    """Proposals and links need a person who answers for them, and whom the rules limit."""
+    if phone is None:
+        found = accounts.administrator_ids(conn)
+        if len(found) != 1:
+            raise BadInput("list_administrator_needed", n=len(found))
+        return found[0]
+    account = people.account_by_phone(conn, sign_in_number(phone))
+    if account is None or account.disabled or not managed_by(conn, account.id, nobody.today).bodies:
+        raise BadInput("list_administrator_unknown")
+    return account.id

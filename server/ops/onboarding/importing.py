@@ -1,0 +1,166 @@
+"""Checks or imports an organisation's list: all of it in one transaction, or nothing."""
+
+from collections import Counter
+from collections.abc import Callable
+from contextlib import suppress
+from dataclasses import dataclass
+from hashlib import sha256
+
+from server.accounts.identity import access_grants, second_person
+from server.accounts.people.approvals import has_lapsed
+from server.accounts.people.lists.organisation import Organisation, Source, read_organisation
+from server.accounts.people.models import MemberKind
+from server.base.errors import Refused
+from server.base.texts import say
+from server.ops.onboarding.bodies import BodyImport
+from server.ops.onboarding.cells import Bodies, plan_cells
+from server.ops.onboarding.matching import Directory, Line
+from server.ops.onboarding.members import MemberPlan
+from server.ops.onboarding.models import ListCounts
+from server.ops.onboarding.outcome import Outcome
+from server.ops.onboarding.proposing import Asked, Proposals
+from server.store.accounts import accounts, approvals
+from server.store.bodies.tree import lock_tree, placements_on, tree_on
+from server.store.caller import Actor
+from server.store.database import Connection, Database
+from server.store.ops import rosters
+from server.store.ops.rosters import RosterWrites
+
+MAX_DURING_SESSION = 2000  # changed members; more would hold SQLite's only writer for seconds
+
+
+@dataclass(frozen=True, slots=True)
+class ListFile:
+    """`kind` is that of those whom the list calls neither official nor probationary."""
+
+    name: str
+    data: bytes
+    kind: MemberKind | None = None
+
+
+def check_list(database: Database, actor: Actor, file: ListFile) -> Outcome:
+    """What importing would do. Blocks for as long as reading the file takes."""
+    run = _Import(database, actor, file)
+    with suppress(_RollBack):
+        database.write_blocking(run.try_bodies)
+    with database.translate_errors(writing=False), database.engine.connect() as conn:
+        run.plan_members(conn)
+    return run.outcome
+
+
+def import_list(
+    database: Database,
+    actor: Actor,
+    file: ListFile,
+    expected: ListCounts | None = None,
+    then: Callable[[Connection, Outcome], None] = lambda _conn, _outcome: None,
+) -> tuple[Outcome, bool]:
+    """Also returns whether it was written: not with an error, or with other counts than `expected`.
+
+    `then` runs in the transaction that writes it.
+    """
+    run = _Import(database, actor, file)
+
+    def write(conn: Connection) -> None:
+        run.write_bodies(conn)
+        run.plan_members(conn)
+        if run.outcome.has_errors:
+            raise _RollBack
+        if expected is not None and expected != ListCounts(**run.outcome.counts):
+            run.outcome.notes.insert(0, say("list.changed_since"))
+            raise _RollBack
+        run.write_members(conn)
+        then(conn, run.outcome)
+
+    try:
+        database.write_blocking(write)
+    except _RollBack:
+        return run.outcome, False
+    return run.outcome, True
+
+
+class _RollBack(Exception):
+    pass
+
+
+class _Import:
+    def __init__(self, database: Database, actor: Actor, file: ListFile) -> None:
+        installation = database.write_blocking(accounts.installation_row)
+        self._at_committee = installation is not None and installation.kind == "committee"
+        self._actor, self._file, self._sqlite = actor, file, database.sqlite
+        self._listed: Organisation = read_organisation(
+            file.data, actor.today, file.kind, officers=self._at_committee
+        )
+        listed = self._listed
+        self.outcome = Outcome(listed.findings, listed.notes, Counter(), listed.asks_kind)
+        self.outcome.counts["passed"] = listed.passed
+        self._writes, self._audit, self._to_decide = RosterWrites(), list[str](), Counter[str]()
+
+    def try_bodies(self, conn: Connection) -> None:
+        self.write_bodies(conn)
+        raise _RollBack
+
+    def write_bodies(self, conn: Connection) -> None:
+        """Bodies and officers are few, and are written as their own pages write them."""
+        lock_tree(conn)
+        bodies, today = BodyImport(conn, self._actor, self._listed, self.outcome), self._actor.today
+        if not bodies.managed.bodies:
+            self.outcome.refuse(Source(), Refused("forbidden").message)
+        else:
+            bodies.write_bodies()
+        if self._at_committee:
+            bodies.write_officers()
+        elif self.outcome.counts["bodies"]:
+            self.outcome.notes.append(say("list.choose_committee"))
+        names = {one.id: one.name for one in tree_on(conn, today).bodies.values()}
+        self._bodies = Bodies(bodies.ids, names, placements_on(conn, today), bodies.manages)
+
+    def plan_members(self, conn: Connection) -> None:
+        if self._at_committee or not self._listed.places:
+            return
+        actor, outcome, writes, bodies = self._actor, self.outcome, self._writes, self._bodies
+        known = rosters.read_rosters(conn)
+        cells = plan_cells(self._listed, bodies, known, actor, outcome, writes)
+        proposals = Proposals(_asked(conn, actor), actor, outcome, writes)
+        managed = {one.id for one in known.cells if bodies.manages(bodies.of_cell(one.id))}
+        plan = MemberPlan(Directory(known), managed.__contains__, actor, outcome, writes, proposals)
+        plan.plan(
+            [Line(one, cells[one.place]) for one in self._listed.people if one.place in cells]
+        )
+        self._audit, self._to_decide = plan.audit, proposals.to_decide
+        large = max(len(writes), len(self._listed.people) // 10) > MAX_DURING_SESSION
+        if self._sqlite and large and rosters.is_session_running(conn):
+            outcome.add("error", Source(), "during_session")
+
+    def write_members(self, conn: Connection) -> None:
+        actor = self._actor
+        rosters.write_rosters(conn, self._writes, actor.now)
+        rosters.write_audit(conn, actor.now, actor.account_id, "member.change", self._audit)
+        by = accounts.name_of(conn, actor.account_id)
+        for n in set(self._to_decide.values()):
+            to = [one for one, count in self._to_decide.items() if count == n]
+            words = {"by": by, "n": str(n), "link": second_person.PAGE}
+            access_grants.notify_accounts(conn, "list_proposes", to, words, actor.now)
+        digest = sha256(self._file.data).hexdigest()[:16]
+        done = ", ".join(counted(ListCounts(**self.outcome.counts)))
+        actor.audit(conn, "list.import", f"{self._file.name} (SHA-256 {digest}): {done}")
+
+
+def counted(counts: ListCounts) -> list[str]:
+    """In words, without the zeros."""
+    return [say(f"list.count.{name}", n=n) for name, n in counts.model_dump().items() if n]
+
+
+def _asked(conn: Connection, actor: Actor) -> Asked:
+    open_ones = approvals.find(conn, kind="listed", state="waiting")
+    alike = {(one.asked_by, one.asked_at, one.cell_id): one for one in open_ones}
+    over = {key for key, one in alike.items() if has_lapsed(conn, one, actor.now)}
+    lapsed = {one.id for one in open_ones if (one.asked_by, one.asked_at, one.cell_id) in over}
+    return Asked(
+        waiting=[one for one in open_ones if one.id not in lapsed],
+        lapsed=[one for one in open_ones if one.id in lapsed],
+        refused=approvals.find(conn, kind="listed", state="refused"),
+        deciders=lambda cell_id, about: second_person.deciders(
+            conn, cell_id, actor.account_id, about
+        ),
+    )

@@ -1,0 +1,183 @@
+"""Invites the people of a body who have not come in, and counts how far they are."""
+
+from collections import Counter, defaultdict
+from datetime import timedelta
+from itertools import product
+
+from server.accounts.identity import access_grants, second_person
+from server.accounts.messages import direct
+from server.accounts.messages.invitations import token_of
+from server.accounts.messages.timing import INVITATION_LASTS
+from server.base.errors import Conflict
+from server.base.keys import Keyring, token_hash
+from server.base.names import title_order
+from server.base.shortening import shorten
+from server.base.texts import say
+from server.config import Config
+from server.ops.onboarding import models as m
+from server.store.accounts import accounts, approvals
+from server.store.accounts import invitations as store
+from server.store.accounts.invitations import Invitee, Stage, Tally, Way
+from server.store.bodies.administration import managed_by, manages_account
+from server.store.bodies.tree import tree_on
+from server.store.caller import Actor
+from server.store.database import Connection
+
+AT_ONCE = 1000  # in one transaction, and in one file of cards
+WAYS: tuple[Way, ...] = ("email", "sms", "card")
+
+
+def usable_ways(config: Config) -> list[Way]:
+    return [way for way in WAYS if way == "card" or way in direct.channels(config)]
+
+
+def invite(
+    conn: Connection,
+    config: Config,
+    keys: Keyring,
+    actor: Actor,
+    body_id: str,
+    asked: m.InvitationsBody,
+) -> m.InvitationsMade:
+    """Follows the rules of a single invitation, with one notice for a cell. Raises Refused."""
+    if asked.way not in usable_ways(config):
+        raise Conflict(f"invitations_no_{asked.way}")
+    access_grants.require_recent_factor(conn, actor)
+    managed, now = managed_by(conn, actor.account_id, actor.today), actor.now
+    found = store.to_invite(
+        conn,
+        managed.tree.subtree([body_id]) & managed.bodies,
+        actor.today,
+        now,
+        way=asked.way,
+        stages=_stages(again=asked.again),
+        leaders_only=asked.leaders_only,
+        before=min(asked.as_of, now),
+        most=AT_ONCE + 1,
+    )
+    people = {one.account_id: one for one in found[:AT_ONCE]}
+    unenrolled, cells = store.lock_without_password(conn, people), store.cells_of(conn, people)
+    invited = {
+        actor.new_id(): one
+        for one in people.values()
+        if one.account_id in unenrolled
+        and (_is_plain(one, cells) or manages_account(conn, managed, one.account_id, actor.today))
+    }
+    if not invited:
+        return m.InvitationsMade(invited=0, more=False)
+    _write_links(conn, keys, actor, asked.way, invited)
+    words = {"by": accounts.name_of(conn, actor.account_id)}
+    to = [one.account_id for one in invited.values()]
+    access_grants.notify_accounts(conn, "given_invitation", to, words, now)
+    _involve_second_persons(conn, actor, invited, cells)
+    body, way = managed.tree.bodies[body_id].name, say(f"invitations.way.{asked.way}")
+    actor.audit(conn, "invite.list", say("invitations.audit", body=body, n=len(invited), way=way))
+    return m.InvitationsMade(invited=len(invited), more=len(found) > AT_ONCE)
+
+
+def _stages(*, again: bool) -> tuple[Stage, ...]:
+    return (*store.WITHOUT_LINK, *(store.WITH_LINK if again else ()))
+
+
+def _is_plain(one: Invitee, cells: dict[str, set[str]]) -> bool:
+    return not one.leads and len(cells[one.account_id]) == 1
+
+
+def _write_links(
+    conn: Connection, keys: Keyring, actor: Actor, way: Way, invited: dict[str, Invitee]
+) -> None:
+    now = actor.now
+    given = {"purpose": "invitation", "given_by": actor.account_id, "created_at": now}
+    links = [
+        {
+            **given,
+            "id": link_id,
+            "token_hash": token_hash(token_of(keys, link_id)),
+            "account_id": one.account_id,
+            "expires_at": now + INVITATION_LASTS,
+        }
+        for link_id, one in invited.items()
+    ]
+    state = "sent" if way == "card" else "held"
+    same = {"kind": store.KIND, "way": way, "state": state, "starts_at": now, "due_at": now}
+    messages = [
+        {
+            **same,
+            "id": link_id,
+            "recipient": {"email": one.email, "sms": one.phone}.get(way, ""),
+            "next_try_at": now + timedelta(microseconds=turn),
+        }
+        for turn, (link_id, one) in enumerate(invited.items())
+    ]
+    store.replace_links(conn, links, messages, now)
+
+
+def _involve_second_persons(
+    conn: Connection, actor: Actor, invited: dict[str, Invitee], cells: dict[str, set[str]]
+) -> None:
+    """Only a role in a body, or a cell with content, gives a link anything to open."""
+    with_content, staff = approvals.cells_with_content(conn), store.staff_among(conn, cells)
+    told = defaultdict[str, list[str]](list)
+    for link_id, one in invited.items():
+        theirs = cells[one.account_id] & with_content
+        if not theirs and one.account_id not in staff:
+            continue
+        if not second_person.ask_about_invitation(conn, actor, one.account_id, link_id):
+            for cell_id in theirs:
+                told[cell_id].append(one.name)
+    by = accounts.name_of(conn, actor.account_id)
+    for cell_id, names in told.items():
+        leaders = set(accounts.leaders_of(conn, cell_id))
+        if actor.account_id not in leaders:
+            cell, listed = accounts.cell_name(conn, cell_id) or "", shorten(", ".join(names), 1000)
+            words = {"by": by, "name": listed, "cell": cell}
+            access_grants.notify_accounts(conn, "invited_by_outsider", leaders, words, actor.now)
+
+
+def progress(conn: Connection, config: Config, actor: Actor, body_id: str) -> m.InvitationProgress:
+    tree, now = tree_on(conn, actor.today), actor.now
+    tallies = store.tallies(conn, tree.subtree([body_id]), actor.today, now)
+    stages, failures = Counter[Stage](), Counter[str]()
+    people, come_in = Counter[tuple[bool, str, str]](), Counter[tuple[bool, str, str]]()
+    for one in tallies:
+        stages[one.stage] += one.n
+        if one.error and one.stage in ("failed", "unknown", "queued"):
+            failures[one.error] += one.n
+        chain = tree.chain(one.body_id)
+        below = chain[: chain.index(body_id)]
+        part = (False, below[-1], tree.bodies[below[-1]].name) if below else None
+        if part := part or ((True, one.cell_id, one.cell_name) if one.cell_id else None):
+            people[part] += one.n
+            come_in[part] += one.n * (one.stage == "in")
+    ways, since = usable_ways(config), now - second_person.WAITS
+    return m.InvitationProgress(
+        people=stages.total(),
+        stages=[m.StageCount(stage=stage, n=n) for stage, n in stages.most_common()],
+        failures=[m.FailureCount(cause=cause, n=n) for cause, n in failures.most_common(10)],
+        awaiting_approval=store.count_awaiting_approval(conn, actor.account_id or "", since),
+        ways=ways,
+        reach=[_reach(tallies, *options) for options in product(ways, *[(False, True)] * 2)],
+        parts=[
+            m.PartProgress(
+                is_cell=part[0],
+                id=part[1],
+                name=part[2],
+                people=people[part],
+                come_in=come_in[part],
+            )
+            for part in sorted(people, key=lambda one: (one[0], title_order(one[2])))
+        ],
+        as_of=now,
+    )
+
+
+def _reach(tallies: list[Tally], way: Way, leaders_only: bool, again: bool) -> m.Reach:
+    stages = _stages(again=again)
+    n = sum(
+        one.n
+        for one in tallies
+        if one.stage in stages
+        and (one.leads or not leaders_only)
+        and (way == "card" or (one.by_email if way == "email" else one.by_sms))
+    )
+    return m.Reach(way=way, leaders_only=leaders_only, again=again, n=n)

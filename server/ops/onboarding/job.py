@@ -1,0 +1,54 @@
+"""The job that checks and imports uploaded lists.
+
+A province's list takes a minute of one core and hundreds of megabytes, so each is handled by a
+child process at low priority.
+"""
+
+import asyncio
+import json
+import sys
+from contextlib import suppress
+from datetime import datetime, timedelta
+from pathlib import Path
+
+import structlog
+
+from server.accounts.people.lists.organisation import Source
+from server.base.child_processes import background_child
+from server.ops.onboarding.outcome import Outcome
+from server.store.core import CoreServices
+from server.store.ops import list_imports as store
+
+KEPT_FOR = timedelta(days=7)
+TIMEOUT = 30 * 60  # seconds
+log = structlog.get_logger()
+
+
+async def handle_next_list(services: CoreServices) -> datetime | None:
+    """A list that a restart interrupted is still due, and nothing of it was written."""
+    database, config, now = services.database, services.config, services.clock()
+    if await database.read(store.any_older, now - KEPT_FOR):
+        await database.write(store.remove_older, now - KEPT_FOR)
+    if (due := await database.read(store.next_due)) is None:
+        return None
+    task = [config.database_url, str(config.keys_dir), due.id, now.isoformat()]
+    child = await asyncio.create_subprocess_exec(
+        *(sys.executable, "-m", "server.ops.onboarding.stored_lists"),
+        stdin=asyncio.subprocess.PIPE,
+        cwd=Path(__file__).parents[3],
+        preexec_fn=background_child(),
+    )
+    try:
+        with suppress(TimeoutError):
+            await asyncio.wait_for(child.communicate(json.dumps(task).encode()), TIMEOUT)
+    finally:
+        if child.returncode is None:
+            child.kill()
+            await child.wait()
+    if child.returncode:
+        log.error("list_import_failed", status=child.returncode)
+        outcome = Outcome()
+        outcome.add("error", Source(), "failed")
+        failed = {"state": "checked", "summary": outcome.summary().model_dump(mode="json")}
+        await database.write(store.advance, due.id, due.state, {**failed, "file": None})
+    return services.clock()

@@ -1,0 +1,180 @@
+"""Recognises the people of a list among the installation's accounts. Pure."""
+
+from collections import defaultdict
+from collections.abc import Callable, Iterable, Mapping
+from dataclasses import dataclass
+from functools import lru_cache
+
+from server.accounts.people.lists.organisation import Person
+from server.base.names import (
+    canonical_spelling,
+    is_generated_number,
+    is_respelling,
+    normalise_phone,
+)
+from server.ops.onboarding.outcome import Outcome
+from server.store.accounts.rows import CellRow, MemberRow, RoleRow
+from server.store.ops.rosters import KnownAccount, Rosters
+
+
+@dataclass(slots=True)
+class Line:
+    """A person of the list, in their cell. `account` is None for somebody new."""
+
+    person: Person
+    cell: CellRow
+    account: KnownAccount | None = None
+
+
+class Directory:
+    """The rosters, indexed."""
+
+    def __init__(self, rosters: Rosters) -> None:
+        self.with_content = rosters.with_content
+        self.cells = {one.id: one for one in rosters.cells}
+        self.accounts = {one.id: one for one in rosters.accounts}
+        self.by_phone = {_tidy(one.phone): one for one in rosters.accounts}
+        self._memberships = defaultdict[str, list[MemberRow]](list)
+        self._rosters = defaultdict[str, list[MemberRow]](list)
+        self._roles = defaultdict[str, list[RoleRow]](list)
+        self.with_enrolled: set[str] = set()  # cells
+        self.stale_numbers: set[tuple[str, str]] = set()  # of members, and no longer of accounts
+        for member in rosters.members:
+            account = self.accounts.get(member.account_id or "")
+            if account is None or account.phone != member.phone:
+                self.stale_numbers.add((member.cell_id, member.phone))
+            if account is not None:
+                self._memberships[account.id].append(member)
+            if account is not None and member.left_at is None:
+                self._rosters[member.cell_id].append(member)
+                if account.enrolled:
+                    self.with_enrolled.add(member.cell_id)
+        for role in rosters.roles:
+            self._roles[role.account_id].append(role)
+
+    def roster(self, cell_id: str) -> list[MemberRow]:
+        return self._rosters.get(cell_id, [])
+
+    def memberships(self, account_id: str) -> list[MemberRow]:
+        """Also former ones."""
+        return self._memberships.get(account_id, [])
+
+    def member_in(self, account_id: str, cell_id: str) -> MemberRow | None:
+        """The current membership, or else a former one."""
+        there = (one for one in self.memberships(account_id) if one.cell_id == cell_id)
+        return min(there, key=lambda one: one.left_at is not None, default=None)
+
+    def roles(self, account_id: str | None) -> list[RoleRow]:
+        return self._roles.get(account_id or "", [])
+
+    def office_of(self, member: MemberRow) -> RoleRow | None:
+        held = (one for one in self.roles(member.account_id) if one.cell_id == member.cell_id)
+        return next(held, None)
+
+
+def match_people(lines: list[Line], directory: Directory, outcome: Outcome) -> list[Line]:
+    """Gives each line its account: by number and name, by name in the cell, or by number and a
+    corrected name. Returns the lines without those that it refused.
+    """
+    lines = _without_repeats(lines, outcome)
+    claimed: set[str] = set()
+    for line in lines:
+        account = directory.by_phone.get(line.person.phone)
+        if account and _spelling(account.name) == _spelling(line.person.name):
+            line.account = account
+            claimed.add(account.id)
+    namesakes = defaultdict[tuple[str, str], list[Line]](list)
+    for line in lines:
+        if line.account is None and directory.roster(line.cell.id):
+            namesakes[line.cell.id, _spelling(line.person.name)].append(line)
+    unclear: set[int] = set()
+    for (cell_id, name), group in namesakes.items():
+        free = [
+            one
+            for one in directory.roster(cell_id)
+            if one.account_id not in claimed and _spelling(one.name) == name
+        ]
+        for line in _match_namesakes(group, free, directory):
+            outcome.add("error", line.person.source, "namesakes")
+            unclear.add(id(line))
+        claimed.update(one.account.id for one in group if one.account)
+    for line in lines:
+        account = directory.by_phone.get(line.person.phone)
+        if line.account is None and account and account.id not in claimed:
+            known = directory.member_in(account.id, line.cell.id)
+            if known and is_respelling(account.name, line.person.name):
+                line.account = account
+                claimed.add(account.id)
+    return [one for one in lines if id(one) not in unclear]
+
+
+def _without_repeats(lines: Iterable[Line], outcome: Outcome) -> list[Line]:
+    """Who has left one cell may be listed again in another."""
+    first: dict[tuple[str, str], Person] = {}
+    kept = []
+    for line in lines:
+        person = line.person
+        if person.phone and not person.has_left:
+            earlier = first.setdefault((person.phone, _spelling(person.name)), person)
+            if earlier is not person:
+                outcome.add("error", person.source, "twice", where=str(earlier.source))
+                continue
+        kept.append(line)
+    return kept
+
+
+def _match_namesakes(lines: list[Line], free: list[MemberRow], directory: Directory) -> list[Line]:
+    """Pairs lines and members of one name and cell. Returns the lines that may be either."""
+
+    def lacks_number(line: Line) -> bool:
+        return not line.person.phone or line.person.phone in directory.by_phone
+
+    def both_lack_number(line: Line, member: MemberRow) -> bool:
+        return lacks_number(line) and is_generated_number(member.phone)
+
+    def same_details(line: Line, member: MemberRow) -> bool:
+        return not differences(line.person.details, member) and line.person.email in (
+            "",
+            member.email,
+        )
+
+    def same_in_all(line: Line, member: MemberRow) -> bool:
+        held = directory.office_of(member)
+        same_office = line.person.office == (held.role if held else "")
+        return both_lack_number(line, member) and same_details(line, member) and same_office
+
+    def days(line: Line, member: MemberRow) -> set[object]:
+        return {line.person.details.get("admitted_on"), member.admitted_on}
+
+    def same_day(line: Line, member: MemberRow) -> bool:
+        return member.admitted_on is not None and len(days(line, member)) == 1
+
+    def may_be(line: Line, member: MemberRow) -> bool:
+        return len(days(line, member) - {None}) < 2
+
+    def only_one(line: Line, member: MemberRow) -> bool:
+        rivals = [one for one in lines if one.account is None and may_be(one, member)]
+        return rivals == [line] and sum(may_be(line, one) for one in free) == 1
+
+    rules: tuple[Callable[[Line, MemberRow], bool], ...]
+    rules = (same_in_all, same_day, both_lack_number, only_one)
+    for fits in rules:
+        for line in lines:
+            if line.account is None and (member := next((m for m in free if fits(line, m)), None)):
+                line.account = directory.accounts[member.account_id or ""]
+                free.remove(member)
+    return [one for one in lines if one.account is None and any(may_be(one, m) for m in free)]
+
+
+def differences(details: Mapping[str, object], member: MemberRow) -> dict[str, object]:
+    return {name: value for name, value in details.items() if getattr(member, name) != value}
+
+
+@lru_cache(50_000)
+def _spelling(name: str) -> str:
+    """Equal where `same_name` is true."""
+    return " ".join(sorted(canonical_spelling(name).split()))
+
+
+def _tidy(phone: str) -> str:
+    return (normalise_phone(phone) or phone) if phone.startswith("+") else phone

@@ -1,0 +1,378 @@
+"""Plans what a list changes in the rosters, and what it only proposes. Pure.
+
+A list writes only what gives nobody a way to content or to another person's account: it changes
+accounts that are not guarded, in cells that have no content. All else is proposed to the cell.
+"""
+
+from collections import defaultdict
+from collections.abc import Callable
+from dataclasses import replace
+from hashlib import sha256
+from typing import Any
+
+from server.accounts.people.listed_changes import ListedChange, Office
+from server.accounts.people.lists.organisation import Source
+from server.accounts.people.members import may_lead
+from server.accounts.people.models import MemberBody
+from server.base.names import is_generated_number, same_name
+from server.base.texts import say
+from server.ops.onboarding.matching import Directory, Line, differences, match_people
+from server.ops.onboarding.outcome import Outcome
+from server.ops.onboarding.proposing import Proposals
+from server.store.accounts.rows import LeftReason, MemberRow
+from server.store.caller import Actor
+from server.store.ops.rosters import KnownAccount, RosterWrites
+
+MAX_MISSING = 1 / 3  # of a cell, and of all listed cells; if more are missing, the list is partial
+_NEW_MEMBER = {
+    **dict.fromkeys(("exempt", "suspended"), False),
+    **dict.fromkeys(("temporary", "circumstance"), "none"),
+    **dict.fromkeys(("admitted_on", "official_on")),
+}
+
+
+class MemberPlan:
+    """`audit` gets a sentence for each change of a number, an address or an office."""
+
+    def __init__(
+        self,
+        directory: Directory,
+        manages_cell: Callable[[str], bool],
+        actor: Actor,
+        outcome: Outcome,
+        writes: RosterWrites,
+        proposals: Proposals,
+    ) -> None:
+        self._directory, self._manages_cell, self._actor = directory, manages_cell, actor
+        self._outcome, self._writes, self._proposals = outcome, writes, proposals
+        self._taken = set(directory.by_phone)
+        self._secretaries: dict[str, Line] = {}  # by cell
+        self._with_offices: set[str] = set()  # the cells for which the list names any
+        self.audit: list[str] = []
+
+    def plan(self, listed: list[Line]) -> None:
+        guests = [one for one in listed if one.person.details.get("temporary") == "here"]
+        for guest in guests:
+            self._outcome.add("skipped", guest.person.source, "guest")
+        own = [one for one in listed if one.person.details.get("temporary") != "here"]
+        lines = match_people(own, self._directory, self._outcome)
+        staying = [one for one in lines if not one.person.has_left]
+        for line in staying:
+            self._note_office(line)
+            if self._changes_number(line) and line.account and not self._is_guarded(line.account):
+                self._taken.discard(line.account.phone)
+        present = {one.account.id for one in staying if one.account}
+        for line in lines:
+            before = len(self._outcome.findings), len(self._writes)
+            if line.person.has_left:
+                self._plan_left(line, present)
+            elif line.account is None:
+                self._plan_new(line)
+            else:
+                self._plan_known(line, line.account)
+            if before == (len(self._outcome.findings), len(self._writes)):
+                self._outcome.counts["unchanged"] += 1
+        named = {one.account.id for one in lines if one.account}
+        self._plan_missing(lines, named)
+        entrants = ((one.cell.id, one.person.name) for one in lines)
+        self._proposals.withdraw_others(set(filter(self._manages_account, named)), entrants)
+
+    def _is_guarded(self, account: KnownAccount) -> bool:
+        """Whether the account is somebody's already, or would open something to who took it."""
+        known = self._directory
+        return (
+            account.enrolled
+            or not self._manages_account(account.id)
+            or any(one.cell_id in known.with_content for one in known.memberships(account.id))
+            or any(
+                one.cell_id is None or one.cell_id in known.with_enrolled
+                for one in known.roles(account.id)
+            )
+        )
+
+    def _manages_account(self, account_id: str) -> bool:
+        return all(self._manages_cell(one.cell_id) for one in self._current(account_id))
+
+    def _current(self, account_id: str) -> list[MemberRow]:
+        return [one for one in self._directory.memberships(account_id) if one.left_at is None]
+
+    def _changes_number(self, line: Line) -> bool:
+        owner = self._directory.by_phone.get(line.person.phone)
+        return bool(line.person.phone) and owner is not line.account
+
+    def _note_office(self, line: Line) -> None:
+        person, details = line.person, line.person.details
+        if not person.office:
+            return
+        self._with_offices.add(line.cell.id)
+        away = details.get("suspended") or details.get("temporary", "none") != "none"
+        if details["kind"] != "official" or away:
+            self._outcome.add("error", person.source, "leader_unfit")
+        elif person.office == "secretary":
+            first = self._secretaries.setdefault(line.cell.id, line)
+            if first is not line:
+                where = str(first.person.source)
+                self._outcome.add("error", person.source, "two_secretaries", where=where)
+
+    def _reserve_number(self, line: Line) -> str:
+        """The line's number; empty if it has none, or somebody else has it."""
+        phone = line.person.phone
+        if phone in self._taken or (line.cell.id, phone) in self._directory.stale_numbers:
+            self._outcome.add("note", line.person.source, "number_shared", phone=phone)
+            return ""
+        if phone:
+            self._taken.add(phone)
+        return phone
+
+    def _generate_number(self) -> str:
+        while True:
+            drawn = int.from_bytes(sha256(self._actor.new_id().encode()).digest())
+            number = str(100_000 + drawn % 900_000)
+            if number not in self._taken and number not in self._directory.by_phone:
+                self._taken.add(number)
+                return number
+
+    def _plan_new(self, line: Line) -> None:
+        person, phone = line.person, self._reserve_number(line)
+        if line.cell.id in self._directory.with_content:
+            self._propose_entry(line, "", person.name, phone)
+            return
+        account = KnownAccount(
+            self._actor.new_id(), phone or self._generate_number(), person.name, enrolled=False
+        )
+        values = {"id": account.id, "phone": account.phone, "name": account.name}
+        self._writes.accounts.append({**values, "created_at": self._actor.now})
+        self._outcome.counts["members"] += 1
+        self._plan_office(line, account.id, self._enter(line, account, None), guarded=False)
+
+    def _enter(self, line: Line, account: KnownAccount, former: MemberRow | None) -> str:
+        """Returns the member's id."""
+        values = {"name": account.name, "phone": account.phone, "created_at": self._actor.now}
+        values |= {"email": line.person.email or (former.email if former else "")}
+        if former is not None:
+            self._change(former, **values, **_details(line), left_at=None, transferred_to="")
+            return former.id
+        ids = {"id": self._actor.new_id(), "cell_id": line.cell.id, "account_id": account.id}
+        self._writes.members.append({**_NEW_MEMBER, **_details(line), **values, **ids})
+        return ids["id"]
+
+    def _change(self, member: MemberRow, **values: Any) -> None:
+        self._writes.changed_members.setdefault(member.id, {}).update(values)
+        self._writes.unenrolled.add(member.account_id or "")
+
+    def _plan_known(self, line: Line, account: KnownAccount) -> None:
+        member = self._directory.member_in(account.id, line.cell.id)
+        guarded, current = self._is_guarded(account), self._current(account.id)
+        others = [one for one in current if one is not member and one.temporary != "here"]
+        if not guarded:
+            account = self._correct_account(line, account)
+        if not self._manages_account(account.id) and member not in current:
+            self._outcome.add("skipped", line.person.source, "account_outside")
+            return
+        if member is not None and member.left_at is None:
+            if guarded:
+                self._compare_guarded(line, account, member, manages=current[0] is member)
+            else:
+                self._correct_member(line, member)
+            self._plan_office(line, account.id, member.id, guarded=guarded, member=member)
+        elif member is not None and member.left_reason in ("died", "expelled"):
+            reason = say(f"left_reason.{member.left_reason}")
+            self._outcome.add("skipped", line.person.source, "has_left", reason=reason)
+            return
+        elif line.cell.id in self._directory.with_content:
+            self._propose_entry(line, account.id, account.name, account.phone)
+        elif not guarded:
+            self._plan_office(line, account.id, self._enter(line, account, member), guarded=False)
+            self._outcome.add("changed", line.person.source, "entered", cell=line.cell.name)
+            self._outcome.counts["moved" if others else "members"] += 1
+        elif others:
+            self._propose_move(line, account, others.pop(0))
+        else:  # whoever leads this cell would come to manage the account
+            self._outcome.add("skipped", line.person.source, "has_account")
+        for other in others:
+            if self._manages_cell(other.cell_id):
+                self._plan_leave(line.person.source, other, "transferred", "leave_for", line)
+
+    def _correct_account(self, line: Line, account: KnownAccount) -> KnownAccount:
+        """Returns the account as it will be."""
+        person, was = line.person, account
+        if self._changes_number(line):
+            keeps = account.phone if is_generated_number(account.phone) else ""
+            phone = self._reserve_number(line) or keeps or self._generate_number()
+            self._taken.add(phone)
+            account = replace(account, phone=phone)
+        if not same_name(account.name, person.name):
+            account = replace(account, name=person.name)
+        for name in ("phone", "name"):
+            if (value := getattr(account, name)) != getattr(was, name):
+                self._writes.changed_accounts.setdefault(account.id, {})[name] = value
+                self._writes.unenrolled.add(account.id)
+                for member in self._directory.memberships(account.id):
+                    self._change(member, **{name: value})
+                self._corrected(line, name, getattr(was, name), value)
+        return account
+
+    def _correct_member(self, line: Line, member: MemberRow) -> None:
+        if line.person.email not in ("", member.email):
+            self._change(member, email=line.person.email)
+            self._corrected(line, "email", member.email, line.person.email)
+        changed: dict[str, Any] = differences(_details(line), member)
+        keeps_office = line.cell.id not in self._with_offices and self._directory.office_of(member)
+        if changed and keeps_office and not may_lead(replace(member, **changed)):
+            self._outcome.add("error", line.person.source, "leader_unfit")
+        elif changed:
+            self._change(member, **changed)
+            self._outcome.add("changed", line.person.source, "details", fields=_labels(changed))
+            self._outcome.counts["corrected"] += 1
+
+    def _corrected(self, line: Line, name: str, before: str, after: str) -> None:
+        words = {"field": _labels([name]), "before": before or say("value.empty"), "after": after}
+        self._outcome.add("changed", line.person.source, "corrected", **words)
+        self._outcome.counts["corrected"] += 1
+        self.audit.append(f"{line.person.name} ({line.cell.name}): {words['field']}")
+        if name != "name" and before and line.account:  # a link may have gone to the wrong one
+            self._writes.readdressed.add(line.account.id)
+
+    def _compare_guarded(
+        self, line: Line, account: KnownAccount, member: MemberRow, *, manages: bool
+    ) -> None:
+        """The dates are not compared: an administrator may not learn them."""
+        person = line.person
+        phone = self._reserve_number(line) if manages and self._changes_number(line) else ""
+        email = person.email if person.email != member.email else ""
+        if phone or email:
+            change = ListedChange(what="contact", member_id=member.id, phone=phone, email=email)
+            words = {"name": member.name, "contact": ", ".join(filter(None, (phone, email)))}
+            self._proposals.propose(
+                person.source, line.cell, account.id, change, "contact", **words
+            )
+        changed = [one for one in differences(person.details, member) if not one.endswith("_on")]
+        changed += [] if same_name(member.name, person.name) else ["name"]
+        if changed:
+            self._outcome.add("skipped", person.source, "cell_keeps", fields=_labels(changed))
+
+    def _plan_office(
+        self,
+        line: Line,
+        account_id: str,
+        member_id: str,
+        *,
+        guarded: bool,
+        member: MemberRow | None = None,
+    ) -> None:
+        """`member` is None for who enters the cell now."""
+        cell, wanted, known = line.cell, _office(line), self._directory
+        held = known.office_of(member) if member else None
+        if cell.id not in self._with_offices or wanted == (held.role if held else ""):
+            return
+        roster = known.roster(cell.id) if wanted == "secretary" else []
+        roles = ((one, known.office_of(one)) for one in roster if one is not member)
+        outgoing = [(one, role) for one, role in roles if role and role.role == "secretary"]
+        code = "office" if wanted else "office_ends"
+        role = say(f"role.{wanted or (held and held.role)}")
+        words = {"name": line.person.name, "role": role}
+        if outgoing:
+            code, words["outgoing"] = "office_instead", outgoing[0][0].name
+        if guarded or cell.id in known.with_content or cell.id in known.with_enrolled:
+            if wanted or not (held and held.role == "secretary" and cell.id in self._secretaries):
+                change = ListedChange(what="office", member_id=member_id, office=wanted)
+                self._proposals.propose(line.person.source, cell, account_id, change, code, **words)
+            return
+        self._writes.ended_roles.update(one.id for one in (held, *(r for _, r in outgoing)) if one)
+        self._writes.unenrolled.update(one.account_id or "" for one in known.roster(cell.id))
+        if wanted:
+            ids = {"id": self._actor.new_id(), "account_id": account_id, "cell_id": cell.id}
+            self._writes.roles.append({**ids, "role": wanted, "granted_at": self._actor.now})
+        self._outcome.counts["offices"] += 1
+        if cell.id in known.cells:
+            subject = say(f"list.proposal.{code}", cell=cell.name, **words)
+            self._outcome.add("changed", line.person.source, "done", subject=subject)
+            self.audit.append(subject)
+
+    def _body(self, line: Line, name: str, phone: str) -> MemberBody:
+        contact = {"name": name, "phone": phone, "email": line.person.email or None}
+        return MemberBody.model_validate({**_details(line), **contact})
+
+    def _propose_entry(self, line: Line, account_id: str, name: str, phone: str) -> None:
+        person, office = self._body(line, name, phone), _office(line)
+        change = ListedChange(what="entry", cell_id=line.cell.id, person=person, office=office)
+        contact = ", ".join(filter(None, (phone, line.person.email))) or say("list.no_number")
+        words = {"name": name, "contact": contact, "role": say(f"role.{office}") if office else ""}
+        code = "entry_as" if office else "entry"
+        self._proposals.propose(line.person.source, line.cell, account_id, change, code, **words)
+
+    def _propose_move(self, line: Line, account: KnownAccount, member: MemberRow) -> None:
+        """The new cell has nothing to open, so the one that they leave decides alone."""
+        person, source = self._body(line, account.name, account.phone), line.person.source
+        person = person.model_copy(update={"email": member.email})
+        change = ListedChange(what="move", member_id=member.id, cell_id=line.cell.id, person=person)
+        left = self._directory.cells[member.cell_id]
+        words = {"name": member.name, "to": f"{line.cell.name}, {line.cell.committee}"}
+        self._proposals.propose(source, left, account.id, change, "move", **words)
+        if line.person.office:
+            self._outcome.add("skipped", source, "office_after_move")
+
+    def _plan_left(self, line: Line, present: set[str]) -> None:
+        if line.account and line.account.id not in present:
+            member = self._directory.member_in(line.account.id, line.cell.id)
+            if member is not None and member.left_at is None:
+                self._plan_leave(line.person.source, member, "unknown", "leave")
+
+    def _plan_leave(
+        self,
+        source: Source,
+        member: MemberRow,
+        reason: LeftReason,
+        code: str,
+        to: Line | None = None,
+    ) -> None:
+        account = self._directory.accounts[member.account_id or ""]
+        cell = self._directory.cells[member.cell_id]
+        words = {"name": member.name, "to": f"{to.cell.name}, {to.cell.committee}" if to else ""}
+        if code == "missing" or self._is_guarded(account):
+            change = ListedChange(what="leave", member_id=member.id, reason=reason)
+            self._proposals.propose(source, cell, account.id, change, code, **words)
+            return
+        self._change(member, left_at=self._actor.today, left_reason=reason)
+        if held := self._directory.office_of(member):
+            self._writes.ended_roles.add(held.id)
+        subject = say(f"list.proposal.{code}", cell=cell.name, **words)
+        self._outcome.add("changed", source, "done", subject=subject)
+        self._outcome.counts["left"] += 1
+        self.audit.append(subject)
+
+    def _plan_missing(self, lines: list[Line], named: set[str]) -> None:
+        """Nobody is removed for missing from a list; nor proposed, if the list is partial."""
+        first: dict[str, Line] = {}
+        for line in lines:
+            first.setdefault(line.cell.id, line)
+        sizes, missing = dict[str, int](), defaultdict[str, list[MemberRow]](list)
+        for cell_id in first:
+            own = [one for one in self._directory.roster(cell_id) if one.temporary != "here"]
+            sizes[cell_id] = len(own)
+            missing[cell_id] = [one for one in own if one.account_id not in named]
+        whole = sum(map(len, missing.values())) <= MAX_MISSING * sum(sizes.values())
+        if not whole:
+            self._outcome.notes.append(say("list.partial"))
+            return
+        for cell_id, members in missing.items():
+            source = replace(first[cell_id].person.source, name="")
+            if len(members) > MAX_MISSING * sizes[cell_id]:
+                name = first[cell_id].cell.name
+                self._outcome.add("note", source, "cell_partial", cell=name, n=len(members))
+                continue
+            for member in members:
+                self._plan_leave(replace(source, name=member.name), member, "unknown", "missing")
+
+
+def _details(line: Line) -> dict[str, object]:
+    details = line.person.details
+    return details if details["kind"] == "official" else {**details, "official_on": None}
+
+
+def _office(line: Line) -> Office:
+    return "" if line.person.office == "officer" else line.person.office
+
+
+def _labels(fields: Any) -> str:
+    return ", ".join(say(f"member_field.{name}") for name in fields)

@@ -1,0 +1,115 @@
+"""Request and response models of an organisation's list and of invitations to it."""
+
+from datetime import datetime
+
+from pydantic import AwareDatetime
+
+from server.accounts.people.lists.organisation import Severity
+from server.base.model import Model
+from server.store.accounts.invitations import Stage, Way
+from server.store.ops.list_imports import State
+
+
+class ListCounts(Model):
+    """The first five are added."""
+
+    bodies: int = 0
+    cells: int = 0
+    members: int = 0
+    officers: int = 0
+    offices: int = 0  # given or ended
+    corrected: int = 0
+    moved: int = 0
+    left: int = 0
+    proposals: int = 0
+    withdrawn: int = 0  # proposals of earlier lists
+    unchanged: int = 0
+    passed: int = 0  # members at a committee, officers elsewhere
+
+
+class ListFinding(Model):
+    severity: Severity
+    sheet: str
+    line: int  # 0: the file as a whole
+    name: str
+    text: str
+
+
+class ListSummary(Model):
+    counts: ListCounts = ListCounts()
+    errors: int = 0
+    skipped: int = 0
+    total_findings: int = 0
+    findings: list[ListFinding]  # the first few, the gravest first
+    notes: list[str]
+    asks_kind: bool = False  # the list does not say who is official
+
+
+class ListImport(Model):
+    id: str
+    file_name: str
+    state: State
+    summary: ListSummary | None  # null until it is checked
+    changed_at: datetime
+
+
+class LatestList(Model):
+    latest: ListImport | None
+
+
+class ListConfirmation(Model):
+    id: str
+
+
+class StageCount(Model):
+    stage: Stage
+    n: int
+
+
+class FailureCount(Model):
+    cause: str
+    n: int
+
+
+class Reach(Model):
+    """How many a request with these options would invite."""
+
+    way: Way
+    leaders_only: bool
+    again: bool
+    n: int
+
+
+class PartProgress(Model):
+    """Of a body below, with all its cells, or of a cell of the body itself."""
+
+    id: str
+    is_cell: bool
+    name: str
+    people: int
+    come_in: int
+
+
+class InvitationProgress(Model):
+    people: int
+    stages: list[StageCount]
+    failures: list[FailureCount]  # also of those that will be tried again
+    awaiting_approval: int  # of the caller's own invitations
+    ways: list[Way]  # that this installation can use
+    reach: list[Reach]
+    parts: list[PartProgress]
+    as_of: datetime
+
+
+class InvitationsBody(Model):
+    """Invites up to a thousand. Sent again unchanged, it invites the next, and nobody twice."""
+
+    way: Way
+    leaders_only: bool = False
+    again: bool = False  # also those who have a link that works, which then ends
+    as_of: AwareDatetime  # of the progress that the caller saw
+
+
+class InvitationsMade(Model):
+    invited: int
+    more: bool

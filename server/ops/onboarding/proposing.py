@@ -1,0 +1,82 @@
+"""Collects what a list proposes to the cells, without repeating what they were asked before."""
+
+import json
+from collections import Counter
+from collections.abc import Callable, Iterable
+from dataclasses import dataclass
+
+from server.accounts.people.listed_changes import ListedChange
+from server.accounts.people.lists.organisation import Source
+from server.base.texts import say
+from server.ops.onboarding.outcome import Outcome
+from server.store.accounts.approvals import ApprovalRow
+from server.store.accounts.rows import CellRow
+from server.store.caller import Actor
+from server.store.ops.rosters import RosterWrites
+
+
+@dataclass(frozen=True, slots=True)
+class Asked:
+    """Earlier proposals from lists, and who may decide one of a cell about an account."""
+
+    waiting: list[ApprovalRow]
+    lapsed: list[ApprovalRow]
+    refused: list[ApprovalRow]
+    deciders: Callable[[str, str], set[str]]
+
+
+class Proposals:
+    """`to_decide` counts the new proposals by the account that may decide them."""
+
+    def __init__(self, asked: Asked, actor: Actor, outcome: Outcome, writes: RosterWrites) -> None:
+        self._asked, self._actor, self._outcome, self._writes = asked, actor, outcome, writes
+        self._waiting = {_key(one.cell_id, one.change): one for one in asked.waiting}
+        self._refused = {_key(one.cell_id, one.change) for one in asked.refused}
+        self._upheld: set[str] = set()
+        self.to_decide = Counter[str]()
+
+    def propose(
+        self,
+        source: Source,
+        cell: CellRow,
+        account_id: str,
+        change: ListedChange,
+        code: str,
+        /,
+        **words: str,
+    ) -> None:
+        """Asks the people of `cell`. `code` is that of the sentence that they read."""
+        stored, actor, outcome = change.stored(), self._actor, self._outcome
+        subject, key = say(f"list.proposal.{code}", cell=cell.name, **words), _key(cell.id, stored)
+        if key in self._waiting:
+            self._upheld.add(self._waiting[key].id)
+            outcome.add("note", source, "still_waits", subject=subject)
+        elif key in self._refused:
+            outcome.add("note", source, "was_refused", subject=subject)
+        elif not (deciders := self._asked.deciders(cell.id, account_id)):
+            outcome.add("skipped", source, "nobody_decides", subject=subject)
+        else:
+            asker = actor.account_id or ""
+            self._writes.proposals.append(
+                ApprovalRow(
+                    actor.new_id(), "listed", account_id, cell.id, stored, subject, asker, actor.now
+                )
+            )
+            self.to_decide.update(deciders)
+            outcome.add("proposed", source, "proposed", subject=subject)
+            outcome.counts["proposals"] += 1
+
+    def withdraw_others(self, accounts: set[str], entrants: Iterable[tuple[str, str]]) -> None:
+        """Ends what earlier lists proposed for these accounts, or (cell, name), and this one not."""
+        named = set(entrants)
+        for row in (*self._asked.waiting, *self._asked.lapsed):
+            name = row.change.get("person", {}).get("name", "")
+            listed = row.account_id in accounts or (row.cell_id, name) in named
+            if listed and row.id not in self._upheld:
+                self._writes.withdrawn.add(row.id)
+        waiting = {one.id for one in self._asked.waiting}
+        self._outcome.counts["withdrawn"] = len(self._writes.withdrawn & waiting)
+
+
+def _key(cell_id: str, change: object) -> str:
+    return json.dumps([cell_id, change], sort_keys=True)

@@ -1,0 +1,95 @@
+"""Checks or imports one uploaded list, and stores the outcome. The job runs it as a program."""
+
+import json
+import sys
+import zlib
+from contextlib import closing
+from datetime import datetime
+from pathlib import Path
+
+import structlog
+
+from server.accounts.people.lists.organisation import Source
+from server.accounts.people.models import MemberKind
+from server.base.errors import Refused
+from server.base.keys import Keyring, new_id
+from server.base.logs import configure
+from server.ops.onboarding import sheets
+from server.ops.onboarding.importing import ListFile, check_list, import_list
+from server.ops.onboarding.models import ListSummary
+from server.ops.onboarding.outcome import Outcome
+from server.store.caller import Actor
+from server.store.database import Connection, Database
+from server.store.ops import list_imports as store
+from server.store.ops.list_imports import StoredList
+
+KINDS: dict[str, MemberKind] = {"official": "official", "probationary": "probationary"}
+log = structlog.get_logger()
+
+
+def handle_list(database: Database, keys: Keyring, list_id: str, now: datetime) -> None:
+    """Blocks. Its administrator gave a second factor when they confirmed the import."""
+    due = database.write_blocking(store.find, id=list_id)
+    sealed = database.write_blocking(store.content, list_id, "file")
+    if due is None or sealed is None or due.state not in store.BUSY:
+        return
+    file = ListFile(due.file_name, keys.decrypt(sealed, f"list/{due.id}"), KINDS.get(due.kind))
+    actor = Actor(due.account_id, now, new_id, stepped_up_at=now)
+
+    def record_imported(conn: Connection, outcome: Outcome) -> None:
+        if not _record(conn, keys, due, "imported", outcome, now):
+            raise Refused("list_overtaken")
+
+    try:
+        if due.state == "checking":
+            outcome, written = check_list(database, actor, file), False
+        else:
+            expected = ListSummary.model_validate(due.summary).counts
+            outcome, written = import_list(database, actor, file, expected, record_imported)
+    except Refused as refusal:
+        outcome, written = Outcome(), False
+        outcome.refuse(Source(), refusal.message)
+    if not written:
+        database.write_blocking(_record, keys, due, "checked", outcome, now)
+
+
+def findings_of(keys: Keyring, list_id: str, sealed: bytes) -> bytes:
+    return zlib.decompress(keys.decrypt(sealed, f"findings/{list_id}"))
+
+
+def _record(
+    conn: Connection,
+    keys: Keyring,
+    due: StoredList,
+    state: store.State,
+    outcome: Outcome,
+    now: datetime,
+) -> bool:
+    """The file is kept only while it can still be imported."""
+    packed = zlib.compress(sheets.findings_sheet(outcome.ordered()))
+    values: dict[str, object] = {
+        "state": state,
+        "summary": outcome.summary().model_dump(mode="json"),
+        "findings": keys.encrypt(packed, f"findings/{due.id}"),
+        "changed_at": now,
+    }
+    if state == "imported" or outcome.has_errors:
+        values["file"] = None
+    return store.advance(conn, due.id, due.state, values)
+
+
+def main() -> None:
+    configure("worker")
+    url, keys_dir, list_id, now = json.load(sys.stdin)
+    with closing(Database(url)) as database:
+        try:
+            handle_list(
+                database, Keyring.open(Path(keys_dir)), list_id, datetime.fromisoformat(now)
+            )
+        except Exception:
+            log.exception("list_import_crashed")
+            sys.exit(1)
+
+
+if __name__ == "__main__":
+    main()

@@ -1,0 +1,289 @@
+"""Queries for invitations to a whole list: who has come in, and the messages that carry links.
+
+An invitation's message has the id of its link. It is `held` until the sender has room for it.
+"""
+
+from collections.abc import Collection, Sequence
+from dataclasses import dataclass
+from datetime import date, datetime
+from typing import Any, Literal
+
+from sqlalchemy import (
+    Connection,
+    Select,
+    Subquery,
+    case,
+    delete,
+    exists,
+    func,
+    insert,
+    literal,
+    select,
+    update,
+)
+
+from server.store.bodies.tree import OWN_BODY, on_day
+from server.store.rows import Values, fetch_all
+from server.store.tables.approvals import approval
+from server.store.tables.bodies import cell_body
+from server.store.tables.main import (
+    account,
+    cell,
+    factor,
+    member,
+    message,
+    one_time_link,
+    reset,
+    role,
+)
+
+KIND = "invite"
+Way = Literal["email", "sms", "card"]
+# `unfinished` has a password and no second factor. `reset` needs the link of two people.
+Stage = Literal[
+    *("in", "unfinished", "reset", "uninvited", "expired", "failed"),
+    *("queued", "unknown", "sent", "handed"),
+]
+WITHOUT_LINK: tuple[Stage, ...] = ("uninvited", "expired", "failed")
+WITH_LINK: tuple[Stage, ...] = ("queued", "unknown", "sent", "handed")
+_INVITES = message.c.kind == KIND
+
+
+@dataclass(frozen=True, slots=True)
+class Invitee:
+    """A member, or an officer or administrator who is in no cell."""
+
+    account_id: str
+    name: str
+    phone: str
+    email: str
+    body_id: str
+    cell_id: str
+    cell_name: str
+    leads: bool  # holds any role
+    stage: Stage
+    error: str
+    link_id: str | None
+    invited_at: datetime | None
+    expires_at: datetime | None
+
+
+@dataclass(frozen=True, slots=True)
+class Tally:
+    """How many people of a cell are alike in these."""
+
+    body_id: str
+    cell_id: str
+    cell_name: str
+    leads: bool
+    stage: Stage
+    error: str
+    by_email: bool
+    by_sms: bool
+    n: int
+
+
+def _people(bodies: Collection[str], today: date, now: datetime) -> Subquery:
+    placed = (cell_body.c.cell_id == cell.c.id) & (cell_body.c.peer_id == "")
+    stays = member.c.left_at.is_(None), member.c.temporary != "here"
+    members = (
+        select(
+            *member.c["account_id", "email", "cell_id"],
+            cell.c.name.label("cell_name"),
+            func.coalesce(cell_body.c.body_id, OWN_BODY).label("body_id"),
+        )
+        .join_from(member, cell)
+        .outerjoin(cell_body, placed & on_day(cell_body, today))
+        .where(*stays)
+    )
+    held, blank = role.c.ended_at.is_(None), literal("")
+    in_a_cell = exists().where(member.c.account_id == role.c.account_id, *stays)
+    staff = (
+        select(
+            role.c.account_id,
+            blank,
+            blank,
+            blank,
+            func.min(func.coalesce(role.c.body_id, OWN_BODY)),
+        )
+        .where(held, role.c.cell_id.is_(None), ~in_a_cell)
+        .group_by(role.c.account_id)
+    )
+    placed_people, link = members.union_all(staff).subquery(), one_time_link
+    live = (link.c.account_id == account.c.id) & link.c.used_at.is_(None)
+    usable = factor.c.confirmed_at.is_not(None), factor.c.revoked_at.is_(None)
+    has_factor = exists().where(factor.c.account_id == account.c.id, *usable)
+    was_reset = exists().where(reset.c.account_id == account.c.id, reset.c.approved_at.is_not(None))
+    stage = case(
+        (account.c.password_hash.is_not(None), case((has_factor, "in"), else_="unfinished")),
+        (was_reset, "reset"),
+        (link.c.id.is_(None), "uninvited"),
+        (message.c.state.in_(("held", "waiting", "sending")), "queued"),
+        (message.c.state == "failed", "failed"),
+        (link.c.expires_at <= now, "expired"),
+        (message.c.state.is_(None) | (message.c.way == "card"), "handed"),
+        else_=message.c.state,
+    )
+    return (
+        select(
+            placed_people,
+            *account.c["name", "phone"],
+            exists().where(role.c.account_id == account.c.id, held).label("leads"),
+            stage.label("stage"),
+            func.coalesce(message.c.error, "").label("error"),
+            link.c.id.label("link_id"),
+            link.c.created_at.label("invited_at"),
+            link.c.expires_at,
+        )
+        .join_from(placed_people, account, account.c.id == placed_people.c.account_id)
+        .outerjoin(link, live)
+        .outerjoin(message, message.c.id == link.c.id)
+        .where(placed_people.c.body_id.in_(bodies), account.c.disabled.is_(False))
+        .subquery()
+    )
+
+
+def _reachable(people: Subquery, way: Way) -> Any:
+    """A number that was generated for somebody without a telephone has six digits."""
+    ways = {"email": people.c.email != "", "sms": func.length(people.c.phone) > 6}
+    return ways.get(way, literal(True))
+
+
+def tallies(conn: Connection, bodies: Collection[str], today: date, now: datetime) -> list[Tally]:
+    people = _people(bodies, today, now)
+    alike = select(
+        *people.c["body_id", "cell_id", "cell_name", "leads", "stage", "error"],
+        _reachable(people, "email").label("by_email"),
+        _reachable(people, "sms").label("by_sms"),
+    ).subquery()
+    return fetch_all(conn, Tally, select(alike, func.count().label("n")).group_by(*alike.c))
+
+
+def not_in_yet(
+    conn: Connection, bodies: Collection[str], today: date, now: datetime
+) -> list[Invitee]:
+    people = _people(bodies, today, now)
+    return fetch_all(conn, Invitee, select(people).where(people.c.stage != "in"))
+
+
+def to_invite(
+    conn: Connection,
+    bodies: Collection[str],
+    today: date,
+    now: datetime,
+    *,
+    way: Way,
+    stages: Collection[Stage],
+    leaders_only: bool,
+    before: datetime,
+    most: int,
+) -> list[Invitee]:
+    """Those who were not invited since `before`. Messages go to leaders first, cards by cell."""
+    people = _people(bodies, today, now)
+    earlier = people.c.invited_at.is_(None) | (people.c.invited_at < before)
+    query = select(people).where(people.c.stage.in_(stages), _reachable(people, way), earlier)
+    query = query.where(people.c.leads) if leaders_only else query
+    query = query if way == "card" else query.order_by(people.c.leads.desc())
+    order = people.c["body_id", "cell_name", "cell_id", "account_id"]
+    return fetch_all(conn, Invitee, query.order_by(*order).limit(most))
+
+
+def latest_cards(
+    conn: Connection,
+    bodies: Collection[str],
+    today: date,
+    now: datetime,
+    giver: str,
+    since: datetime,
+) -> list[Invitee]:
+    """Those for whom the giver made cards in their latest request, if that was since then."""
+    cards = (
+        select(one_time_link.c.id)
+        .join(message, message.c.id == one_time_link.c.id)
+        .where(one_time_link.c.given_by == giver, _INVITES, message.c.way == "card")
+        .where(one_time_link.c.created_at >= since)
+    )
+    latest = conn.scalar(cards.with_only_columns(func.max(one_time_link.c.created_at)))
+    people = _people(bodies, today, now)
+    theirs = people.c.link_id.in_(cards), people.c.invited_at == latest
+    return fetch_all(conn, Invitee, select(people).where(*theirs)) if latest else []
+
+
+def replace_links(
+    conn: Connection, links: Sequence[Values], messages: Sequence[Values], now: datetime
+) -> None:
+    """Ends the earlier links of these accounts, and drops the messages that carried them."""
+    theirs = one_time_link.c.account_id.in_([one["account_id"] for one in links])
+    earlier: Select[Any] = select(one_time_link.c.id).where(theirs)
+    conn.execute(delete(message).where(message.c.id.in_(earlier), _INVITES))
+    conn.execute(
+        update(one_time_link).where(theirs, one_time_link.c.used_at.is_(None)).values(used_at=now)
+    )
+    conn.execute(insert(one_time_link), [dict(one) for one in links])
+    conn.execute(insert(message), [dict(one) for one in messages])
+
+
+def lock_without_password(conn: Connection, account_ids: Collection[str]) -> set[str]:
+    query = select(account.c.id).where(
+        account.c.id.in_(account_ids), account.c.password_hash.is_(None)
+    )
+    return set(conn.scalars(query.order_by(account.c.id).with_for_update()))
+
+
+def cells_of(conn: Connection, account_ids: Collection[str]) -> dict[str, set[str]]:
+    """Each account's cells, also former ones."""
+    found: dict[str, set[str]] = {one: set() for one in account_ids}
+    query = select(*member.c["account_id", "cell_id"]).where(member.c.account_id.in_(account_ids))
+    for account_id, cell_id in conn.execute(query):
+        found[account_id].add(cell_id)
+    return found
+
+
+def count_awaiting_approval(conn: Connection, giver: str, since: datetime) -> int:
+    asked = approval.c.kind == "invitation", approval.c.state == "waiting"
+    own = approval.c.asked_by == giver, approval.c.asked_at > since
+    return (
+        conn.scalar(select(func.count(approval.c.account_id.distinct())).where(*asked, *own)) or 0
+    )
+
+
+@dataclass(frozen=True, slots=True)
+class Invited:
+    name: str
+    phone: str
+
+
+def invited_by_link(conn: Connection, link_id: str) -> Invited | None:
+    """None once the link is used or replaced."""
+    link = one_time_link
+    query = select(*account.c["name", "phone"]).join_from(link, account)
+    found = fetch_all(conn, Invited, query.where(link.c.id == link_id, link.c.used_at.is_(None)))
+    return next(iter(found), None)
+
+
+def set_expiry(conn: Connection, link_id: str, expires_at: datetime) -> None:
+    conn.execute(update(one_time_link).filter_by(id=link_id).values(expires_at=expires_at))
+
+
+def has_held(conn: Connection, way: str) -> bool:
+    held = select(message.c.id).where(message.c.state == "held", message.c.way == way)
+    return conn.scalar(held.limit(1)) is not None
+
+
+def release(conn: Connection, way: str, now: datetime, *, most: int, most_pending: int) -> None:
+    """Makes the next held invitations due, unless a message is due or too many wait for a retry."""
+    pending = message.c.state.in_(("waiting", "sending")), message.c.way == way
+    count = select(func.count()).select_from(message).where(*pending)
+    if conn.scalar(count.where(message.c.next_try_at <= now)):
+        return
+    if (conn.scalar(count.where(_INVITES)) or 0) >= most_pending:
+        return
+    held = select(message.c.id).where(message.c.state == "held", message.c.way == way)
+    ids = conn.scalars(held.order_by(message.c.next_try_at).limit(most)).all()
+    released = update(message).where(message.c.id.in_(ids), message.c.state == "held")
+    conn.execute(released.values(state="waiting", due_at=now, next_try_at=now))
+
+
+def staff_among(conn: Connection, account_ids: Collection[str]) -> set[str]:
+    held = role.c.account_id.in_(account_ids), role.c.cell_id.is_(None), role.c.ended_at.is_(None)
+    return set(conn.scalars(select(role.c.account_id).where(*held)))
