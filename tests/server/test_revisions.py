@@ -29,6 +29,7 @@ NOT_EDITS = """
     RecordAnswerBody RecordEntryBody TaskReportBody
     CallAnswerBody ReleaseDisputeBody SettleDisputeBody InviteBody RevocationBody RevokeDeviceBody
     BoxBallotBody BoxShareBody KeyPartBody KeyRoundBody
+    EndBody MergeBody MoveBody MoveCells NewBodyBody NewStaffBody SplitBody
     ConfirmChangeBody DismissChangeBody SuccessorBody
     PassBody RulingBody SeenKeyBody SendBody SignBody SpeechSearch VisitBody WithdrawalBody
 

@@ -11,6 +11,7 @@ import {
   readings,
   resets,
 } from './admin.ts';
+import { treeAnswers } from './bodies.ts';
 import { cells, detail, eligibility, listed, members, permits } from './convene.ts';
 import { absences, month } from './month.ts';
 import { draftSources, preparedDrafts } from './drafts-before.ts';
@@ -197,6 +198,7 @@ const plain: Record<string, () => unknown> = {
   '/api/admin/audit': audit,
   '/api/admin/peers': peers,
   '/api/admin/resets': resets,
+  ...treeAnswers,
   ...desk.answers,
   ...told.answers,
   ...register.answers,

@@ -1,12 +1,12 @@
 import { expect, test, vi } from 'vitest';
-import type { Authorisation, Cell, Member, Peer } from '../src/lib/api/types';
-import { administratorsSteps, leadersSteps } from '../src/routes/first-steps';
+import type { Authorisation, Cell, Member, Peer, StaffPerson } from '../src/lib/api/types';
+import { administratorsSteps, committeesSteps, leadersSteps } from '../src/routes/first-steps';
 
 const cell = { id: 'c1', name: 'Chi bộ bản Nà Lúa' } as Cell;
 const chung = { id: 'm1', name: 'Lò Văn Chung', roles: [], has_factor: false } as unknown as Member;
 const acts = { add: vi.fn(), give: vi.fn(), invite: vi.fn() };
 const now = (begun: Partial<Parameters<typeof administratorsSteps>[0]>) =>
-  administratorsSteps({ kind: 'cell', cell, members: [], peers: [], ...begun }, acts);
+  administratorsSteps({ cell, members: [], peers: [], ...begun }, acts);
 const done = (steps: { done: boolean }[]) => steps.map((step) => (step.done ? 'x' : '-')).join('');
 
 test('an administrator is led from nothing to a secretary who can enter', () => {
@@ -31,10 +31,11 @@ test('what another step must come before cannot be pressed yet', () => {
 });
 
 test('at a committee somebody must follow the cells', () => {
-  const members = [{ ...chung, roles: ['secretary'] } as Member];
-  expect(done(now({ kind: 'committee', members }))).toBe('xx---');
-  members[0] = { ...chung, roles: ['officer'] };
-  expect(done(now({ kind: 'committee', members }))).toBe('xxx--');
+  const withOne = (role: string, state: string) =>
+    done(committeesSteps([{ name: 'Quyết', roles: [{ role }], state } as StaffPerson], [], acts));
+  expect(withOne('administrator', 'active')).toBe('---');
+  expect(withOne('officer', 'new')).toBe('x--');
+  expect(withOne('officer', 'active')).toBe('xx-');
 });
 
 test('a leader needs a permit that still runs, enough who are away, and everybody a way to enter', () => {

@@ -91,7 +91,10 @@ def transfer_cells(
     left: dict[str, list[str]] = {}
     for key, cell in sorted(cells.items(), key=lambda pair: title_order(pair[1].name)):
         source = tree.bodies[cell.body_id]
-        rules.require_not_before(decision, tree_changes.last_move_of_cell(conn, key), cell.name)
+        last_move = tree_changes.last_move_of_cell(conn, key)
+        rules.require_not_before(decision, last_move, cell.name)
+        if last_move == ALWAYS:  # its past must not follow a later change of the pairing
+            place_cell(conn, key, source.id, ALWAYS)
         if not key[0] and store.own_cell_named(conn, target.id, cell.name, actor.today):
             raise Conflict("tree_cell_name_taken", name=cell.name, body=target.name)
         place_cell(conn, key, target.id, decision.day)

@@ -59,6 +59,8 @@ def rename_body(
     if (level, name, code) == (body.level, body.name, body.code):
         return
     if parent_id:
+        if (level, code) != (body.level, body.code):
+            rules.require_parent_managed(managed, body)
         rules.require_below(name, level, tree.bodies[parent_id].name, tree.bodies[parent_id].level)
     for child in tree.children(body_id):
         rules.require_below(tree.bodies[child].name, tree.bodies[child].level, name, level)

@@ -222,7 +222,8 @@ def _split(
     new_id = editing.create_body(
         conn, actor, parent_id, body.level, change.name, change.code, decision
     )
-    store.change_body(conn, new_id, {"peer_id": body.peer_id})
+    if administration.is_committee_above(conn, body.peer_id):  # the cells go on reporting there
+        store.change_body(conn, new_id, {"peer_id": body.peer_id})
     new = store.tree_on(conn, actor.today).bodies[new_id]
     subject = say("tree.split", name=new.name, source=body.name)
     rules.record(conn, actor, "split", decision, body.id, subject, other_id=new_id)

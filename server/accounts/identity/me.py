@@ -36,6 +36,7 @@ class AccountFacts:
     step_up_lasts: timedelta
     factors: list[models.FactorChoice]
     staff_roles: list[models.RoleHeld]
+    has_bodies: bool
 
 
 def load_account_facts(conn: Connection, principal: Principal, now: datetime) -> AccountFacts:
@@ -45,6 +46,7 @@ def load_account_facts(conn: Connection, principal: Principal, now: datetime) ->
     wanted = {cell_id for _, cell_id in principal.roles if cell_id} | {principal.cell_id or ""}
     cells = {c: name for c in wanted if (name := accounts.cell_name(conn, c)) is not None}
     cell_name = cells.get(principal.cell_id or "")
+    staff_roles = _staff_roles(conn, principal, now)
     return AccountFacts(
         account.name,
         account.phone,
@@ -54,7 +56,8 @@ def load_account_facts(conn: Connection, principal: Principal, now: datetime) ->
         factor_lifetime(conn, now),
         step_up_lifetime(conn, now),
         factor_choices(conn, principal.account_id or ""),
-        _staff_roles(conn, principal, now),
+        staff_roles,
+        bool(staff_roles) and administration.has_bodies(conn),
     )
 
 
@@ -90,6 +93,7 @@ async def build_me(services: Services, principal: Principal, now: datetime) -> m
         cell_id=principal.cell_id,
         cell_name=found.cell_name,
         roles=sorted(held + found.staff_roles, key=lambda one: one.role),
+        has_bodies=found.has_bodies,
         factor_at=proven,
         factor_fresh_until=proven + found.factor_lasts if proven else None,
         stepped_up_until=stepped_up + found.step_up_lasts if stepped_up else None,

@@ -151,6 +151,7 @@ class Me(Model):
     cell_id: str | None
     cell_name: str | None
     roles: list[RoleHeld]
+    has_bodies: bool = False  # told to staff: the tree is more than its root
     factor_at: datetime | None
     factor_fresh_until: datetime | None
     stepped_up_until: datetime | None

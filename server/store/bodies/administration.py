@@ -119,6 +119,11 @@ def administrators_over(conn: Connection, tree: Tree, body_id: str) -> set[str]:
     return staff_of(conn, ADMINISTRATORS, tree.chain(body_id))
 
 
+def has_bodies(conn: Connection) -> bool:
+    """Whether there is, or was, a body below the root."""
+    return conn.scalar(select(body_parent.c.body_id).limit(1)) is not None
+
+
 def body_name(conn: Connection, body_id: str) -> str:
     return conn.scalar(select(body.c.name).where(body.c.id == body_id)) or ""
 
@@ -173,8 +178,12 @@ def accounts_within(bodies: Collection[str], day: date) -> CompoundSelect[Any]:
 
 
 def pass_peers_on(conn: Connection, body_id: str, successor_id: str) -> None:
-    """The installations that were paired for a body that ends belong to another from now on."""
-    conn.execute(update(peer).where(peer.c.body_id == body_id).values(body_id=successor_id))
+    """The cells' installations that were paired for a body that ends get another."""
+    conn.execute(update(peer).filter_by(body_id=body_id, kind="cell").values(body_id=successor_id))
+
+
+def is_committee_above(conn: Connection, peer_id: str) -> bool:
+    return conn.scalar(select(peer.c.kind).where(peer.c.id == peer_id)) == "committee"
 
 
 def body_has_history(conn: Connection, body_id: str) -> bool:

@@ -7,7 +7,7 @@ export type Params = Record<string, string>;
 export type Place =
   | ('month' | 'sessions' | 'members' | 'documents' | 'tasks')
   | ('cells' | 'calendar' | 'figures' | 'register' | 'opinions')
-  | ('accounts' | 'peers' | 'rules' | 'audit' | 'server')
+  | ('accounts' | 'bodies' | 'followers' | 'peers' | 'rules' | 'audit' | 'server')
   | 'any';
 
 export interface Page {

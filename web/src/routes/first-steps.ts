@@ -6,6 +6,7 @@ import type {
   Member,
   Peer,
   SessionListed,
+  StaffPerson,
 } from '$lib/api/types';
 import { texts } from '$lib/i18n';
 import type { Step } from '$lib/ui/steps';
@@ -15,7 +16,6 @@ import { isValidToday } from './convene/agenda';
 const t = texts(firstSteps);
 
 export interface Begun {
-  kind: 'cell' | 'committee';
   /** The first of them, if there is any, and its people. */
   cell: Cell | undefined;
   members: readonly Member[];
@@ -28,47 +28,72 @@ export interface Acts {
   invite: (member: Member) => void;
 }
 
-export function administratorsSteps({ kind, cell, members, peers }: Begun, acts: Acts): Step[] {
+export function administratorsSteps({ cell, members, peers }: Begun, acts: Acts): Step[] {
   const here = members.filter((member) => !member.left_at);
-  const role = kind === 'cell' ? 'secretary' : 'officer';
-  const leads = here.filter((member) => member.roles.includes(role));
+  const leads = here.filter((member) => member.roles.includes('secretary'));
   const entered = leads.some((member) => member.has_factor);
   const invited = leads[0];
   return [
     {
-      label: t(`${kind}.cell`),
+      label: t('cell.cell'),
       done: !!cell,
       act: { label: t('cell.do'), press: acts.add },
     },
     {
-      label: t(`${kind}.members`),
-      help: t(`${kind}.members.help`),
+      label: t('cell.members'),
+      help: t('cell.members.help'),
       done: here.length > 0,
-      act: cell && { label: t(`${kind}.members.do`), href: `/quan-tri/chi-bo/${cell.id}` },
+      act: cell && { label: t('cell.members.do'), href: `/quan-tri/chi-bo/${cell.id}` },
     },
     {
-      label: t(`${kind}.lead`),
-      help: t(`${kind}.lead.help`),
+      label: t('cell.lead'),
+      help: t('cell.lead.help'),
       done: leads.length > 0,
       act:
         cell && here.length
-          ? { label: t(`${kind}.lead.do`), press: () => acts.give(cell) }
+          ? { label: t('cell.lead.do'), press: () => acts.give(cell) }
           : undefined,
     },
     {
-      label: t(`${kind}.enter`),
-      help: invited && t(`${kind}.enter.help`, { name: invited.name }),
+      label: t('cell.enter'),
+      help: invited && t('cell.enter.help', { name: invited.name }),
       done: entered,
       act: invited && { label: t('enter.do'), press: () => acts.invite(invited) },
     },
-    {
-      label: t(`${kind}.peer`),
-      help: t(`${kind}.peer.help`),
-      done: peers.some((peer) => peer.confirmed),
-      act: { label: t('peer.do'), href: '/quan-tri/ket-noi' },
-    },
+    pairingStep('cell', peers),
   ];
 }
+
+export function committeesSteps(
+  staff: readonly StaffPerson[],
+  peers: readonly Peer[],
+  acts: { add: () => void; invite: (person: StaffPerson) => void },
+): Step[] {
+  const officers = staff.filter((one) => one.roles.some(({ role }) => role === 'officer'));
+  const invited = officers[0];
+  return [
+    {
+      label: t('committee.officer'),
+      help: t('committee.officer.help'),
+      done: !!invited,
+      act: { label: t('cell.do'), press: acts.add },
+    },
+    {
+      label: t('committee.enter'),
+      help: invited && t('committee.enter.help', { name: invited.name }),
+      done: officers.some((one) => one.state !== 'new'),
+      act: invited && { label: t('enter.do'), press: () => acts.invite(invited) },
+    },
+    pairingStep('committee', peers),
+  ];
+}
+
+const pairingStep = (kind: 'cell' | 'committee', peers: readonly Peer[]): Step => ({
+  label: t(`${kind}.peer`),
+  help: t(`${kind}.peer.help`),
+  done: peers.some((peer) => peer.confirmed),
+  act: { label: t('peer.do'), href: '/quan-tri/ket-noi' },
+});
 
 /** Until a session is summoned: by then the leaders know the way. */
 export function leadersSteps(

@@ -9,6 +9,7 @@ const sessions = () => import('./cell/Sessions.svelte');
 const roster = () => import('./cell/Roster.svelte');
 const importing = () => import('./convene/Import.svelte');
 const admin = () => import('./admin/Admin.svelte');
+const bodies = () => import('./bodies/Bodies.svelte');
 const moved = () => import('./cell/Moved.svelte');
 const notices = () => import('./notices/Notices.svelte');
 
@@ -117,6 +118,9 @@ export const leaderPages: readonly Page[] = [
   { path: '/huong-dan/:page', load: guide, open: true },
   { path: '/quy-dinh', load: () => import('./rules/Rules.svelte'), place: 'any' },
   { path: '/quan-tri', load: admin, place: 'accounts' },
+  { path: '/quan-tri/cap-uy', load: bodies, place: 'bodies' },
+  { path: '/quan-tri/cap-uy/:id', load: bodies, place: 'bodies' },
+  { path: '/quan-tri/theo-doi', load: admin, place: 'followers' },
   { path: '/quan-tri/ket-noi', load: admin, place: 'peers' },
   { path: '/quan-tri/quy-dinh', load: admin, place: 'rules' },
   { path: '/quan-tri/nhat-ky', load: admin, place: 'audit' },

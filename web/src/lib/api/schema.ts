@@ -6689,6 +6689,196 @@ export interface paths {
         patch?: never;
         trace?: never;
     };
+    "/api/officer/own-bodies": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        /** list own bodies */
+        get: operations["get_officer_own_bodies"];
+        put?: never;
+        post?: never;
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/api/officer/due-summaries": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        /** list due */
+        get: operations["get_officer_due_summaries"];
+        put?: never;
+        post?: never;
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/api/officer/bodies/{body_id}/months/{month}": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        /** show month */
+        get: operations["get_officer_bodies_body_id_months_month"];
+        put?: never;
+        post?: never;
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/api/officer/bodies/{body_id}/months/{month}/figures/{figure}": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        /** show cells */
+        get: operations["get_officer_bodies_body_id_months_month_figures_figure"];
+        put?: never;
+        post?: never;
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/api/officer/bodies/{body_id}/months/{month}/draft": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        /** show draft */
+        get: operations["get_officer_bodies_body_id_months_month_draft"];
+        /** write draft */
+        put: operations["put_officer_bodies_body_id_months_month_draft"];
+        post?: never;
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/api/officer/bodies/{body_id}/months/{month}/draft/{sha256}.{form}": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        /** read draft */
+        get: operations["get_officer_bodies_body_id_months_month_draft_sha256_form"];
+        put?: never;
+        post?: never;
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/api/officer/bodies/{body_id}/months/{month}/signature": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        get?: never;
+        put?: never;
+        /** sign here */
+        post: operations["post_officer_bodies_body_id_months_month_signature"];
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/api/officer/bodies/{body_id}/months/{month}/signed/{sha256}": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        get?: never;
+        put?: never;
+        /** take signed */
+        post: operations["post_officer_bodies_body_id_months_month_signed_sha256"];
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/api/officer/bodies/{body_id}/summaries/{summary_id}.{form}": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        /** read summary */
+        get: operations["get_officer_bodies_body_id_summaries_summary_id_form"];
+        put?: never;
+        post?: never;
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/api/officer/sessions/{session_id}/topics": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        /** list topics */
+        get: operations["get_officer_sessions_session_id_topics"];
+        put?: never;
+        /** choose topic */
+        post: operations["post_officer_sessions_session_id_topics"];
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/api/peer/summaries": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        /** list held */
+        get: operations["get_peer_summaries"];
+        put?: never;
+        /** receive summary */
+        post: operations["post_peer_summaries"];
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
     "/api/search": {
         parameters: {
             query?: never;
@@ -7973,6 +8163,15 @@ export interface components {
             /** Url */
             url: string;
         };
+        /** AddressedBody */
+        AddressedBody: {
+            /** Id */
+            id: string;
+            /** Name */
+            name: string;
+            /** Cells */
+            cells: number;
+        };
         /** Addressee */
         Addressee: {
             /** Peer Id */
@@ -7985,10 +8184,19 @@ export interface components {
              */
             name: string;
         };
-        /** Addressees */
+        /**
+         * Addressees
+         * @description The cells that the officer follows, lower committees on other installations (without a
+         *     `cell_id`), and the bodies directly below the officer's that have cells here.
+         */
         Addressees: {
             /** Cells */
             cells: components["schemas"]["Addressee"][];
+            /**
+             * Bodies
+             * @default []
+             */
+            bodies: components["schemas"]["AddressedBody"][];
         };
         /** Adjourn */
         Adjourn: {
@@ -8603,6 +8811,58 @@ export interface components {
             /** History */
             history: components["schemas"]["TreeChangeShown"][];
         };
+        /** BodyLink */
+        BodyLink: {
+            /** Id */
+            id: string;
+            /** Name */
+            name: string;
+        };
+        /** BodyMonth */
+        BodyMonth: {
+            /** Id */
+            id: string;
+            /** Name */
+            name: string;
+            /** Month */
+            month: string;
+            /** Exists */
+            exists: boolean;
+            /** Own */
+            own: boolean;
+            /** Remote */
+            remote: boolean;
+            /** Above */
+            above: components["schemas"]["BodyLink"][];
+            /** Merged */
+            merged: components["schemas"]["BodyLink"][];
+            counts: components["schemas"]["MonthCounts"];
+            /** Earlier */
+            earlier: components["schemas"]["MonthTrend"][];
+            /** Bodies */
+            bodies: components["schemas"]["BodyRow"][];
+            /** Cells */
+            cells: components["schemas"]["ShownCell"][];
+            /** Summaries */
+            summaries: components["schemas"]["SignedSummary"][];
+        };
+        /** BodyRow */
+        BodyRow: {
+            /** Id */
+            id: string;
+            /** Name */
+            name: string;
+            /** Open */
+            open: boolean;
+            counts: components["schemas"]["MonthCounts"];
+            before: components["schemas"]["MonthTrend"] | null;
+            /** Summary Number */
+            summary_number: string;
+            /** Summary Unchecked */
+            summary_unchecked: boolean;
+            /** Owed Month */
+            owed_month: string;
+        };
         /** BoxBallotBody */
         BoxBallotBody: {
             /** Ballot */
@@ -8936,7 +9196,7 @@ export interface components {
         };
         /**
          * CellFollowed
-         * @description Without officers every officer follows it.
+         * @description Without officers every officer of its body follows it.
          */
         CellFollowed: {
             /** Peer Id */
@@ -8949,6 +9209,16 @@ export interface components {
             officers: components["schemas"]["OfficerListed"][];
             /** Revision */
             revision: string;
+            /**
+             * Body Id
+             * @default
+             */
+            body_id: string;
+            /**
+             * Body Name
+             * @default
+             */
+            body_name: string;
         };
         /** CellKey */
         CellKey: {
@@ -9310,6 +9580,11 @@ export interface components {
             sent_at: string;
             /** Withdrawn */
             withdrawn: boolean;
+            /**
+             * From Above
+             * @default false
+             */
+            from_above: boolean;
         };
         /** CommitteeNoticeBody */
         CommitteeNoticeBody: {
@@ -9318,7 +9593,9 @@ export interface components {
             /** Text */
             text?: string;
             /** Cells */
-            cells: components["schemas"]["Addressee"][];
+            cells?: components["schemas"]["Addressee"][];
+            /** Bodies */
+            bodies?: string[];
         };
         /** CommitteeNotices */
         CommitteeNotices: {
@@ -10418,6 +10695,22 @@ export interface components {
             /** Amendment */
             amendment: string | null;
         };
+        /** DueSummaries */
+        DueSummaries: {
+            /** Due */
+            due: components["schemas"]["DueSummary"][];
+        };
+        /** DueSummary */
+        DueSummary: {
+            /** Id */
+            id: string;
+            /** Name */
+            name: string;
+            /** Month */
+            month: string;
+            /** Correction */
+            correction: boolean;
+        };
         /** DuesBody */
         DuesBody: {
             /** Changes */
@@ -11063,6 +11356,11 @@ export interface components {
              * @default null
              */
             ended_at: string | null;
+            /**
+             * From Body
+             * @default
+             */
+            from_body: string;
         };
         /** Grants */
         Grants: {
@@ -11953,6 +12251,11 @@ export interface components {
             cell_name: string | null;
             /** Roles */
             roles: components["schemas"]["RoleHeld"][];
+            /**
+             * Has Bodies
+             * @default false
+             */
+            has_bodies: boolean;
             /** Factor At */
             factor_at: string | null;
             /** Factor Fresh Until */
@@ -12243,6 +12546,114 @@ export interface components {
             /** Lines */
             lines: components["schemas"]["SpokenLine"][];
         };
+        /**
+         * MonthCounts
+         * @description Sums, which can be added again. The verdicts add up to `sessions`, the reported ones.
+         */
+        MonthCounts: {
+            /**
+             * Cells
+             * @default 0
+             */
+            cells: number;
+            /**
+             * Met
+             * @default 0
+             */
+            met: number;
+            /**
+             * Bodies Missing
+             * @default 0
+             */
+            bodies_missing: number;
+            /**
+             * Sessions
+             * @default 0
+             */
+            sessions: number;
+            /**
+             * Unreported
+             * @default 0
+             */
+            unreported: number;
+            /**
+             * Unmeasured
+             * @default 0
+             */
+            unmeasured: number;
+            /**
+             * Expected
+             * @default 0
+             */
+            expected: number;
+            /**
+             * Attended
+             * @default 0
+             */
+            attended: number;
+            /**
+             * Scored
+             * @default 0
+             */
+            scored: number;
+            /**
+             * Score Sum
+             * @default 0
+             */
+            score_sum: number;
+            /**
+             * Sound
+             * @default 0
+             */
+            sound: number;
+            /**
+             * Unchecked
+             * @default 0
+             */
+            unchecked: number;
+            /**
+             * Doubtful
+             * @default 0
+             */
+            doubtful: number;
+            /**
+             * Bad
+             * @default 0
+             */
+            bad: number;
+            /**
+             * Disputes
+             * @default 0
+             */
+            disputes: number;
+            /**
+             * Disputes Open
+             * @default 0
+             */
+            disputes_open: number;
+            /**
+             * Tasks Due
+             * @default 0
+             */
+            tasks_due: number;
+            /**
+             * Tasks Done
+             * @default 0
+             */
+            tasks_done: number;
+            /**
+             * Petitions
+             * @default {}
+             */
+            petitions: {
+                [key: string]: number;
+            };
+            /**
+             * Petitions Open
+             * @default 0
+             */
+            petitions_open: number;
+        };
         /** MonthNote */
         MonthNote: {
             /** Title */
@@ -12253,33 +12664,6 @@ export interface components {
             link: string;
             /** Urgent */
             urgent: boolean;
-        };
-        /** MonthSession */
-        MonthSession: {
-            /** Id */
-            id: string;
-            /** Title */
-            title: string;
-            /**
-             * Kind
-             * @enum {string}
-             */
-            kind: "monthly" | "thematic" | "monthly_thematic" | "extraordinary" | "congress" | "committee" | "group" | "review";
-            /**
-             * Starts At
-             * Format: date-time
-             */
-            starts_at: string;
-            /** Place */
-            place: string;
-            /**
-             * Mode
-             * @enum {string}
-             */
-            mode: "online" | "hybrid" | "in_room";
-            /** Stage */
-            stage: string;
-            replies: components["schemas"]["ReplyCounts"] | null;
         };
         /**
          * MonthStep
@@ -12330,13 +12714,35 @@ export interface components {
              */
             button: string;
         };
+        /**
+         * MonthTrend
+         * @description What months are compared by.
+         */
+        MonthTrend: {
+            /** Month */
+            month: string;
+            /** Cells */
+            cells: number;
+            /** Met */
+            met: number;
+            /** Bodies Missing */
+            bodies_missing: number;
+            /** Expected */
+            expected: number;
+            /** Attended */
+            attended: number;
+            /** Scored */
+            scored: number;
+            /** Score Sum */
+            score_sum: number;
+        };
         /** MonthView */
         MonthView: {
             /** Month */
             month: string;
             /** Is New */
             is_new: boolean;
-            session: components["schemas"]["MonthSession"] | null;
+            session: components["schemas"]["server__notebook__month__models__MonthSession"] | null;
             /** Tasks */
             tasks: components["schemas"]["MonthTask"][];
             step: components["schemas"]["MonthStep"] | null;
@@ -12664,6 +13070,22 @@ export interface components {
             read: boolean;
         };
         /**
+         * NoticeAtBody
+         * @description The sums for a body below the officer's, without the names of members.
+         */
+        NoticeAtBody: {
+            /** Name */
+            name: string;
+            /** Cells */
+            cells: number;
+            /** Received */
+            received: number;
+            /** Recipients */
+            recipients: number;
+            /** Read */
+            read: number;
+        };
+        /**
          * NoticeAtCell
          * @description `recipients` is the cell's own word, as of `reported_at`.
          */
@@ -12683,6 +13105,11 @@ export interface components {
         NoticeAtCells: {
             /** Cells */
             cells: components["schemas"]["NoticeAtCell"][];
+            /**
+             * Bodies
+             * @default []
+             */
+            bodies: components["schemas"]["NoticeAtBody"][];
         };
         /** NoticeBody */
         NoticeBody: {
@@ -12764,6 +13191,11 @@ export interface components {
              * @default true
              */
             officer: boolean;
+            /**
+             * Body Ids
+             * @default []
+             */
+            body_ids: string[];
         };
         /**
          * OfficesHeld
@@ -13019,6 +13451,11 @@ export interface components {
             text: components["schemas"]["AssessmentText"];
             /** Revision */
             revision: string;
+        };
+        /** OwnBodies */
+        OwnBodies: {
+            /** Bodies */
+            bodies: components["schemas"]["BodyLink"][];
         };
         /** OwnOpinions */
         OwnOpinions: {
@@ -13637,6 +14074,27 @@ export interface components {
             made_on: string;
             /** Answer */
             answer: string;
+        };
+        /** PetitionTopic */
+        PetitionTopic: {
+            /** Id */
+            id: string;
+            /** Text */
+            text: string;
+            /**
+             * Topic
+             * @enum {string}
+             */
+            topic: "roads" | "water" | "power" | "land" | "farming" | "welfare" | "education" | "health" | "environment" | "security" | "culture" | "party" | "other";
+            /** Keywords */
+            keywords: string[];
+            /** Chosen */
+            chosen: boolean;
+        };
+        /** PetitionTopics */
+        PetitionTopics: {
+            /** Petitions */
+            petitions: components["schemas"]["PetitionTopic"][];
         };
         /** PhonedReplyBody */
         PhonedReplyBody: {
@@ -14544,6 +15002,16 @@ export interface components {
             reason: string;
             /** Told At */
             told_at: string | null;
+            /**
+             * Issuer
+             * @default
+             */
+            issuer: string;
+            /**
+             * From Above
+             * @default false
+             */
+            from_above: boolean;
         };
         /** Rehearsal */
         Rehearsal: {
@@ -15028,6 +15496,11 @@ export interface components {
              * @default null
              */
             body_name: string | null;
+            /**
+             * Bodies Below
+             * @default false
+             */
+            bodies_below: boolean;
         };
         /** RolesBody */
         RolesBody: {
@@ -15590,15 +16063,20 @@ export interface components {
             /** Duration Ms */
             duration_ms: number;
         };
-        /** SendBody */
+        /**
+         * SendBody
+         * @description A `revocation` is of the permit with this `number`, and its `text` is the reason.
+         */
         SendBody: {
             /**
              * Kind
              * @enum {string}
              */
-            kind: "reminder" | "permit" | "paper" | "notice";
+            kind: "reminder" | "permit" | "paper" | "notice" | "revocation";
             /** Cells */
-            cells: components["schemas"]["Addressee"][];
+            cells?: components["schemas"]["Addressee"][];
+            /** Bodies */
+            bodies?: string[];
             /** Title */
             title: string;
             /** Text */
@@ -15906,6 +16384,16 @@ export interface components {
             figures: components["schemas"]["SessionFigures"] | null;
             /** Anomalies */
             anomalies: components["schemas"]["Anomaly"][];
+            /**
+             * Readable
+             * @default true
+             */
+            readable: boolean;
+            /**
+             * Body Name
+             * @default
+             */
+            body_name: string;
         };
         /**
          * SessionView
@@ -16133,6 +16621,38 @@ export interface components {
             /** Mark */
             mark?: string;
         };
+        /**
+         * ShownCell
+         * @description `sessions` has only those whose figures the reader may see.
+         */
+        ShownCell: {
+            /** Peer Id */
+            peer_id: string;
+            /** Cell Id */
+            cell_id: string;
+            /** Name */
+            name: string;
+            /** Body Name */
+            body_name: string;
+            /**
+             * Progress
+             * @enum {string}
+             */
+            progress: "met" | "unreported" | "partial" | "convened" | "silent" | "moved";
+            /** Sessions */
+            sessions: components["schemas"]["server__oversight__monthly__figures__MonthSession"][];
+            /** Remote */
+            remote: boolean;
+            /** Withheld */
+            withheld: number;
+            /** Readable */
+            readable: string[];
+        };
+        /** ShownCells */
+        ShownCells: {
+            /** Cells */
+            cells: components["schemas"]["ShownCell"][];
+        };
         /** ShownDocument */
         ShownDocument: {
             /** Name */
@@ -16243,6 +16763,36 @@ export interface components {
             restored: string;
             /** Signature */
             signature: string;
+        };
+        /**
+         * SignedSummary
+         * @description `delivery`: `kept` if nobody is above; `arrived` in this installation or at the one above.
+         */
+        SignedSummary: {
+            /** Id */
+            id: string;
+            /** Version */
+            version: number;
+            /** Number */
+            number: string;
+            /** Signer */
+            signer: string;
+            /**
+             * Signed At
+             * Format: date-time
+             */
+            signed_at: string;
+            /**
+             * Delivery
+             * @enum {string}
+             */
+            delivery: "kept" | "waiting" | "arrived";
+            /** Received At */
+            received_at: string | null;
+            /** Waits Because */
+            waits_because: string;
+            /** Findings */
+            findings: components["schemas"]["SummaryFinding"][];
         };
         /**
          * SigningKey
@@ -16565,6 +17115,60 @@ export interface components {
             /** Topic */
             topic: string;
         };
+        /**
+         * SummariesHeld
+         * @description The ids of the sender's summaries that the committee above has.
+         */
+        SummariesHeld: {
+            /** Ids */
+            ids: string[];
+        };
+        /** SummaryDraft */
+        SummaryDraft: {
+            /** Body Name */
+            body_name: string;
+            /** Upper Name */
+            upper_name: string;
+            /** Version */
+            version: number;
+            text: components["schemas"]["SummaryText"];
+            /** Revision */
+            revision: string;
+            /** Sha256 */
+            sha256: string;
+            /** Unchanged */
+            unchanged: boolean;
+            /** Ways */
+            ways: ("server" | "token" | "outside")[];
+        };
+        /** SummaryEdit */
+        SummaryEdit: {
+            /** Revision */
+            revision?: string | null;
+            text: components["schemas"]["SummaryText"];
+        };
+        /** SummaryFinding */
+        SummaryFinding: {
+            /**
+             * Level
+             * @enum {string}
+             */
+            level: "ok" | "note" | "unchecked" | "erased" | "broken";
+            /** Sentence */
+            sentence: string;
+        };
+        /** SummaryReceipt */
+        SummaryReceipt: {
+            /** Id */
+            id: string;
+            /**
+             * Received At
+             * Format: date-time
+             */
+            received_at: string;
+            /** Signature */
+            signature: string;
+        };
         /** SummarySection */
         SummarySection: {
             /**
@@ -16578,6 +17182,35 @@ export interface components {
             text: string;
             /** Drafted */
             drafted: string;
+        };
+        /** SummarySignature */
+        SummarySignature: {
+            /** Sha256 */
+            sha256: string;
+            /**
+             * Way
+             * @enum {string}
+             */
+            way: "server" | "token";
+            /** Secret */
+            secret: string;
+        };
+        /**
+         * SummaryText
+         * @description All that an officer can edit.
+         */
+        SummaryText: {
+            /** Number */
+            number: string;
+            /**
+             * Position
+             * @enum {string}
+             */
+            position: "officer" | "secretary" | "deputy";
+            /** Assessment */
+            assessment: string;
+            /** Proposals */
+            proposals: string;
         };
         /** Summoned */
         Summoned: {
@@ -16897,6 +17530,16 @@ export interface components {
             /** Participant */
             participant: string;
         };
+        /** TopicChoice */
+        TopicChoice: {
+            /** Petition */
+            petition: string;
+            /**
+             * Topic
+             * @enum {string}
+             */
+            topic: "roads" | "water" | "power" | "land" | "farming" | "welfare" | "education" | "health" | "environment" | "security" | "culture" | "party" | "other";
+        };
         /** TotpSecret */
         TotpSecret: {
             /** Secret */
@@ -17019,6 +17662,13 @@ export interface components {
         TrusteeStatus: {
             /** Allowed */
             allowed: string[];
+            /**
+             * Allowed By Cell
+             * @default {}
+             */
+            allowed_by_cell: {
+                [key: string]: string[];
+            };
             /** Ballots */
             ballots: {
                 [key: string]: number;
@@ -17587,12 +18237,82 @@ export interface components {
              */
             starts_at: string;
         };
+        /** MonthSession */
+        server__notebook__month__models__MonthSession: {
+            /** Id */
+            id: string;
+            /** Title */
+            title: string;
+            /**
+             * Kind
+             * @enum {string}
+             */
+            kind: "monthly" | "thematic" | "monthly_thematic" | "extraordinary" | "congress" | "committee" | "group" | "review";
+            /**
+             * Starts At
+             * Format: date-time
+             */
+            starts_at: string;
+            /** Place */
+            place: string;
+            /**
+             * Mode
+             * @enum {string}
+             */
+            mode: "online" | "hybrid" | "in_room";
+            /** Stage */
+            stage: string;
+            replies: components["schemas"]["ReplyCounts"] | null;
+        };
         /** PassBody */
         server__oversight__exchange__models__PassBody: {
             /** Id */
             id: string;
             /** Note */
             note: string;
+        };
+        /**
+         * MonthSession
+         * @description None is unknown. With attendance known, a session may still have no score and no tasks.
+         */
+        server__oversight__monthly__figures__MonthSession: {
+            /** Session Id */
+            session_id: string;
+            /**
+             * Day
+             * Format: date
+             */
+            day: string;
+            /**
+             * Progress
+             * @enum {string}
+             */
+            progress: "convened" | "unreported" | "broken_off" | "reported";
+            /** Kind */
+            kind: string;
+            /** Expected */
+            expected: number | null;
+            /** Attended */
+            attended: number | null;
+            /** Score */
+            score: number | null;
+            /** Tasks Due */
+            tasks_due: number | null;
+            /** Tasks Done */
+            tasks_done: number | null;
+            /**
+             * Verdict
+             * @enum {string}
+             */
+            verdict: "sound" | "unchecked" | "doubtful" | "bad";
+            /** Disputes */
+            disputes: number;
+            /** Disputes Open */
+            disputes_open: number;
+            /** Petitions */
+            petitions: ("roads" | "water" | "power" | "land" | "farming" | "welfare" | "education" | "health" | "environment" | "security" | "culture" | "party" | "other")[];
+            /** Petitions Open */
+            petitions_open: number;
         };
     };
     responses: never;
@@ -31655,6 +32375,453 @@ export interface operations {
                 };
                 content: {
                     "application/json": components["schemas"]["History"];
+                };
+            };
+            /** @description Refused */
+            default: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["Problem"];
+                };
+            };
+        };
+    };
+    get_officer_own_bodies: {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            /** @description OK */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["OwnBodies"];
+                };
+            };
+            /** @description Refused */
+            default: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["Problem"];
+                };
+            };
+        };
+    };
+    get_officer_due_summaries: {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            /** @description OK */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["DueSummaries"];
+                };
+            };
+            /** @description Refused */
+            default: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["Problem"];
+                };
+            };
+        };
+    };
+    get_officer_bodies_body_id_months_month: {
+        parameters: {
+            query?: never;
+            header?: never;
+            path: {
+                body_id: string;
+                month: string;
+            };
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            /** @description OK */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["BodyMonth"];
+                };
+            };
+            /** @description Refused */
+            default: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["Problem"];
+                };
+            };
+        };
+    };
+    get_officer_bodies_body_id_months_month_figures_figure: {
+        parameters: {
+            query?: never;
+            header?: never;
+            path: {
+                body_id: string;
+                month: string;
+                figure: string;
+            };
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            /** @description OK */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["ShownCells"];
+                };
+            };
+            /** @description Refused */
+            default: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["Problem"];
+                };
+            };
+        };
+    };
+    get_officer_bodies_body_id_months_month_draft: {
+        parameters: {
+            query?: never;
+            header?: never;
+            path: {
+                body_id: string;
+                month: string;
+            };
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            /** @description OK */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["SummaryDraft"];
+                };
+            };
+            /** @description Refused */
+            default: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["Problem"];
+                };
+            };
+        };
+    };
+    put_officer_bodies_body_id_months_month_draft: {
+        parameters: {
+            query?: never;
+            header?: never;
+            path: {
+                body_id: string;
+                month: string;
+            };
+            cookie?: never;
+        };
+        requestBody: {
+            content: {
+                "application/json": components["schemas"]["SummaryEdit"];
+            };
+        };
+        responses: {
+            /** @description OK */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["SummaryDraft"];
+                };
+            };
+            /** @description Refused */
+            default: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["Problem"];
+                };
+            };
+        };
+    };
+    get_officer_bodies_body_id_months_month_draft_sha256_form: {
+        parameters: {
+            query?: never;
+            header?: never;
+            path: {
+                body_id: string;
+                month: string;
+                sha256: string;
+                form: string;
+            };
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            /** @description OK */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content?: never;
+            };
+            /** @description Refused */
+            default: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["Problem"];
+                };
+            };
+        };
+    };
+    post_officer_bodies_body_id_months_month_signature: {
+        parameters: {
+            query?: never;
+            header?: never;
+            path: {
+                body_id: string;
+                month: string;
+            };
+            cookie?: never;
+        };
+        requestBody: {
+            content: {
+                "application/json": components["schemas"]["SummarySignature"];
+            };
+        };
+        responses: {
+            /** @description OK */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["Done"];
+                };
+            };
+            /** @description Refused */
+            default: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["Problem"];
+                };
+            };
+        };
+    };
+    post_officer_bodies_body_id_months_month_signed_sha256: {
+        parameters: {
+            query?: never;
+            header?: never;
+            path: {
+                body_id: string;
+                month: string;
+                sha256: string;
+            };
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            /** @description OK */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["Done"];
+                };
+            };
+            /** @description Refused */
+            default: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["Problem"];
+                };
+            };
+        };
+    };
+    get_officer_bodies_body_id_summaries_summary_id_form: {
+        parameters: {
+            query?: never;
+            header?: never;
+            path: {
+                body_id: string;
+                summary_id: string;
+                form: string;
+            };
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            /** @description OK */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content?: never;
+            };
+            /** @description Refused */
+            default: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["Problem"];
+                };
+            };
+        };
+    };
+    get_officer_sessions_session_id_topics: {
+        parameters: {
+            query?: never;
+            header?: never;
+            path: {
+                session_id: string;
+            };
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            /** @description OK */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["PetitionTopics"];
+                };
+            };
+            /** @description Refused */
+            default: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["Problem"];
+                };
+            };
+        };
+    };
+    post_officer_sessions_session_id_topics: {
+        parameters: {
+            query?: never;
+            header?: never;
+            path: {
+                session_id: string;
+            };
+            cookie?: never;
+        };
+        requestBody: {
+            content: {
+                "application/json": components["schemas"]["TopicChoice"];
+            };
+        };
+        responses: {
+            /** @description OK */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["PetitionTopics"];
+                };
+            };
+            /** @description Refused */
+            default: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["Problem"];
+                };
+            };
+        };
+    };
+    get_peer_summaries: {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            /** @description OK */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["SummariesHeld"];
+                };
+            };
+            /** @description Refused */
+            default: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["Problem"];
+                };
+            };
+        };
+    };
+    post_peer_summaries: {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            /** @description OK */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["SummaryReceipt"];
                 };
             };
             /** @description Refused */

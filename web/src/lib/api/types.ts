@@ -62,6 +62,16 @@ export type BackgroundJob = S['BackgroundJob'];
 export type Audit = S['Audit'];
 export type AuditLine = S['AuditLine'];
 
+export type ManagedBody = S['ManagedBody'];
+export type ManagedBodies = S['ManagedBodies'];
+export type BodyDetail = S['BodyDetail'];
+export type CellOfBody = S['CellOfBody'];
+export type TreeChangeShown = S['TreeChangeShown'];
+export type Staff = S['Staff'];
+export type StaffPerson = S['StaffPerson'];
+export type StaffRole = S['NewStaffBody']['role'];
+export type StaffAdded = S['StaffAdded'];
+
 export type AgendaItem = S['AgendaItem'];
 export type AgendaItemBody = S['AgendaItemBody'];
 export type Document = S['Document'];

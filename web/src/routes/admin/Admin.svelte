@@ -11,6 +11,7 @@
   import ErrorText from '$lib/ui/ErrorText.svelte';
   import Tabs from '$lib/ui/Tabs.svelte';
   import { admin } from '$texts/vi/admin';
+  import StaffPart from '../bodies/StaffPart.svelte';
   import RetentionPart from '../retention/RetentionPart.svelte';
   import AlarmList from './AlarmList.svelte';
   import AuditPart from './AuditPart.svelte';
@@ -18,7 +19,7 @@
   import FollowersPart from './FollowersPart.svelte';
   import HealthPart from './HealthPart.svelte';
   import Notices from './Notices.svelte';
-  import { addressOf, partsAt, type Part } from './parts';
+  import { addressOf, OF_INSTALLATION, partsAt, type Part } from './parts';
   import PeersPart from './PeersPart.svelte';
   import AccessAlertsPart from './AccessAlertsPart.svelte';
   import ResetsPart from './ResetsPart.svelte';
@@ -27,6 +28,7 @@
   const t = texts(admin);
   const PARTS = {
     cells: CellsPart,
+    staff: StaffPart,
     peers: PeersPart,
     followers: FollowersPart,
     resets: ResetsPart,
@@ -38,22 +40,32 @@
   };
   // The page is made anew for each place.
   const path = router.path;
-  const parts = partsAt(path);
+  const whole = !self.has('body_administrator') || self.has('administrator');
+  const allowed = partsAt(path).filter((one) => whole || !OF_INSTALLATION.includes(one));
+  const parts = allowed.length ? allowed : partsAt('/quan-tri');
+  // A committee has cells only if its officers were entered as the members of one.
+  const atCommittee = self.installation?.kind === 'committee' && parts.includes('cells');
+  const own = resource(() => (atCommittee ? get('/api/cells') : null));
+  const first = atCommittee ? 'staff' : parts[0]!;
 
   /** Kept in the address, so that a reload stays and a link leads to it. */
-  let part = $state(parts[0]!);
-  const open = (one: Part) => go(addressOf(one)!, { replace: true });
+  let part = $state(first);
+  const open = (one: Part) =>
+    go(parts.includes(one) ? `${path}?phan=${one}` : addressOf(one)!, { replace: true });
   $effect.pre(() => {
     // While the next page is on its way this one still stands, under an address not its own.
     if (router.path !== path) return;
     const asked = new URLSearchParams(router.search).get('phan') as Part;
     if (parts.includes(asked)) part = asked;
     else if (addressOf(asked)) open(asked);
-    else part = parts[0]!;
+    else part = first;
   });
+  const tabs = $derived(
+    parts.filter((one) => !atCommittee || one !== 'cells' || one === part || own.value?.cells[0]),
+  );
   const Shown = $derived(PARTS[part]);
 
-  const alarms = resource(() => get('/api/admin/alarms')).poll(30_000);
+  const alarms = resource(() => (whole ? get('/api/admin/alarms') : null)).poll(30_000);
   const found = $derived(alarms.value?.alarms ?? []);
 </script>
 
@@ -66,7 +78,7 @@
     label={t('sections')}
     panel="part"
     bind:value={() => part, open}
-    tabs={parts.map((value) => ({ value, label: t(`tab.${value}`) }))}
+    tabs={tabs.map((value) => ({ value, label: t(`tab.${value}`) }))}
   />
   <div class="panel" role="tabpanel" id="part-{part}" aria-labelledby="part-tab-{part}">
     <h2 class="sr">{t(`tab.${part}`)}</h2>

@@ -8,16 +8,22 @@
   import { untrack } from 'svelte';
   import { del, get, post, put } from '$lib/api/client';
   import type { Cell } from '$lib/api/types';
+  import BodyPicker from '$lib/bodies/BodyPicker.svelte';
+  import { existing, subtree } from '$lib/bodies/tree';
   import { Edit } from '$lib/edit.svelte';
   import { texts } from '$lib/i18n';
+  import { matchesText } from '$lib/i18n/search';
+  import { self } from '$lib/me.svelte';
   import { resource } from '$lib/resource.svelte';
   import Button from '$lib/ui/Button.svelte';
   import Field from '$lib/ui/Field.svelte';
   import FormDialog from '$lib/ui/FormDialog.svelte';
   import OthersChanges from '$lib/ui/OthersChanges.svelte';
-  import Rows from '$lib/ui/Rows.svelte';
   import { admin } from '$texts/vi/admin';
   import { fieldValue } from '$texts/vi/edit';
+  import { SHORT } from '../bodies/changes';
+  import FirstBody from '../bodies/FirstBody.svelte';
+  import LongList from '../bodies/LongList.svelte';
   import FirstSteps from './FirstSteps.svelte';
   import Loaded from '$lib/ui/Loaded.svelte';
   import Roles from './Roles.svelte';
@@ -28,8 +34,29 @@
   let roles = $state.raw<Cell | null>(null);
   let deleting = $state.raw<Cell | null>(null);
 
+  const tree = resource(() => (self.me?.has_bodies ? get('/api/admin/bodies') : null));
+  const bodies = $derived(existing(tree.value?.bodies ?? []));
+  let shownBody = $state('');
+  let typed = $state('');
+  const within = $derived(subtree(bodies, shownBody));
+  const found = $derived(
+    (cells.value?.cells ?? []).filter(
+      (one) =>
+        (!shownBody || within.has(one.body_id || (tree.value?.root ?? ''))) &&
+        (!typed || matchesText(`${one.name} ${one.code}`, typed)),
+    ),
+  );
+  /** Of the cell in the form. Below the root, the body's name is the cell's committee. */
+  let body = $state('');
+  const inRoot = $derived(!body || body === tree.value?.root);
+
+  function show(cell: Cell | 'new') {
+    body = cell === 'new' ? shownBody || (bodies[0]?.id ?? '') : (cell.body_id ?? '');
+    editing = cell;
+  }
+
   function open(cell: Cell | null) {
-    const committee = cells.value?.cells[0]?.committee ?? '';
+    const committee = cells.value?.cells.find((one) => !one.body_id)?.committee ?? '';
     return new Edit(cell, {
       formOf: (one) => ({
         name: one?.name ?? '',
@@ -47,7 +74,7 @@
     await edit?.save((form, read) =>
       read
         ? put(`/api/cells/${read.id}`, { ...form, revision: read.revision })
-        : post('/api/cells', form),
+        : post('/api/cells', { ...form, body_id: body }),
     );
     editing = null;
     void cells.reload();
@@ -60,55 +87,60 @@
   }
 </script>
 
-{#if cells.value}
+{#if cells.value && self.has('administrator') && self.installation?.kind === 'cell'}
   <FirstSteps
     cells={cells.value.cells}
-    onadd={() => (editing = 'new')}
+    onadd={() => show('new')}
     ongive={(cell) => (roles = cell)}
   />
 {/if}
 <div>
-  <Button small onclick={() => (editing = 'new')}>
+  <Button small onclick={() => show('new')}>
     {#snippet icon()}<Plus size={20} />{/snippet}
     {t('cells.add')}
   </Button>
+  <FirstBody />
 </div>
+{#if bodies.length > 1}
+  <BodyPicker label={t('cells.body')} empty={t('cells.body.all')} {bodies} bind:value={shownBody} />
+{/if}
+{#if (cells.value?.cells.length ?? 0) > SHORT}
+  <Field label={t('cells.find')} type="search" bind:value={typed} />
+{/if}
 <Loaded of={cells}>
   {#snippet children(value)}
     {#if value.cells.length}
-      <Rows>
-        {#each value.cells as cell (cell.id)}
-          <li>
-            <div>
-              <b>{cell.name}</b>
-              <span class="meta">
-                {cell.committee}{#if cell.code}, {cell.code}{/if}. {t('cells.counts', {
-                  official: cell.official,
-                  probationary: cell.probationary,
-                })}
-              </span>
-            </div>
-            <Button small kind="quiet" href="/quan-tri/chi-bo/{cell.id}">
-              {#snippet icon()}<Users size={20} />{/snippet}
-              {t('cells.members')}<span class="sr"> {cell.name}</span>
+      <LongList items={found} key={(cell) => cell.id}>
+        {#snippet row(cell)}
+          <div>
+            <b>{cell.name}</b>
+            <span class="meta">
+              {cell.committee}{#if cell.code}, {cell.code}{/if}. {t('cells.counts', {
+                official: cell.official,
+                probationary: cell.probationary,
+              })}
+            </span>
+          </div>
+          <Button small kind="quiet" href="/quan-tri/chi-bo/{cell.id}">
+            {#snippet icon()}<Users size={20} />{/snippet}
+            {t('cells.members')}<span class="sr"> {cell.name}</span>
+          </Button>
+          <Button small kind="quiet" onclick={() => (roles = cell)}>
+            {#snippet icon()}<UserCog size={20} />{/snippet}
+            {t('cells.roles')}<span class="sr"> {cell.name}</span>
+          </Button>
+          <Button small kind="quiet" onclick={() => show(cell)}>
+            {#snippet icon()}<Pencil size={18} />{/snippet}
+            {t('cells.edit')}<span class="sr"> {cell.name}</span>
+          </Button>
+          {#if !cell.official && !cell.probationary}
+            <Button small kind="quiet" onclick={() => (deleting = cell)}>
+              {#snippet icon()}<Trash size={18} />{/snippet}
+              {t('cell.delete')}<span class="sr"> {cell.name}</span>
             </Button>
-            <Button small kind="quiet" onclick={() => (roles = cell)}>
-              {#snippet icon()}<UserCog size={20} />{/snippet}
-              {t('cells.roles')}<span class="sr"> {cell.name}</span>
-            </Button>
-            <Button small kind="quiet" onclick={() => (editing = cell)}>
-              {#snippet icon()}<Pencil size={18} />{/snippet}
-              {t('cells.edit')}<span class="sr"> {cell.name}</span>
-            </Button>
-            {#if !cell.official && !cell.probationary}
-              <Button small kind="quiet" onclick={() => (deleting = cell)}>
-                {#snippet icon()}<Trash size={18} />{/snippet}
-                {t('cell.delete')}<span class="sr"> {cell.name}</span>
-              </Button>
-            {/if}
-          </li>
-        {/each}
-      </Rows>
+          {/if}
+        {/snippet}
+      </LongList>
     {:else}
       <p class="second">{t('cells.none')}</p>
     {/if}
@@ -123,7 +155,12 @@
     onclose={() => (editing = null)}
   >
     <Field label={t('cell.name')} bind:value={edit.form.name} maxlength={120} />
-    <Field label={t('cell.committee')} bind:value={edit.form.committee} maxlength={120} />
+    {#if editing === 'new' && bodies.length > 1}
+      <BodyPicker label={t('cells.body')} {bodies} bind:value={body} />
+    {/if}
+    {#if inRoot}
+      <Field label={t('cell.committee')} bind:value={edit.form.committee} maxlength={120} />
+    {/if}
     <Field
       label={t('cell.code')}
       hint={t('cell.code.hint')}

@@ -4,7 +4,6 @@
   import { Action } from '$lib/action.svelte';
   import { get, post } from '$lib/api/client';
   import type { Cell, Invitation, Member } from '$lib/api/types';
-  import { self } from '$lib/me.svelte';
   import { resource } from '$lib/resource.svelte';
   import NextSteps from '$lib/ui/NextSteps.svelte';
   import ErrorText from '$lib/ui/ErrorText.svelte';
@@ -39,11 +38,7 @@
       inviting = member;
     });
   const steps = $derived(
-    found &&
-      administratorsSteps(
-        { kind: self.installation?.kind ?? 'cell', cell, ...found },
-        { add: onadd, give: ongive, invite },
-      ),
+    found && administratorsSteps({ cell, ...found }, { add: onadd, give: ongive, invite }),
   );
 </script>
 

@@ -5,6 +5,7 @@
   import type { Cell, Member } from '$lib/api/types';
   import { Edit } from '$lib/edit.svelte';
   import { texts } from '$lib/i18n';
+  import { self } from '$lib/me.svelte';
   import { resource } from '$lib/resource.svelte';
   import Button from '$lib/ui/Button.svelte';
   import Dialog from '$lib/ui/Dialog.svelte';
@@ -21,7 +22,10 @@
   let { cell, onclose }: { cell: Cell; onclose: () => void } = $props();
   const t = texts(admin);
   const members = resource(() => get(`/api/cells/${cell.id}/members`));
-  const ROLES = ['secretary', 'deputy', 'officer', 'administrator'] as const;
+  const ROLES = (['secretary', 'deputy', 'officer', 'administrator'] as const).slice(
+    0,
+    self.has('administrator') ? undefined : 2,
+  );
   const action = new Action({ stepUp: true });
   let changing = $state.raw<Member | null>(null);
   let waits = $state(false);
@@ -44,7 +48,10 @@
   async function save() {
     if (!(await effects?.accepted())) return;
     await edit?.save(async (form, { id, revision }) => {
-      const changed = await put(`/api/members/${id}/roles`, { ...form, revision });
+      // The checkboxes drop a role that they do not offer.
+      const kept = changing?.roles.filter((role) => !ROLES.includes(role)) ?? [];
+      const roles = [...new Set([...form.roles, ...kept])];
+      const changed = await put(`/api/members/${id}/roles`, { roles, revision });
       waits = !!changed.roles_waiting?.length;
     });
     await effects?.amend();

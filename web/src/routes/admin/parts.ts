@@ -1,16 +1,20 @@
 /** The parts of the administrator's page, by the place of the navigation that holds them. */
 
 export const PLACES = {
-  '/quan-tri': ['cells', 'resets'],
+  '/quan-tri': ['cells', 'staff', 'resets'],
   '/quan-tri/ket-noi': ['peers', 'followers'],
   '/quan-tri/quy-dinh': ['rules'],
   '/quan-tri/nhat-ky': ['audit', 'readings'],
   '/quan-tri/may-chu': ['health', 'keeping'],
+  '/quan-tri/theo-doi': ['followers'],
 } as const;
 
 export type Part = (typeof PLACES)[keyof typeof PLACES][number];
 
 const places: [string, readonly Part[]][] = Object.entries(PLACES);
+
+/** What the administrator of a body may not use. */
+export const OF_INSTALLATION: readonly Part[] = ['peers', 'audit', 'readings', 'health', 'keeping'];
 
 export const partsAt = (path: string): readonly Part[] =>
   places.find(([one]) => one === path)?.[1] ?? PLACES['/quan-tri'];

@@ -10,6 +10,7 @@
   onMount(() => {
     const asked = part ?? new URLSearchParams(router.search).get('phan') ?? '';
     const leads = own.choose(cell) && own.leads;
-    go(movedTo(cell, asked, { leads, administers: self.has('administrator') }), { replace: true });
+    const administers = self.has('administrator') || self.has('body_administrator');
+    go(movedTo(cell, asked, { leads, administers }), { replace: true });
   });
 </script>

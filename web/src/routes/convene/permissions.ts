@@ -15,5 +15,7 @@ export function permissionsOver(member: Member, me: Me | null): Permissions {
   const covered = secretary ? ['secretary', 'deputy'] : ['deputy'];
   const own = member.account_id === me?.account_id;
   const card = leads && (own || member.roles.every((role) => covered.includes(role)));
-  return { leads, invite: card || has('administrator', null), card };
+  const inCellOnly = member.roles.every((role) => role === 'secretary' || role === 'deputy');
+  const administers = has('administrator', null) || (inCellOnly && has('body_administrator', null));
+  return { leads, invite: card || administers, card };
 }

@@ -27,7 +27,9 @@
     if (role) last.value = role.key === cell.id ? '' : role.key;
   });
   const guide = $derived(`/huong-dan/${page.guide ?? role?.guide ?? 'dang-vien'}`);
-  const searches = $derived(!!role && role.kind !== 'administrator' && router.path !== '/tim-kiem');
+  const searches = $derived(
+    !!role && !role.places.includes('accounts') && router.path !== '/tim-kiem',
+  );
 
   let width = $state(innerWidth);
   let height = $state(innerHeight);

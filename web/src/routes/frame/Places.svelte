@@ -7,9 +7,11 @@
   import House from '@lucide/svelte/icons/house';
   import Link from '@lucide/svelte/icons/link';
   import ListChecks from '@lucide/svelte/icons/list-checks';
+  import Network from '@lucide/svelte/icons/network';
   import Server from '@lucide/svelte/icons/server';
   import Users from '@lucide/svelte/icons/users-round';
   import { texts } from '$lib/i18n';
+  import { self } from '$lib/me.svelte';
   import type { Place } from '$lib/router.svelte';
   import { frame } from '$texts/vi/frame';
   import { ADDRESSES, type Listed } from './roles';
@@ -33,18 +35,23 @@
     figures: Chart,
     register: Book,
     accounts: Users,
+    bodies: Network,
+    followers: ListChecks,
     peers: Link,
     audit: FileText,
     server: Server,
     rules: Book,
   };
+  /** The accounts at a committee are those of its staff. */
+  const nameOf = (place: Listed) =>
+    place === 'accounts' && self.installation?.kind === 'committee' ? 'staff' : place;
 </script>
 
 <nav class={{ tabs, many: places.length > 4 }} aria-label={t('places')}>
   {#each places as place (place)}
     {@const Icon = ICONS[place]}
     <a href={ADDRESSES[place]} aria-current={place === current ? 'page' : undefined}>
-      {#if tabs}<Icon size={24} />{/if}<span>{t(`place.${place}`)}</span>
+      {#if tabs}<Icon size={24} />{/if}<span>{t(`place.${nameOf(place)}`)}</span>
     </a>
   {/each}
 </nav>

@@ -17,6 +17,8 @@ export const ADDRESSES: Record<Listed, string> = {
   register: '/cap-tren/so-dang-ky',
   opinions: '/cap-tren/y-kien',
   accounts: '/quan-tri',
+  bodies: '/quan-tri/cap-uy',
+  followers: '/quan-tri/theo-doi',
   peers: '/quan-tri/ket-noi',
   rules: '/quan-tri/quy-dinh',
   audit: '/quan-tri/nhat-ky',
@@ -39,29 +41,40 @@ const KINDS = {
   secretary: LEADER,
   deputy: LEADER,
   officer: { places: ['cells', 'calendar', 'figures', 'register', 'opinions'], guide: 'can-bo' },
-  administrator: { places: ['accounts', 'peers', 'rules', 'audit', 'server'], guide: 'su-co' },
+  administrator: {
+    places: ['accounts', 'bodies', 'peers', 'rules', 'audit', 'server'],
+    guide: 'su-co',
+  },
+  body_administrator: { places: ['accounts', 'bodies', 'followers', 'rules'], guide: 'su-co' },
 } satisfies Record<string, Kind>;
 
 export interface Role extends Kind {
   kind: keyof typeof KINDS;
   /** The cell's id for a role in a cell, else the kind. */
   key: string;
-  /** The name of the cell or of the installation. */
+  /** The name of the cell, of the body or of the installation. */
   where: string;
 }
 
 export function rolesOf(me: Me | null, installation = ''): Role[] {
-  const role = (kind: Role['kind'], key: string, where: string): Role => ({
-    ...KINDS[kind],
-    kind,
-    key,
-    where,
-  });
+  const needless: Partial<Record<Listed, boolean>> = {
+    bodies: !me?.has_bodies,
+    followers: me?.installation?.kind !== 'committee',
+  };
+  const role = (kind: Role['kind'], key: string, where: string): Role => {
+    const [first, ...others] = KINDS[kind].places;
+    const places = [first, ...others.filter((place) => !needless[place])] as const;
+    return { ...KINDS[kind], places, kind, key, where };
+  };
+  const held = (kind: Role['kind']) => me?.roles.filter((one) => one.role === kind) ?? [];
+  const bodiesOf = (kind: Role['kind']) =>
+    me?.has_bodies && kind !== 'administrator' ? held(kind).map((one) => one.body_name) : [];
+  const administers = held('administrator').length ? 'administrator' : 'body_administrator';
   return [
     ...cellsOf(me).map((cell) => role(cell.role, cell.id, cell.name)),
-    ...(['officer', 'administrator'] as const)
-      .filter((kind) => me?.roles.some((held) => held.role === kind))
-      .map((kind) => role(kind, kind, installation)),
+    ...(['officer', administers] as const)
+      .filter((kind) => held(kind).length)
+      .map((kind) => role(kind, kind, bodiesOf(kind).join(', ') || installation)),
   ];
 }
 

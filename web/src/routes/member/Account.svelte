@@ -74,8 +74,9 @@
   <div>
     <h1>{t('accountTitle')}</h1>
     <p class="second">{self.me?.name}, {phone(self.me?.phone ?? '')}</p>
-    {#each self.me?.roles ?? [] as held (`${held.role}${held.cell_id}`)}
-      <p class="meta">{t(`role.${held.role}`)}{held.cell_name ? `, ${held.cell_name}` : ''}</p>
+    {#each self.me?.roles ?? [] as held (held)}
+      {@const where = held.cell_name ?? (self.me?.has_bodies && held.body_name)}
+      <p class="meta">{t(`role.${held.role}`)}{where ? `, ${where}` : ''}</p>
     {/each}
   </div>
 

@@ -17,13 +17,8 @@ export const firstSteps = {
   'cell.peer.help': 'Báo cáo sau họp được gửi tới đó.',
 
   // The administrator of an upper committee's installation.
-  'committee.cell': 'Thêm chi bộ cơ quan của cấp ủy',
-  'committee.members': 'Nhập danh sách cán bộ theo dõi',
-  'committee.members.help': 'Chỉ cần các đồng chí sẽ xem báo cáo của chi bộ.',
-  'committee.members.do': 'Mở danh sách',
-  'committee.lead': 'Giao nhiệm vụ cán bộ cấp trên',
-  'committee.lead.help': 'Cán bộ cấp trên theo dõi các chi bộ và duyệt báo cáo.',
-  'committee.lead.do': 'Giao nhiệm vụ',
+  'committee.officer': 'Thêm cán bộ cấp trên',
+  'committee.officer.help': 'Cán bộ cấp trên theo dõi các chi bộ và duyệt báo cáo.',
   'committee.enter': 'Mời cán bộ cấp trên đăng nhập lần đầu',
   'committee.enter.help': 'Đồng chí {name} chưa đăng nhập.',
   'committee.peer': 'Ghép với máy chủ của chi bộ',

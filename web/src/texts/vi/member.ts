@@ -142,5 +142,6 @@ export const member = {
   'role.secretary': 'Bí thư',
   'role.deputy': 'Phó bí thư',
   'role.officer': 'Cán bộ cấp trên',
+  'role.body_administrator': 'Quản trị cấp ủy',
   'role.administrator': 'Quản trị máy chủ',
 } as const;
