@@ -8,6 +8,7 @@
   import type { FactorStep } from '$lib/api/types';
   import { texts } from '$lib/i18n';
   import { phone as grouped } from '$lib/i18n/phone';
+  import { self } from '$lib/me.svelte';
   import { signIn } from '$texts/vi/sign-in';
   import Helper from './Helper.svelte';
 
@@ -58,7 +59,9 @@
     error={wrong.password || action.error}
   />
   <Button kind="primary" type="submit" wide busy={action.busy}>{t('enter')}</Button>
-  <Lazy of={() => import('./OtherWays.svelte')} given={{ onfill }} />
+  {#if self.installation?.demo || self.installation?.sso_label}
+    <Lazy of={() => import('./OtherWays.svelte')} given={{ onfill }} />
+  {/if}
 </form>
 <hr class="rule" />
 <Helper forgot />
