@@ -46,7 +46,7 @@ async def give_password(page: Page, address: str, phone: str = PHONE) -> None:
     await page.goto(address)
     await page.get_by_label("Số điện thoại").fill(phone)
     await page.get_by_label("Mật khẩu", exact=True).fill(PASSWORD)
-    await page.get_by_role("button", name="Đăng nhập").click()
+    await page.get_by_role("button", name="Đăng nhập", exact=True).click()
 
 
 async def add_lock(page: Page) -> None:

@@ -135,6 +135,7 @@ class Meeting:
         self.recording: RecorderFacts | None = None
         self.recorder_on = not first.one_room
         self.factor_at: datetime | None = None
+        self.sso: e.SingleSignOn | None = None
         self.code_good = first.one_room
         self.switched_on: frozenset[tuple[str, str]] = frozenset()
         self.changed: tuple[str, ...] = ()
@@ -218,7 +219,13 @@ class Meeting:
         changed = self.changed if Lookup.ROSTER in asks else ()
         excuses = self.excuses if Lookup.EXCUSES in asks else {}
         return ExternalFacts(
-            factor, self.code_good, recorder, self.switched_on, changed, excuses=excuses
+            factor,
+            self.code_good,
+            recorder,
+            self.switched_on,
+            changed,
+            excuses=excuses,
+            sso=self.sso,
         )
 
     def wait(self, seconds: float) -> "Meeting":

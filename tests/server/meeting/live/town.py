@@ -135,10 +135,10 @@ def enter(
 
 
 @contextlib.asynccontextmanager
-async def application(config: Config) -> AsyncIterator[str]:
+async def application(config: Config, port: int = 0) -> AsyncIterator[str]:
     """The application as `chibo app` serves it; gives its address host:port."""
     app = create_app(config)
-    server = uvicorn.Server(uvicorn_config(app, replace(config, port=0)))
+    server = uvicorn.Server(uvicorn_config(app, replace(config, port=port)))
     task = asyncio.create_task(server.serve())
     while not server.started:
         await asyncio.sleep(0.01)

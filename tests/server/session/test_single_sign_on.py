@@ -1,0 +1,66 @@
+"""The roll call records single sign-on, and the officer is told of it."""
+
+import json
+from dataclasses import replace
+from typing import Any
+
+from server.session.law.replay import replay_findings
+from server.session.log import events as e
+from server.session.log.chain import Entry
+from server.verify.chain import read_log
+from server.verify.findings import Findings
+from server.verify.session import read_session
+from tests.server.session.meeting import Meeting, convened, meeting
+from tests.server.verify.evidence import faults, forged, lines
+
+ISSUER = "https://id.example.vn"
+LOCAL, PROVIDER = e.SingleSignOn(ISSUER, "local"), e.SingleSignOn(ISSUER, "provider")
+
+
+def called(m: Meeting, **ways: e.SingleSignOn | None) -> Meeting:
+    m.gather().open().give("p01", "start-roll-call")
+    for person, way in ways.items():
+        m.sso = way
+        m.check_in(person)
+    return m
+
+
+def check_ins(m: Meeting) -> list[dict[str, object]]:
+    return [json.loads(one.body)["data"] for one in m.entries if one.type == "checked-in"]
+
+
+def test_the_way_is_logged_replayed_and_named_to_the_officer() -> None:
+    m = called(meeting(), p01=None, p02=LOCAL, p03=PROVIDER)
+    password, local, provider = check_ins(m)
+    assert "sso" not in password
+    assert local["sso"] == {"issuer": ISSUER, "factor": "local"}
+    assert provider["sso"] == {"issuer": ISSUER, "factor": "provider"}
+    assert [one.level for one in replay_findings(lines(m.entries))] == ["ok"]
+
+    findings = Findings()
+    read_session(read_log(lines(m.entries).splitlines(), findings), findings)
+    assert findings.intact
+    first, second, note = (one for one in findings.found if ISSUER in one.sentence)
+    assert first.sentence.endswith(f"máy chủ của chi bộ kiểm tra: {m.state.name('p02')}.")
+    assert second.sentence.endswith(f"do nơi đó kiểm tra: {m.state.name('p03')}.")
+    assert (note.level, note.doubt) == ("note", False)
+    assert note.sentence.startswith("1 đồng chí")
+
+
+def test_a_session_of_the_first_law_takes_only_a_factor_that_was_checked_here() -> None:
+    m = called(Meeting(replace(convened(), law=1)), p02=LOCAL)
+    assert "sso" not in check_ins(m)[0]
+    m.sso = PROVIDER
+    assert m.refused("p03", "check-in", **m.check_in_of("p03")).code == "factor_stale"
+
+
+def test_the_field_is_a_fault_under_the_first_law() -> None:
+    m = called(Meeting(replace(convened(), law=1)), p02=None)
+
+    def change(entry: Entry, data: dict[str, Any]) -> bool:
+        if entry.type == "checked-in":
+            data["sso"] = {"issuer": ISSUER, "factor": "provider"}
+        return True
+
+    assert faults(m.entries) == []
+    assert any("cách đăng nhập" in one for one in faults(forged(m.entries, change)))
