@@ -297,9 +297,8 @@ def _reader(in_body: bool) -> Check:
         asked = principal.account_id or "", path["session_id"], now.astimezone(VIETNAM).date()
         if (access := await s.database.read(assignments.session_access, *asked)) is None:
             raise NotFound
-        readable, own = access
-        _require_access(readable, "dossier_of_others")
-        _require_access(own or not in_body, "body_of_others")
+        _require_access(access.readable, "dossier_of_others")
+        _require_access(access.in_own_body or not in_body, "body_of_others")
         return principal
 
     return check

@@ -425,6 +425,7 @@ class Dossier(Model):
     reviewed_by: str = ""  # name of the officer who accepted or returned it
     reviewed_at: datetime | None = None
     access: ReadingRecord | None = None
+    read_only: bool = False  # the cell is in another body than the officer's
 
 
 class ReviewBody(Model):

@@ -34,6 +34,7 @@ from server.recordings.committee.evidence import FetchBudget
 from server.recordings.models import HandedRecording, Verdict
 from server.recordings.playback import committee as playback_committee
 from server.recordings.timeline import THUMBNAIL
+from server.store.accounts.assignments import session_access
 from server.store.database import Connection
 from server.store.federation import peers as store
 
@@ -49,7 +50,10 @@ async def board_socket(call: Call, socket: WebSocket) -> None:
 
 
 async def show_dossier(call: Call) -> Dossier:
-    return await dossiers.load_dossier(call.services, await dossiers.access_dossier(call))
+    dossier = await dossiers.load_dossier(call.services, await dossiers.access_dossier(call))
+    asked = call.principal.account_id or "", dossier.session_id, call.actor.today
+    access = await call.services.database.read(session_access, *asked)
+    return dossier.model_copy(update={"read_only": not (access and access.in_own_body)})
 
 
 async def read_document(call: Call) -> Response:

@@ -2,6 +2,7 @@
 
 from collections.abc import Callable, Collection, Iterable, Sequence
 from datetime import date, datetime
+from typing import NamedTuple
 
 from sqlalchemy import (
     ColumnElement,
@@ -138,20 +139,22 @@ def locate(conn: Connection, session_id: str) -> tuple[Cell, datetime] | None:
     return ((row.peer_id, row.cell_id), row.starts_at) if row else None
 
 
+class SessionAccess(NamedTuple):
+    readable: bool
+    in_own_body: bool  # its cell, today
+
+
 def session_access(
     conn: Connection, account_id: str, session_id: str, today: date
-) -> tuple[bool, bool] | None:
-    """Whether the officer may read the session, and whether its cell is in their own body.
-
-    None when there is no such session, or the officer may not know of it.
-    """
+) -> SessionAccess | None:
+    """None when there is no such session, or the officer may not know of it."""
     if (found := locate(conn, session_id)) is None:
         return None
     cell, starts_at = found
     scope = access_scope(conn, account_id, today, cell)
     if not scope.knows_session(cell, starts_at):
         return None
-    return scope.covers_session(cell, session_id, starts_at), scope.in_own_body(cell)
+    return SessionAccess(scope.covers_session(cell, session_id, starts_at), scope.in_own_body(cell))
 
 
 def administered(

@@ -3,6 +3,7 @@
   import { Action } from '$lib/action.svelte';
   import { get, put } from '$lib/api/client';
   import type { CellFollowed } from '$lib/api/types';
+  import BodyPicker from '$lib/bodies/BodyPicker.svelte';
   import { Edit } from '$lib/edit.svelte';
   import { texts } from '$lib/i18n';
   import { resource } from '$lib/resource.svelte';
@@ -26,8 +27,18 @@
   const action = new Action({ stepUp: true });
   let changing = $state.raw<CellFollowed | null>(null);
   const options = $derived(
-    followers.value?.officers.map((one) => ({ value: one.account_id, label: one.name })) ?? [],
+    (followers.value?.officers ?? [])
+      .filter((one) => !changing?.body_id || one.body_ids?.includes(changing.body_id))
+      .map((one) => ({ value: one.account_id, label: one.name })),
   );
+  const bodies = $derived.by(() => {
+    const names = new Map(followers.value?.cells.map((one) => [one.body_id, one.body_name]));
+    return Array.from(names, ([id = '', name = '']) => ({ id, name })).sort((a, b) =>
+      a.name.localeCompare(b.name, 'vi'),
+    );
+  });
+  let chosen = $state('');
+  const body = $derived(chosen || (bodies[0]?.id ?? ''));
   const edit = $derived(
     changing &&
       new Edit(changing, {
@@ -71,8 +82,15 @@
     {#if !value.cells.length}
       <p>{t('follow.none')}</p>
     {:else}
+      {#if bodies.length > 1}
+        <BodyPicker
+          label={t('follow.body')}
+          {bodies}
+          bind:value={() => body, (to) => (chosen = to)}
+        />
+      {/if}
       <Rows>
-        {#each value.cells as cell (cell.peer_id + cell.cell_id)}
+        {#each value.cells.filter((one) => (one.body_id ?? '') === body) as cell (cell.peer_id + cell.cell_id)}
           <li>
             <div>
               <b>{cell.name}</b>
@@ -94,7 +112,7 @@
         onact={save}
         onclose={() => (changing = null)}
       >
-        {#if value.officers.length}
+        {#if options.length}
           <Checkboxes label={t('follow.officers')} {options} bind:chosen={edit.form.officers} />
         {:else}
           <p>{t('follow.no_officers')}</p>

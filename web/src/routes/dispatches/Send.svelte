@@ -17,7 +17,7 @@
   import Lazy from '$lib/ui/Lazy.svelte';
   import { ACCEPTED, needsPreview, uploadForm } from '../convene/attachment-files';
   import StepUp from '../member/StepUp.svelte';
-  import { cellPath } from '../officer/measures';
+  import { addressed, choicesOf, countCells, onlyCells } from './addressees';
 
   let { to, onsent }: { to?: Addressee; onsent?: () => void } = $props();
   const t = texts(dispatches);
@@ -27,7 +27,11 @@
 
   let step = $state<'closed' | 'open' | 'sent'>('closed');
   const known = resource(() => (step === 'open' && !to ? get('/api/officer/cells') : null));
-  let kind = $state<(typeof KINDS)[number]>('notice');
+  let kind = $state<(typeof KINDS)[number] | 'revocation'>('notice');
+  const onPermit = $derived(kind === 'permit' || kind === 'revocation');
+  const offered = $derived(known.value && (onPermit ? onlyCells(known.value) : known.value));
+  /** A permit of one's own cell is revoked in its register. */
+  const kinds = $derived([...KINDS, ...(offered?.bodies?.length ? ['revocation' as const] : [])]);
   let whom = $state<'all' | 'some'>('some');
   let chosen = $state<string[]>([]);
   let said = $state({ ...BLANK });
@@ -47,18 +51,22 @@
   }
 
   async function send() {
-    const cells = to
-      ? [to]
-      : known.value?.cells.filter((one) => whom === 'all' || chosen.includes(cellPath(one)));
-    if (!cells?.length) throw new ApiError('nobody', t('send.nobody'));
-    const picked = file ? [] : Array.from(files ?? []);
+    const whither = to
+      ? { cells: [to], bodies: [] }
+      : offered && addressed(offered, whom === 'all' ? null : chosen);
+    if (!whither?.cells.length && !whither?.bodies.length)
+      throw new ApiError('nobody', t('send.nobody'));
+    const picked = file || kind === 'revocation' ? [] : Array.from(files ?? []);
     if (await needsPreview(picked)) {
       preview = await upload('/api/officer/previews', uploadForm(picked));
       return;
     }
     if (picked.length) await enclose(uploadForm(picked));
-    const own = kind === 'permit' ? { title: t('kind.permit') } : { until: null };
-    await post('/api/officer/dispatches', { ...said, ...own, kind, cells, file });
+    const own = {
+      title: onPermit ? t(`kind.${kind}`) : said.title,
+      until: kind === 'permit' ? said.until : null,
+    };
+    await post('/api/officer/dispatches', { ...said, ...own, ...whither, kind, file });
     said = { ...BLANK };
     step = 'sent';
     onsent?.();
@@ -85,40 +93,52 @@
   >
     <Select
       label={t('send.kind')}
-      options={KINDS.map((value) => ({ value, label: t(`kind.${value}`) }))}
+      options={kinds.map((value) => ({
+        value,
+        label: t(value === 'revocation' ? 'send.revoke' : `kind.${value}`),
+      }))}
       bind:value={kind}
     />
-    <Field
-      label={t('send.number')}
-      maxlength={160}
-      required={kind === 'permit'}
-      bind:value={said.number}
-    />
+    <Field label={t('send.number')} maxlength={160} required={onPermit} bind:value={said.number} />
     {#if kind === 'permit'}
       <Field type="date" label={t('send.until')} required bind:value={said.until} />
-    {:else}
+    {:else if !onPermit}
       <Field label={t('send.title')} maxlength={300} required bind:value={said.title} />
     {/if}
-    <Field label={t('text')} hint={t('final')} rows={3} maxlength={4000} bind:value={said.text} />
-    <label>
-      <b>{t('send.file')}</b>
-      <input type="file" accept={ACCEPTED} multiple bind:files onchange={() => (file = '')} />
-    </label>
+    <Field
+      label={t(kind === 'revocation' ? 'send.reason' : 'text')}
+      hint={t('final')}
+      rows={3}
+      maxlength={4000}
+      bind:value={said.text}
+    />
+    {#if kind !== 'revocation'}<label>
+        <b>{t('send.file')}</b>
+        <input type="file" accept={ACCEPTED} multiple bind:files onchange={() => (file = '')} />
+      </label>{/if}
     {#if !to}
       <Loaded of={known}>
-        {#snippet children({ cells })}
+        {#snippet children(all)}
+          {@const list = offered ?? all}
+          {@const wide = list.bodies?.length || list.cells.some((one) => !one.cell_id)}
           <Select
             label={t('send.to')}
             options={[
-              { value: 'some', label: t('send.some') },
-              { value: 'all', label: t('send.all', { n: cells.length }) },
+              { value: 'some', label: t(wide ? 'send.some.wide' : 'send.some') },
+              {
+                value: 'all',
+                label:
+                  countCells(list) || !wide
+                    ? t(wide ? 'send.all.wide' : 'send.all', { n: countCells(list) })
+                    : t('send.all.committees'),
+              },
             ]}
             bind:value={whom}
           />
           {#if whom === 'some'}
             <Checkboxes
-              label={t('send.cells')}
-              options={cells.map((one) => ({ value: cellPath(one), label: one.name }))}
+              label={t(wide ? 'send.places' : 'send.cells')}
+              options={choicesOf(list)}
               bind:chosen
             />
           {/if}

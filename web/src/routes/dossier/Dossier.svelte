@@ -270,7 +270,7 @@
           reminder={step.act !== 'remind' || dossier.state !== 'received'}
         />
       </div>
-      <Findings bind:this={findings} {base} {player} />
+      <Findings bind:this={findings} {base} {player} readOnly={dossier.read_only} />
     </Viewer>
     <Signed {base} bind:lacking />
     <Attachments {base} />
@@ -279,16 +279,16 @@
     {#key dossier.state}<Retention {base} />{/key}
     {#if dossier.access}<AccessLog title={t('access.title')} record={dossier.access} />{/if}
   </main>
-  <StepBar
-    {dossier}
-    {situation}
-    {step}
-    point={player && unheard[0] ? clock(player.when(unheard[0].at_ms)) : ''}
-    busy={checking.busy}
-    onact={take}
-  >
-    {#snippet reminder()}<Remind {id} list={witnesses} primary />{/snippet}
-  </StepBar>
+  {#if !dossier.read_only}<StepBar
+      {dossier}
+      {situation}
+      {step}
+      point={player && unheard[0] ? clock(player.when(unheard[0].at_ms)) : ''}
+      busy={checking.busy}
+      onact={take}
+    >
+      {#snippet reminder()}<Remind {id} list={witnesses} primary />{/snippet}
+    </StepBar>{/if}
   {#if listing || reading}
     <Dialog
       wide

@@ -16,7 +16,13 @@
 
 <p class="meta">{t('committee.word')}</p>
 <Loaded of={reports}>
-  {#snippet children({ cells })}
+  {#snippet children({ cells, bodies })}
+    {#each bodies ?? [] as body, i (i)}
+      <div>
+        <h3>{body.name}</h3>
+        <p class="meta">{t('body.sums', { ...body })}</p>
+      </div>
+    {/each}
     {#each cells as { name, received, older, reported_at: at, recipients }, i (i)}
       <div>
         <h3>{name}</h3>

@@ -5,7 +5,7 @@
   import { resource } from '$lib/resource.svelte';
   import Loaded from '$lib/ui/Loaded.svelte';
   import { notices as words } from '$texts/vi/notices';
-  import { cellPath } from '../officer/measures';
+  import { addressed, choicesOf, onlyCells } from '../dispatches/addressees';
   import CellReports from './CellReports.svelte';
   import SentNotice from './SentNotice.svelte';
   import WriteNotice from './WriteNotice.svelte';
@@ -13,13 +13,12 @@
   const t = texts(words);
   const sent = resource(() => get('/api/officer/notices'));
   const reminded = $state<string[]>([]);
-  const followed = async () => (await get('/api/officer/cells')).cells;
-  const choices = async () =>
-    (await followed()).map((one) => ({ value: cellPath(one), label: one.name ?? '' }));
+  const known = async () => onlyCells(await get('/api/officer/cells'));
+  const choices = async () => choicesOf(await known());
 
   async function send(said: { title: string; text: string }, chosen: string[] | null) {
-    const cells = (await followed()).filter((one) => !chosen || chosen.includes(cellPath(one)));
-    sent.value = await post('/api/officer/notices', { ...said, cells });
+    const to = addressed(await known(), chosen);
+    sent.value = await post('/api/officer/notices', { ...said, ...to });
   }
 
   async function remind(id: string) {
@@ -35,13 +34,13 @@
 <Loaded of={sent}>
   {#snippet children({ notices })}
     {#each notices as notice (notice.id)}
-      {@const { id, withdrawn } = notice}
+      {@const { id, withdrawn, from_above } = notice}
       <SentNotice
         {notice}
-        sender={notice.author}
+        sender={from_above ? `${notice.issuer}, ${notice.author}` : notice.author}
         status={withdrawn ? t('withdrawn') : ''}
         onremind={withdrawn ? null : () => remind(id)}
-        onwithdraw={withdrawn ? null : () => withdraw(id)}
+        onwithdraw={withdrawn || from_above ? null : () => withdraw(id)}
       >
         <CellReports {id} />
         {#if reminded.includes(id)}<p role="status">{t('committee.reminded')}</p>{/if}

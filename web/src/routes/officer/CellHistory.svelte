@@ -3,12 +3,15 @@
   import { get } from '$lib/api/client';
   import { texts } from '$lib/i18n';
   import { resource } from '$lib/resource.svelte';
+  import Button from '$lib/ui/Button.svelte';
   import ErrorText from '$lib/ui/ErrorText.svelte';
+  import { access } from '$texts/vi/access';
   import { dispatches } from '$texts/vi/dispatches';
   import { figures } from '$texts/vi/figures';
   import Loaded from '$lib/ui/Loaded.svelte';
   import Send from '../dispatches/Send.svelte';
   import ThreadList from '../dispatches/ThreadList.svelte';
+  import AccessRequest from './AccessRequest.svelte';
   import OfficerPage from './OfficerPage.svelte';
   import { cellPath, CHARTS } from './measures';
   import Summaries from './Summaries.svelte';
@@ -17,18 +20,29 @@
   let { peer, cell }: { peer: string; cell: string } = $props();
   const t = texts(figures);
   const say = texts(dispatches);
+  const asks = texts(access);
   const to = $derived({ peer_id: peer, cell_id: cell, name: '' });
   const path = $derived(`/api/officer/cells/${cellPath(to)}/figures` as const);
   const found = resource(() => get(path));
   const sent = resource(() => get(`/api/officer/cells/${cellPath(to)}/dispatches`));
-  sent.poll(10_000);
+  /** The officer sees only figures: the cell is in a lower body, or has left theirs. */
+  const closed = $derived(sent.code === 'dossier_of_others');
+  sent.poll(() => !closed && 10_000);
+  let request = $state<'none' | 'open' | 'sent'>('none');
+  const asking = $derived(asks('grant.ask.cell', { name: found.value?.name ?? '' }));
 </script>
 
 <OfficerPage title={found.value?.name ?? t('history')} detail={found.value ? t('history') : ''}>
   <Loaded of={found}>
     {#snippet children({ sessions })}
-      <div><Send {to} onsent={sent.reload} /></div>
-      <ErrorText text={sent.error} />
+      {#if !closed}
+        <div><Send {to} onsent={sent.reload} /></div>
+        <ErrorText text={sent.error} />
+      {:else if request === 'sent'}
+        <p role="status">{asks('grant.sent')}</p>
+      {:else if sessions.some((one) => one.body_name)}
+        <div><Button small onclick={() => (request = 'open')}>{asking}</Button></div>
+      {/if}
       {#if sent.value?.threads.length}
         <details>
           <summary>{say('sent')} ({sent.value.threads.length})</summary>
@@ -44,6 +58,14 @@
     {/snippet}
   </Loaded>
 </OfficerPage>
+{#if request === 'open'}
+  <AccessRequest
+    title={asking}
+    of={{ peer_id: peer, cell_id: cell }}
+    onasked={() => (request = 'sent')}
+    onclose={() => (request = 'none')}
+  />
+{/if}
 
 <style>
   .trends {

@@ -20,7 +20,13 @@
   import { passing } from '../exchange/passing';
   import Summary from './Summary.svelte';
 
-  let { base, player }: { base: DossierUrl; player: Player | null } = $props();
+  interface Props {
+    base: DossierUrl;
+    player: Player | null;
+    /** The cell is in another body. */
+    readOnly?: boolean;
+  }
+  let { base, player, readOnly = false }: Props = $props();
   const t = texts(dispatches);
   const figures = resource(() => get(`${base}/figures`));
   const sent = resource(() => get(`${base}/dispatches`));
@@ -80,8 +86,9 @@
 <section bind:this={section} aria-label={t('findings')} tabindex="-1">
   <header>
     <h2>{t('findings')}</h2>
-    <Button small onclick={find}>{finding}</Button>
-    <Button small onclick={conclude}>{t('conclude')}</Button>
+    {#if !readOnly}
+      <Button small onclick={find}>{finding}</Button>
+      <Button small onclick={conclude}>{t('conclude')}</Button>{/if}
   </header>
   <ErrorText text={sent.error || figures.error} />
   {#each figures.value?.sessions ?? [] as session (session.session_id)}<Summary
@@ -95,11 +102,13 @@
         {@const { id, text, above, waits_at } = petition}
         <li>
           <div><b>{t('petition')}</b>{text}</div>
-          <Button small onclick={() => ask(title, { kind: 'petition_answer', petition: id }, text)}
-            >{title}</Button
-          >
+          {#if !readOnly}<Button
+              small
+              onclick={() => ask(title, { kind: 'petition_answer', petition: id }, text)}
+              >{title}</Button
+            >{/if}
           {#if waits_at}<Chip>{texts(exchange)('waits', { body: waits_at })}</Chip>
-          {:else if above}
+          {:else if above && !readOnly}
             <Button small kind="quiet" onclick={() => pass(petition)}>
               {texts(exchange)('pass', { body: above })}
             </Button>

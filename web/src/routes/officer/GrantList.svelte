@@ -26,7 +26,11 @@
       ? t('grant.session', { cell: grant.cell_name, title: grant.title })
       : t('grant.cell', { cell: grant.cell_name });
   const asked = (grant: Grant) =>
-    t('grant.by', { name: grant.name, day: day(grant.asked_at), purpose: grant.purpose });
+    t('grant.by', {
+      name: grant.from_body ? `${grant.name} (${grant.from_body})` : grant.name,
+      day: day(grant.asked_at),
+      purpose: grant.purpose,
+    });
   const standing = (grant: Grant) =>
     grant.ended_at
       ? t('grant.cut', { day: day(grant.ended_at) })

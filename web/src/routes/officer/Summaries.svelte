@@ -12,10 +12,12 @@
   interface Props {
     sessions: SessionSummary[];
     path: string;
+    /** What follows the file's name in its address. */
+    query?: string;
     /** They are of several cells. */
     named?: boolean;
   }
-  let { sessions, path, named = false }: Props = $props();
+  let { sessions, path, query = '', named = false }: Props = $props();
   const t = texts(figures);
   const PAGE = 60;
   let most = $state(PAGE);
@@ -25,8 +27,8 @@
 {#if sessions.length}
   <header>
     <h2>{t('sum', { n: sessions.length, odd })}</h2>
-    <Button small href="{path}.xlsx">{t('xlsx')}</Button>
-    <Button small href="{path}.csv">{t('csv')}</Button>
+    <Button small href="{path}.xlsx{query}">{t('xlsx')}</Button>
+    <Button small href="{path}.csv{query}">{t('csv')}</Button>
   </header>
   <Rows>
     {#each sessions.slice(0, most) as session (session.session_id)}
@@ -35,7 +37,10 @@
           <p>
             {#if named}<a href="/cap-tren/chi-bo/{cellPath(session)}"><b>{session.cell_name}</b></a
               >{/if}
-            <a href="/ho-so/{session.session_id}">{day(session.starts_at)}: {session.title}</a>
+            {#if named && session.body_name}<span class="second">{session.body_name}</span>{/if}
+            <a href="/ho-so/{session.session_id}">
+              {day(session.starts_at)}: {session.readable === false ? t('ask') : session.title}
+            </a>
           </p>
           <Summary {session} />
         </div>

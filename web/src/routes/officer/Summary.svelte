@@ -30,7 +30,11 @@
       <li>
         <TriangleAlert size={20} />
         <span>{sentence}</span>
-        {#if at}<Moment {at} page="/ho-so/{session.session_id}" {player} />{/if}
+        {#if at && session.readable !== false}<Moment
+            {at}
+            page="/ho-so/{session.session_id}"
+            {player}
+          />{/if}
       </li>
     {/each}
   </ul>

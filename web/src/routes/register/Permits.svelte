@@ -36,6 +36,7 @@
       <li>
         <div>
           <b>{t('permit', { number: permit.number, day: day(permit.issued_at) })}</b>
+          {#if permit.from_above}<p class="second">{permit.issuer}</p>{/if}
           {#if permit.revoked_at}
             {@const { revoked_by: by, reason } = permit}
             <p>{t('permit.revoked', { by, when: when(permit.revoked_at), reason })}</p>
@@ -50,7 +51,7 @@
             </p>
           {/if}
         </div>
-        {#if register.can_revoke && !permit.revoked_at && !permit.expired}
+        {#if register.can_revoke && !permit.revoked_at && !permit.expired && !permit.from_above}
           <Button small onclick={() => (chosen = permit)}>{t('revoke')}</Button>
         {/if}
       </li>

@@ -56,6 +56,7 @@ export const access = {
     'Chi bộ chưa giao cho ai thì mọi cán bộ cấp trên đều xem được hồ sơ và bản ghi. Đã giao thì chỉ những đồng chí được giao xem được; đồng chí khác phải xin.',
   'follow.everybody': 'Chưa giao: mọi cán bộ cấp trên theo dõi',
   'follow.gone': '{name} (không còn là cán bộ cấp trên)',
+  'follow.body': 'Cấp ủy',
   'follow.change': 'Giao',
   'follow.title': 'Giao theo dõi {name}',
   'follow.officers': 'Cán bộ theo dõi',

@@ -44,6 +44,8 @@ export const notices = {
   'committee.title': 'Thông báo tới đảng viên',
   'committee.word': 'Ai đã đọc là do máy chủ của chi bộ báo lên; cấp trên không kiểm chứng được.',
   'committee.reminded': 'Đã gửi lời nhắc tới các chi bộ.',
+  'body.sums':
+    '{received}/{cells} chi bộ đã nhận; {read}/{recipients} đảng viên đã đọc, theo các chi bộ đã báo',
   'cell.reported': 'Chi bộ báo lúc {time}, {day}: {count}',
   'cell.waiting': 'Máy chủ của chi bộ chưa nhận.',
   'cell.silent': 'Máy chủ của chi bộ đã nhận, chưa báo ai đã đọc.',
