@@ -54,7 +54,7 @@ def _followers(conn: Connection, actor: Actor) -> Followers:
             cell_id=cell[1],
             name=name,
             body_id=body_id,
-            body_name=tree.bodies[body_id].name,
+            body_name=tree.bodies[body_id].name if body_id in tree.bodies else "",
             revision=_followers_revision(named),
             officers=[
                 OfficerListed(account_id=one, name=who, officer=one in staff.get(body_id, {}))

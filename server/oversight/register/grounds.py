@@ -18,7 +18,7 @@ from server.oversight.register.roster_grounds import (
 )
 from server.oversight.register.ruling_grounds import ruling_grounds
 from server.oversight.register.session_claims import SessionClaims, earlier_names, read_claims
-from server.store.accounts.rulings import rules_on
+from server.store.accounts.rulings import rules_of_cell
 from server.store.core import CoreServices
 from server.store.database import Connection
 from server.store.federation import peers, permits
@@ -58,9 +58,8 @@ def _compare(
     followed = peers.followed_row(conn, row.peer_id, row.session_id)
     assert followed is not None
     cell = row.peer_id, followed.cell_id
-    body_id = store.body_of(conn, *cell)
-    rules = rules_on(conn, session.day, body_id)
-    recent = timedelta(days=rules_on(conn, row.received_at.date(), body_id).number(RECENT_DAYS))
+    rules = rules_of_cell(conn, cell, session.day)
+    recent = timedelta(days=rules_of_cell(conn, cell, row.received_at.date()).number(RECENT_DAYS))
     entries, until = store.entries(conn, *cell), row.received_at + REPORT_MARGIN
     if history.is_intact(entries, keys):
         steps = [one for one in history.read_steps(entries) if one.entry.at <= until]

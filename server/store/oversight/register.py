@@ -8,24 +8,11 @@ from sqlalchemy import Connection, insert, select, update
 from server.base.names import name_order
 from server.base.tree import Cell
 from server.store.accounts.scopes import among_cells
-from server.store.bodies.tree import own_body
 from server.store.oversight.rows import RegisteredCell as RegisteredCell
 from server.store.oversight.rows import RegisteredMember as RegisteredMember
 from server.store.oversight.rows import RegisterEntryRow
 from server.store.rows import fetch_all, fetch_first
 from server.store.tables.register import register_entry, registered_cell, registered_member
-
-
-def body_of(conn: Connection, peer_id: str, cell_id: str) -> str:
-    """The id of the body that oversees this cell."""
-    found = cell(conn, peer_id, cell_id)
-    return found.body_id if found else own_body(conn)
-
-
-def bodies(conn: Connection) -> dict[tuple[str, str], str]:
-    """The body of each registered cell."""
-    rows = conn.execute(select(*registered_cell.c["peer_id", "cell_id", "body_id"]))
-    return {(peer_id, cell_id): body_id for peer_id, cell_id, body_id in rows}
 
 
 def cell(conn: Connection, peer_id: str, cell_id: str) -> RegisteredCell | None:

@@ -13,7 +13,7 @@ registered_cell = Table(
     metadata,
     Column("peer_id", BoundedString(40), primary_key=True),
     Column("cell_id", BoundedString(40), primary_key=True),
-    Column("body_id", BoundedString(40), nullable=False, index=True),
+    Column("body_id", BoundedString(40), nullable=False, index=True),  # at its last entry
     text("name"),
     Column("digest", BoundedString(64), nullable=False),  # of the roster that the cell sent last
     Column("entries", Integer, nullable=False),  # how many its history has
