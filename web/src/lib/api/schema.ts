@@ -760,6 +760,127 @@ export interface paths {
         patch?: never;
         trace?: never;
     };
+    "/api/admin/list": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        /** show list */
+        get: operations["get_admin_list"];
+        put?: never;
+        /** upload list */
+        post: operations["post_admin_list"];
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/api/admin/list/import": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        get?: never;
+        put?: never;
+        /** confirm list */
+        post: operations["post_admin_list_import"];
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/api/admin/list/findings": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        /** download findings */
+        get: operations["get_admin_list_findings"];
+        put?: never;
+        post?: never;
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/api/admin/list/template": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        /** download template */
+        get: operations["get_admin_list_template"];
+        put?: never;
+        post?: never;
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/api/admin/bodies/{body_id}/invitations": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        /** show invitations */
+        get: operations["get_admin_bodies_body_id_invitations"];
+        put?: never;
+        /** invite */
+        post: operations["post_admin_bodies_body_id_invitations"];
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/api/admin/bodies/{body_id}/absent": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        /** download absent */
+        get: operations["get_admin_bodies_body_id_absent"];
+        put?: never;
+        post?: never;
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/api/admin/invitation-cards": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        /** download cards */
+        get: operations["get_admin_invitation_cards"];
+        put?: never;
+        post?: never;
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
     "/api/admin/audit": {
         parameters: {
             query?: never;
@@ -8526,6 +8647,11 @@ export interface components {
             asked_at: string;
             /** For Self */
             for_self: boolean;
+            /**
+             * From List
+             * @default false
+             */
+            from_list: boolean;
             /** May Decide */
             may_decide: boolean;
             /** Deciders */
@@ -10432,6 +10558,11 @@ export interface components {
             reviewed_at: string | null;
             /** @default null */
             access: components["schemas"]["ReadingRecord"] | null;
+            /**
+             * Read Only
+             * @default false
+             */
+            read_only: boolean;
         };
         /** DossierDocument */
         DossierDocument: {
@@ -11120,6 +11251,13 @@ export interface components {
             /** Factors */
             factors: components["schemas"]["FactorHeld"][];
         };
+        /** FailureCount */
+        FailureCount: {
+            /** Cause */
+            cause: string;
+            /** N */
+            n: number;
+        };
         /** Filing */
         Filing: {
             /**
@@ -11764,6 +11902,55 @@ export interface components {
              */
             awaits_approval: boolean;
         };
+        /** InvitationProgress */
+        InvitationProgress: {
+            /** People */
+            people: number;
+            /** Stages */
+            stages: components["schemas"]["StageCount"][];
+            /** Failures */
+            failures: components["schemas"]["FailureCount"][];
+            /** Awaiting Approval */
+            awaiting_approval: number;
+            /** Ways */
+            ways: ("email" | "sms" | "card")[];
+            /** Reach */
+            reach: components["schemas"]["Reach"][];
+            /** Parts */
+            parts: components["schemas"]["PartProgress"][];
+            /**
+             * As Of
+             * Format: date-time
+             */
+            as_of: string;
+        };
+        /**
+         * InvitationsBody
+         * @description Invites up to a thousand. Sent again unchanged, it invites the next, and nobody twice.
+         */
+        InvitationsBody: {
+            /**
+             * Way
+             * @enum {string}
+             */
+            way: "email" | "sms" | "card";
+            /** Leaders Only */
+            leaders_only?: boolean;
+            /** Again */
+            again?: boolean;
+            /**
+             * As Of
+             * Format: date-time
+             */
+            as_of: string;
+        };
+        /** InvitationsMade */
+        InvitationsMade: {
+            /** Invited */
+            invited: number;
+            /** More */
+            more: boolean;
+        };
         /** InviteBody */
         InviteBody: {
             /**
@@ -12080,6 +12267,10 @@ export interface components {
             /** Text */
             text: string;
         };
+        /** LatestList */
+        LatestList: {
+            latest: components["schemas"]["ListImport"] | null;
+        };
         /** LatestRehearsal */
         LatestRehearsal: {
             rehearsal: components["schemas"]["Rehearsal"] | null;
@@ -12126,6 +12317,155 @@ export interface components {
             member_id: string | null;
             /** Passkeys */
             passkeys: string[];
+        };
+        /** ListConfirmation */
+        ListConfirmation: {
+            /** Id */
+            id: string;
+        };
+        /**
+         * ListCounts
+         * @description The first five are added.
+         */
+        ListCounts: {
+            /**
+             * Bodies
+             * @default 0
+             */
+            bodies: number;
+            /**
+             * Cells
+             * @default 0
+             */
+            cells: number;
+            /**
+             * Members
+             * @default 0
+             */
+            members: number;
+            /**
+             * Officers
+             * @default 0
+             */
+            officers: number;
+            /**
+             * Offices
+             * @default 0
+             */
+            offices: number;
+            /**
+             * Corrected
+             * @default 0
+             */
+            corrected: number;
+            /**
+             * Moved
+             * @default 0
+             */
+            moved: number;
+            /**
+             * Left
+             * @default 0
+             */
+            left: number;
+            /**
+             * Proposals
+             * @default 0
+             */
+            proposals: number;
+            /**
+             * Withdrawn
+             * @default 0
+             */
+            withdrawn: number;
+            /**
+             * Unchanged
+             * @default 0
+             */
+            unchanged: number;
+            /**
+             * Passed
+             * @default 0
+             */
+            passed: number;
+        };
+        /** ListFinding */
+        ListFinding: {
+            /**
+             * Severity
+             * @enum {string}
+             */
+            severity: "error" | "skipped" | "proposed" | "changed" | "note";
+            /** Sheet */
+            sheet: string;
+            /** Line */
+            line: number;
+            /** Name */
+            name: string;
+            /** Text */
+            text: string;
+        };
+        /** ListImport */
+        ListImport: {
+            /** Id */
+            id: string;
+            /** File Name */
+            file_name: string;
+            /**
+             * State
+             * @enum {string}
+             */
+            state: "checking" | "checked" | "importing" | "imported";
+            summary: components["schemas"]["ListSummary"] | null;
+            /**
+             * Changed At
+             * Format: date-time
+             */
+            changed_at: string;
+        };
+        /** ListSummary */
+        ListSummary: {
+            /**
+             * @default {
+             *       "bodies": 0,
+             *       "cells": 0,
+             *       "members": 0,
+             *       "officers": 0,
+             *       "offices": 0,
+             *       "corrected": 0,
+             *       "moved": 0,
+             *       "left": 0,
+             *       "proposals": 0,
+             *       "withdrawn": 0,
+             *       "unchanged": 0,
+             *       "passed": 0
+             *     }
+             */
+            counts: components["schemas"]["ListCounts"];
+            /**
+             * Errors
+             * @default 0
+             */
+            errors: number;
+            /**
+             * Skipped
+             * @default 0
+             */
+            skipped: number;
+            /**
+             * Total Findings
+             * @default 0
+             */
+            total_findings: number;
+            /** Findings */
+            findings: components["schemas"]["ListFinding"][];
+            /** Notes */
+            notes: string[];
+            /**
+             * Asks Kind
+             * @default false
+             */
+            asks_kind: boolean;
         };
         /** MakePetition */
         MakePetition: {
@@ -13670,6 +14010,22 @@ export interface components {
             text: string;
         };
         /**
+         * PartProgress
+         * @description Of a body below, with all its cells, or of a cell of the body itself.
+         */
+        PartProgress: {
+            /** Id */
+            id: string;
+            /** Is Cell */
+            is_cell: boolean;
+            /** Name */
+            name: string;
+            /** People */
+            people: number;
+            /** Come In */
+            come_in: number;
+        };
+        /**
          * PartShown
          * @description A deleted one stands where it stood, without a label, and is no part of the text.
          */
@@ -14406,6 +14762,23 @@ export interface components {
             floor_met: boolean;
             /** Needed Now */
             needed_now: number;
+        };
+        /**
+         * Reach
+         * @description How many a request with these options would invite.
+         */
+        Reach: {
+            /**
+             * Way
+             * @enum {string}
+             */
+            way: "email" | "sms" | "card";
+            /** Leaders Only */
+            leaders_only: boolean;
+            /** Again */
+            again: boolean;
+            /** N */
+            n: number;
         };
         /** ReadBody */
         ReadBody: {
@@ -17017,6 +17390,16 @@ export interface components {
             body_id: string;
             /** Body Name */
             body_name: string;
+        };
+        /** StageCount */
+        StageCount: {
+            /**
+             * Stage
+             * @enum {string}
+             */
+            stage: "in" | "unfinished" | "reset" | "uninvited" | "expired" | "failed" | "queued" | "unknown" | "sent" | "handed";
+            /** N */
+            n: number;
         };
         /** StatedVote */
         StatedVote: {
@@ -19967,6 +20350,273 @@ export interface operations {
                 content: {
                     "application/json": components["schemas"]["RulesInForce"];
                 };
+            };
+            /** @description Refused */
+            default: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["Problem"];
+                };
+            };
+        };
+    };
+    get_admin_list: {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            /** @description OK */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["LatestList"];
+                };
+            };
+            /** @description Refused */
+            default: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["Problem"];
+                };
+            };
+        };
+    };
+    post_admin_list: {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            /** @description OK */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["LatestList"];
+                };
+            };
+            /** @description Refused */
+            default: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["Problem"];
+                };
+            };
+        };
+    };
+    post_admin_list_import: {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        requestBody: {
+            content: {
+                "application/json": components["schemas"]["ListConfirmation"];
+            };
+        };
+        responses: {
+            /** @description OK */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["LatestList"];
+                };
+            };
+            /** @description Refused */
+            default: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["Problem"];
+                };
+            };
+        };
+    };
+    get_admin_list_findings: {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            /** @description OK */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content?: never;
+            };
+            /** @description Refused */
+            default: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["Problem"];
+                };
+            };
+        };
+    };
+    get_admin_list_template: {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            /** @description OK */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content?: never;
+            };
+            /** @description Refused */
+            default: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["Problem"];
+                };
+            };
+        };
+    };
+    get_admin_bodies_body_id_invitations: {
+        parameters: {
+            query?: never;
+            header?: never;
+            path: {
+                body_id: string;
+            };
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            /** @description OK */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["InvitationProgress"];
+                };
+            };
+            /** @description Refused */
+            default: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["Problem"];
+                };
+            };
+        };
+    };
+    post_admin_bodies_body_id_invitations: {
+        parameters: {
+            query?: never;
+            header?: never;
+            path: {
+                body_id: string;
+            };
+            cookie?: never;
+        };
+        requestBody: {
+            content: {
+                "application/json": components["schemas"]["InvitationsBody"];
+            };
+        };
+        responses: {
+            /** @description OK */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["InvitationsMade"];
+                };
+            };
+            /** @description Refused */
+            default: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["Problem"];
+                };
+            };
+        };
+    };
+    get_admin_bodies_body_id_absent: {
+        parameters: {
+            query?: never;
+            header?: never;
+            path: {
+                body_id: string;
+            };
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            /** @description OK */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content?: never;
+            };
+            /** @description Refused */
+            default: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["Problem"];
+                };
+            };
+        };
+    };
+    get_admin_invitation_cards: {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            /** @description OK */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content?: never;
             };
             /** @description Refused */
             default: {
