@@ -18,7 +18,7 @@ from server.accounts.identity import models as i
 from server.accounts.identity import own_factors, passkeys, recovery
 from server.accounts.identity import single_sign_on as sso
 from server.accounts.people import api as people
-from server.accounts.people import approvals
+from server.accounts.people import approvals, rules_api
 from server.accounts.people import models as p
 from server.accounts.people.lists.organisation import MAX_FILE as MAX_LIST_BYTES
 from server.archive import api as archive
@@ -40,10 +40,12 @@ from server.federation.committee import (
     holdings,
     offices,
     restores,
+    unmatched_cells,
 )
 from server.federation.committee import box_api as committee_boxes
 from server.federation.committee import register as rosters
 from server.federation.committee.reviews import list_reviews
+from server.federation.committee.tree import compare_tree
 from server.federation.protocol import boxes as pb
 from server.federation.protocol import models as f
 from server.federation.protocol import recovery_models as rm
@@ -60,6 +62,7 @@ from server.federation.protocol.register import (
     RostersHeld,
 )
 from server.federation.protocol.reviews import ReviewsAsked, ReviewsListed
+from server.federation.protocol.tree import MAX_CLAIM_BYTES, TreeAnswer, TreeQuestion
 from server.http.call import Call
 from server.http.openapi import document
 from server.http.rate_limits import (
@@ -254,9 +257,13 @@ ROUTES: list[Route] = [
     Route("GET", "/api/cells/{cell_id}/authorisations", None, p.Authorisations, Who.CELL_LEADER, people.list_authorisations),
     Route("POST", "/api/cells/{cell_id}/authorisations", p.AuthorisationBody, p.Authorisation, Who.CELL_LEADER, people.create_authorisation),
     Route("GET", "/api/cells/{cell_id}/eligibility", None, p.EligibilityView, Who.CELL_LEADER, people.show_eligibility),
-    Route("GET", "/api/rules", None, p.RulesInForce, Who.SIGNED_IN, people.show_rules),
-    Route("POST", "/api/admin/rulings", p.RulingBody, p.RulesInForce, Who.ADMINISTRATOR_STEPPED_UP, people.rule_on),
-    Route("POST", "/api/admin/rulings/{ruling_id}/withdraw", p.WithdrawalBody, p.RulesInForce, Who.ADMINISTRATOR_STEPPED_UP, people.withdraw_ruling),
+    Route("GET", "/api/rules", None, p.RulesInForce, Who.SIGNED_IN, rules_api.show_own_rules),
+    Route("POST", "/api/admin/rulings", p.RulingBody, p.RulesInForce, Who.ADMINISTRATOR_STEPPED_UP, rules_api.rule_on),
+    Route("POST", "/api/admin/rulings/{ruling_id}/withdraw", p.WithdrawalBody, p.RulesInForce, Who.ADMINISTRATOR_STEPPED_UP, rules_api.withdraw_ruling),
+    Route("GET", "/api/admin/bodies/{body_id}/rules", None, p.RulesInForce, Who.ADMINISTRATOR_OF_BODY, rules_api.show_rules),
+    Route("POST", "/api/admin/bodies/{body_id}/rulings", p.RulingBody, p.RulesInForce, Who.ADMINISTRATOR_OF_BODY_STEPPED_UP, rules_api.rule_on),
+    Route("POST", "/api/admin/bodies/{body_id}/rulings/{ruling_id}/withdraw", p.WithdrawalBody, p.RulesInForce, Who.ADMINISTRATOR_OF_BODY_STEPPED_UP, rules_api.withdraw_ruling),
+    Route("GET", "/api/admin/unmatched-bodies", None, unmatched_cells.UnmatchedBodies, Who.ANY_ADMINISTRATOR, unmatched_cells.list_unmatched),
     Route("GET", "/api/admin/list", None, ob.LatestList, Who.ANY_ADMINISTRATOR, onboarding.show_list),
     Route("POST", "/api/admin/list", None, ob.LatestList, Who.ANY_ADMINISTRATOR, onboarding.upload_list, max_body=MAX_LIST_BYTES + 64 * 1024, rate=PREVIEW_RATE),
     Route("POST", "/api/admin/list/import", ob.ListConfirmation, ob.LatestList, Who.ANY_ADMINISTRATOR_STEPPED_UP, onboarding.confirm_list),
@@ -553,6 +560,7 @@ ROUTES: list[Route] = [
     Route("POST", "/api/officer/cells/{peer_id}/{cell_id}/permits/{dispatch_id}/revocation", RevocationBody, CellRegister, Who.ASSIGNED_STEPPED_UP, register.revoke_permit),
     Route("GET", "/api/peer/offices", None, OfficesHeld, Who.PEER, offices.list_offices, rate=PEER_RATE),
     Route("POST", "/api/peer/offices", CellOffices, Done, Who.PEER, offices.receive_offices, rate=PEER_RATE),
+    Route("POST", "/api/peer/tree", TreeQuestion, TreeAnswer, Who.PEER_BELOW, compare_tree, max_body=MAX_CLAIM_BYTES, rate=PEER_RATE),
     Route("GET", "/api/peer/register", None, RostersHeld, Who.PEER, rosters.list_rosters, rate=PEER_RATE),
     Route("POST", "/api/peer/register", RosterBody, RosterHeld, Who.PEER, rosters.receive_roster, max_body=MAX_ROSTER_BYTES, rate=PEER_RATE),
     Route("POST", "/api/officer/sessions/{session_id}/signing-question", d.RemarkBody, d.SigningQuestion, Who.READER_IN_BODY, sending.ask_signature, rate=HEAVY_RATE),

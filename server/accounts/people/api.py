@@ -1,17 +1,16 @@
-"""Handlers for cells, members, roles, authorisations and rulings."""
+"""Handlers for cells, members, roles and authorisations."""
 
 from dataclasses import replace
 from datetime import date
 
 from server.accounts.bodies import cells
 from server.accounts.bodies.rules import locked_tree
-from server.accounts.people import members, rulings
+from server.accounts.people import members
 from server.accounts.people import models as m
 from server.accounts.people.cited_documents import validate_document
 from server.accounts.people.member_import import import_members
 from server.accounts.people.party_dates import probation_ends
 from server.accounts.people.roster import eligibility_view, in_roster_order
-from server.accounts.people.rules_view import rules_in_force
 from server.base.errors import BadInput, Conflict, NotFound
 from server.base.model import Done
 from server.base.names import name_order, title_order
@@ -22,7 +21,7 @@ from server.http.authorise import is_administrator, leads
 from server.http.call import Call
 from server.store.accounts import people as store
 from server.store.accounts.rows import AuthorisationRow, CountedCell, MemberWithFactor, RoleRow
-from server.store.accounts.rulings import rules_on
+from server.store.accounts.rulings import rules_of_cell
 from server.store.bodies.administration import staff_roles
 from server.store.bodies.cells import forget_cell, placed_cells
 from server.store.bodies.tree import body_of_cell, placements_on, tree_on
@@ -200,23 +199,8 @@ async def create_authorisation(call: Call[m.AuthorisationBody]) -> m.Authorisati
 async def show_eligibility(call: Call) -> m.EligibilityView:
     rows, roles = await call.services.database.read(_roster, call.path["cell_id"])
     current = [row for row in in_roster_order(rows, roles) if row.left_at is None]
-    rules = await call.services.database.read(rules_on, _today(call))
+    rules = await call.services.database.read(rules_of_cell, call.path["cell_id"], _today(call))
     return eligibility_view(current, rules, _today(call))
-
-
-async def show_rules(call: Call) -> m.RulesInForce:
-    return await call.services.database.read(rules_in_force, _today(call))
-
-
-async def rule_on(call: Call[m.RulingBody]) -> m.RulesInForce:
-    await call.services.database.write(rulings.rule_on, call.actor, call.body)
-    return await show_rules(call)
-
-
-async def withdraw_ruling(call: Call[m.WithdrawalBody]) -> m.RulesInForce:
-    ruling_id, reason = call.path["ruling_id"], call.body.reason
-    await call.services.database.write(rulings.withdraw, call.actor, ruling_id, reason)
-    return await show_rules(call)
 
 
 async def show_audit(call: Call) -> m.Audit:

@@ -202,6 +202,18 @@ class RulingListed(Model):
     words: str
     source: str  # the document it rests on
     effective_from: Day
+    body_name: str = ""  # empty where there is only one body
+    binding: bool = False
+    inherited: bool = False  # a body above made it, so it cannot be withdrawn here
+    yields: bool = False  # to a binding ruling above
+
+
+class RuleLimit(Model):
+    """What a body above has fixed."""
+
+    body_name: str
+    words: str
+    stricter: bool  # whether the rule has stricter values, which stay open
 
 
 class RuleListed(Model):
@@ -216,12 +228,16 @@ class RuleListed(Model):
     open_to: Literal["number", "share", "points", "days", "one", "several", "confirmation"] | None
     unit: str  # of a number: "phút"
     choices: list[RuleChoice]  # for one or several
-    rulings: list[RulingListed]
+    rulings: list[RulingListed]  # the highest body's first
+    body_name: str = ""  # whose ruling gives the value
+    binding: bool = False  # whether that ruling is
+    limit: RuleLimit | None = None
 
 
 class RulesInForce(Model):
     version: str
     rules: list[RuleListed]
+    can_bind: bool = False  # whether there is anybody below to bind
 
 
 class RuleSetting(Model):
@@ -239,6 +255,7 @@ class RulingBody(Model):
     issuer: str
     number: str
     date: Day
+    binding: bool = False
 
 
 class WithdrawalBody(Model):

@@ -1,53 +1,101 @@
 """The rules in force on a day, each with its source, certainty and rulings."""
 
+from collections import defaultdict
 from collections.abc import Sequence
 from datetime import date
 from typing import Any
 
-from server.accounts.people.models import RuleChoice, RuleListed, RulesInForce, RulingListed
+from server.accounts.people.models import (
+    RuleChoice,
+    RuleLimit,
+    RuleListed,
+    RulesInForce,
+    RulingListed,
+)
 from server.base.texts import UnknownText, say
-from server.store.accounts.rows import RulingRow
-from server.store.accounts.rulings import cited, rules_on, standing_rulings, value_of
+from server.store.accounts.rulings import Level, RuleBook, resolve_levels
+from server.store.bodies.tree import tree_on
 from server.store.database import Connection
+from server.store.federation import peers
 from voting.eligibility import Circumstance
 from voting.points import entries, scale
-from voting.rules import Rule, RuleValue, rules_at
+from voting.precedence import Placed, Resolution
+from voting.rules import Rule, RuleValue, Ruling, rules_at
+from voting.rules_strictness import OF_INSTALLATION, STRICTER
 from voting.ruleset import DAY_LISTS
 
 
-def rules_in_force(conn: Connection, day: date) -> RulesInForce:
-    rules, rulings = rules_on(conn, day), standing_rulings(conn)
+def rules_in_force(conn: Connection, day: date, body_id: str | None = None) -> RulesInForce:
+    """Of that body, or else of the root. Bodies are named only where there is more than one."""
+    levels, tree = RuleBook(conn).levels(body_id, day), tree_on(conn, day)
+    found, above = resolve_levels(levels, day), resolve_levels(levels[:-1], day)
+    own = levels[-1].body_id
+    names = [one.name or tree.bodies[one.body_id].name for one in levels] if levels[1:] else [""]
     built_in = {rule.key: rule for rule in rules_at(day).entries}
+    rulings = _list_rulings(levels, names, found)
+
+    def listed(rule: Rule) -> RuleListed:
+        holding, limit = found.holding.get(rule.key), above.limits.get(rule.key)
+        open_to = _open_to(built_in[rule.key])
+        if rule.key in OF_INSTALLATION and own != tree.root:
+            open_to["open_to"] = None
+        return RuleListed(
+            key=rule.key,
+            value=serialise_value(rule.value),
+            words=format_value(rule.key, rule.value),
+            source=rule.source,
+            confidence=rule.confidence.value,
+            effective_from=rule.effective_from,
+            note=rule.note_vi,
+            **open_to,
+            rulings=rulings[rule.key],
+            body_name=names[holding.level] if holding else "",
+            binding=bool(holding and holding.ruling.binding),
+            limit=_limit(limit.ruling, names[limit.level]) if limit else None,
+        )
+
+    below = tree.children(own) or any(
+        one.kind != "committee" and not one.removed_at and (one.body_id or tree.root) == own
+        for one in peers.peers(conn)
+    )
+    rules = [listed(rule) for rule in found.rules.entries]
     return RulesInForce(
-        version=rules.version,
-        rules=[
-            RuleListed(
-                key=rule.key,
-                value=serialise_value(rule.value),
-                words=format_value(rule.key, rule.value),
-                source=rule.source,
-                confidence=rule.confidence.value,
-                effective_from=rule.effective_from,
-                note=rule.note_vi,
-                **_open_to(built_in[rule.key]),
-                rulings=_list_rulings(rule.key, rulings),
-            )
-            for rule in rules.entries
-        ],
+        version=found.rules.version, rules=rules, can_bind=bool(below) or own != tree.root
     )
 
 
-def _list_rulings(key: str, rulings: Sequence[RulingRow]) -> list[RulingListed]:
-    return [
-        RulingListed(
-            id=row.id,
-            words=format_value(key, value_of(row)),
-            source=cited(row),
-            effective_from=row.effective_from,
-        )
-        for row in rulings
-        if row.key == key
-    ]
+def _limit(ruling: Ruling, body_name: str) -> RuleLimit:
+    words = format_value(ruling.key, ruling.value)
+    return RuleLimit(body_name=body_name, words=words, stricter=ruling.key in STRICTER)
+
+
+def _list_rulings(
+    levels: Sequence[Level], names: Sequence[str], found: Resolution
+) -> defaultdict[str, list[RulingListed]]:
+    """By rule. Of the bodies above, only those that this release can apply."""
+    listed = defaultdict[str, list[RulingListed]](list)
+    for n, level in enumerate(levels):
+        for ruling_id, one in level.rulings.items():
+            if level is levels[-1] or is_applicable(one):
+                listed[one.key].append(
+                    RulingListed(
+                        id=ruling_id,
+                        words=format_value(one.key, one.value),
+                        source=one.source,
+                        effective_from=one.effective_from,
+                        body_name=names[n],
+                        binding=one.binding,
+                        inherited=level is not levels[-1],
+                        yields=Placed(n, one) in found.yielding,
+                    )
+                )
+    return listed
+
+
+def is_applicable(ruling: Ruling) -> bool:
+    """A later release may have sent a rule or a value that this one does not know."""
+    rules = rules_at(ruling.effective_from).entries
+    return any(rule.key == ruling.key and rule.accepts(ruling.value) for rule in rules)
 
 
 def _open_to(rule: Rule) -> dict[str, Any]:

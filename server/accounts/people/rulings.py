@@ -3,31 +3,36 @@
 from datetime import date
 from typing import Any
 
+from server.accounts.bodies.rules import existing_body, locked_tree
+from server.accounts.identity.access_grants import notify_accounts
 from server.accounts.people.cited_documents import validate_document
 from server.accounts.people.models import RuleSetting, RulingBody
 from server.accounts.people.rules_view import format_value, parse_value, serialise_value
 from server.base.errors import BadInput, Conflict, NotFound
 from server.base.texts import say
+from server.base.tree import Tree
 from server.base.user_text import one_line
-from server.store.accounts import accounts
-from server.store.accounts import people as store
 from server.store.accounts import rulings as kept
 from server.store.accounts.rows import RulingRow
-from server.store.bodies.tree import own_body
+from server.store.bodies.audiences import leaders_and_administrators
 from server.store.caller import Actor
 from server.store.database import Connection
 from server.store.oversight import verdicts
 from voting.errors import RuleMissing, RuleNotAdjustable
 from voting.rules import Rule, RuleSet, RuleValue, rules_at
+from voting.rules_strictness import OF_INSTALLATION, STRICTER, is_within
 from voting.ruleset import DAY_LISTS
 
 
-def rule_on(conn: Connection, actor: Actor, body: RulingBody) -> None:
-    """All that one document decides, or nothing of it."""
+def rule_on(conn: Connection, actor: Actor, body: RulingBody, body_id: str | None = None) -> None:
+    """All that one document decides, or nothing of it. Without `body_id`, for the root."""
+    managed = locked_tree(conn, actor)
+    tree, body_id = managed.tree, existing_body(managed, body_id or managed.tree.root).id
     document, since = validate_document(body, actor.today), body.effective_from
     if since < body.date:
         raise BadInput("ruling_backwards", day=f"{body.date:%d/%m/%Y}")
     decided = [_parse_ruling(setting, rules_at(since)) for setting in body.settings]
+    _require_open(conn, tree, body_id, max(since, actor.today), decided)
     for rule, value in decided:
         row = RulingRow(
             id=actor.new_id(),
@@ -37,30 +42,58 @@ def rule_on(conn: Connection, actor: Actor, body: RulingBody) -> None:
             **document,
             account_id=actor.account_id or "",
             created_at=actor.now,
-            body_id=own_body(conn),
+            body_id=body_id,
+            binding=body.binding,
         )
-        _enter(conn, actor, rule, row)
+        _enter(conn, actor, tree, rule, row)
     verdicts.mark_undecided_stale(conn)
 
 
-def _enter(conn: Connection, actor: Actor, rule: Rule, row: RulingRow) -> None:
+def _require_open(
+    conn: Connection, tree: Tree, body_id: str, day: date, decided: list[tuple[Rule, RuleValue]]
+) -> None:
+    """Refuses what would not hold on its first day."""
+    above = kept.RuleBook(conn).levels(body_id, day)[:-1]
+    limits = kept.resolve_levels(above, day).limits
+    for rule, value in decided:
+        if rule.key in OF_INSTALLATION and body_id != tree.root:
+            raise Conflict("rule_of_installation", rule=rule.note_vi)
+        if (limit := limits.get(rule.key)) and not is_within(rule.key, value, limit.ruling.value):
+            raise Conflict(
+                "ruling_looser" if rule.key in STRICTER else "ruling_other",
+                rule=rule.note_vi,
+                body=above[limit.level].name or tree.bodies[above[limit.level].body_id].name,
+                value=format_value(rule.key, limit.ruling.value),
+                document=limit.ruling.source,
+            )
+
+
+def _enter(conn: Connection, actor: Actor, tree: Tree, rule: Rule, row: RulingRow) -> None:
     before = _value_on(conn, actor, row)
     kept.create_ruling(conn, row)
     words = _notice_params(rule, row)
-    actor.audit(conn, "rule.decide", say("people.ruling_audit", **words))
+    subject = _audit_subject(tree, row, say("people.ruling_audit", **words))
+    actor.audit(
+        conn, "rule.decide", say("ruling.binding", subject=subject) if row.binding else subject
+    )
     if _value_on(conn, actor, row) != before:
-        _notify_leaders(
-            conn, actor, "rule_changed", {**words, "before": format_value(rule.key, before)}
-        )
+        words["before"] = format_value(rule.key, before)
+        _notify_leaders(conn, actor, tree, row, "rule_changed", words)
+    elif row.binding:  # it may change the value of a body below
+        words["body"] = tree.bodies[row.body_id].name
+        _notify_leaders(conn, actor, tree, row, "ruling_received", words)
 
 
-def withdraw(conn: Connection, actor: Actor, ruling_id: str, reason: str) -> None:
+def withdraw(
+    conn: Connection, actor: Actor, ruling_id: str, reason: str, body_id: str | None = None
+) -> None:
     """For a ruling that was entered by mistake; both entries stay."""
     reason = one_line(reason)
     if not 3 <= len(reason) <= 500:
         raise BadInput("bad_reason")
-    row = kept.lock_ruling(conn, ruling_id)
-    if row is None:
+    managed, row = locked_tree(conn, actor), kept.lock_ruling(conn, ruling_id)
+    tree = managed.tree
+    if row is None or row.body_id != existing_body(managed, body_id or tree.root).id:
         raise NotFound()
     before = _value_on(conn, actor, row)
     line = {"ruling_id": ruling_id, "reason": reason, "account_id": actor.account_id}
@@ -68,15 +101,15 @@ def withdraw(conn: Connection, actor: Actor, ruling_id: str, reason: str) -> Non
     verdicts.mark_undecided_stale(conn)
     rule = rules_at(row.effective_from).rule(row.key)
     words = {**_notice_params(rule, row), "reason": reason}
-    actor.audit(conn, "rule.withdraw", say("people.ruling_withdrawn_audit", **words))
+    subject = _audit_subject(tree, row, say("people.ruling_withdrawn_audit", **words))
+    actor.audit(conn, "rule.withdraw", subject)
     if (now := _value_on(conn, actor, row)) != before:
         day = f"{_first_effective_day(actor, row):%d/%m/%Y}"
-        _notify_leaders(
-            conn,
-            actor,
-            "rule_restored",
-            {**words, "day": day, "value": format_value(rule.key, now)},
-        )
+        words |= {"day": day, "value": format_value(rule.key, now)}
+        _notify_leaders(conn, actor, tree, row, "rule_restored", words)
+    elif row.binding:
+        words["body"] = tree.bodies[row.body_id].name
+        _notify_leaders(conn, actor, tree, row, "ruling_lifted", words)
 
 
 def _parse_ruling(setting: RuleSetting, rules: RuleSet) -> tuple[Rule, RuleValue]:
@@ -104,7 +137,7 @@ def _first_effective_day(actor: Actor, row: RulingRow) -> date:
 
 
 def _value_on(conn: Connection, actor: Actor, row: RulingRow) -> RuleValue:
-    return kept.rules_on(conn, _first_effective_day(actor, row)).rule(row.key).value
+    return kept.rules_on(conn, _first_effective_day(actor, row), row.body_id).rule(row.key).value
 
 
 def _notice_params(rule: Rule, row: RulingRow) -> dict[str, Any]:
@@ -116,19 +149,15 @@ def _notice_params(rule: Rule, row: RulingRow) -> dict[str, Any]:
     }
 
 
-def _notify_leaders(conn: Connection, actor: Actor, code: str, words: dict[str, Any]) -> None:
-    """Notify all cell leaders and administrators except the actor, on their next screen."""
-    accounts.notify(
-        conn,
-        [
-            {
-                "id": actor.new_id(),
-                "account_id": account_id,
-                "code": code,
-                "params": words,
-                "created_at": actor.now,
-            }
-            for account_id in store.leading_accounts(conn)
-            if account_id != actor.account_id
-        ],
-    )
+def _audit_subject(tree: Tree, row: RulingRow, subject: str) -> str:
+    if row.body_id != tree.root:
+        subject = say("ruling.of_body", body=tree.bodies[row.body_id].name, subject=subject)
+    return subject
+
+
+def _notify_leaders(
+    conn: Connection, actor: Actor, tree: Tree, row: RulingRow, code: str, words: dict[str, Any]
+) -> None:
+    """Notifies the leaders and administrators at and below the body, except the actor."""
+    to = leaders_and_administrators(conn, tree.subtree([row.body_id]), actor.today)
+    notify_accounts(conn, code, set(to) - {actor.account_id}, words, actor.now)

@@ -52,6 +52,8 @@ SECRET_BALLOT = Formats(release=VERSION, versions={"secret_ballot": 1}, entry_ty
 HEALTH = Formats(release=VERSION, versions={"health": 1}, entry_types=[])
 # What it takes to receive the monthly summary of a committee below.
 MONTHLY_SUMMARY = Formats(release=VERSION, versions={"monthly_summary": 1}, entry_types=[])
+# What it takes to place cells in bodies, and to send binding rulings down.
+TREE = Formats(release=VERSION, versions={"tree": 1}, entry_types=[])
 
 
 def own_formats() -> Formats:
@@ -66,6 +68,7 @@ def own_formats() -> Formats:
         **EXPLANATIONS.versions,
         **MEMBER_NOTICES.versions,
         **SECRET_BALLOT.versions,
+        **TREE.versions,
         **HEALTH.versions,
         **MONTHLY_SUMMARY.versions,
     }

@@ -202,13 +202,6 @@ def holders(conn: Connection, name: str, cell_id: str | None) -> Sequence[RoleHo
     return fetch_all(conn, RoleHolder, query)
 
 
-def leading_accounts(conn: Connection) -> Sequence[str]:
-    """Whoever leads a cell or administers the installation now."""
-    leading = role.c.role.in_(("secretary", "deputy", "administrator"))
-    query = select(role.c.account_id).where(leading, role.c.ended_at.is_(None)).distinct()
-    return conn.execute(query.order_by(role.c.account_id)).scalars().all()
-
-
 def grant_role(conn: Connection, values: Values) -> None:
     conn.execute(insert(role).values(**values))
 

@@ -136,6 +136,10 @@ def standing_rulings(conn: Connection, body_id: str | None = None) -> Sequence[R
     return fetch_all(conn, RulingRow, _OF_BODY, {"body": body_id or own_body(conn)})
 
 
+def standing_ids(conn: Connection) -> list[str]:
+    return list(conn.scalars(_STANDING.with_only_columns(ruling.c.id)))
+
+
 def rulings_of(conn: Connection, body_ids: Collection[str]) -> Sequence[RulingRow]:
     """Also the withdrawn ones, in the order of entry."""
     return fetch_all(conn, RulingRow, _IN_ORDER.where(ruling.c.body_id.in_(body_ids)))

@@ -11,7 +11,7 @@ from sqlalchemy import Connection, bindparam, select
 from server.base.tree import Body, Cell, Tree
 from server.store.bodies.tree import OWN_BODY
 from server.store.tables.bodies import body, body_parent, cell_body
-from server.store.tables.federation import peer
+from server.store.tables.federation import followed, peer
 
 _ROOT = select(OWN_BODY)
 _BODY = (
@@ -42,6 +42,11 @@ def cell_periods(conn: Connection, peer_id: str | None = None) -> dict[Cell, lis
     for row in conn.execute(query if peer_id is None else query.filter_by(peer_id=peer_id)):
         found[row[0], row[1]].append(Period(*row[2:]))
     return dict(found)
+
+
+def cells_with_sessions(conn: Connection, peer_id: str) -> set[str]:
+    """The cells of a paired installation of which a session is known here."""
+    return set(conn.scalars(select(followed.c.cell_id).filter_by(peer_id=peer_id).distinct()))
 
 
 class TreeHistory:

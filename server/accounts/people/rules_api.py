@@ -1,0 +1,42 @@
+"""Handlers for the rules of a body, and for its rulings."""
+
+from datetime import date
+
+from server.accounts.people import models as m
+from server.accounts.people import rulings
+from server.accounts.people.rules_view import rules_in_force
+from server.http.call import Call
+from server.store.bodies.administration import staff_roles
+from server.store.bodies.tree import body_of_cell
+from server.store.caller import Principal
+from server.store.database import Connection
+
+
+async def show_own_rules(call: Call) -> m.RulesInForce:
+    return await call.services.database.read(_own_rules, call.principal, call.actor.today)
+
+
+def _own_rules(conn: Connection, who: Principal, today: date) -> m.RulesInForce:
+    """Those of a member's cell. Somebody without a cell gets those of the body of their role."""
+    if who.cell_id:
+        return rules_in_force(conn, today, body_of_cell(conn, ("", who.cell_id), today))
+    bodies = (body_id for _, body_id in staff_roles(conn, who.account_id or ""))
+    return rules_in_force(conn, today, next(bodies, None))
+
+
+async def show_rules(call: Call) -> m.RulesInForce:
+    """Here and below, a path without a body means the root."""
+    read = call.services.database.read
+    return await read(rules_in_force, call.actor.today, call.path.get("body_id"))
+
+
+async def rule_on(call: Call[m.RulingBody]) -> m.RulesInForce:
+    body_id = call.path.get("body_id")
+    await call.services.database.write(rulings.rule_on, call.actor, call.body, body_id)
+    return await show_rules(call)
+
+
+async def withdraw_ruling(call: Call[m.WithdrawalBody]) -> m.RulesInForce:
+    asked = call.path["ruling_id"], call.body.reason, call.path.get("body_id")
+    await call.services.database.write(rulings.withdraw, call.actor, *asked)
+    return await show_rules(call)

@@ -1,0 +1,69 @@
+"""Stores the binding rulings that a committee above has sent, and tells people of the changes."""
+
+from collections.abc import Sequence
+from dataclasses import replace
+
+from server.accounts.identity.access_grants import notify_accounts
+from server.accounts.people.rules_view import format_value
+from server.base.texts import say
+from server.federation.outbox import Peer
+from server.federation.protocol.tree import BindingRuling
+from server.store.accounts import rulings
+from server.store.bodies import received
+from server.store.bodies.audiences import leaders_and_administrators
+from server.store.bodies.received import ReceivedRulingRow
+from server.store.bodies.tree import tree_on
+from server.store.caller import Actor
+from server.store.database import Connection
+from voting.rules import rules_at
+
+
+def receive_rulings(
+    conn: Connection, actor: Actor, to: Peer, sent: Sequence[BindingRuling]
+) -> bool:
+    """Returns whether anything has changed.
+
+    One that is no longer listed ends too: the committee was restored, or our cells have left its
+    body. Kept, it would bind for ever, because nobody could withdraw it.
+    """
+    before = {row.id: row for row in received.rulings(conn, to.id)}
+    now = {
+        one.id: ReceivedRulingRow(to.id, remote_id=one.body, **one.model_dump(exclude={"body"}))
+        for one in sent
+    }
+    if now == before:
+        return False
+    received.replace_rulings(conn, to.id, now.values())
+    stood = {one for one, row in before.items() if row.withdrawn is None}
+    unlisted = say("tree_sync.unlisted")
+    ended = [replace(before[one], withdrawn=unlisted) for one in sorted(stood - now.keys())]
+    for row in (*now.values(), *ended):
+        if (row.withdrawn is None) != (row.id in stood):
+            _announce(conn, actor, row)
+    return True
+
+
+def _announce(conn: Connection, actor: Actor, row: ReceivedRulingRow) -> None:
+    """A ruling that this release cannot apply is only audited."""
+    rule = next((one for one in rules_at(row.effective_from).entries if one.key == row.key), None)
+    known = rule and rulings.is_rule_value(row.value) and rule.accepts(rulings.value_of(row))
+    words = {
+        "body": row.body_name,
+        "rule": rule.note_vi if rule else row.key,
+        "value": format_value(row.key, rulings.value_of(row))
+        if known
+        else say("tree_sync.unknown"),
+        "day": f"{row.effective_from:%d/%m/%Y}",
+        "document": row.source,
+        "reason": row.withdrawn or "",
+    }
+    if row.withdrawn is None:
+        actor.audit(conn, "rule.receive", say("people.ruling_audit", **words))
+    else:
+        actor.audit(conn, "rule.withdraw", say("people.ruling_withdrawn_audit", **words))
+    if known and (row.until is None or actor.today < row.until):
+        tree, links = tree_on(conn, actor.today), received.links(conn, row.peer_id).values()
+        bound = tree.subtree(one.body_id for one in links if row.remote_id in one.bound_by)
+        code = "ruling_received" if row.withdrawn is None else "ruling_lifted"
+        to = leaders_and_administrators(conn, bound, actor.today)
+        notify_accounts(conn, code, to, words, actor.now)

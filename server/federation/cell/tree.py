@@ -1,0 +1,115 @@
+"""Polls each committee above for the bodies, placements and binding rulings of our cells.
+
+Nothing is queued. Both sides compare what they hold, so either may have been restored.
+"""
+
+from collections.abc import Sequence
+from datetime import date, timedelta
+
+from pydantic import ValidationError
+
+from server.base.threads import in_thread_pool
+from server.base.times import vietnam_day
+from server.federation.cell.formats import exchange_formats
+from server.federation.cell.received_rulings import receive_rulings
+from server.federation.cell.tree_claim import OwnClaim, build_claim
+from server.federation.cell.tree_mirror import TreeMirror
+from server.federation.outbox import Kind, Message, Peer, address
+from server.federation.peers.formats import announced_formats
+from server.federation.protocol import tree as m
+from server.federation.protocol.client import PeerClient, PeerRefused, PeerUnavailable
+from server.federation.protocol.formats import TREE
+from server.store import key_values
+from server.store.bodies import received
+from server.store.bodies import tree as bodies
+from server.store.caller import Actor
+from server.store.core import CoreServices
+from server.store.database import Connection
+from server.store.federation import peers
+from server.store.federation.routing import committee_of_cell
+from server.store.oversight import verdicts
+from voting.signing import PublicKey
+
+POLL_INTERVAL = timedelta(minutes=1)
+PREFIX = "tree/"  # of a key in the key-value store, for the last answer's version
+
+
+def tree_kind(services: CoreServices, client: PeerClient) -> Kind[OwnClaim]:
+    """The message's key is the claim's digest, so a change of ours is sent at once."""
+
+    def pending(conn: Connection, to: Peer) -> Sequence[Message[OwnClaim]]:
+        if (theirs := announced_formats(conn, to.id)) and theirs.lacks(TREE):
+            return []
+        own = build_claim(conn, to, vietnam_day(services.clock()))
+        return [Message(own.claim.digest(), own)]
+
+    async def send(to: Peer, own: OwnClaim) -> None:
+        await sync_tree(services, client, to, own)
+
+    return Kind("tree", pending, send, receivers=peers.committees_above, every=POLL_INTERVAL)
+
+
+async def claim_first(services: CoreServices, client: PeerClient, to: Peer, cell_id: str) -> None:
+    """Call it before sending anything of a cell, so that only its own officers can read that."""
+    if await services.database.read(_is_unclaimed, to, cell_id, vietnam_day(services.clock())):
+        await sync_tree(services, client, to)
+
+
+def _is_unclaimed(conn: Connection, to: Peer, cell_id: str, today: date) -> bool:
+    if received.has_answered(conn, to.id, cell_id):
+        return False
+    body_id = bodies.body_of_cell(conn, ("", cell_id), today)
+    if body_id == bodies.own_body(conn) and not bodies.tree_on(conn, today).bodies[body_id].code:
+        return False  # there is nothing to claim
+    routed = committee_of_cell(conn, cell_id, today)
+    return routed is not None and routed.id == to.id
+
+
+async def sync_tree(
+    services: CoreServices, client: PeerClient, to: Peer, own: OwnClaim | None = None
+) -> None:
+    """Does nothing if the committee's release has no tree. Raises PeerUnavailable, PeerRefused."""
+    read = services.database.read
+    theirs = await read(announced_formats, to.id) or await exchange_formats(services, client, to)
+    if theirs.lacks(TREE):
+        return
+    own = own or await read(build_claim, to, vietnam_day(services.clock()))
+    held = await read(key_values.get, PREFIX + to.id)
+    asked = m.TreeQuestion(
+        nonce=services.new_id(), digest=own.claim.digest(), version=held[0] if held else ""
+    )
+    try:
+        if held and (await client.post_model(address(to), m.PATH, asked, m.TreeAnswer)).same:
+            return
+        asked = asked.model_copy(update={"claim": own.claim})
+        answer = await client.post_model(address(to), m.PATH, asked, m.TreeAnswer)
+    except PeerRefused as refusal:
+        if refusal.is_unknown_route and (await exchange_formats(services, client, to)).lacks(TREE):
+            return  # it was rolled back
+        raise
+    said = await in_thread_pool(_verified, answer, to, services.keys.installation_id, asked.nonce)
+    actor = Actor(None, services.clock(), services.new_id)
+    await services.database.write(_apply, actor, to, asked.digest, said)
+
+
+def _verified(answer: m.TreeAnswer, to: Peer, receiver: str, nonce: str) -> m.TreeAbove:
+    if not PublicKey.from_text(to.spki).verify(m.statement(answer.body), answer.signature):
+        raise PeerUnavailable("the tree is not signed by the committee")
+    try:
+        said = m.TreeAbove.model_validate_json(answer.body, extra="ignore")
+    except ValidationError as error:
+        raise PeerUnavailable("unreadable tree") from error
+    if (said.receiver, said.nonce) != (receiver, nonce):
+        raise PeerUnavailable("the tree answers another question")
+    return said
+
+
+def _apply(conn: Connection, actor: Actor, to: Peer, digest: str, said: m.TreeAbove) -> None:
+    bodies.lock_tree(conn)
+    own = build_claim(conn, to, actor.today)
+    if own.claim.digest() != digest:
+        return  # our tree has changed meanwhile, and the new claim is due
+    moved = TreeMirror(conn, actor, to, own, said).apply()
+    if receive_rulings(conn, actor, to, said.rulings) or moved:
+        verdicts.mark_undecided_stale(conn)
+    key_values.put(conn, PREFIX + to.id, said.version, actor.now)

@@ -1,0 +1,245 @@
+"""Changes our tree to what a committee above has signed."""
+
+from collections import defaultdict
+from collections.abc import Mapping
+from datetime import date
+
+from server.accounts.bodies import rules
+from server.accounts.bodies.rules import Decision
+from server.accounts.identity.access_grants import notify_accounts
+from server.base.shortening import shorten
+from server.base.texts import say
+from server.base.tree import LEVELS, Body, Cell, Level
+from server.federation.cell.tree_claim import OwnClaim
+from server.federation.outbox import Peer
+from server.federation.protocol.tree import BodyAbove, TreeAbove
+from server.store.accounts import accounts
+from server.store.bodies import administration, received, tree_changes
+from server.store.bodies import cells as cell_store
+from server.store.bodies import tree as store
+from server.store.bodies.history import TreeHistory
+from server.store.bodies.received import BodyLinkRow
+from server.store.caller import Actor
+from server.store.database import Connection
+from server.store.federation.routing import routing_on
+
+
+class TreeMirror:
+    """A cells' installation follows its committee in all that the answer names.
+
+    A lower committee keeps its own tree, so it takes over only what has changed since the last
+    answer. `remote` ids are the committee's; all others are ours.
+    """
+
+    def __init__(
+        self, conn: Connection, actor: Actor, to: Peer, own: OwnClaim, said: TreeAbove
+    ) -> None:
+        self.conn, self.actor, self.to, self.own, self.said = conn, actor, to, own, said
+        self.tree = store.tree_on(conn, actor.today)
+        self.remote = {one.id: one for one in said.bodies}
+        self.parents = {one.id: one.parent for one in said.bodies}
+        self.before = received.links(conn, to.id)
+        self.tops = [one.id for one in own.claim.bodies if not one.parent]
+        claimed = [one.id for one in own.claim.bodies]
+        self.joined = {one: said.joined[one] for one in claimed if one in said.joined}
+        self.ours = {said.paired: said.stand_in} if said.stand_in in self.tops else {}
+        self.ours |= {remote_id: one for one, remote_id in self.joined.items()}
+        self.changes: list[str] = []
+
+    def apply(self) -> bool:
+        """Returns whether our tree has changed."""
+        below_root = [
+            (one, self.remote[it]) for one, it in self.joined.items() if one != self.tree.root
+        ]
+        for body_id, remote in below_root:
+            if not remote.successor:
+                self._rename(self.tree.bodies[body_id], remote)
+                self._move_body(self.tree.bodies[body_id], remote)
+        for body_id, remote in below_root:
+            if remote.successor:
+                self._merge(self.tree.bodies[body_id], remote)
+        self._move_cells()
+        self._remember()
+        if self.changes:
+            words = {"committee": self.to.name, "subject": shorten("; ".join(self.changes), 600)}
+            to = accounts.administrator_ids(self.conn)
+            notify_accounts(self.conn, "tree_received", to, words, self.actor.now)
+        return bool(self.changes)
+
+    def _is_new(self, body_id: str, field: str, value: str) -> bool:
+        link = self.before.get(body_id)
+        return self.to.witness or (link is not None and link.described.get(field, value) != value)
+
+    def _rename(self, body: Body, remote: BodyAbove) -> None:
+        if body.name != remote.name and self._is_new(body.id, "name", remote.name):
+            store.change_body(self.conn, body.id, {"name": remote.name})
+            cell_store.set_committee(self.conn, self._cells_in(body.id), remote.name)
+            subject = say("tree_sync.renamed", former=body.name, name=remote.name)
+            self._record("renamed", self.actor.today, body.id, subject, former_name=body.name)
+        if self._is_free(remote.code) and self._is_new(body.id, "code", remote.code):
+            store.change_body(self.conn, body.id, {"code": remote.code})
+            self._reload()
+
+    def _move_body(self, body: Body, remote: BodyAbove) -> None:
+        if not self._is_mirrored(remote.parent) or not self._is_new(
+            body.id, "parent", remote.parent
+        ):
+            return
+        if self._remote_of(self.tree.parents[body.id]) not in (remote.parent, remote.id):
+            self._set_parent(body, self._counterpart(remote.parent), remote.moved_on)
+
+    def _set_parent(self, body: Body, parent_id: str, day: date) -> None:
+        if self.tree.within(parent_id, body.id) or self.tree.parents[body.id] == parent_id:
+            return
+        period = TreeHistory(self.conn).parent_period(body.id, self.actor.today)
+        day = self._day(day, period.since if period else day)
+        names = (self.tree.bodies[one].name for one in (self.tree.parents[body.id], parent_id))
+        subject = say("tree.moved", name=body.name, source=next(names), target=next(names))
+        store.set_parent(self.conn, body.id, parent_id, day)
+        self._record("moved", day, body.id, subject, other_id=parent_id)
+
+    def _merge(self, body: Body, remote: BodyAbove) -> None:
+        """Roles do not follow: no other server hands out rights here."""
+        successor = self._counterpart(remote.successor)
+        if self.tree.within(successor, body.id):
+            return
+        last = tree_changes.last_change_of_body(self.conn, body.id)
+        day = self._day(remote.until or self.actor.today, last)
+        for child in self.tree.children(body.id):
+            if body.peer_id and not self.tree.bodies[child].peer_id and self.to.witness:
+                store.change_body(self.conn, child, {"peer_id": body.peer_id})
+            self._set_parent(self.tree.bodies[child], successor, day)
+        self._transfer(dict.fromkeys(self._cells_in(body.id), day), remote.successor)
+        administration.pass_peers_on(self.conn, body.id, successor)
+        store.change_body(self.conn, body.id, {"until": day, "successor_id": successor})
+        subject = say("tree.merged", name=body.name, target=self.remote[remote.successor].name)
+        self._record("merged", day, body.id, subject, other_id=successor)
+
+    def _move_cells(self) -> None:
+        placements = store.placements_on(self.conn, self.actor.today)
+        before, moving = (
+            received.placements(self.conn, self.to.id),
+            defaultdict[str, dict[Cell, date]](dict),
+        )
+        for name, at in self.said.cells.items():
+            if (cell := self.own.cells.get(name)) is None:
+                continue
+            now = self._remote_of(self.tree.heir(placements.body_of(cell)))
+            # A lower committee keeps a cell that it has moved itself, and gives none away.
+            follows = before.get(name, now) in (now, "") and before.get(name) != at.body
+            follows = follows and self.said.paired in self.said.chain(at.body, self.parents)
+            if now != at.body and (self.to.witness or follows):
+                moving[at.body][cell] = at.since
+        for remote_id, cells in moving.items():
+            self._transfer(cells, remote_id)
+
+    def _transfer(self, cells: Mapping[Cell, date], remote_id: str) -> None:
+        conn, target = self.conn, self.remote[remote_id].name
+        body_id, placed = (
+            self._counterpart(remote_id),
+            cell_store.placed_cells(conn, self.actor.today),
+        )
+        for cell, since in cells.items():
+            day = self._day(since, tree_changes.last_move_of_cell(conn, cell))
+            source = self.tree.bodies[placed[cell].body_id]
+            store.place_cell(conn, cell, body_id, day)
+            cell_store.end_assignments(conn, cell)
+            subject = say(
+                "tree.cell_moved", cells=placed[cell].name, source=source.name, target=target
+            )
+            ids = {"other_id": source.id, "peer_id": cell[0], "cell_id": cell[1]}
+            rules.record(
+                conn, self.actor, "cell_moved", self._decision(day), body_id, subject, **ids
+            )
+            self.changes.append(subject)
+            if not cell[0]:
+                words = {"committee": self.to.name, "subject": subject}
+                leaders = accounts.leaders_of(conn, cell[1])
+                notify_accounts(conn, "tree_received", leaders, words, self.actor.now)
+        cell_store.set_committee(conn, cells, target)
+
+    def _counterpart(self, remote_id: str) -> str:
+        """Our body for the committee's, created if there is none."""
+        if remote_id not in self.ours:
+            remote = self.remote[remote_id]
+            mirrored = self._is_mirrored(remote.parent)
+            parent_id = self._counterpart(remote.parent) if mirrored else self.tree.root
+            level, peer_id = self._routed(remote, parent_id)
+            code, since = remote.code if self._is_free(remote.code) else "", self._day(remote.since)
+            new = Body(self.actor.new_id(), level, remote.name, code, since, None, "", peer_id)
+            store.create_body(self.conn, new, parent_id)
+            self.ours[remote_id], self.joined[new.id] = new.id, remote_id
+            self._record("created", since, new.id, say("tree_sync.created", name=new.name))
+        return self.ours[remote_id]
+
+    def _routed(self, remote: BodyAbove, parent_id: str) -> tuple[Level, str]:
+        """A new body's level and `peer_id`, such that its cells report to this committee and no
+        other cell's committee changes."""
+        level = next((one for one in LEVELS if one == remote.level), LEVELS[-1])
+        if not self.to.witness:
+            return level, ""
+        routing = routing_on(self.conn, self.actor.today)
+        if routing.committee_of(parent_id) != self.to.id:
+            return level, self.to.id
+        if level == "base" or any(
+            self.tree.bodies[one].peer_id for one in self.tree.chain(parent_id)
+        ):
+            return level, ""
+        # The root reports to this committee only by default, which a commune does not inherit.
+        if any(routing.committee_of(one) is None for one in self.tree.parents):
+            return "base", ""
+        store.change_body(self.conn, self.tree.root, {"peer_id": self.to.id})
+        return level, ""
+
+    def _is_mirrored(self, remote_id: str) -> bool:
+        """The paired body and those above it get no body here only for being a parent."""
+        above = self.said.chain(self.said.paired, self.parents)
+        return remote_id in self.ours or remote_id not in ("", *above)
+
+    def _remote_of(self, body_id: str) -> str:
+        """The committee's body for the nearest of ours that has one."""
+        for one in self.tree.chain(body_id):
+            if one in self.joined:
+                return self.joined[one]
+            if one in self.tops:
+                return self.said.paired if one == self.said.stand_in else ""
+        return ""
+
+    def _remember(self) -> None:
+        """A body at the top that the committee does not know is bound like the paired one."""
+        bound_by = self.remote[self.said.paired].bound_by
+        links = {one: BodyLinkRow(one, self.to.id, "", {}, bound_by) for one in self.tops}
+        for body_id, remote in ((one, self.remote[it]) for one, it in self.joined.items()):
+            described = remote.model_dump(include={"name", "code", "parent"})
+            links[body_id] = BodyLinkRow(body_id, self.to.id, remote.id, described, remote.bound_by)
+        received.replace_links(self.conn, self.to.id, links.values())
+        placed = {one: at.body for one, at in self.said.cells.items()}
+        answered = {one: placed.get(one, "") for one in self.own.cells}
+        received.replace_placements(self.conn, self.to.id, answered)
+
+    def _cells_in(self, body_id: str) -> list[Cell]:
+        placed = cell_store.placed_cells(self.conn, self.actor.today)
+        return [cell for cell, one in placed.items() if one.body_id == body_id]
+
+    def _is_free(self, code: str) -> bool:
+        return bool(code) and all(
+            one.code != code or one.until for one in self.tree.bodies.values()
+        )
+
+    def _day(self, *days: date) -> date:
+        """The latest of them, so that our own history stays, but no day to come."""
+        return min(max(days), self.actor.today)
+
+    def _decision(self, day: date) -> Decision:
+        document = say("tree_sync.document", committee=self.to.name)
+        return rules.NO_DECISION if day == rules.NO_DECISION.day else Decision(day, document)
+
+    def _record(
+        self, kind: tree_changes.ChangeKind, day: date, body_id: str, subject: str, **more: str
+    ) -> None:
+        rules.record(self.conn, self.actor, kind, self._decision(day), body_id, subject, **more)
+        self.changes.append(subject)
+        self._reload()
+
+    def _reload(self) -> None:
+        self.tree = store.tree_on(self.conn, self.actor.today)

@@ -1,0 +1,170 @@
+"""Places the cells that a peer claims, and signs the bodies and rulings above them."""
+
+from collections import defaultdict
+from collections.abc import Collection, Mapping
+from datetime import date
+
+from server.accounts.identity.access_grants import notify_accounts
+from server.base.errors import BadInput
+from server.base.keys import Keyring
+from server.base.texts import say
+from server.base.tree import ALWAYS, Tree
+from server.federation.committee import unmatched_cells
+from server.federation.committee.binding_rulings import binding_rulings, bound_by
+from server.federation.committee.tree_matching import Matches, match_bodies
+from server.federation.protocol import tree as m
+from server.federation.protocol.register import MAX_CELLS
+from server.http.call import Call
+from server.store.accounts import rulings
+from server.store.bodies import received
+from server.store.bodies import tree as store
+from server.store.bodies.administration import STAFF, staff_of
+from server.store.bodies.history import TreeHistory, cell_periods, cells_with_sessions, period_on
+from server.store.caller import Actor
+from server.store.database import Connection
+from server.store.federation import peers
+from server.store.oversight import verdicts
+
+
+async def compare_tree(call: Call[m.TreeQuestion]) -> m.TreeAnswer:
+    """The same claim again changes nothing."""
+    database, keys, asked = call.services.database, call.services.keys, call.body
+    peer_id = call.principal.peer_id or ""
+    if asked.claim is None:
+        version = await database.read(_version, keys, peer_id, asked.digest, call.actor.today)
+        return m.TreeAnswer(same=version == asked.version)
+    _require_consistent(asked.claim)
+    said = await database.write(_answer, keys, call.actor, peer_id, asked.claim, asked.nonce)
+    body = said.model_dump_json()
+    return m.TreeAnswer(same=False, body=body, signature=keys.seal.sign(m.statement(body)))
+
+
+def _require_consistent(claim: m.Claim) -> None:
+    seen = {""}
+    for one in claim.bodies:
+        if one.id in seen or one.parent not in seen:
+            raise BadInput("tree_claim_unfit")
+        seen.add(one.id)
+    if not seen.issuperset(claim.cells.values()):
+        raise BadInput("tree_claim_unfit")
+
+
+def _version(conn: Connection, keys: Keyring, peer_id: str, digest: str, today: date) -> str:
+    """Covers all that an answer depends on, so it also changes when either side is restored."""
+    tree = store.tree_on(conn, today)
+    above = [one.id for one in peers.committees_above(conn)]
+    state = (
+        digest,
+        store.body_of_cell(conn, (peer_id, ""), today),
+        sorted(tree.bodies.items()),
+        sorted(tree.parents.items()),
+        sorted(_placed(conn, tree, peer_id, today).items()),
+        unmatched_cells.stored(conn, peer_id),
+        rulings.standing_ids(conn),
+        [(received.links(conn, one), received.rulings(conn, one)) for one in above],
+    )
+    return keys.mac("tree", repr(state).encode())
+
+
+def _placed(conn: Connection, tree: Tree, peer_id: str, today: date) -> dict[str, tuple[str, date]]:
+    """The present body of each of the peer's placed cells, and since when it is there."""
+    found = {}
+    for (_, cell_id), periods in cell_periods(conn, peer_id).items():
+        if period := period_on(periods, today):
+            body, heir = tree.bodies[period.body_id], tree.heir(period.body_id)
+            if tree.bodies[heir].exists_on(today):
+                found[cell_id] = heir, body.until or period.since
+    return found
+
+
+def _answer(
+    conn: Connection, keys: Keyring, actor: Actor, peer_id: str, claim: m.Claim, nonce: str
+) -> m.TreeAbove:
+    store.lock_tree(conn)
+    today = actor.today
+    tree = store.tree_on(conn, today)
+    paired = tree.heir(store.body_of_cell(conn, (peer_id, ""), today))
+    placed = _placed(conn, tree, peer_id, today)
+    theirs = {body_id for one, (body_id, _) in placed.items() if one in claim.cells}
+    matches = match_bodies(tree, paired, _above(tree, {paired, *theirs}), claim.bodies, peer_id)
+    new = {
+        cell_id: matches.homes[claimed]
+        for cell_id, claimed in claim.cells.items()
+        if cell_id not in placed and matches.homes[claimed] != paired
+    }
+    # A peer that keeps inventing cells cannot fill the table.
+    if len(placed) + len(new) > 2 * MAX_CELLS:
+        raise BadInput("register_full", most=MAX_CELLS)
+    placed |= _place(conn, actor, tree, peer_id, new)
+    cells = {
+        one: m.Placement(body=at[0], since=at[1])
+        for one, at in placed.items()
+        if one in claim.cells
+    }
+    unmatched_cells.remember(conn, peer_id, claim, matches, actor.now)
+    shown = _shown(tree, {paired, *(one.body for one in cells.values())}, claim, matches)
+    bodies = _describe(conn, tree, shown, today)
+    return m.TreeAbove(
+        receiver=peer_id,
+        nonce=nonce,
+        version=_version(conn, keys, peer_id, claim.digest(), today),
+        paired=paired,
+        stand_in=matches.stand_in,
+        joined={claimed: ours for claimed, ours in matches.joined.items() if ours in shown},
+        bodies=bodies,
+        cells=cells,
+        rulings=binding_rulings(conn, tree, {one for body in bodies for one in body.bound_by}),
+    )
+
+
+def _place(
+    conn: Connection, actor: Actor, tree: Tree, peer_id: str, new: Mapping[str, str]
+) -> dict[str, tuple[str, date]]:
+    """A cell that has held sessions here leaves them with the body that has overseen them."""
+    if not new:
+        return {}
+    peer, with_sessions = peers.peer_by_id(conn, peer_id), cells_with_sessions(conn, peer_id)
+    assert peer is not None
+    by_body = defaultdict[str, list[str]](list)
+    placed = {}
+    for cell_id, body_id in new.items():
+        placed[cell_id] = body_id, actor.today if cell_id in with_sessions else ALWAYS
+        store.place_cell(conn, (peer_id, cell_id), *placed[cell_id])
+        by_body[body_id].append(cell_id)
+    for body_id, cells in by_body.items():
+        words = {"count": len(cells), "peer": peer.name, "body": tree.bodies[body_id].name}
+        actor.audit(conn, "tree.claimed", subject := say("tree_sync.placed", **words))
+        if with_sessions.intersection(cells):
+            staff = staff_of(conn, STAFF, [body_id, peer.body_id or tree.root])
+            said = {"committee": peer.name, "subject": subject}
+            notify_accounts(conn, "tree_received", staff, said, actor.now)
+    if with_sessions.intersection(new):
+        verdicts.mark_undecided_stale(conn, peer_id=peer_id)
+    return placed
+
+
+def _above(tree: Tree, bodies: Collection[str]) -> set[str]:
+    return {upper for one in bodies for upper in tree.chain(one)}
+
+
+def _shown(tree: Tree, holding: set[str], claim: m.Claim, matches: Matches) -> set[str]:
+    """The bodies above the peer's cells, and those that it was told of before."""
+    known = {one.known_as for one in claim.bodies if matches.joined.get(one.id) == one.known_as}
+    shown = _above(tree, holding | {tree.heir(one) for one in known})
+    return shown | {one for one in matches.joined.values() if tree.heir(one) in shown}
+
+
+def _describe(conn: Connection, tree: Tree, shown: set[str], today: date) -> list[m.BodyAbove]:
+    book, history, described = rulings.RuleBook(conn), TreeHistory(conn), []
+    for body in (tree.bodies[one] for one in sorted(shown)):
+        period, heir = history.parent_period(body.id, today), tree.heir(body.id)
+        described.append(
+            m.BodyAbove.from_row(
+                body,
+                parent=tree.parents.get(body.id, ""),
+                moved_on=period.since if period else body.since,
+                successor="" if heir == body.id else heir,
+                bound_by=bound_by(book, tree.chain(heir)),
+            )
+        )
+    return described
