@@ -1,10 +1,11 @@
 """Job scheduler: runs each named job when a change wakes it or when it is due."""
 
 import asyncio
-from collections.abc import Awaitable, Callable, Sequence
+from collections.abc import Awaitable, Callable, Collection, Sequence
 from contextlib import aclosing, suppress
 from dataclasses import dataclass, replace
 from datetime import datetime, timedelta
+from functools import partial
 
 import structlog
 
@@ -20,7 +21,10 @@ SAVE_INTERVAL = 60.0  # seconds; a failure or a recovery is saved at once
 SAVE_DELAY = 1.0  # seconds, so that jobs that end together are saved together
 FALLBACK_POLL_INTERVAL = 0.5  # seconds, while change notifications do not work
 LISTEN_RETRY = 10.0  # seconds
+PARTS_PER_INTERVAL = 10  # a job with more parts is woken less often than its `min_interval`
 log = structlog.get_logger()
+
+Run = Callable[..., Awaitable[datetime | None]]
 
 
 @dataclass(frozen=True, slots=True)
@@ -29,13 +33,17 @@ class Job:
 
     `run` does the work that is due. It may return when it is next due, by the services' clock.
     It must be idempotent, and may be cancelled at any await.
+
+    `parts` names independent parts of the work, such as peers. Once there are two, `run(part)` is
+    called for each in a task and on a timer of its own, so that a slow part delays no other.
     """
 
     name: str
-    run: Callable[[], Awaitable[datetime | None]]
+    run: Run
     woken_by: Sequence[str] = ()  # tables; the job's own writes do not wake it
     max_interval: float = 300.0  # seconds from one run to the next when nothing wakes it
     min_interval: float = 1.0  # seconds; wake-ups within this time become one run
+    parts: Callable[[], Awaitable[Collection[str]]] | None = None
 
 
 def retry_backoff(failures: int) -> float:
@@ -51,6 +59,8 @@ class Scheduler:
         self._database, self._clock = services.database, services.clock
         self._woken = {name: asyncio.Event() for name in self.jobs}
         self._statuses: dict[str, JobStatus] = {}
+        # By job and part (None: the job itself): failures in a row, and when it is due.
+        self._runs: dict[str, dict[str | None, tuple[int, datetime]]] = {}
         self._save_now = asyncio.Event()
         self._listening = False
 
@@ -62,44 +72,66 @@ class Scheduler:
         stored = {one.name: one for one in await self._database.read(store.all_statuses)}
         now = self._clock()
         self._statuses = {name: stored.get(name) or JobStatus(name, now) for name in self.jobs}
+        self._runs = {name: {None: (one.failures, now)} for name, one in self._statuses.items()}
         self._listening = False
         self._save_now.set()
         async with asyncio.TaskGroup() as tasks:
             tasks.create_task(self._listen())
             tasks.create_task(self._save_statuses())
             for job in self.jobs.values():
-                tasks.create_task(self._repeat(job), name=f"job {job.name}")
+                tasks.create_task(self._start(job), name=f"job {job.name}")
 
     def wake(self, *names: str) -> None:
         """Makes these jobs due now; without names, all."""
         for name in names or self.jobs:
             self._woken[name].set()
 
-    async def _repeat(self, job: Job) -> None:
+    async def _start(self, job: Job) -> None:
         changes.current_writer.set(job.name)
-        woken, loop = self._woken[job.name], asyncio.get_running_loop()
+        parts: dict[str, asyncio.Event] = {}
+
+        async def run_or_wake_parts() -> datetime | None:
+            names = await job.parts() if job.parts else ()
+            if len(names) < 2 and not parts:
+                return await job.run()
+            for name in set(names) - parts.keys():
+                parts[name] = asyncio.Event()
+                tasks.create_task(self._repeat(job, name, partial(job.run, name), parts[name]))
+            for woken in parts.values():
+                woken.set()
+            await asyncio.sleep(job.min_interval * len(parts) / PARTS_PER_INTERVAL)
+            return None
+
+        async with asyncio.TaskGroup() as tasks:
+            await self._repeat(job, None, run_or_wake_parts, self._woken[job.name])
+
+    async def _repeat(self, job: Job, part: str | None, run: Run, woken: asyncio.Event) -> None:
+        loop = asyncio.get_running_loop()
         while True:
             woken.clear()
             started = loop.time()
-            await _wait(woken, await self._run_once(job))
+            await _wait(woken, await self._run_once(job, part, run))
             await asyncio.sleep(started + job.min_interval - loop.time())
 
-    async def _run_once(self, job: Job) -> float:
-        """Runs the job and records the outcome. Returns the seconds until it is due again."""
-        before, delay = self._statuses[job.name], job.max_interval
+    async def _run_once(self, job: Job, part: str | None, run: Run) -> float:
+        """Runs the job or a part, and records the outcome. Returns the seconds until it is due."""
+        runs, delay, failures = self._runs[job.name], job.max_interval, 0
         try:
-            due = await job.run()
+            due = await run()
         except Exception as error:
             log.exception("job_failed", job=job.name)
-            now, failures = self._clock(), before.failures + 1
-            after = replace(before, last_error_at=now, last_error=_name(error), failures=failures)
+            now, before = self._clock(), self._statuses[job.name]
+            after = replace(before, last_error_at=now, last_error=_name(error))
+            failures = runs[part][0] + 1 if part in runs else 1
             delay = retry_backoff(failures)
         else:
-            now = self._clock()
-            after = replace(before, last_success_at=now, failures=0)
+            now, before = self._clock(), self._statuses[job.name]
+            after = replace(before, last_success_at=now)
             if due is not None:
                 delay = min(delay, max(0.0, (due - now).total_seconds()))
-        self._statuses[job.name] = replace(after, due_at=now + timedelta(seconds=delay))
+        runs[part] = failures, now + timedelta(seconds=delay)
+        counts, times = zip(*runs.values(), strict=True)
+        self._statuses[job.name] = after = replace(after, failures=max(counts), due_at=min(times))
         if _outcome(after) != _outcome(before):
             self._save_now.set()
         return delay
