@@ -1,7 +1,8 @@
 """Every kind of message to peers, in lanes.
 
-Each lane is one background job, so that a long upload delays no report. Within a lane the order
-matters: a poll comes before the kinds that act on its answer.
+Each lane is one background job, so that a long upload delays no report. A lane serves each of
+several peers in a task of its own. Within a lane the order matters: a poll comes before the kinds
+that act on its answer.
 """
 
 from typing import Any
@@ -14,8 +15,7 @@ from server.federation.cell.dispatches import DispatchSync
 from server.federation.cell.documents import document_kind
 from server.federation.cell.formats import formats_kind
 from server.federation.cell.member_notices import readers_kind
-from server.federation.cell.offices import OfficesSender
-from server.federation.cell.register import RosterSender
+from server.federation.cell.register import register_kinds
 from server.federation.cell.report_delivery import report_kinds
 from server.federation.cell.resync import ReportReconciler
 from server.federation.cell.reviews import ReviewPoller
@@ -44,8 +44,7 @@ def lanes(services: CoreServices, client: PeerClient, app: AppClient) -> dict[st
             health_kind(services, client, app),
         ],
         "register": [
-            *RosterSender(services, client).kinds(),
-            *OfficesSender(services, client).kinds(),
+            *register_kinds(services, client),
         ],
         "documents": [
             Recovery(services, client).kind(),

@@ -46,6 +46,7 @@ from server.federation.committee import box_api as committee_boxes
 from server.federation.committee import register as rosters
 from server.federation.committee.reviews import list_reviews
 from server.federation.committee.tree import compare_tree
+from server.federation.peers import reporting
 from server.federation.protocol import boxes as pb
 from server.federation.protocol import models as f
 from server.federation.protocol import recovery_models as rm
@@ -462,6 +463,8 @@ ROUTES: list[Route] = [
     Route("GET", "/api/officer/sessions/{session_id}/issued/{name}/{version}.pdf", None, None, Who.READER, documents.read_received, rate=HEAVY_RATE),
     Route("POST", "/api/officer/sessions/{session_id}/issued/{name}/{version}/check", None, v.IssuedDocuments, Who.READER, documents.check_again, rate=PREVIEW_RATE),
     # between installations
+    Route("GET", "/api/admin/reporting", None, reporting.Reporting, Who.ADMINISTRATOR, reporting.show_reporting),
+    Route("PUT", "/api/admin/bodies/{body_id}/committee", reporting.CommitteeChoice, reporting.Reporting, Who.ADMINISTRATOR_STEPPED_UP, reporting.choose_committee),
     Route("GET", "/api/admin/peers", None, f.Peers, Who.ADMINISTRATOR, peers.list_peers),
     Route("GET", "/api/admin/peers/health", None, FleetHealth, Who.ADMINISTRATOR, fleet.show_health),
     Route("POST", "/api/peer/health", HealthReport, Done, Who.PEER_BELOW, fleet.receive_health, rate=PEER_RATE),
@@ -564,7 +567,7 @@ ROUTES: list[Route] = [
     Route("GET", "/api/peer/register", None, RostersHeld, Who.PEER, rosters.list_rosters, rate=PEER_RATE),
     Route("POST", "/api/peer/register", RosterBody, RosterHeld, Who.PEER, rosters.receive_roster, max_body=MAX_ROSTER_BYTES, rate=PEER_RATE),
     Route("POST", "/api/officer/sessions/{session_id}/signing-question", d.RemarkBody, d.SigningQuestion, Who.READER_IN_BODY, sending.ask_signature, rate=HEAVY_RATE),
-    Route("POST", "/api/peer/dispatches", d.DispatchesHere, d.DispatchesThere, Who.PEER_BELOW, dispatches.compare_dispatches, max_body=1024 * 1024, rate=PEER_RATE),
+    Route("POST", "/api/peer/dispatches", d.DispatchesHere, d.DispatchesThere, Who.PEER_BELOW, dispatches.compare_dispatches, max_body=3 * 1024 * 1024, rate=PEER_RATE),
     Route("GET", "/api/peer/dispatches/{dispatch_id}.{form}", None, None, Who.PEER_BELOW, dispatches.download, rate=PEER_RATE),
     Route("POST", "/api/peer/replies", d.Envelope, Done, Who.PEER_BELOW, dispatches.receive_reply, rate=PEER_RATE),
     Route("POST", "/api/peer/petitions", d.Envelope, Done, Who.LOWER_COMMITTEE, receive_petition, max_body=256 * 1024, rate=PEER_RATE),

@@ -6,7 +6,7 @@ Any number of workers may run; a lease in the database elects the one that runs 
 import asyncio
 import random
 import signal
-from collections.abc import Callable
+from collections.abc import Callable, Sequence
 from dataclasses import replace
 from datetime import datetime, timedelta
 from functools import partial
@@ -56,10 +56,12 @@ from server.recordings.retention.destruction import RecordingDestroyer
 from server.recordings.storage.upload import SegmentUploader
 from server.store.composition import build_core
 from server.store.core import CoreServices
+from server.store.federation import routing
 from server.store.oversight import verdicts
 from server.store.schema import require_current
 
-PEERS = ("outbox", "peer", "peer_backoff")  # tables that wake every lane of the outbox
+PEERS = ("outbox", "peer", "peer_backoff")  # tables that wake the lanes of the outbox
+TREE = ("body", "body_parent", "cell_body")  # tables that say which committee a cell reports to
 RECORDINGS_INTERVAL = timedelta(seconds=5)  # while some are still to be uploaded or destroyed
 log = structlog.get_logger()
 
@@ -94,7 +96,7 @@ class Worker:
         self.client = PeerClient(services.keys, services.clock)
         self.reports = ReportPreparer(services, self.app)
         self.outbox = {
-            lane: Outbox(services, self.client, random, kinds).send_due
+            lane: Outbox(services, self.client, random, kinds)
             for lane, kinds in lanes(services, self.client, self.app).items()
         }
         self.witness = LogHeadSender(services, self.app, self.client)
@@ -107,12 +109,13 @@ class Worker:
     def _jobs(self) -> list[Job]:
         """The table of jobs. Each also has a title in the texts, under `jobs.<name>`."""
         services, client = self.services, self.client
+        committees = partial(services.database.read, routing.committee_ids)
         # fmt: off
         return [
             # name, function, tables that wake it, longest and shortest interval in seconds
-            Job("reports", self.reports.advance_all, ["session", "outbox", "peer"], 60, 0.2),
-            Job("witness", self.witness.send_due, ["session", "peer"], 60, 0.5),
-            Job("boxes", self.boxes.run, ["session", "box_secret"], 60, 0.1),
+            Job("reports", self.reports.advance_all, ["session", "outbox", "peer", *TREE], 60, 0.2),
+            Job("witness", self.witness.send_due, ["session", "peer", *TREE], 60, 0.5, committees),
+            Job("boxes", self.boxes.run, ["session", "box_secret"], 60, 0.1, self.boxes.parts),
             Job("email", partial(send_due, services, "email"), ["message"]),
             Job("sms", partial(send_due, services, "sms"), ["message"]),
             Job("push", partial(send_due, services, "push"), ["message"]),
@@ -139,13 +142,19 @@ class Worker:
             Job("old_opinions", partial(erase_old_opinions, services), [], 3600),
             Job("old_ballots", partial(destroy_old_ballots, services, client), [], 3600),
             Job("stale_previews", partial(drop_stale_previews, services), [], 600),
-            Job("outbox_reports", self.outbox["reports"], PEERS, 300, 0.1),
-            Job("outbox_polls", self.outbox["polls"], [*PEERS, "dispatch", "notice_recipient"]),
-            Job("outbox_register", self.outbox["register"], [*PEERS, "cell", "member", "role"], 300, 1),
-            Job("outbox_documents", self.outbox["documents"], [*PEERS, "session", "issued_document", "monthly_summary"], 300, 2),
-            Job("outbox_recordings", self.outbox["recordings"], [*PEERS, "session", "handover", "transcript"], 300, 1),
+            self._lane("reports", PEERS, 300, 0.1),
+            self._lane("polls", [*PEERS, "dispatch", "notice_recipient"]),
+            self._lane("register", ["peer", "peer_backoff", *TREE, "cell", "member", "role"], 300, 1),
+            self._lane("documents", [*PEERS, "session", "issued_document", "monthly_summary"], 300, 2),
+            self._lane("recordings", [*PEERS, "session", "handover", "transcript"], 300, 1),
         ]
         # fmt: on
+
+    def _lane(
+        self, name: str, woken_by: Sequence[str], longest: float = 300, shortest: float = 1
+    ) -> Job:
+        outbox = self.outbox[name]
+        return Job(f"outbox_{name}", outbox.send_due, woken_by, longest, shortest, outbox.receivers)
 
     async def __aenter__(self) -> "Worker":
         self._task = asyncio.create_task(Leadership(self.services).run(self.scheduler.run))

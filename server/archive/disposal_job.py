@@ -27,7 +27,7 @@ from server.store.blobs import BlobMissing
 from server.store.core import CoreServices
 from server.store.database import Connection
 from server.store.documents import issuing
-from server.store.federation import attachments, peers
+from server.store.federation import attachments, routing
 from server.store.meeting import convening, drafts
 from server.store.recordings import retention
 
@@ -59,7 +59,8 @@ async def require_no_committee_hold(
     services: CoreServices, client: PeerClient, session_id: str
 ) -> None:
     """Raises Conflict or PeerUnavailable."""
-    committee = await services.database.read(peers.committee)
+    today = services.clock().astimezone(VIETNAM).date()
+    committee = await services.database.read(routing.committee_of_session, session_id, today)
     if committee is None or not is_cell(services):
         return
     try:

@@ -27,7 +27,7 @@ from server.store.archive import disposals
 from server.store.attachment_blobs import file_blob
 from server.store.blobs import BlobMissing, translate_os_errors
 from server.store.database import Connection
-from server.store.federation import attachments, peer_keys, peers
+from server.store.federation import attachments, peer_keys, peers, routing
 from server.store.federation.rows import ReceivedReport
 from server.verify import enclosed as parts
 from server.verify.chain import VerifiedEntry, read_log
@@ -99,7 +99,7 @@ class DossierSource:
             had = keys["installation"]["rotations"]
             peer_rotations = map(json.loads, peer_keys.rotations(conn, self.row.peer_id))
             had += [one for one in peer_rotations if one not in had]
-        elif upper := peers.committee(conn):
+        elif upper := routing.bound_committee(conn, self.session):
             keys["committee_rotations"] = [*map(json.loads, peer_keys.rotations(conn, upper.id))]
         return canonical_bytes(keys)
 

@@ -10,6 +10,7 @@ Witnessing does not go through the outbox, because a late countersignature is wo
 """
 
 import hashlib
+from collections import defaultdict
 from collections.abc import Awaitable, Callable, Sequence
 from dataclasses import dataclass
 from datetime import datetime, timedelta
@@ -72,20 +73,19 @@ def explain_error(error: PeerError) -> str:
     return say("outbox.error.refused", code=error.code[:40])
 
 
-def upper_committee(conn: Connection) -> Sequence[Peer]:
-    committee = peers.committee(conn)
-    return [committee] if committee else []
-
-
 @dataclass(frozen=True, slots=True)
 class Kind(Generic[T]):
-    """One kind of message. People read its name as the text `outbox.kind.<name>`."""
+    """One kind of message. People read its name as the text `outbox.kind.<name>`.
+
+    Peers are served concurrently, and none may learn of another's cells. So `pending` selects by
+    its peer, and a kind that remembers something remembers it for each peer.
+    """
 
     name: str
     pending: Callable[[Connection, Peer], Sequence[Message[T]]]
     send: Callable[[Peer, T], Awaitable[object]]  # after it, the message is no longer pending
     explain: Callable[[PeerError], str] = explain_error
-    receivers: Callable[[Connection], Sequence[Peer]] = upper_committee
+    receivers: Callable[[Connection], Sequence[Peer]] = peers.committees
     every: timedelta | None = None  # a poll stays pending, and is repeated at this interval
     bulk: bool = False  # waits while a session runs, which needs the bandwidth
     longest_delay: timedelta = timedelta(seconds=LONGEST_DELAY)  # that `RetryLater` asks for
@@ -159,31 +159,43 @@ class Outbox:
         kinds: Sequence[Kind[Any]],
     ) -> None:
         self.services, self.client, self.random, self.kinds = services, client, random, kinds
-        # When each poll last succeeded and is next due. A new worker polls at once.
-        self._polled: dict[str, tuple[datetime, datetime]] = {}
+        # By peer: when each poll last succeeded and is next due. A new worker polls at once.
+        self._polled = defaultdict[str, dict[str, tuple[datetime, datetime]]](dict)
         self._paused: dict[str, datetime] = {}  # by peer: until when it asked us to send nothing
 
-    async def send_due(self) -> datetime | None:
-        """Try each due message once. Returns when to call again, if anything is pending."""
+    async def receivers(self) -> set[str]:
+        """The ids of the peers that any of the kinds goes to."""
+
+        def read(conn: Connection) -> set[str]:
+            queries = {kind.receivers for kind in self.kinds}
+            return {peer.id for query in queries for peer in query(conn)}
+
+        return await self.services.database.read(read)
+
+    async def send_due(self, peer_id: str | None = None) -> datetime | None:
+        """Try each due message once, to all peers or to one.
+
+        Returns when to call again, if anything is pending.
+        """
         now = self.services.clock()
         # A poll that seems to have run in the future is due too: the clock was set back.
-        self._polled = {
-            name: span for name, span in self._polled.items() if span[0] <= now < span[1]
-        }
+        for peer in list(self._polled) if peer_id is None else [peer_id]:
+            spans = self._polled[peer].items()
+            self._polled[peer] = {name: span for name, span in spans if span[0] <= now < span[1]}
         times: list[datetime] = []
         failure: Exception | None = None
         for kind in self.kinds:
             try:
-                times += await self._send_kind(kind)
+                times += await self._send_kind(kind, peer_id)
             except Exception as error:  # the job fails, but only after the other kinds have run
                 failure = failure or error
         if failure:
             raise failure
         return min(times, default=None)
 
-    async def _send_kind(self, kind: Kind[Any]) -> list[datetime]:
+    async def _send_kind(self, kind: Kind[Any], peer_id: str | None) -> list[datetime]:
         database, times = self.services.database, []
-        entries, obsolete = await database.read(self._entries, kind)
+        entries, obsolete = await database.read(self._entries, kind, peer_id)
         if obsolete:
             await database.write(store.forget_failures, obsolete)
         slice_end = self.services.clock() + BULK_TIME_SLICE
@@ -203,16 +215,20 @@ class Outbox:
         now, row = self.services.clock(), entry.row
         if (paused := self._paused.get(entry.peer.id)) and _is_in_force(paused, now):
             return paused
-        if polled := self._polled.get(entry.id):
+        if polled := self._polled[entry.peer.id].get(entry.id):
             return polled[1] if polled[1] > now else None
         if row and _is_in_force(row.next_try_at, now, kind.longest_delay.total_seconds()):
             return row.next_try_at
         return None
 
-    def _entries(self, conn: Connection, kind: Kind[Any]) -> tuple[list[_Entry], list[str]]:
+    def _entries(
+        self, conn: Connection, kind: Kind[Any], peer_id: str | None
+    ) -> tuple[list[_Entry], list[str]]:
         """The pending messages, and the rows of failed ones that are no longer pending."""
         entries, obsolete = [], list[str]()
         for peer in kind.receivers(conn):
+            if peer_id not in (None, peer.id):
+                continue
             rows = {row.id: row for row in store.waiting(conn, peer.id, kind.name)}
             for message in kind.pending(conn, peer):
                 name = row_id(peer, kind.name, message.key)
@@ -240,8 +256,8 @@ class Outbox:
             await write(store.forget_failures, [entry.id])
         if kind.every is None:
             return clock()  # a transfer in batches may have more
-        self._polled[entry.id] = clock(), clock() + kind.every
-        return self._polled[entry.id][1]
+        span = self._polled[entry.peer.id][entry.id] = clock(), clock() + kind.every
+        return span[1]
 
     async def _pause(self, kind: Kind[Any], entry: _Entry, busy: PeerBusy) -> datetime:
         """Counts as no attempt: a file sent again in chunks would add to the peer's load."""

@@ -25,6 +25,7 @@ from server.store.bodies.tree import tree_on
 from server.store.caller import Principal
 from server.store.core import CoreServices
 from server.store.database import Connection
+from server.store.federation.routing import committee_of_session
 from server.store.meeting.rehearsals import is_rehearsal
 
 SEEN_EVERY = timedelta(minutes=5)  # how often "last seen" is written
@@ -407,11 +408,15 @@ def _peer_of_kind(*kinds: str) -> Check:
     return check
 
 
-async def witness(s: CoreServices, _path: Path, principal: Principal, _now: datetime) -> Principal:
-    """Any other peer is not even told whether the session exists."""
+async def witness(s: CoreServices, path: Path, principal: Principal, now: datetime) -> Principal:
+    """The session's own committee. Any other peer is not even told whether the session exists."""
     if principal.kind != "peer":
         raise NotSignedIn("peer_unknown")
     if principal.peer_kind != "committee" or s.config.installation_kind != "cell":
+        raise NotFound
+    today = now.astimezone(VIETNAM).date()
+    committee = await s.database.read(committee_of_session, path["session_id"], today)
+    if committee is None or committee.id != principal.peer_id:
         raise NotFound
     return principal
 

@@ -13,7 +13,7 @@ from server.notebook.tasks.listing import own_open_tasks
 from server.notebook.tasks.models import TaskShown
 from server.store.accounts import permissions
 from server.store.database import Connection
-from server.store.federation import peers
+from server.store.federation import routing
 from server.store.meeting import convening
 
 RESOLUTIONS_SHOWN = 3
@@ -54,14 +54,16 @@ async def show_home(call: Call) -> MemberHome:
             session_list_item(row, receipts.get(row.id, ("", None)), call.principal) for row in rows
         ]
         resolved = [one for one in held if latest_signed_resolution(conn, [one])]
-        committee = peers.committee(conn)
+        committees = routing.committees_of_sessions(conn, receipts, call.actor.today)
         return MemberHome(
             tasks=own_open_tasks(conn, account_id, call.actor.today),
             signatures=signatures,
             confirmations=[
                 ToConfirm.from_row(one, url=f"{committee.url.rstrip('/')}/xac-nhan")
                 for one in held
-                if committee and committee.url and one.report_received_at
+                if (committee := committees.get(one.id))
+                and committee.url
+                and one.report_received_at
                 if call.now - one.report_received_at < LINK_LIFETIME
             ],
             resolutions=[HeldSession.from_row(one) for one in resolved[:RESOLUTIONS_SHOWN]],

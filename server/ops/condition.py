@@ -67,6 +67,7 @@ class HealthStatus:
     committee_away: datetime | None = None  # since when it countersigns nothing of a session
     history_differs: bool = False  # it holds different entries of a session than we send
     ruling_missing: bool = False  # our rules allow a secret vote that the committee's do not
+    unclear_cells: int = 0  # that report to none of the paired committees
     older_committees: tuple[str, ...] = ()  # that cannot judge all that this release writes
     newer_cells: tuple[str, ...] = ()  # that write what this release cannot judge
     silent_peers: tuple[str, ...] = ()  # that report here, and have not called for long
@@ -155,6 +156,8 @@ def _non_urgent_alarms(seen: HealthStatus, now: datetime) -> list[Alarm]:
         found.append(Alarm("history_differs"))
     if seen.ruling_missing:
         found.append(Alarm("ruling_missing"))
+    if seen.unclear_cells:
+        found.append(Alarm("cells_unclear", params={"count": seen.unclear_cells}))
     if seen.older_committees:
         found.append(Alarm("committee_older", params={"names": ", ".join(seen.older_committees)}))
     if seen.newer_cells:

@@ -3,6 +3,7 @@
 Unusual access is shown to the administrators of both cell and committee.
 """
 
+import asyncio
 import json
 from contextlib import suppress
 from datetime import timedelta
@@ -15,29 +16,41 @@ from server.accounts.access.anomalies import (
 )
 from server.accounts.access.audit_log import READER_CHAIN_PREFIX, build_access_log
 from server.accounts.access.audit_models import ReadingRecord, UnusualReading, UnusualReadings
-from server.federation.protocol.client import PeerAddress, PeerClient, PeerRefused, PeerUnavailable
+from server.federation.outbox import address
+from server.federation.protocol.client import PeerClient, PeerRefused, PeerUnavailable
 from server.http.call import Call
 from server.store.accounts import audit_log
 from server.store.accounts.rulings import rules_on
 from server.store.database import Connection
 from server.store.federation import peers as store
+from server.store.federation.rows import PeerRow
 
+COMMITTEE_TIMEOUT = 10.0  # seconds that the page waits for the slowest committee
 REVIEW_PERIOD = timedelta(days=30)
 
 
 async def list_unusual_access(call: Call) -> UnusualReadings:
-    """On this server, and for a cell also what its committee's officers read of it."""
+    """On this server, and for a cell also what its committees' officers read of it."""
     found, limits = await call.services.database.read(_load_unusual_access, call)
-    committee = await call.services.database.read(store.committee)
-    theirs = None
-    if committee is not None:
-        to = PeerAddress(committee.id, committee.url)
-        async with PeerClient(call.services.keys, call.services.clock) as client:
-            with suppress(PeerUnavailable, PeerRefused):  # the page says that it is not known
-                theirs = await client.get(to, "/api/peer/readings", UnusualReadings)
+    committees = await call.services.database.read(store.committees)
+    async with PeerClient(call.services.keys, call.services.clock) as client:
+        answers = await asyncio.gather(*(_ask(client, one) for one in committees))
+    silent = [one.name for one, answer in zip(committees, answers, strict=True) if answer is None]
+    theirs = next(filter(None, answers), None)
+    if theirs:
+        every = [one for answer in answers if answer for one in answer.found]
+        theirs = theirs.model_copy(update={"found": every})
     return _unusual_access_view(found, limits).model_copy(
-        update={"has_committee": committee is not None, "committee": theirs}
+        update={"has_committee": bool(committees), "committee": theirs, "silent": silent}
     )
+
+
+async def _ask(client: PeerClient, committee: PeerRow) -> UnusualReadings | None:
+    """None if it does not answer; the page then says that it is not known."""
+    with suppress(PeerUnavailable, PeerRefused, TimeoutError):
+        async with asyncio.timeout(COMMITTEE_TIMEOUT):
+            return await client.get(address(committee), "/api/peer/readings", UnusualReadings)
+    return None
 
 
 async def peer_unusual_access(call: Call) -> UnusualReadings:

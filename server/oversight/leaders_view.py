@@ -5,6 +5,7 @@ The third answer never reaches the cell: it would reveal what members told the c
 
 import asyncio
 from contextlib import suppress
+from datetime import date
 
 from server.base.errors import BadInput, Conflict, NotFound
 from server.base.model import Model
@@ -18,7 +19,7 @@ from server.recordings.cell.integrity import verify_stored_session
 from server.session.log.stages import ENDED
 from server.store.accounts import audit_log, people
 from server.store.database import Connection
-from server.store.federation import dispatch_envelopes, dispatches, peers
+from server.store.federation import dispatch_envelopes, dispatches, routing
 from server.store.federation.dispatch_models import DispatchAnswerBody, Threads
 from server.store.meeting import convening
 from server.store.oversight import verdicts
@@ -57,7 +58,7 @@ async def show_answers(call: Call) -> LeadersAnswers:
 
 async def _ask_committee(call: Call) -> FirstAnswers | None:
     services, path = call.services, f"/api/peer/sessions/{call.path['session_id']}/answers"
-    if committee := await services.database.read(peers.committee):
+    if committee := await services.database.read(routing.bound_committee, call.path["session_id"]):
         with suppress(PeerUnavailable, PeerRefused, TimeoutError):
             async with PeerClient(services.keys, services.clock) as client:
                 asking = client.get(address(committee), path, FirstAnswers)
@@ -87,7 +88,7 @@ async def explain(call: Call[DispatchAnswerBody]) -> Threads:
             raise NotFound
         if session.stage not in ENDED:
             raise Conflict("explanation_early")
-        committee = _receiver(conn)
+        committee = _receiver(conn, session_id, call.actor.today)
         require_reply_quota(conn, session_id, "explanation")
         envelope = dispatch_envelopes.sign_dispatch(
             call.services.keys,
@@ -108,8 +109,8 @@ async def explain(call: Call[DispatchAnswerBody]) -> Threads:
     return await call.services.database.write(write)
 
 
-def _receiver(conn: Connection) -> str:
-    committee = peers.committee(conn)
+def _receiver(conn: Connection, session_id: str, today: date) -> str:
+    committee = routing.bind_session(conn, session_id, today)
     if committee is None:
         raise Conflict("explanation_unpaired")
     theirs = announced_formats(conn, committee.id)

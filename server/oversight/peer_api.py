@@ -53,7 +53,7 @@ from server.recordings.models import Handover, PeerRecording, SessionAccess
 from server.recordings.playback.cell import build_recording, open_evidence, open_recording_file
 from server.store.accounts import audit_log
 from server.store.database import Connection
-from server.store.federation import outbox, peer_keys
+from server.store.federation import outbox, peer_keys, routing
 from server.store.federation import peers as store
 from server.store.federation.rows import PeerRow, ProposedKeyRow, TitledMessage
 from server.store.recordings import handovers
@@ -73,7 +73,7 @@ async def list_peers(call: Call) -> Peers:
 
 def _peers_with_outbox(conn: Connection) -> list[Peer]:
     """Every peer, with what waits for it and why."""
-    proposed, committee = peer_keys.proposals(conn), store.committee(conn)
+    proposed = peer_keys.proposals(conn)
     failing, recordings, found = outbox.failing(conn), handovers.count_waiting(conn), []
     for row in store.peers(conn):
         backoff = outbox.backoff(conn, row.id)
@@ -82,9 +82,9 @@ def _peers_with_outbox(conn: Connection) -> list[Peer]:
             "unreachable_since": backoff and backoff.since,
             "outbox": waiting,
         }
-        if recordings and committee and committee.id == row.id:
-            why = next(iter(outbox.errors(conn, RECORDING).values()), "")
-            more["recordings"] = RecordingsWaiting(sessions=recordings, why=why)
+        if row.id in recordings:
+            why = next((one.why for one in waiting if one.kind == RECORDING), "")
+            more["recordings"] = RecordingsWaiting(sessions=recordings[row.id], why=why)
         found.append(_peer_view(row, proposed).model_copy(update=more))
     return found
 
@@ -322,7 +322,9 @@ async def show_access(call: Call) -> SessionAccess:
     """
     services, session_id = call.services, call.path["session_id"]
     ours = build_access_log(await services.database.read(audit_log.list_entries, session_id))
-    committee = await services.database.read(store.committee)
+    committee = await services.database.read(
+        routing.committee_of_session, session_id, call.actor.today
+    )
     theirs = await _committees_readings(call, committee) if committee else None
     row = await services.database.read(handovers.get_handover, session_id)
     if row is None or not leads(call.principal, call.principal.cell_id or ""):

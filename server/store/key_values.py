@@ -13,7 +13,7 @@ from server.store.tables.main import session, upkeep
 # Names: `recorder` (its last heartbeat), `alarms` (what was sent to each receiver), `unsent` (the
 # receivers that alarms did not reach), `backup` (the result of the last scheduled one),
 # `committee_away` (it does not countersign), `copy` (restored, and nobody has confirmed that the
-# original is off), `audit_key` (the committee's), `upload_waits` (the recording store refuses
+# original is off), `audit_key/<peer id>`, `upload_waits` (the recording store refuses
 # uploads), `scribe` (the recogniser's last heartbeat), `overloaded` (when video last had to be
 # recorded at a lower resolution), `history_differs` (the committee holds different entries of a
 # session), `formats/<peer id>` (the formats that this peer can verify), `failing/<channel>` (the

@@ -3,6 +3,8 @@
 from datetime import datetime
 from typing import Literal
 
+from pydantic import Field
+
 from server.base.model import Model
 
 
@@ -54,3 +56,4 @@ class UnusualReadings(Model):
     night_to: int
     has_committee: bool = False
     committee: "UnusualReadings | None" = None  # of the upper committee; None: no answer
+    silent: list[str] = Field(default=[])  # the names of committees that did not answer

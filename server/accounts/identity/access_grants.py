@@ -103,11 +103,14 @@ PEER_NEXT_KEY = PrivilegeGrant(
 PEER_ADDRESS = PrivilegeGrant(
     "peer_address", "POST /api/admin/peers/{peer_id}/address", PEER, "reports"
 )
+PEER_BODY = PrivilegeGrant(
+    "peer_body", "PUT /api/admin/bodies/{body_id}/committee", PEER, "a body's rosters and reports"
+)
 PRIVILEGE_GRANTS = (
     LIST_INVITATIONS,
     *(INVITATION, CARD, ASKED, RESET, NUMBER, RETURN, ENTRY, ROLE, AUTHENTICATOR),
     *(STAFF_ROLE, STAFF_INVITATION, STAFF_ASKED, STAFF_NUMBER),
-    *(PASSKEY, OUTSIDE_IDENTITY, PAIRING, PEER_KEY, PEER_NEXT_KEY, PEER_ADDRESS),
+    *(PASSKEY, OUTSIDE_IDENTITY, PAIRING, PEER_KEY, PEER_NEXT_KEY, PEER_ADDRESS, PEER_BODY),
 )
 
 

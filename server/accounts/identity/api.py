@@ -12,7 +12,7 @@ from server.accounts.identity.factor_steps import (
     require_may_add_factor,
     throttle_keys,
 )
-from server.accounts.identity.installation import describe_installation, witness_key
+from server.accounts.identity.installation import describe_installation, witness_of
 from server.accounts.identity.me import build_me, describe_device, with_cookie, without_cookie
 from server.base.errors import Forbidden, NotFound, NotSignedIn
 from server.base.keys import new_id, token_hash
@@ -25,7 +25,12 @@ from server.store.accounts import accounts, factors, people, sign_ins
 
 
 async def installation(call: Call) -> models.Installation:
-    return describe_installation(call.services, await call.services.database.read(witness_key))
+    """`witness` is the committee of `?session=`, or else of the caller's cell, or the first."""
+    session_id = call.request.query_params.get("session", "")
+    is_id = session_id.isascii() and session_id.isalnum()
+    asked = call.actor.today, call.principal.cell_id, session_id if is_id else ""
+    witness = await call.services.database.read(witness_of, *asked)
+    return describe_installation(call.services, witness)
 
 
 async def give_password(call: Call[models.PasswordBody]) -> Response:

@@ -1,7 +1,8 @@
 """The installation's own database row, and the link for its first administrator."""
 
-from dataclasses import asdict
-from datetime import datetime, timedelta
+from collections.abc import Sequence
+from dataclasses import asdict, dataclass
+from datetime import date, datetime, timedelta
 
 from server.accounts.identity import models
 from server.base.keys import Keyring, token_hash
@@ -10,8 +11,10 @@ from server.http.services import Services
 from server.store.accounts import accounts
 from server.store.bodies.tree import create_root
 from server.store.database import Connection
-from server.store.federation import peer_keys, peers
+from server.store.federation import peer_keys, peers, routing
+from server.store.federation.rows import PeerRow
 from server.store.installation_keys import require_keys
+from server.store.meeting import sessions
 from voting.signing import to_base64url
 
 FIRST_LINK_LASTS = timedelta(days=2)
@@ -59,11 +62,34 @@ def one_time_link_url(config: Config, token: str, query: str = "") -> str:
     return f"{config.public_url}/mot-lan{query}#{token}"
 
 
-def witness_key(conn: Connection) -> models.SigningKey | None:
-    """The key of the peer that countersigns, if one is enrolled."""
-    committee = peers.committee(conn)
+@dataclass(frozen=True, slots=True)
+class Witness:
+    """The committee that countersigns for the caller, and what a device needs of the others."""
+
+    key: models.SigningKey | None = None
+    name: str = ""
+    count: int = 0
+    others: Sequence[str] = ()
+
+
+def witness_of(conn: Connection, today: date, cell_id: str | None, session_id: str = "") -> Witness:
+    """The session's committee, or else the cell's, or else the first."""
+    paired = peers.committees(conn)
+    known_session = bool(session_id) and sessions.stage(conn, session_id) is not None
+    if not paired:
+        return Witness()
+    if known_session:
+        committee = routing.committee_of_session(conn, session_id, today)
+    else:
+        committee = routing.committee_of_cell(conn, cell_id, today) if cell_id else paired[0]
     if committee is None:
-        return None
+        return Witness(count=len(paired))
+    others = peer_keys.ids_of_other_committees(conn, committee.id) if known_session else ()
+    name = committee.name if known_session else ""
+    return Witness(_key_of(conn, committee), name, len(paired), others)
+
+
+def _key_of(conn: Connection, committee: PeerRow) -> models.SigningKey:
     changes = peer_keys.rotations(conn, committee.id)
     accepted = peer_keys.acceptances(conn, committee.id)
     return models.SigningKey(
@@ -74,10 +100,8 @@ def witness_key(conn: Connection) -> models.SigningKey | None:
     )
 
 
-def describe_installation(
-    services: Services, witness: models.SigningKey | None
-) -> models.Installation:
-    """The installation as clients see it. `witness` is the result of `witness_key`."""
+def describe_installation(services: Services, witness: Witness) -> models.Installation:
+    """The installation as clients see it."""
     config, keys = services.config, services.keys
     signing_key = models.SigningKey(
         key_id=keys.seal.key_id,
@@ -96,5 +120,8 @@ def describe_installation(
         sso_label=config.sso.label if config.sso else None,
         web_bundle=services.web_bundle,
         seal=signing_key,
-        witness=witness,
+        witness=witness.key,
+        witness_name=witness.name,
+        witness_count=witness.count,
+        other_witnesses=list(witness.others),
     )

@@ -61,6 +61,10 @@ class Installation(Model):
     web_bundle: str  # SHA-256 of the web bundle served
     seal: SigningKey  # signs heads and acknowledgements
     witness: SigningKey | None  # the upper committee's, which countersigns heads
+    witness_count: int = 0  # with several committees, a device asks with `?session=`
+    # Only with `?session=`: the name of its committee, and the key ids of all other committees.
+    witness_name: str = ""
+    other_witnesses: list[str] = Field(default=[])
 
 
 class DemoPerson(Model):

@@ -26,11 +26,9 @@ def access_heads_kind(services: CoreServices, client: PeerClient) -> Kind[None]:
     async def exchange(to: Peer) -> None:
         database, key = services.database, PublicKey.from_text(to.spki)
         reports = await database.read(holdings.acknowledged, to.id)
-        held, sessions = (
-            await database.read(store.held_heads),
-            sorted({r.session_id for r in reports}),
-        )
+        sessions = sorted({report.session_id for report in reports})
         for start in range(0, len(sessions), MAX_HEADS):
+            held = await database.read(store.held_heads, sessions[start : start + MAX_HEADS])
             heads = {
                 one: AccessHead.model_validate_json(held[one]) if one in held else None
                 for one in sessions[start : start + MAX_HEADS]

@@ -48,7 +48,7 @@ class AttachmentSender:
 
     def __init__(self, services: CoreServices, client: PeerClient) -> None:
         self.services, self.client = services, client
-        self._missing: set[str] = set()  # at the committee, by id
+        self._missing: dict[str, set[str]] = {}  # ids, by the committee that lacks them
         self._rejected: set[str] = set()  # its log does not name them, so it never accepts them
 
     def kinds(self) -> list[Kind[Any]]:
@@ -58,11 +58,11 @@ class AttachmentSender:
         ]
 
     async def _compare(self, to: Peer, _: None) -> None:
-        self._missing = set()
+        self._missing[to.id] = set()
         if not (ours := await self.services.database.read(self._forwardable, to)):
             return
         there = set((await self.client.get(address(to), PATH, PapersHeld)).papers)
-        self._missing = {
+        self._missing[to.id] = {
             row.id
             for row in ours
             if (row.session_id, row.sha256) not in there and row.id not in self._rejected
@@ -78,10 +78,10 @@ class AttachmentSender:
         ]
 
     def _pending(self, conn: Connection, to: Peer) -> Sequence[Message[ReportedAttachment]]:
-        if not self._missing:
+        if not (missing := self._missing.get(to.id)):
             return []
         # Read again, because the attachment or the rule may have changed since the comparison.
-        rows = [row for row in self._forwardable(conn, to) if row.id in self._missing]
+        rows = [row for row in self._forwardable(conn, to) if row.id in missing]
         return [Message(row.id, row, row.session_id) for row in rows]
 
     async def _send(self, to: Peer, row: ReportedAttachment) -> None:
@@ -97,9 +97,9 @@ class AttachmentSender:
                 raise
             log.warning("paper_refused", session=row.session_id, reason=str(refusal))
             self._rejected.add(row.id)
-        self._missing.discard(row.id)
+        self._missing[to.id].discard(row.id)
 
 
-def _lists(conn: Connection, _to: Peer) -> Sequence[Message[None]]:
+def _lists(conn: Connection, to: Peer) -> Sequence[Message[None]]:
     """Each new receipt makes a new key, so that the comparison is due at once."""
-    return [Message(str(store.count_reports(conn)), None)]
+    return [Message(str(store.count_reports(conn, to.id)), None)]

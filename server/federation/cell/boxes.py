@@ -7,6 +7,7 @@ from typing import TypeVar
 from server.base.model import Done, Model
 from server.base.texts import UnknownText, say
 from server.base.threads import in_thread_pool
+from server.federation.cell.binding import committee_for
 from server.federation.cell.formats import exchange_formats
 from server.federation.cell.progress import build_live_status, event_payloads, header_of
 from server.federation.outbox import Peer, address
@@ -18,7 +19,7 @@ from server.session.log.chain import Entry
 from server.session.log.fold import fold
 from server.store.boxes import ballots
 from server.store.core import CoreServices
-from server.store.federation import peers, restores
+from server.store.federation import restores
 from server.store.meeting import events as event_store
 
 ATTEMPTS = 4  # of one request, while the log grows past the entries that it carries
@@ -173,7 +174,7 @@ class CommitteeTrustee:
         return await self.services.database.read(event_store.entries_after, self.session, 0)
 
     async def _committee(self) -> Peer:
-        committee = await self.services.database.read(peers.committee)
+        committee = await committee_for(self.services, self.session)
         if committee is None:
             raise _own_refusal("unpaired")
         return committee

@@ -5,21 +5,22 @@ The cell polls, because few cells are reachable from outside.
 
 import hashlib
 from collections.abc import Sequence
-from datetime import datetime, timedelta
-from typing import Any
+from datetime import date, datetime, timedelta
+from typing import Any, get_args
 
 from server.base.keys import Keyring
 from server.base.model import Done
 from server.base.texts import say
-from server.base.times import VIETNAM
+from server.base.times import VIETNAM, vietnam_day
 from server.federation.cell.member_notices import apply_to_members
 from server.federation.outbox import Kind, Message, Peer, RetryLater, address, poll
+from server.federation.peers.dispatch_digest import dispatch_digest
 from server.federation.protocol.client import PeerAddress, PeerClient
 from server.store.accounts import accounts, people
 from server.store.accounts.rows import AuthorisationRow
 from server.store.core import CoreServices
 from server.store.database import Connection
-from server.store.federation import dispatch_envelopes, peer_keys
+from server.store.federation import dispatch_envelopes, peer_keys, routing
 from server.store.federation import dispatches as store
 from server.store.federation.dispatch_envelopes import REPLIES, InvalidDispatch
 from server.store.federation.dispatch_models import (
@@ -27,10 +28,17 @@ from server.store.federation.dispatch_models import (
     DispatchesHere,
     DispatchesThere,
     Envelope,
+    OnDossier,
 )
+from server.store.meeting import convening
 
 PATH = "/api/peer/dispatches"
 POLL_INTERVAL = timedelta(seconds=10)
+OTHERS_CELL_DELAY = timedelta(hours=1)
+
+
+class OthersCell(InvalidDispatch):
+    """The dispatch is for a cell or a session that does not report to its sender."""
 
 
 class DispatchSync:
@@ -38,49 +46,56 @@ class DispatchSync:
 
     def __init__(self, services: CoreServices, client: PeerClient) -> None:
         self.services, self.client = services, client
-        self._sent: list[str] = []  # by the committee, as of the last poll
-        self._replies: set[str] | None = None  # that it has; None: both sides have the same
+        # By committee, as of the last poll: what it has sent, and the replies that it has.
+        # Both are missing while it has the same as we have.
+        self._sent: dict[str, list[str]] = {}
+        self._replies: dict[str, set[str]] = {}
 
     def kinds(self) -> list[Kind[Any]]:
         return [
             poll("dispatch_list", self._compare, POLL_INTERVAL),
-            Kind("dispatch", self._to_download, self._download),
+            Kind("dispatch", self._to_download, self._download, longest_delay=OTHERS_CELL_DELAY),
             Kind("reply", self._to_upload, self._upload_reply),
         ]
 
     async def _compare(self, to: Peer) -> None:
-        read = self.services.database.read
-        digest = dispatch_envelopes.digest(await read(store.kinds, to.id))
-        here = DispatchesHere(cells=await read(self._cells, to), digest=digest)
+        cells = await self.services.database.read(self._cells, to)
+        here = DispatchesHere(cells=cells, digest=await dispatch_digest(self.services, to.id))
         there = await self.client.post_model(address(to), PATH, here, DispatchesThere)
-        self._sent, self._replies = list(there.sent), None if there.same else set(there.replies)
+        if there.same:
+            self._sent.pop(to.id, None)
+            self._replies.pop(to.id, None)
+        else:
+            self._sent[to.id], self._replies[to.id] = list(there.sent), set(there.replies)
 
     def _cells(self, conn: Connection, to: Peer) -> dict[str, str]:
-        return {row.id: row.name for row in people.cells(conn)}
+        return routing.cell_names(conn, to.id, vietnam_day(self.services.clock()))
 
     def _reply_path(self, reply: Dispatch) -> str:
         return "/api/peer/replies"
 
     def _to_download(self, conn: Connection, to: Peer) -> Sequence[Message[str]]:
-        here = store.kinds(conn, to.id) if self._sent else {}
-        return [Message(name, name) for name in self._sent if name not in here]
+        sent = self._sent.get(to.id, ())
+        here = store.kinds(conn, to.id) if sent else {}
+        return [Message(name, name) for name in sent if name not in here]
 
     def _to_upload(self, conn: Connection, to: Peer) -> Sequence[Message[str]]:
-        if self._replies is None:
+        if (there := self._replies.get(to.id)) is None:
             return []
         ours = [name for name, kind in store.kinds(conn, to.id).items() if kind in REPLIES]
-        return [Message(name, name) for name in ours if name not in self._replies]
+        return [Message(name, name) for name in ours if name not in there]
 
     async def _upload_reply(self, to: Peer, name: str) -> None:
         (envelope,) = await self.services.database.read(store.find, id=name)
         path = self._reply_path(dispatch_envelopes.parse_dispatch(envelope))
         await self.client.post_model(address(to), path, envelope, Done)
-        if self._replies is not None:
-            self._replies.add(name)
+        self._replies[to.id].add(name)
 
     async def _download(self, to: Peer, name: str) -> None:
         try:
             await self._fetch(address(to), name)
+        except OthersCell as error:
+            raise RetryLater(say("outbox.error.other_cell"), OTHERS_CELL_DELAY) from error
         except InvalidDispatch as error:
             raise RetryLater(say("outbox.error.invalid")) from error
 
@@ -103,6 +118,8 @@ class DispatchSync:
     def _store_dispatch(self, conn: Connection, envelope: Envelope, one: Dispatch) -> None:
         """In one transaction, store a dispatch, sign its receipt, apply it and notify leaders."""
         now = self.services.clock()
+        if not _may_address(conn, one, vietnam_day(now)):
+            raise OthersCell("cell")
         is_new = accept_dispatch(conn, self.services.keys, envelope, now)
         # The chair learns of a visit during the session; leaders get a notice as members.
         if is_new and one.kind != "visit" and not one.is_for_members():
@@ -113,6 +130,17 @@ class DispatchSync:
         notice = {"code": f"dispatch_{one.kind}", "params": params, "created_at": now}
         leaders, new_id = accounts.leaders_of(conn, one.cell_id), self.services.new_id
         accounts.notify(conn, [{"id": new_id(), "account_id": who, **notice} for who in leaders])
+
+
+def _may_address(conn: Connection, one: Dispatch, today: date) -> bool:
+    """A committee addresses its own cells, and a former cell only about a session that it has."""
+    about_session = one.session_id and one.kind in (*get_args(OnDossier), "visit")
+    session = convening.session_by_id(conn, one.session_id) if about_session else None
+    if session and session.cell_id != one.cell_id:
+        return False
+    if session and session.committee_id:
+        return session.committee_id == one.sender
+    return routing.is_cell_of(conn, one.sender, one.cell_id, today)
 
 
 def accept_dispatch(conn: Connection, keys: Keyring, envelope: Envelope, now: datetime) -> bool:

@@ -1,16 +1,21 @@
-"""Sends each cell's roster to the committee's register, and again whenever the two differ.
+"""Sends each cell's roster and leaders to its committee's register, whenever the two differ.
 
 Nothing is queued. A poll tells what the committee holds, so either side may have been restored.
 """
 
+from abc import ABC, abstractmethod
 from collections.abc import Sequence
-from datetime import timedelta
-from typing import Any
+from datetime import date, timedelta
+from typing import Any, Generic, TypeVar
 
+from server.accounts.people.offices import cited
+from server.base.model import Done
+from server.base.times import vietnam_day
 from server.federation.cell.formats import exchange_formats
 from server.federation.outbox import Kind, Message, Peer, address, poll
 from server.federation.protocol.client import PeerClient
-from server.federation.protocol.formats import REGISTER
+from server.federation.protocol.formats import OFFICES, REGISTER, Formats
+from server.federation.protocol.offices import CellOffices, OfficeHolder, OfficesHeld
 from server.federation.protocol.register import (
     CellRoster,
     RosterBody,
@@ -20,59 +25,112 @@ from server.federation.protocol.register import (
     RosterStanding,
 )
 from server.store import key_values
-from server.store.accounts import people
+from server.store.accounts import accounts, people
 from server.store.accounts.rows import MemberRow
 from server.store.core import CoreServices
 from server.store.database import Connection
+from server.store.federation import roster_stamps
+from server.store.federation.routing import is_cell_of
+from server.store.notebook import roster
 
-PATH = "/api/peer/register"
+ROSTERS_PATH, OFFICES_PATH = "/api/peer/register", "/api/peer/offices"
 POLL_INTERVAL = timedelta(minutes=15)
 
+Record = TypeVar("Record", CellRoster, CellOffices)
 
-class RosterSender:
+
+def register_kinds(services: CoreServices, client: PeerClient) -> list[Kind[Any]]:
+    """Rosters first: the register takes the offices only of a cell that it knows."""
+    return [
+        *_Rosters(services, client).kinds("roster_list", "roster"),
+        *_Offices(services, client).kinds("office_list", "offices"),
+    ]
+
+
+class _RecordSender(ABC, Generic[Record]):
+    """Keeps one record of each cell the same at its committee as here."""
+
+    needs: Formats
+
     def __init__(self, services: CoreServices, client: PeerClient) -> None:
         self.services, self.client = services, client
-        self._held: dict[str, dict[str, RosterHeld]] = {}  # by committee, if it keeps a register
+        self._held: dict[str, dict[str, str]] = {}  # digests, by committee and cell
+        # By cell: its stamp, and the digest and emptiness of the record that was built for it.
+        self._built: dict[str, tuple[bytes, str, bool]] = {}
 
-    def kinds(self) -> list[Kind[Any]]:
-        return [
-            poll("roster_list", self._compare, POLL_INTERVAL),
-            Kind("roster", self._differing, self._send),
-        ]
+    @abstractmethod
+    def stamps(self, conn: Connection, peer_id: str, day: date) -> dict[str, bytes]:
+        """For each of the committee's cells, a value that changes with its record."""
 
-    async def _compare(self, to: Peer) -> None:
-        if (await exchange_formats(self.services, self.client, to)).lacks(REGISTER):
+    @abstractmethod
+    def build(self, conn: Connection, cell_id: str) -> Record: ...
+
+    @abstractmethod
+    async def digests(self, to: Peer) -> dict[str, str]:
+        """Asks the committee what it holds, by cell."""
+
+    @abstractmethod
+    async def post(self, to: Peer, record: Record) -> None: ...
+
+    def kinds(self, poll_name: str, name: str) -> list[Kind[Any]]:
+        return [poll(poll_name, self._poll, POLL_INTERVAL), Kind(name, self._differing, self._send)]
+
+    async def _poll(self, to: Peer) -> None:
+        if (await exchange_formats(self.services, self.client, to)).lacks(self.needs):
             self._held.pop(to.id, None)
         else:
-            self._held[to.id] = dict((await self.client.get(address(to), PATH, RostersHeld)).cells)
+            self._held[to.id] = await self.digests(to)
 
-    def _differing(self, conn: Connection, to: Peer) -> Sequence[Message[CellRoster]]:
+    def _differing(self, conn: Connection, to: Peer) -> Sequence[Message[str]]:
         if (held := self._held.get(to.id)) is None:
             return []
-        return [
-            Message(one.cell_id, one)
-            for one in _rosters(conn)
-            if (held[one.cell_id].digest != one.digest if one.cell_id in held else one.members)
-        ]
+        found = []
+        for cell_id, stamp in self.stamps(conn, to.id, vietnam_day(self.services.clock())).items():
+            built = self._built.get(cell_id)
+            if built is None or built[0] != stamp:
+                record = self.build(conn, cell_id)
+                built = self._built[cell_id] = stamp, record.digest, record.is_empty
+            _, digest, is_empty = built
+            if held[cell_id] != digest if cell_id in held else not is_empty:
+                found.append(Message(cell_id, cell_id))
+        return found
 
-    async def _send(self, to: Peer, roster: CellRoster) -> None:
-        database, key = self.services.database, f"register/{roster.cell_id}"
-        remembered = await database.read(key_values.get, key)
-        body = RosterBody(roster=roster, after=remembered[0] if remembered else 0)
-        held = await self.client.post_model(address(to), PATH, body, RosterHeld)
-        await database.write(key_values.put, key, held.entries, self.services.clock())
-        self._held[to.id][roster.cell_id] = RosterHeld(digest=roster.digest, entries=held.entries)
+    async def _send(self, to: Peer, cell_id: str) -> None:
+        database, today = self.services.database, vietnam_day(self.services.clock())
+        # Thousands of messages take minutes, in which the cell may have moved.
+        if await database.read(is_cell_of, to.id, cell_id, today):
+            record = await database.read(self.build, cell_id)
+            await self.post(to, record)
+            self._held[to.id][cell_id] = record.digest
+            if (built := self._built.get(cell_id)) and built[1] != record.digest:
+                del self._built[cell_id]
 
 
-def _rosters(conn: Connection) -> list[CellRoster]:
-    return [
-        CellRoster(
-            cell_id=cell.id,
-            name=cell.name,
-            members=[_roster_member(row) for row in people.current_members(conn, cell.id)],
-        )
-        for cell in people.cells(conn)
-    ]
+class _Rosters(_RecordSender[CellRoster]):
+    needs = REGISTER
+
+    def stamps(self, conn: Connection, peer_id: str, day: date) -> dict[str, bytes]:
+        return roster_stamps.of_rosters(conn, peer_id, day)
+
+    def build(self, conn: Connection, cell_id: str) -> CellRoster:
+        members = [_roster_member(row) for row in people.current_members(conn, cell_id)]
+        name = accounts.cell_name(conn, cell_id) or ""
+        return CellRoster(cell_id=cell_id, name=name, members=members)
+
+    async def digests(self, to: Peer) -> dict[str, str]:
+        held = await self.client.get(address(to), ROSTERS_PATH, RostersHeld)
+        return {cell_id: one.digest for cell_id, one in held.cells.items()}
+
+    async def post(self, to: Peer, record: CellRoster) -> None:
+        database, key = self.services.database, f"register/{record.cell_id}"
+        stored = await database.read(key_values.get, key)
+        last = stored[0] if stored else {}  # the number of the last entry, by committee
+        if isinstance(last, int):  # from the time of a single committee
+            last = {to.id: last}
+        body = RosterBody(roster=record, after=last.get(to.id, 0))
+        held = await self.client.post_model(address(to), ROSTERS_PATH, body, RosterHeld)
+        last[to.id] = held.entries
+        await database.write(key_values.put, key, last, self.services.clock())
 
 
 def _roster_member(row: MemberRow) -> RosterMember:
@@ -80,3 +138,36 @@ def _roster_member(row: MemberRow) -> RosterMember:
         row, official=row.kind == "official", prosecuted=row.detained
     )
     return RosterMember.from_row(row, standing=standing)
+
+
+class _Offices(_RecordSender[CellOffices]):
+    needs = OFFICES
+
+    def stamps(self, conn: Connection, peer_id: str, day: date) -> dict[str, bytes]:
+        return roster_stamps.of_offices(conn, peer_id, day)
+
+    def build(self, conn: Connection, cell_id: str) -> CellOffices:
+        members = {one.account_id: one for one in people.current_members(conn, cell_id)}
+        # A document belongs to the role that was granted with it, and not to a later one.
+        documents: dict[tuple[object, ...], str] = {
+            (one.member_id, one.kind, one.entered_at): cited(one)
+            for one in roster.changes(conn, cell_id)
+            if one.date
+        }
+        holders = [
+            OfficeHolder.from_row(
+                holder := members[held.account_id],
+                role=held.role,
+                document=documents.get((holder.id, held.role, held.granted_at), ""),
+            )
+            for held in people.roles_of(conn, filter(None, members))
+            if held.cell_id == cell_id
+        ]
+        holders.sort(key=lambda one: (one.role != "secretary", one.id))
+        return CellOffices(cell_id=cell_id, holders=holders)
+
+    async def digests(self, to: Peer) -> dict[str, str]:
+        return dict((await self.client.get(address(to), OFFICES_PATH, OfficesHeld)).cells)
+
+    async def post(self, to: Peer, record: CellOffices) -> None:
+        await self.client.post_model(address(to), OFFICES_PATH, record, Done)

@@ -21,7 +21,6 @@ from server.federation.protocol.models import ReportReceipt
 from server.store.core import CoreServices
 from server.store.database import Connection
 from server.store.federation import outbox as store
-from server.store.federation import peers
 from server.store.federation.rows import OutboxRow
 from voting.signing import PublicKey
 
@@ -50,7 +49,7 @@ def report_kinds(services: CoreServices, client: PeerClient) -> list[Kind[Outbox
             return [Message(row.id, row, row.session_id) for row in rows]
 
         explain = explain_report_error if name == "report" else explain_error
-        return Kind(name, pending, send, explain, receivers=peers.committees)
+        return Kind(name, pending, send, explain)
 
     return [queued("schedule", send_schedule), queued("report", send_report)]
 

@@ -22,6 +22,7 @@ from server.documents.reports.bundle import (
     unpack_report,
 )
 from server.federation.cell.app_client import AppClient
+from server.federation.cell.binding import committee_for
 from server.federation.protocol.models import ReportReceipt
 from server.session.log.chain import Entry
 from server.session.log.events import DocumentsNumbered, ReportReceived, ReportSealed
@@ -111,15 +112,15 @@ class ReportPreparer:
         if (session_id, version) not in self._sealed:
             files = await database.read(report_store.file_row, session_id, "minutes", "json")
             if files is None or files.blob != _file_blob(session_id, version, "minutes.json"):
-                if await database.read(restores.numbers_wait):
+                if await database.read(restores.session_numbers_wait, session_id):
                     return
                 await self._render(session_id, version)
             await self._log_report_signed(session_id, blob)
             self._sealed.add((session_id, version))
         message = await database.read(store.report_message, session_id)
         if message is None or message.blob != blob:
-            if await database.read(store.committee) is not None:
-                await self._queue(session_id, blob)
+            if to := await committee_for(self.services, session_id):
+                await self._queue(to.id, session_id, blob)
         elif message.state == "received":
             await self._log_receipt(message)
 
@@ -179,19 +180,19 @@ class ReportPreparer:
         event = ReportSealed(package.sha256, files, package.key_id, package.signature)
         await self.app.append_event(session_id, event)
 
-    async def _queue(self, session_id: str, blob: str) -> None:
-        """Puts the report into the outbox, once there is somebody to send it to."""
+    async def _queue(self, committee_id: str, session_id: str, blob: str) -> None:
+        """Puts the report into the outbox."""
         services, now = self.services, self.services.clock()
         digest = (await self._package(blob)).sha256
 
         def write(conn: Connection) -> None:
-            to, last = store.committee(conn), store.report_message(conn, session_id)
-            if to is None or (last is not None and last.blob == blob):
+            last = store.report_message(conn, session_id)
+            if last is not None and last.blob == blob:
                 return
             outbox.queue(
                 conn,
                 services.new_id(),
-                to.id,
+                committee_id,
                 "report",
                 session_id,
                 now,

@@ -44,7 +44,8 @@ class ReportReconciler:
 
     def __init__(self, services: CoreServices, client: PeerClient) -> None:
         self.services, self.client = services, client
-        self._lost: dict[str, _LostReport] = {}  # by outbox id, the oldest first
+        # By committee and outbox id, the oldest first.
+        self._lost: dict[str, dict[str, _LostReport]] = {}
 
     def kinds(self) -> list[Kind[Any]]:
         return [
@@ -56,23 +57,24 @@ class ReportReconciler:
         database = self.services.database
         # Ours first: what is acknowledged while we ask is not lost.
         reports = await database.read(store.acknowledged, to.id)
-        documents = await database.read(issuing.delivered, issuing.OURS)
+        documents = await database.read(issuing.delivered, issuing.OURS, to.id)
         held = await self.client.get(address(to), PATH, Holdings)
         found = {row.id: _loss(row, held.reports.get(row.sha256)) for row in reports}
-        self._lost = {name: lost for name, lost in found.items() if lost}
+        self._lost[to.id] = {name: lost for name, lost in found.items() if lost}
         there, again = set(held.documents), {"send_at": self.services.clock(), "received_at": None}
         for row in documents:
             unwanted = row.name in DISPOSABLE_DOCUMENTS and row.session_id in held.disposed
             if row.sha256 not in there and not unwanted:
                 await database.write(issuing.put, row, again)
 
-    def _pending(self, _conn: Connection, _to: Peer) -> Sequence[Message[_LostReport]]:
-        return [Message(name, lost, lost.row.session_id) for name, lost in self._lost.items()]
+    def _pending(self, _conn: Connection, to: Peer) -> Sequence[Message[_LostReport]]:
+        lost = self._lost.get(to.id, {})
+        return [Message(name, one, one.row.session_id) for name, one in lost.items()]
 
     async def _restore(self, to: Peer, lost: _LostReport) -> None:
         row = lost.row
         # A correction is only accepted after the report that it corrects.
-        first = next(o for o in self._lost.values() if o.row.session_id == row.session_id)
+        first = next(o for o in self._lost[to.id].values() if o.row.session_id == row.session_id)
         if first is not lost:
             raise RetryLater(say("outbox.error.after_earlier"))
         if lost.whole:
@@ -83,7 +85,7 @@ class ReportReconciler:
         receipt = ReportReceipt.model_validate_json(row.receipt or "")
         signed = OwnWords(receipt=receipt, review=lost.review)
         await self.client.post_model(address(to), PATH, signed, Done)
-        del self._lost[row.id]
+        del self._lost[to.id][row.id]
 
 
 def _loss(row: SentReport, state: str | None) -> _LostReport | None:

@@ -28,7 +28,6 @@ from server.store.core import CoreServices
 from server.store.database import Connection
 from server.store.documents import reports as report_store
 from server.store.documents.rows import ReportUnderReview
-from server.store.federation import peers
 from voting.signing import PublicKey
 
 LIST = "/api/peer/reviews"
@@ -48,16 +47,15 @@ class ReviewPoller:
         self._listed: dict[str, dict[str, ReviewListed]] = {}  # by committee and session
 
     def kinds(self) -> list[Kind[Any]]:
-        to, every = peers.committees, POLL_INTERVAL
         return [
-            Kind("review_list", self._open_sessions, self._list, receivers=to, every=every),
-            Kind("review", self._changed, self._fetch, receivers=to, every=every),
+            Kind("review_list", self._open_sessions, self._list, every=POLL_INTERVAL),
+            Kind("review", self._changed, self._fetch, every=POLL_INTERVAL),
         ]
 
     def _open(self, conn: Connection, to: Peer) -> list[ReportUnderReview]:
         """Each session's newest report, unless it is accepted."""
-        rows = report_store.under_review(conn, self.services.clock() - POLL_PERIOD)
-        newest = {row.session_id: row for row in reversed(rows) if row.peer_id == to.id}
+        rows = report_store.under_review(conn, to.id, self.services.clock() - POLL_PERIOD)
+        newest = {row.session_id: row for row in reversed(rows)}
         return [
             row
             for row in newest.values()

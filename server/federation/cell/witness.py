@@ -8,8 +8,9 @@ from typing import Any
 
 import structlog
 
-from server.base.times import to_text
+from server.base.times import to_text, vietnam_day
 from server.federation.cell.app_client import AppClient, AppUnavailable
+from server.federation.cell.binding import committee_for
 from server.federation.cell.progress import build_live_status, event_payloads, header_of
 from server.federation.protocol import statements
 from server.federation.protocol.client import (
@@ -26,15 +27,17 @@ from server.session.log.stages import ENDED
 from server.session.log.state import State
 from server.store import key_values
 from server.store.core import CoreServices
+from server.store.database import Connection
 from server.store.documents import reports as report_store
-from server.store.federation import outbox, restores
-from server.store.federation import peers as store
+from server.store.federation import outbox, restores, routing
+from server.store.federation.rows import PeerRow
 from server.store.meeting import events as event_store
 from voting.signing import PublicKey, from_base64url
 
 SEND_INTERVAL = timedelta(seconds=10)
 FIRST_RETRY_DELAY = timedelta(seconds=1)  # after a failure; twice as long after each further one
 ENDED_LATELY = timedelta(days=7)  # the end of an older session is no longer sent
+MAX_REQUESTS, MIN_REQUESTS = 100, 4  # under way at once: shared by all committees, and for each
 log = structlog.get_logger()
 
 
@@ -47,6 +50,7 @@ class WitnessProgress:
     """How far a session's log has been read, and how much of it the committee has."""
 
     session: str
+    committee: str
     state: State | None = None
     headers: list[dict[str, Any]] = field(default_factory=list)
     keys: list[KeyPayload] = field(default_factory=list)
@@ -54,6 +58,7 @@ class WitnessProgress:
     told: int = 0  # last entry that the committee acknowledged, now or before
     due_at: datetime | None = None  # when to send to the committee again; None: now
     failures: int = 0  # in a row
+    away: bool = False  # the committee did not countersign the last message
     differs: bool = False  # the committee holds different entries of this log
     finished: bool = False  # ended, and countersigned at or after both; nothing is kept then
 
@@ -95,6 +100,22 @@ class WitnessProgress:
         )
 
 
+def _to_witness(
+    conn: Connection, committee_id: str | None, now: datetime
+) -> tuple[dict[str, PeerRow], list[str], int]:
+    """Sessions with their committees, those that have ended, and the number of committees."""
+    running = report_store.running(conn, committee_id)
+    ended = report_store.unwitnessed(conn, now - ENDED_LATELY, committee_id)
+    ids = {*running, *ended} - restores.not_to_witness(conn, [*running, *ended])
+    found = routing.committees_of_sessions(conn, ids, vietnam_day(now))
+    sessions = {
+        one: found[one]
+        for one in (*running, *ended)
+        if one in found and committee_id in (None, found[one].id)
+    }
+    return sessions, [one for one in ended if one in sessions], len(routing.committee_ids(conn))
+
+
 class LogHeadSender:
     """Sends log headers for countersigning, with one WitnessProgress per session."""
 
@@ -103,27 +124,28 @@ class LogHeadSender:
         self.followers: dict[str, WitnessProgress] = {}
         self._flags: dict[str, bool] = {}  # as last stored by this worker
 
-    async def send_due(self) -> datetime | None:
-        """Sends the head of every session whose interval is over. Returns when the next is due."""
+    async def send_due(self, committee_id: str | None = None) -> datetime | None:
+        """Sends the head of every session whose interval is over, or only of one committee's.
+
+        Returns when the next is due.
+        """
         database, now = self.services.database, self.services.clock()
-        running = await database.read(report_store.running)
-        ended = await database.read(report_store.unwitnessed, now - ENDED_LATELY)
-        if held_back := await database.read(restores.not_to_witness, [*running, *ended]):
-            running, ended = ([s for s in ids if s not in held_back] for ids in (running, ended))
-        for gone in set(self.followers) - {*running, *ended}:
-            del self.followers[gone]
+        sessions, ended, committees = await database.read(_to_witness, committee_id, now)
+        for session_id, one in list(self.followers.items()):
+            if committee_id in (None, one.committee) and session_id not in sessions:
+                del self.followers[session_id]
         for session_id in ended:
             await self.expedite_recording_end(session_id)
-        due = [session_id for session_id in (*running, *ended) if self._is_due(session_id)]
-        unpaired = bool(due) and await database.read(store.committee) is None
-        if unpaired or not (running or ended):
-            await self._set_flag("committee_away", False)
-        else:
-            await asyncio.gather(*map(self._send_and_reschedule, due))
-        followers = self.followers.values()
-        await self._set_flag("history_differs", any(one.differs for one in followers))
-        if unpaired:
-            return None
+        slots = asyncio.Semaphore(max(MIN_REQUESTS, MAX_REQUESTS // max(committees, 1)))
+
+        async def send(session_id: str) -> None:
+            async with slots:
+                await self._send_and_reschedule(session_id)
+
+        await asyncio.gather(*map(send, filter(self._is_due, sessions)))
+        await self._set_flag("committee_away", any(one.away for one in self.followers.values()))
+        await self._set_flag("history_differs", any(one.differs for one in self.followers.values()))
+        followers = filter(None, map(self.followers.get, sessions))
         return min((one.due_at or now for one in followers if not one.finished), default=None)
 
     def _is_due(self, session_id: str) -> bool:
@@ -148,8 +170,8 @@ class LogHeadSender:
         if follower := self.followers.get(session_id):
             follower.schedule_next(self.services.clock(), problem is not None)
             follower.differs = differs or (follower.differs and problem is not None)
-        if not isinstance(problem, AppUnavailable):
-            await self._set_flag("committee_away", problem is not None and not differs)
+            if not isinstance(problem, AppUnavailable):
+                follower.away = problem is not None and not differs
 
     async def _set_flag(self, name: str, value: bool) -> None:
         """Stores a flag for the monitors: the one that alerts may be in another process."""
@@ -165,10 +187,10 @@ class LogHeadSender:
         Raises PeerUnavailable, PeerRefused, BadCountersignature or AppUnavailable; the next call
         resumes.
         """
-        committee = await self.services.database.read(store.committee)
+        committee = await committee_for(self.services, session_id)
         if committee is None:
             return
-        follower = self.followers.setdefault(session_id, WitnessProgress(session_id))
+        follower = self.followers.setdefault(session_id, WitnessProgress(session_id, committee.id))
         await follower.read_new_entries(self.services)
         if follower.state is None or follower.finished or follower.awaits_recording_end:
             return

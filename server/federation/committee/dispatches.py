@@ -9,6 +9,7 @@ from starlette.responses import Response
 from server.accounts.access import audit_log
 from server.base.errors import BadInput, NotFound, Unavailable
 from server.base.model import Done
+from server.federation.peers.dispatch_digest import dispatch_digest
 from server.federation.peers.formats import has_announced
 from server.federation.protocol.formats import MEMBER_NOTICES, REVOCATION
 from server.federation.protocol.replies import require_reply_quota
@@ -44,9 +45,11 @@ async def compare_dispatches(call: Call[DispatchesHere]) -> DispatchesThere:
     cells = call.body.cells if call.principal.peer_kind == "cell" else {}
     if await database.read(store.reported_cells, peer_id) != cells:
         await database.write(store.put_cells, peer_id, cells)
-    kinds = await database.read(_known_kinds, peer_id)
-    if dispatch_envelopes.digest(kinds) == call.body.digest:
+    unknown = await database.read(_unknown_kinds, peer_id)
+    if await dispatch_digest(call.services, peer_id, unknown) == call.body.digest:
         return DispatchesThere(same=True)
+    every = await database.read(store.kinds, peer_id)
+    kinds = {name: kind for name, kind in every.items() if kind not in unknown}
     return DispatchesThere(
         same=False,
         sent=[one for one in kinds if kinds[one] not in REPLIES],
@@ -54,12 +57,9 @@ async def compare_dispatches(call: Call[DispatchesHere]) -> DispatchesThere:
     )
 
 
-def _known_kinds(conn: Connection, peer_id: str) -> dict[str, str]:
-    """Without the dispatches that the peer's release would refuse."""
-    kinds = store.kinds(conn, peer_id)
-    later = LATER_KINDS.keys() & set(kinds.values())
-    unknown = {kind for kind in later if not has_announced(conn, peer_id, LATER_KINDS[kind])}
-    return {name: kind for name, kind in kinds.items() if kind not in unknown}
+def _unknown_kinds(conn: Connection, peer_id: str) -> set[str]:
+    """The kinds of dispatch that the peer's release would refuse."""
+    return {kind for kind, needs in LATER_KINDS.items() if not has_announced(conn, peer_id, needs)}
 
 
 async def download(call: Call) -> Response:

@@ -40,7 +40,7 @@ def enter_roster(
     cell = store.cell(conn, peer_id, roster.cell_id)
     if cell and cell.digest == roster.digest:
         return cell
-    if cell is None and len(store.cells(conn, peer_id=peer_id)) >= MAX_CELLS:
+    if cell is None and store.count_cells(conn, peer_id) >= MAX_CELLS:
         raise Conflict("register_full", most=MAX_CELLS)
     rows = store.entries(conn, peer_id, roster.cell_id)
     steps = history.read_steps(rows)

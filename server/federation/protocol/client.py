@@ -21,6 +21,8 @@ from server.http.peer_signatures import signed_headers
 
 REQUEST_TIMEOUT, CONNECT_TIMEOUT = 30.0, 5.0
 TIMEOUT = httpx.Timeout(REQUEST_TIMEOUT, connect=CONNECT_TIMEOUT)
+# Enough that requests which hang at some peers leave connections for the others.
+LIMITS = httpx.Limits(max_connections=500, max_keepalive_connections=20)
 MAX_RESPONSE_BYTES = 64 * 1024 * 1024  # of an answer; a day's recording is listed in a fifth of it
 MAX_RESPONSE_SECONDS = 120.0  # from its first byte to its last
 MIN_UPLOAD_RATE = 4096  # bytes a second at which a file may still be on its way when all is written
@@ -75,7 +77,8 @@ class PeerRefused(Exception):
 
 def peer_http_client() -> httpx.AsyncClient:
     """Proxies and .netrc of the machine must not see what is sent between installations."""
-    return httpx.AsyncClient(timeout=TIMEOUT, trust_env=False, verify=ssl.create_default_context())
+    trust = ssl.create_default_context()
+    return httpx.AsyncClient(timeout=TIMEOUT, limits=LIMITS, trust_env=False, verify=trust)
 
 
 class PeerClient:

@@ -22,6 +22,10 @@ class CellOffices(Model):
     holders: list[OfficeHolder] = Field(max_length=50)
 
     @property
+    def is_empty(self) -> bool:
+        return not self.holders
+
+    @property
     def digest(self) -> str:
         return hashlib.sha256(self.model_dump_json().encode()).hexdigest()
 

@@ -55,6 +55,10 @@ class CellRoster(Model):
         return sorted(members, key=lambda one: one.id)
 
     @property
+    def is_empty(self) -> bool:
+        return not self.members
+
+    @property
     def digest(self) -> str:
         return hashlib.sha256(self.model_dump_json().encode()).hexdigest()
 

@@ -7,6 +7,7 @@ import structlog
 
 from server.base.errors import NotFound, Refused
 from server.base.texts import say
+from server.base.times import vietnam_day
 from server.federation.cell.app_client import AppClient, AppUnavailable
 from server.federation.cell.boxes import BoxRefused, CommitteeTrustee
 from server.federation.protocol.client import PeerClient, PeerUnavailable
@@ -17,6 +18,7 @@ from server.session.log.boxes import BoxStage
 from server.store.boxes import ballots, cell_boxes, secrets
 from server.store.boxes.cell_boxes import CellBoxRow
 from server.store.core import CoreServices
+from server.store.federation import routing
 from voting.errors import VotingError
 
 AFTER_OUTAGE = timedelta(seconds=1)  # people are waiting
@@ -34,12 +36,22 @@ class BoxJob:
         self._retries: dict[str, tuple[BoxStage | None, datetime]] = {}  # by box
         self._forwarded: dict[str, int] = {}  # by box: seq of the last ballot that was sent on
 
-    async def run(self) -> datetime | None:
+    async def parts(self) -> list[str]:
+        """The committees, if there are several, and "" for the boxes of sessions without one."""
+        committees = await self.services.database.read(routing.committee_ids)
+        return [*committees, ""] if len(committees) > 1 else []
+
+    async def run(self, part: str | None = None) -> datetime | None:
         """Returns when to try again what has failed."""
         rows = await self.services.database.read(cell_boxes.all_boxes)
         if not rows:
             self._logs, self._retries, self._forwarded = None, {}, {}
             return None
+        if part is not None:
+            asked = {row.session_id for row in rows}, vietnam_day(self.services.clock())
+            found = await self.services.database.read(routing.committees_of_sessions, *asked)
+            owners = {session_id: committee.id for session_id, committee in found.items()}
+            rows = [row for row in rows if owners.get(row.session_id, "") == part]
         self._logs = logs = self._logs or SessionLog(self.services.database, lambda _: None)
         outcomes = await asyncio.gather(
             *(self._advance(logs, row) for row in rows), return_exceptions=True
@@ -47,7 +59,8 @@ class BoxJob:
         for outcome in outcomes:
             if isinstance(outcome, BaseException):
                 raise outcome
-        return min((due for _, due in self._retries.values()), default=None)
+        retries = filter(None, (self._retries.get(row.id) for row in rows))
+        return min((due for _, due in retries), default=None)
 
     async def _advance(self, logs: SessionLog, row: CellBoxRow) -> None:
         try:

@@ -18,7 +18,7 @@ from server.session.log.events_box import CELL_TRUSTEE, COMMITTEE_TRUSTEE, KeySi
 from server.store.boxes import ballots, secrets
 from server.store.core import CoreServices
 from server.store.database import Connection
-from server.store.federation import peer_keys, peers, restores
+from server.store.federation import peer_keys, restores, routing
 from voting import belenios
 from voting.signing import PublicKey
 
@@ -154,7 +154,7 @@ class CellTrustee:
         """The log has no key of the committee, so the law cannot check its signatures."""
 
         def keys(conn: Connection) -> list[PublicKey]:
-            committee = peers.committee(conn)
+            committee = routing.bound_committee(conn, self.current.state.session)
             known = peer_keys.keys_of(conn, committee.id) if committee else []
             return [PublicKey.from_text(spki) for spki in known]
 

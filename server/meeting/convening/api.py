@@ -242,7 +242,7 @@ def _begin_convening(conn: Connection, call: Call) -> Preparation | None:
 
 
 def _finish_convening(conn: Connection, call: Call) -> None:
-    """Dates the convening and queues the schedule message to each upper committee."""
+    """Dates the convening and queues the schedule message to the upper committee."""
     session_id = call.path["session_id"]
     store.lock_session(conn, session_id)
     session = store.session_by_id(conn, session_id)

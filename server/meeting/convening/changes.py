@@ -16,7 +16,7 @@ from server.meeting.convening.agenda import YEARS
 from server.meeting.convening.models import ReasonBody, RescheduleBody, SessionDetail
 from server.meeting.convening.notifications import (
     SessionNotice,
-    notify_committees,
+    notify_committee,
     notify_session_ending,
     notify_summoned,
 )
@@ -101,7 +101,7 @@ async def reschedule(call: Call[RescheduleBody]) -> SessionDetail:
         summonses.renew(conn, session_id, call.now, keep_answers=not move.time_changed)
         notify_summoned(conn, call.actor, session_id, told(state))
         enqueue_notifications(conn, call.actor, session_id, state.starts_at, _news(move))
-        notify_committees(conn, call.actor, state)
+        notify_committee(conn, call.actor, state)
         action = "session.reschedule" if move.time_changed else "session.relocate"
         call.actor.audit(conn, action, state.convened.title)
 

@@ -1,6 +1,6 @@
 """Notifications about changes to a convened session.
 
-They go to the summoned members and, through the outbox, to the upper committees.
+They go to the summoned members and, through the outbox, to its upper committee.
 """
 
 import hashlib
@@ -15,7 +15,7 @@ from server.session.log.state import State
 from server.store.accounts import accounts
 from server.store.caller import Actor
 from server.store.database import Connection
-from server.store.federation import outbox, peers
+from server.store.federation import outbox, routing
 from server.store.meeting import convening as store
 from server.store.meeting.summonses import REPLY_NOTICES
 
@@ -90,11 +90,11 @@ def notify_session_ending(conn: Connection, actor: Actor, state: State) -> None:
         notify_summoned(conn, actor, state.session, SessionNotice("session_leaderless", words))
     if state.opened_at is None:
         enqueue_notifications(conn, actor, state.session, state.starts_at, "cancelled")
-        notify_committees(conn, actor, state)
+        notify_committee(conn, actor, state)
 
 
-def notify_committees(conn: Connection, actor: Actor, state: State) -> None:
-    """Queues the session's appointed time, or that it is not held, for each upper committee."""
+def notify_committee(conn: Connection, actor: Actor, state: State) -> None:
+    """Queues the session's appointed time, or that it is not held, for its committee."""
     convened = state.convened
     message = ScheduleBody(
         session_id=state.session,
@@ -111,6 +111,6 @@ def notify_committees(conn: Connection, actor: Actor, state: State) -> None:
 def queue_schedule(conn: Connection, actor: Actor, message: ScheduleBody) -> None:
     body = message.model_dump_json()
     digest = hashlib.sha256(body.encode()).hexdigest()
-    for to in peers.committees(conn):
+    if to := routing.bind_session(conn, message.session_id, actor.today):
         about = actor.new_id(), to.id, "schedule", message.session_id
         outbox.queue(conn, *about, actor.now, sha256=digest, body=body)

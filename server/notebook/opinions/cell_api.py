@@ -7,7 +7,7 @@ from server.notebook.opinions import exchange
 from server.notebook.opinions import models as m
 from server.store.accounts import accounts, people
 from server.store.database import Connection
-from server.store.federation import peers
+from server.store.federation import routing
 from server.store.notebook import opinions as store
 
 LINK = {"link": "/y-kien"}
@@ -19,7 +19,7 @@ async def list_own(call: Call) -> m.OwnOpinions:
 
 def _own(conn: Connection, call: Call) -> m.OwnOpinions:
     rows = store.at_cell(conn, call.path["cell_id"], member_id=call.principal.member_id or "")
-    committee = peers.committee(conn)
+    committee = routing.committee_of_cell(conn, call.path["cell_id"], call.actor.today)
     return m.OwnOpinions(
         opinions=[m.Opinion.from_row(row) for row in rows],
         committee_page=f"{committee.url}/gop-y" if committee and committee.url else "",

@@ -53,13 +53,14 @@ def _skip_numbers(conn: Connection, count: int, now: datetime) -> str:
     """Lets a cell go on without its committee, beyond the numbers that it may have used."""
     if not restores.numbers_wait(conn):
         return say("recovery.not_waiting")
+    waiting = [one for one in register.cell_ids(conn) if restores.numbers_wait(conn, one)]
     restores.release_numbers(conn)
     book, today = RuleBook(conn), now.astimezone(VIETNAM).date()
-    for cell_id, kind, _ in product(register.cell_ids(conn), SYMBOLS, range(count)):
+    for cell_id, kind, _ in product(waiting, SYMBOLS, range(count)):
         years = register_years(book.of_cell(("", cell_id), today), now)
         register.take(conn, "", cell_id, years, kind)
     people.write_audit(conn, now, None, "copy.skip_numbers", str(count))
-    notices.tell(conn, now, [say("recovery.skipped", count=count)])
+    notices.tell(conn, now, [say("recovery.skipped", count=count)], waiting)
     return say("recovery.skipped", count=count)
 
 

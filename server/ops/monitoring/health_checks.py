@@ -16,6 +16,7 @@ from server.accounts.messages.health import failing_channels
 from server.base.errors import Unavailable
 from server.base.machine import free_bytes
 from server.base.probe_state import RECORDER_SILENCE, ProbeState
+from server.base.times import vietnam_day
 from server.config import Config
 from server.federation.peers.formats import FormatMismatches, format_mismatches
 from server.ops.backup.schedule import backup_status
@@ -29,7 +30,7 @@ from server.store import key_values, leases
 from server.store.archive import sessions as sessions_store
 from server.store.core import CoreServices
 from server.store.database import FULL, Connection
-from server.store.federation import health, outbox
+from server.store.federation import health, outbox, routing
 from server.store.ops import heartbeats
 from server.store.schema import SchemaBehind, require_current
 from signaling.client.localhost import tls_context
@@ -94,6 +95,7 @@ async def check_health(services: CoreServices, probes: ProbeState, now: datetime
         committee_away=stored.committee_away,
         history_differs=stored.history_differs,
         ruling_missing=stored.ruling_missing,
+        unclear_cells=stored.unclear_cells,
         older_committees=stored.formats.older_committees,
         newer_cells=stored.formats.newer_cells,
         silent_peers=stored.silent_peers if now - probes.listening_since > PEERS_RETURN else (),
@@ -133,6 +135,7 @@ class _StoredHealth:
     committee_away: datetime | None = None
     history_differs: bool = False
     ruling_missing: bool = False
+    unclear_cells: int = 0
     formats: FormatMismatches = field(default_factory=FormatMismatches)
     silent_peers: tuple[str, ...] = ()
     disk_needed: int = 0
@@ -158,6 +161,7 @@ def _read_stored_health(conn: Connection, config: Config, now: datetime) -> _Sto
         committee_away=committee[1] if committee else None,
         history_differs=key_values.get(conn, "history_differs") is not None,
         ruling_missing=key_values.get(conn, "ruling_missing") is not None,
+        unclear_cells=routing.count_unclear_cells(conn, vietnam_day(now)),
         formats=format_mismatches(conn),
         silent_peers=health.silent_since(conn, now - PEER_SILENT),
         disk_needed=disk_space.bytes_needed(conn, bool(config.recording_url), now),

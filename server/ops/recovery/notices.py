@@ -1,6 +1,6 @@
 """Tells the people of a restored installation what waits, what came back and what is lost."""
 
-from collections.abc import Iterable
+from collections.abc import Iterable, Sequence
 from datetime import datetime
 
 from server.base.texts import say
@@ -13,13 +13,29 @@ from server.store.federation import restores
 CODE = "restored"
 
 
-def tell(conn: Connection, now: datetime, sentences: Iterable[str]) -> None:
+def tell(
+    conn: Connection, now: datetime, sentences: Sequence[str], cells: Iterable[str] | None = None
+) -> None:
+    """Tells the administrators, and the leaders of these cells or of all."""
+    tell_administrators(conn, now, sentences)
+    tell_leaders(conn, now, sentences, register.cell_ids(conn) if cells is None else cells)
+
+
+def tell_administrators(conn: Connection, now: datetime, sentences: Sequence[str]) -> None:
+    _replace(conn, now, sentences, set(accounts.administrator_ids(conn)))
+
+
+def tell_leaders(
+    conn: Connection, now: datetime, sentences: Sequence[str], cells: Iterable[str]
+) -> None:
+    """Those who are not told as administrators."""
+    leaders = {one for cell_id in cells for one in accounts.leaders_of(conn, cell_id)}
+    _replace(conn, now, sentences, leaders - set(accounts.administrator_ids(conn)))
+
+
+def _replace(conn: Connection, now: datetime, sentences: Sequence[str], people: set[str]) -> None:
     """One notice for each of them, in place of any earlier one about a restore."""
-    backup = hour_vi(restores.own(conn)[-1].backup_at)
-    people = set(accounts.administrator_ids(conn))
-    for cell_id in register.cell_ids(conn):
-        people.update(accounts.leaders_of(conn, cell_id))
-    params = {"backup": backup, "what": " ".join(sentences)}
+    params = {"backup": hour_vi(restores.own(conn)[-1].backup_at), "what": " ".join(sentences)}
     accounts.replace_notices(conn, CODE, sorted(people), params, now)
 
 
@@ -29,5 +45,7 @@ def tell_officers(conn: Connection, now: datetime, backup_at: datetime) -> None:
     accounts.replace_notices(conn, "committee_restored", officers, params, now)
 
 
-def tell_waiting(conn: Connection, now: datetime, why: str) -> None:
-    tell(conn, now, [say(f"recovery.{why}"), say("recovery.way_on")])
+def tell_waiting(
+    conn: Connection, now: datetime, why: str, cells: Iterable[str] | None = None
+) -> None:
+    tell(conn, now, [say(f"recovery.{why}"), say("recovery.way_on")], cells)

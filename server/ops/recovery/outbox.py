@@ -1,6 +1,6 @@
 """The outbox kind with which a restored cell declares its restore and fetches back its sessions.
 
-Until it has finished, the cell takes no document number.
+Until its committee has answered, a cell takes no document number.
 """
 
 import json
@@ -10,8 +10,9 @@ from typing import Any
 
 import structlog
 
+from server.base.shortening import shorten
 from server.base.texts import say
-from server.base.times import to_text
+from server.base.times import to_text, vietnam_day
 from server.federation.cell.resync import PATH as HOLDINGS
 from server.federation.outbox import Kind, Message, Peer, PeerError, RetryLater, address
 from server.federation.outbox import explain_error as explain_peer_error
@@ -30,9 +31,9 @@ from server.recordings.storage import derived
 from server.store.core import CoreServices
 from server.store.database import Connection
 from server.store.documents import issuing
-from server.store.federation import holdings
+from server.store.federation import holdings, peers, routing
 from server.store.federation import restores as store
-from server.store.federation.restores import Restore
+from server.store.federation.restores import Restore, RestoreAnswer
 from server.store.recordings import retention
 from server.verify.destruction import certificate_fault
 from voting.signing import to_base64url
@@ -44,7 +45,7 @@ log = structlog.get_logger()
 class Recovery:
     def __init__(self, services: CoreServices, client: PeerClient) -> None:
         self.services, self.client = services, client
-        self._told_older = False
+        self._told_older: set[str] = set()
 
     def kind(self) -> Kind[list[Restore]]:
         return Kind("restore", _pending, self._recover, _explain)
@@ -67,8 +68,11 @@ class Recovery:
             for certificate in held.destroyed:
                 _destroy_again(conn, services, certificate)
             back = sum(store.is_recovered(conn, one.session_id) for one in held.sessions)
-            store.settle(conn)
-            notices.tell(conn, services.clock(), _outcome(back, failed, held.unreported))
+            answer, now = RestoreAnswer(True, back, failed, held.unreported), services.clock()
+            store.record_answer(conn, to.id, answer, now)
+            cells = routing.cells_of_committee(conn, to.id, vietnam_day(now))
+            notices.tell_leaders(conn, now, _outcome([answer]), cells)
+            notices.tell_administrators(conn, now, _outcome_of_all(conn))
 
         await services.database.write(settle)
 
@@ -97,7 +101,7 @@ class Recovery:
     async def _compare_with_older(self, to: Peer) -> None:
         """An older committee returns nothing, but may show that it holds nothing which we lack."""
         database, now = self.services.database, self.services.clock()
-        if self._told_older or not await database.read(store.numbers_wait):
+        if to.id in self._told_older or not await database.read(store.numbers_wait):
             return
         try:
             theirs = await self.client.get(address(to), HOLDINGS, Holdings)
@@ -106,21 +110,22 @@ class Recovery:
                 raise
             theirs = None
         await database.write(_after_comparing, now, to, theirs)
-        self._told_older = True
+        self._told_older.add(to.id)
 
 
 def _after_comparing(conn: Connection, now: datetime, to: Peer, theirs: Holdings | None) -> None:
     ours = {row.sha256 for row in holdings.acknowledged(conn, to.id)}
-    ours |= {row.sha256 for row in issuing.delivered(conn, issuing.OURS)}
+    ours |= {row.sha256 for row in issuing.delivered(conn, issuing.OURS, to.id)}
+    cells = routing.cells_of_committee(conn, to.id, vietnam_day(now))
     if theirs is not None and {*theirs.reports, *theirs.documents} <= ours:
-        store.release_numbers(conn)
-        notices.tell(conn, now, [say("recovery.nothing_missing")])
+        store.record_answer(conn, to.id, RestoreAnswer(complete=False), now)
+        notices.tell(conn, now, [say("recovery.nothing_missing")], cells)
     else:
-        notices.tell_waiting(conn, now, "older")
+        notices.tell_waiting(conn, now, "older", cells)
 
 
-def _pending(conn: Connection, _to: Peer) -> Sequence[Message[list[Restore]]]:
-    restores = store.own(conn, store.UNSETTLED)
+def _pending(conn: Connection, to: Peer) -> Sequence[Message[list[Restore]]]:
+    restores = store.unsettled_with(conn, to.id)
     return [Message("", restores)] if restores else []
 
 
@@ -141,7 +146,17 @@ def _destroy_again(conn: Connection, services: CoreServices, certificate: dict[s
             delete_rows(conn, said["session"])
 
 
-def _outcome(back: int, failed: Sequence[str], unreported: Sequence[str]) -> list[str]:
+def _outcome_of_all(conn: Connection) -> list[str]:
+    answers = store.answers(conn)
+    silent = [one.name for one in peers.committees(conn) if one.id not in answers]
+    waiting = [say("recovery.silent", names=shorten("; ".join(silent), 300))] if silent else []
+    return [*_outcome(list(answers.values())), *waiting]
+
+
+def _outcome(answers: Sequence[RestoreAnswer]) -> list[str]:
+    back = sum(one.recovered for one in answers)
+    failed = [title for one in answers for title in one.failed]
+    unreported = [title for one in answers for title in one.unreported]
     found = [say("recovery.came_back", count=back) if back else say("recovery.asked")]
     if failed:
         found.append(say("recovery.failed", titles="; ".join(failed)))

@@ -102,6 +102,7 @@ async def recover_report(
 
     def write(conn: Connection) -> None:
         recovery.put_session(conn, state, services.clock())
+        convening.change_session(conn, session_id, {"committee_id": committee_id})
         if common < len(entries):
             recovery.replace_log(conn, state, entries, common)
         report_store.put_files(conn, session_id, files)

@@ -59,7 +59,7 @@ async def write_export(
         },
     }
     statements = await services.database.read(store.checkpoints, session_id)
-    keys = await services.database.read(_keys, services)
+    keys = await services.database.read(_keys, services, session_id)
     report = await _report(services, entries)
 
     def write(archive: zipfile.ZipFile) -> None:
@@ -112,7 +112,7 @@ def require_room(services: Services) -> None:
         raise Unavailable("disk_full")
 
 
-def _keys(conn: Connection, services: Services) -> dict[str, Any]:
+def _keys(conn: Connection, services: Services, session_id: str) -> dict[str, Any]:
     """Public keys, for checking only; trust in them comes from fingerprints read out elsewhere."""
     recorder = enrolled_key(services.config.recorder_spki_file)
     seal = services.keys.seal
@@ -124,7 +124,7 @@ def _keys(conn: Connection, services: Services) -> dict[str, Any]:
             "rotations": [asdict(one) for one in services.keys.rotations],
         },
         "recorder": recorder and {"key_id": recorder.key_id, "spki": to_base64url(recorder.spki)},
-        "committees": [asdict(key) for key in peer_keys.committees(conn)],
+        "committees": [asdict(key) for key in peer_keys.of_sessions_committee(conn, session_id)],
     }
 
 

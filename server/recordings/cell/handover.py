@@ -64,7 +64,7 @@ class RecordingSender:
             wanted = await self.client.get(address(to), PATH, RecordingsWanted)
         if wanted.sessions:
             now = self.services.clock()
-            await self.services.database.write(store.mark_requested, wanted.sessions, now)
+            await self.services.database.write(store.mark_requested, to.id, wanted.sessions, now)
 
     async def _send_batch(self, to: Peer, session_id: str) -> None:
         """Ask which files are wanted next, and send them."""

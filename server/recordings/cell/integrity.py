@@ -55,7 +55,7 @@ async def verify_stored_session(services: Services, session_id: str, now: dateti
         raise NotFound()
     head = await database.read(events.head, session_id)
     statements = await database.read(sessions.checkpoints, session_id)
-    committees = await database.read(peer_keys.committees)
+    committees = await database.read(peer_keys.of_sessions_committee, session_id)
     key = await asyncio.to_thread(enrolled_key, services.config.recorder_spki_file)
     evidence = StoredEvidence(entries, statements, recording_directory(services, session_id))
     if certificates := await database.read(retention.certificates, session_id):

@@ -40,7 +40,7 @@ class KeyEscrowSender:
 
     def __init__(self, services: CoreServices, client: PeerClient) -> None:
         self.services, self.client = services, client
-        self._audit = ""  # the committee's audit key, once this worker has fetched it
+        self._audit: dict[str, str] = {}  # by committee: its key, once this worker has fetched it
 
     def kinds(self) -> list[Kind[Any]]:
         return [
@@ -49,18 +49,18 @@ class KeyEscrowSender:
         ]
 
     async def _refresh_audit_key(self, committee: Peer) -> None:
-        self._audit = ""
-        self._audit = await self.fetch_audit_key(committee)
+        self._audit.pop(committee.id, None)
+        self._audit[committee.id] = await self.fetch_audit_key(committee)
 
     def _pending(self, conn: Connection, committee: Peer) -> Sequence[Message[str]]:
-        if not self._audit:
+        if committee.id not in self._audit:
             return []
-        between = self._recipient_pair(self._audit)
+        between = self._recipient_pair(self._audit[committee.id])
         found = retention.without_escrowed_key(conn, committee.id, between)
         return [Message(one, one, one) for one in found]
 
     async def _send(self, committee: Peer, session_id: str) -> None:
-        await self.deposit(committee, self._audit, session_id)
+        await self.deposit(committee, self._audit[committee.id], session_id)
 
     async def fetch_audit_key(self, committee: Peer) -> str:
         """Fetch, verify and store the committee's audit key, to which keys are then wrapped.
@@ -72,7 +72,8 @@ class KeyEscrowSender:
         _require_signed(committee, audit_statement(audit_key.recipient, nonce), audit_key.signature)
         encryptor(audit_key.recipient)  # an invalid key must not block the creation of session keys
         known, now = {"recipient": audit_key.recipient}, self.services.clock()
-        await self.services.database.write(key_values.put, session_keys.AUDIT, known, now)
+        name = session_keys.AUDIT + committee.id
+        await self.services.database.write(key_values.put, name, known, now)
         return audit_key.recipient
 
     async def deposit(self, committee: Peer, audit: str, session_id: str) -> None:

@@ -19,10 +19,11 @@ from server.recordings.keys import age_key
 from server.store import key_values
 from server.store.blobs import BlobMissing, LocalBlobs, translate_os_errors
 from server.store.core import Blobs, CoreServices
+from server.store.federation import routing
 from server.store.recordings import retention
 
 OWN_KEY_FILE, ESCROWED_KEY_FILE = "key.age", "handed.age"
-AUDIT = "audit_key"  # key-value store: the public key that our committee has signed
+AUDIT = "audit_key/"  # with a committee's id, in the key-value store: the public key it has signed
 log = structlog.get_logger()
 
 
@@ -82,7 +83,7 @@ async def session_key(services: CoreServices, session_id: str) -> SessionKey:
     if not data:
         new = SessionKey(session_id, (str(x25519.Identity.generate()),))
         store, name = _place(services, session_id, OWN_KEY_FILE)
-        await store.put_if_absent(name, new.wrap_for(*await _key_recipients(services)))
+        await store.put_if_absent(name, new.wrap_for(*await _key_recipients(services, session_id)))
         data = await store.get(name)  # another process may have been first
     key = unwrap_key(services, session_id, data)
     if key is None:
@@ -143,7 +144,7 @@ async def read_key_file(
 async def store_key(services: CoreServices, key: SessionKey, which: str = OWN_KEY_FILE) -> None:
     """Wrap the key to the current recipients and replace the stored file."""
     store, name = _place(services, key.session_id, which)
-    await store.put(name, key.wrap_for(*await _key_recipients(services)))
+    await store.put(name, key.wrap_for(*await _key_recipients(services, key.session_id)))
     if services.config.recording_url:  # its copy there is renewed too
         await services.database.write(retention.change, key.session_id, {"moved_at": None})
     if await services.database.read(retention.destroyed, key.session_id):  # meanwhile
@@ -166,8 +167,11 @@ def is_cell(services: CoreServices) -> bool:
     return services.config.installation_kind == "cell"
 
 
-async def _key_recipients(services: CoreServices) -> list[str]:
-    audit = await services.database.read(key_values.get, AUDIT)
+async def _key_recipients(services: CoreServices, session_id: str) -> list[str]:
+    """Our key, and the audit key of the session's own committee."""
+    read = services.database.read
+    committee = await read(routing.bound_committee, session_id)
+    audit = await read(key_values.get, AUDIT + committee.id) if committee else None
     return [age_key.recipient(services), *([audit[0]["recipient"]] if audit else [])]
 
 

@@ -21,6 +21,7 @@ from server.base.keys import Keyring
 from server.base.texts import say
 from server.base.threads import in_thread_pool
 from server.base.times import VIETNAM, to_text
+from server.federation.cell.binding import committee_for
 from server.federation.protocol.client import PeerAddress, PeerRefused, PeerUnavailable
 from server.recordings.cell.key_escrow import PATH, KeyEscrowSender
 from server.recordings.committee.assessment import segment_basename
@@ -144,7 +145,7 @@ class RecordingDestroyer:
     async def _with_consent(self, session_id: str, certificate: Certificate) -> Certificate:
         """Get the committee's countersignature; whoever runs this server has our own key."""
         database, escort = self.services.database, self.escort
-        committee = await database.read(peers.committee)
+        committee = await committee_for(self.services, session_id)
         if committee is None:
             raise PeerUnavailable("no committee")
         # Its copy must not be left without a key.

@@ -33,8 +33,9 @@ def advance_access_head(conn: Connection, line: AccessLineRow) -> None:
 # At the cell.
 
 
-def held_heads(conn: Connection) -> dict[str, str]:
-    return {row.session_id: row.body for row in conn.execute(select(held_access_head))}
+def held_heads(conn: Connection, session_ids: list[str]) -> dict[str, str]:
+    query = select(held_access_head).where(held_access_head.c.session_id.in_(session_ids))
+    return {row.session_id: row.body for row in conn.execute(query)}
 
 
 def hold_heads(conn: Connection, bodies: dict[str, str]) -> None:

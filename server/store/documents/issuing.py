@@ -104,13 +104,15 @@ def next_due_for_check(conn: Connection, now: datetime) -> IssuedDocumentRow | N
     return fetch_first(conn, IssuedDocumentRow, query.order_by(document.c.look_at).limit(1))
 
 
-def delivered(conn: Connection, peer_id: str) -> Sequence[DeliveredDocument]:
-    """Key and SHA-256 of all that has arrived at the committee."""
+def delivered(conn: Connection, peer_id: str, to: str = "") -> Sequence[DeliveredDocument]:
+    """Key and SHA-256 of all that has arrived at a committee; at a cell, `to` says which."""
     query = select(*document.c[(*KEY, "sha256")]).where(
         document.c.peer_id == peer_id,
         document.c.received_at.is_not(None),
         document.c.send_at.is_(None),
     )
+    if to:
+        query = query.where(document.c.session_id.in_(reported_sessions(to)))
     return fetch_all(conn, DeliveredDocument, query)
 
 

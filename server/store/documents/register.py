@@ -28,7 +28,7 @@ def take(conn: Connection, session_id: str, cell_id: str, years: range, kind: st
 
     Raises Conflict while a restored installation does not know its last numbers.
     """
-    if restores.numbers_wait(conn):
+    if restores.numbers_wait(conn, cell_id):
         raise Conflict("numbers_wait")
     _lock_register(conn, cell_id)
     query = select(func.max(table.c.number)).where(

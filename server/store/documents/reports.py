@@ -8,6 +8,7 @@ from sqlalchemy import Connection, delete, func, insert, select, update
 
 from server.session.log.stages import ENDED, RUNNING
 from server.store.documents.rows import ReportRow, ReportUnderReview
+from server.store.federation.routing import may_be_bound_to
 from server.store.rows import fetch_all, fetch_first
 from server.store.tables.federation import outbox, peer
 from server.store.tables.main import report, session
@@ -16,9 +17,9 @@ _RUNNING = [stage.value for stage in RUNNING]
 _ENDED = [stage.value for stage in ENDED]
 
 
-def running(conn: Connection) -> Sequence[str]:
+def running(conn: Connection, committee_id: str | None = None) -> Sequence[str]:
     """Sessions that are open now."""
-    query = select(session.c.id).where(session.c.stage.in_(_RUNNING))
+    query = select(session.c.id).where(session.c.stage.in_(_RUNNING), may_be_bound_to(committee_id))
     return conn.execute(query).scalars().all()
 
 
@@ -43,16 +44,18 @@ def unreported(conn: Connection, since: datetime | None = None) -> Sequence[str]
     return conn.execute(query.order_by(session.c.closed_at)).scalars().all()
 
 
-def unwitnessed(conn: Connection, since: datetime) -> Sequence[str]:
+def unwitnessed(
+    conn: Connection, since: datetime, committee_id: str | None = None
+) -> Sequence[str]:
     """Sessions that ended lately and whose end the upper committee may not have countersigned.
 
     Also those called off before they were opened, so that nobody waits for them.
     """
     query = select(session.c.id).where(session.c.stage.in_(_ENDED), session.c.closed_at >= since)
-    return conn.execute(query).scalars().all()
+    return conn.execute(query.where(may_be_bound_to(committee_id))).scalars().all()
 
 
-def under_review(conn: Connection, since: datetime) -> Sequence[ReportUnderReview]:
+def under_review(conn: Connection, peer_id: str, since: datetime) -> Sequence[ReportUnderReview]:
     """Acknowledged reports, the newest of each session first."""
     query = (
         select(
@@ -72,7 +75,7 @@ def under_review(conn: Connection, since: datetime) -> Sequence[ReportUnderRevie
             outbox.c.kind == "report",
             outbox.c.state == "acknowledged",
             outbox.c.created_at >= since,
-            peer.c.confirmed_at.is_not(None),
+            peer.c.id == peer_id,
         )
         .order_by(outbox.c.created_at.desc())
     )

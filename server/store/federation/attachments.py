@@ -14,8 +14,9 @@ from server.store.tables.main import agenda_item, document, session
 _ACKNOWLEDGED = select(outbox.c.session_id).filter_by(kind="report", state="acknowledged")
 
 
-def count_reports(conn: Connection) -> int:
-    return conn.execute(select(func.count()).select_from(_ACKNOWLEDGED.subquery())).scalar_one()
+def count_reports(conn: Connection, peer_id: str) -> int:
+    theirs = _ACKNOWLEDGED.filter_by(peer_id=peer_id).subquery()
+    return conn.execute(select(func.count()).select_from(theirs)).scalar_one()
 
 
 def reported(conn: Connection, peer_id: str) -> Sequence[ReportedAttachment]:

@@ -9,6 +9,7 @@ from sqlalchemy import Connection, delete, exists, insert, or_, select, update
 from server.store.federation.rows import CommitteeKey, PeerRow, ProposedKeyRow
 from server.store.rows import fetch_all
 from server.store.tables.federation import former_key, peer, proposed_key
+from server.store.tables.main import session
 
 How = Literal["rotation", "administrator"]
 
@@ -78,9 +79,9 @@ def acceptances(conn: Connection, peer_id: str) -> Sequence[str]:
     return conn.execute(query.order_by(former_key.c.ended_at)).scalars().all()
 
 
-def committees(conn: Connection) -> Sequence[CommitteeKey]:
-    """Every key, also those given up, of the upper committees."""
-    ours = (peer.c.kind == "committee") & peer.c.witness & peer.c.confirmed_at.is_not(None)
+def of_sessions_committee(conn: Connection, session_id: str) -> Sequence[CommitteeKey]:
+    """Every key, also those given up, of the committee that the session is bound to."""
+    ours = peer.c.id.in_(select(session.c.committee_id).where(session.c.id == session_id))
     now = select(peer.c.name, peer.c.key_id, peer.c.spki).where(ours)
     before = (
         select(peer.c.name, former_key.c.key_id, former_key.c.spki)
@@ -89,6 +90,15 @@ def committees(conn: Connection) -> Sequence[CommitteeKey]:
     )
     rows = [*fetch_all(conn, CommitteeKey, now), *fetch_all(conn, CommitteeKey, before)]
     return sorted(rows, key=lambda row: row.key_id)
+
+
+def ids_of_other_committees(conn: Connection, peer_id: str) -> list[str]:
+    """The ids of all keys, also those given up, of the upper committees except this one."""
+    others = (
+        (peer.c.kind == "committee") & peer.c.confirmed_at.is_not(None) & (peer.c.id != peer_id)
+    )
+    before = select(former_key.c.key_id).join(peer, peer.c.id == former_key.c.peer_id)
+    return sorted(conn.scalars(select(peer.c.key_id).where(others).union(before.where(others))))
 
 
 def propose(conn: Connection, peer_id: str, key_id: str, spki: str, now: datetime) -> None:

@@ -99,11 +99,6 @@ def higher_committees(conn: Connection) -> Sequence[PeerRow]:
     return [row for row in committees_above(conn) if not row.witness]
 
 
-def committee(conn: Connection) -> PeerRow | None:
-    """The upper committee's installation: the first that both sides have confirmed."""
-    return next(iter(committees(conn)), None)
-
-
 def put_peer(conn: Connection, values: Mapping[str, Any]) -> bool:
     """Adds a peer, or replaces one that is not confirmed; False when a confirmed one is there."""
     old = peer_by_id(conn, values["id"])

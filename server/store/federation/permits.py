@@ -16,7 +16,7 @@ from server.store.accounts import people
 from server.store.accounts.rows import AuthorisationRow
 from server.store.accounts.scopes import among_cells
 from server.store.conditions import one_of
-from server.store.federation import dispatches
+from server.store.federation import dispatches, routing
 from server.store.federation.dispatch_envelopes import parse_dispatch
 from server.store.federation.dispatch_models import Dispatch, Envelope
 from server.store.tables.oversight import dispatch
@@ -54,8 +54,14 @@ def require_unrevoked(conn: Connection, cell_id: str, number: str) -> None:
 def permit_on(
     conn: Connection, cell_id: str, day: date, revoked: bool = False
 ) -> AuthorisationRow | None:
-    """At a cell: the newest that covers the day and is in force, or else is `revoked`."""
-    rows = people.authorisations(conn, cell_id)
+    """At a cell: the newest that covers the day and is in force, or else is `revoked`.
+
+    A permit that a former committee sent does not count after the cell's move.
+    """
+    committee = routing.committee_of_cell(conn, cell_id, day)
+    sent = _find(conn, cell_id=cell_id, kind="permit") if committee else []
+    former = {one.id for one in sent if committee and one.sender != committee.id}
+    rows = [row for row in people.authorisations(conn, cell_id) if row.id not in former]
     covering = (row for row in rows if row.date <= day <= row.valid_until)
     return next(
         (row for row in covering if bool(revocation_of(conn, cell_id, row.number)) == revoked), None

@@ -21,6 +21,7 @@ from server.store.tables.recovery import recovered_session, restore_statement
 RESTORES = "restores"  # each as [the backup's time, the restore's time]
 UNSETTLED = "restore_unsettled"  # a cell has not yet fetched what the committee holds
 NUMBERS_WAIT = "numbers_wait"  # and takes no document number
+ANSWER = "restore_answer/"  # and a committee's id
 SETTLING = timedelta(minutes=10)  # after its close, a session's log and recording still grow
 
 
@@ -33,6 +34,16 @@ class Restore:
 
     def covers(self, time: datetime) -> bool:
         return self.backup_at <= time <= self.restored_at
+
+
+@dataclass(frozen=True, slots=True)
+class RestoreAnswer:
+    """What came back from one committee. The sessions are named by their titles."""
+
+    complete: bool  # False: an older committee, which only showed that it has nothing newer
+    recovered: int = 0
+    failed: Sequence[str] = ()
+    unreported: Sequence[str] = ()
 
 
 @dataclass(frozen=True, slots=True)
@@ -49,6 +60,8 @@ def record_own(conn: Connection, restore: Restore, is_cell: bool) -> None:
     for name in (RESTORES, UNSETTLED) if is_cell else (RESTORES,):
         before = key_values.get(conn, name)
         key_values.put(conn, name, [*(before[0] if before else ()), times], restore.restored_at)
+    for peer_id in answers(conn):
+        key_values.forget(conn, ANSWER + peer_id)
     key_values.set_flag(conn, NUMBERS_WAIT, is_cell, restore.restored_at)
 
 
@@ -58,19 +71,52 @@ def own(conn: Connection, name: str = RESTORES) -> list[Restore]:
     return [Restore(*map(from_text, times)) for times in found[0]] if found else []
 
 
-def numbers_wait(conn: Connection) -> bool:
-    """Without a committee there is nobody to ask."""
-    return key_values.get(conn, NUMBERS_WAIT) is not None and peers.committee(conn) is not None
+def answers(conn: Connection) -> dict[str, RestoreAnswer]:
+    """By committee: what it has answered about the unsettled restores."""
+    found = key_values.with_prefix(conn, ANSWER)
+    return {peer_id: RestoreAnswer(**value) for peer_id, value in found.items()}
 
 
-def settle(conn: Connection) -> None:
-    key_values.forget(conn, UNSETTLED)
-    release_numbers(conn)
+def numbers_wait(conn: Connection, cell_id: str | None = None) -> bool:
+    """Whether any cell, or this one, has a committee that has not named its last numbers.
+
+    A cell waits for the committees of its sessions, or for all if it has none.
+    """
+    if key_values.get(conn, NUMBERS_WAIT) is None:
+        return False
+    silent = {one.id for one in peers.committees(conn)} - answers(conn).keys()
+    bound = select(session.c.committee_id).filter_by(cell_id=cell_id).distinct()
+    own_committees = set(conn.scalars(bound)) - {""}
+    return bool(silent & own_committees if own_committees else silent)
+
+
+def session_numbers_wait(conn: Connection, session_id: str) -> bool:
+    return numbers_wait(conn, conn.scalar(select(session.c.cell_id).filter_by(id=session_id)))
+
+
+def record_answer(conn: Connection, peer_id: str, answer: RestoreAnswer, now: datetime) -> None:
+    """Releases the numbers of that committee's cells. The last answer settles the restore."""
+    key_values.put(conn, ANSWER + peer_id, asdict(answer), now)
+    changes.note(conn, session.name)  # wakes the job that prepares reports
+    if not numbers_wait(conn):
+        release_numbers(conn)
+    if {one.id for one in peers.committees(conn)} <= _settled(conn):
+        key_values.forget(conn, UNSETTLED)
+
+
+def _settled(conn: Connection) -> set[str]:
+    return {peer_id for peer_id, answer in answers(conn).items() if answer.complete}
+
+
+def unsettled_with(conn: Connection, peer_id: str) -> list[Restore]:
+    """The restores that this committee has not answered yet."""
+    unsettled = own(conn, UNSETTLED)
+    return [] if unsettled and peer_id in _settled(conn) else unsettled
 
 
 def release_numbers(conn: Connection) -> None:
     key_values.forget(conn, NUMBERS_WAIT)
-    changes.note(conn, session.name)  # wakes the job that prepares reports
+    changes.note(conn, session.name)
 
 
 def mark_recovered(conn: Connection, session_id: str, now: datetime) -> None:
@@ -94,12 +140,12 @@ def is_recording_lost(conn: Connection, session_id: str) -> bool:
 
 
 def in_doubt(conn: Connection, session_ids: Sequence[str]) -> set[str]:
-    """Those that may have gone on after the backup, while the committee has not been asked."""
+    """Those that may have gone on after the backup, while their committee has not answered."""
     if not (unsettled := own(conn, UNSETTLED)):
         return set()
     first, last, of = unsettled[0].backup_at - SETTLING, unsettled[-1].restored_at, session.c
     due = (of.opened_at < last) | ((of.starts_at < last) & (of.convened_at < last))
-    query = select(of.id).where(of.id.in_(session_ids), due)
+    query = select(of.id).where(of.id.in_(session_ids), due, of.committee_id.not_in(_settled(conn)))
     return set(conn.execute(query.where(of.closed_at.is_(None) | (of.closed_at > first))).scalars())
 
 

@@ -1,25 +1,32 @@
 """Which committee each cell and each session of this installation reports to.
 
-A cell follows the tree of bodies. A session keeps the committee that first heard of it, for as
-long as that committee is paired, so that a cell's move never splits a session's evidence.
+A cell follows the tree of bodies. A session keeps the committee that first heard of it, so that
+a cell's move never splits a session's evidence.
 """
 
 from collections.abc import Collection
 from datetime import date
 from functools import cache
 
-from sqlalchemy import Connection, and_, select, update
+from sqlalchemy import ColumnElement, Connection, and_, or_, select, true, update
 
 from server.base.routing import Routing
 from server.store.bodies.tree import body_of_cell, on_day, tree_on
+from server.store.conditions import one_of
 from server.store.federation import peers
 from server.store.federation.rows import PeerRow
+from server.store.rows import fetch_first
 from server.store.tables.bodies import cell_body
+from server.store.tables.federation import peer
 from server.store.tables.main import cell, session
 
 
 def routing_on(conn: Connection, day: date) -> Routing:
-    return Routing(tree_on(conn, day), [one.id for one in peers.committees(conn)])
+    return Routing(tree_on(conn, day), committee_ids(conn))
+
+
+def committee_ids(conn: Connection) -> list[str]:
+    return [one.id for one in peers.committees(conn)]
 
 
 def committee_of_cell(conn: Connection, cell_id: str, day: date) -> PeerRow | None:
@@ -28,19 +35,64 @@ def committee_of_cell(conn: Connection, cell_id: str, day: date) -> PeerRow | No
     return peers.peer_by_id(conn, chosen) if chosen else None
 
 
+def is_cell_of(conn: Connection, peer_id: str, cell_id: str, day: date) -> bool:
+    return routing_on(conn, day).committee_of(body_of_cell(conn, ("", cell_id), day)) == peer_id
+
+
+def bodies_of_cells(conn: Connection, day: date, root: str) -> dict[str, str]:
+    """Every cell's body, by the cell's id."""
+    query = select(cell.c.id, cell_body.c.body_id).outerjoin(cell_body, _placed(cell.c.id, day))
+    return {cell_id: body_id or root for cell_id, body_id in conn.execute(query)}
+
+
 def committees_of_cells(conn: Connection, day: date) -> dict[str, str | None]:
     """The id of every cell's committee, by the cell's id."""
     routing = routing_on(conn, day)
-    committee_of = cache(routing.committee_of)
-    placed = and_(
-        cell_body.c.peer_id == "", cell_body.c.cell_id == cell.c.id, on_day(cell_body, day)
+    committee_of, bodies = (
+        cache(routing.committee_of),
+        bodies_of_cells(conn, day, routing.tree.root),
     )
-    rows = conn.execute(select(cell.c.id, cell_body.c.body_id).outerjoin(cell_body, placed))
-    return {cell_id: committee_of(body_id or routing.tree.root) for cell_id, body_id in rows}
+    return {cell_id: committee_of(body_id) for cell_id, body_id in bodies.items()}
+
+
+def count_unclear_cells(conn: Connection, day: date) -> int:
+    """How many cells report to nobody although a committee is paired."""
+    if not peers.committees(conn):
+        return 0
+    return sum(to is None for to in committees_of_cells(conn, day).values())
+
+
+def reports_to(conn: Connection, peer_id: str, day: date) -> ColumnElement[bool]:
+    """A condition on the table `cell`, which spares reading other committees' cells."""
+    routing = routing_on(conn, day)
+    bodies = [one for one in routing.tree.bodies if routing.committee_of(one) == peer_id]
+    placed = select(cell_body.c.cell_id).where(cell_body.c.peer_id == "", on_day(cell_body, day))
+    if routing.committee_of(routing.tree.root) == peer_id:
+        return cell.c.id.not_in(placed.where(cell_body.c.body_id.not_in(bodies)))
+    return cell.c.id.in_(placed.where(cell_body.c.body_id.in_(bodies)))
+
+
+def cell_names(conn: Connection, peer_id: str, day: date) -> dict[str, str]:
+    """The cells that report to this committee, by id."""
+    query = select(*cell.c["id", "name"]).where(reports_to(conn, peer_id, day))
+    return {row.id: row.name for row in conn.execute(query)}
 
 
 def cells_of_committee(conn: Connection, peer_id: str, day: date) -> frozenset[str]:
-    return frozenset(one for one, to in committees_of_cells(conn, day).items() if to == peer_id)
+    return frozenset(cell_names(conn, peer_id, day))
+
+
+def bound_committee(conn: Connection, session_id: str) -> PeerRow | None:
+    """None until a committee has heard of the session."""
+    query = select(peer).join(session, session.c.committee_id == peer.c.id)
+    bound = query.where(session.c.id == session_id, peer.c.confirmed_at.is_not(None))
+    return fetch_first(conn, PeerRow, bound)
+
+
+def may_be_bound_to(peer_id: str | None) -> ColumnElement[bool]:
+    """A condition on the table `session`. With None it admits every session."""
+    bound = session.c.committee_id
+    return true() if peer_id is None else or_(bound == peer_id, bound == "")
 
 
 def committee_of_session(conn: Connection, session_id: str, day: date) -> PeerRow | None:
@@ -52,15 +104,19 @@ def committees_of_sessions(
     conn: Connection, session_ids: Collection[str], day: date
 ) -> dict[str, PeerRow]:
     """By session. One without a committee is left out."""
-    paired = {one.id: one for one in peers.committees(conn)}
-    if not paired or not session_ids:
+    paired = {one.id: one for one in peers.committees(conn)} if session_ids else {}
+    if not paired:
         return {}
-    query = select(*session.c["id", "cell_id", "committee_id"]).where(session.c.id.in_(session_ids))
+    query = (
+        select(session.c.id, session.c.committee_id, cell_body.c.body_id)
+        .outerjoin(cell_body, _placed(session.c.cell_id, day))
+        .where(one_of(session.c.id, session_ids))
+    )
     routing, found = None, {}
-    for session_id, cell_id, chosen in conn.execute(query).all():
+    for session_id, chosen, body_id in conn.execute(query).all():
         if chosen not in paired:
             routing = routing or Routing(tree_on(conn, day), list(paired))
-            chosen = routing.committee_of(body_of_cell(conn, ("", cell_id), day))
+            chosen = routing.committee_of(body_id or routing.tree.root)
         if chosen:
             found[session_id] = paired[chosen]
     return found
@@ -74,3 +130,7 @@ def bind_session(conn: Connection, session_id: str, day: date) -> PeerRow | None
         unbound = update(session).where(this, session.c.committee_id != committee.id)
         conn.execute(unbound.values(committee_id=committee.id))
     return committee
+
+
+def _placed(cell_id: ColumnElement[str], day: date) -> ColumnElement[bool]:
+    return and_(cell_body.c.peer_id == "", cell_body.c.cell_id == cell_id, on_day(cell_body, day))

@@ -3,7 +3,7 @@
 from collections.abc import Collection, Sequence
 from dataclasses import asdict
 
-from sqlalchemy import Connection, insert, select, update
+from sqlalchemy import Connection, func, insert, select, update
 
 from server.base.names import name_order
 from server.base.tree import Cell
@@ -28,6 +28,11 @@ def cells(conn: Connection, /, **having: str) -> Sequence[RegisteredCell]:
 def cells_among(conn: Connection, these: Collection[Cell]) -> Sequence[RegisteredCell]:
     query = select(registered_cell).where(among_cells(registered_cell, these))
     return fetch_all(conn, RegisteredCell, query)
+
+
+def count_cells(conn: Connection, peer_id: str) -> int:
+    query = select(func.count()).where(registered_cell.c.peer_id == peer_id)
+    return conn.execute(query).scalar_one()
 
 
 def put_cell(conn: Connection, row: RegisteredCell) -> None:

@@ -9,7 +9,7 @@ from server.store.federation.outbox import reported_sessions
 from server.store.recordings.rows import HandoverRow
 from server.store.rows import fetch_first
 from server.store.tables.federation import handover
-from server.store.tables.main import recording
+from server.store.tables.main import recording, session
 
 
 def begin(conn: Connection, session_id: str, now: datetime) -> None:
@@ -22,9 +22,12 @@ def begin(conn: Connection, session_id: str, now: datetime) -> None:
         _change(conn, session_id, state="waiting", changed_at=now)
 
 
-def mark_requested(conn: Connection, session_ids: Collection[str], now: datetime) -> None:
-    """Of what the committee names, the recordings that were finished here."""
-    finished = recording.c.finished_at.is_not(None)
+def mark_requested(
+    conn: Connection, peer_id: str, session_ids: Collection[str], now: datetime
+) -> None:
+    """Of what the committee names, the recordings that were finished here and reported to it."""
+    theirs = recording.c.session_id.in_(reported_sessions(peer_id))
+    finished = recording.c.finished_at.is_not(None) & theirs
     query = select(recording.c.session_id).where(recording.c.session_id.in_(session_ids), finished)
     for session_id in conn.execute(query).scalars().all():
         begin(conn, session_id, now)
@@ -51,8 +54,11 @@ def get_handover(conn: Connection, session_id: str) -> HandoverRow | None:
     return fetch_first(conn, HandoverRow, query)
 
 
-def count_waiting(conn: Connection) -> int:
-    return conn.execute(select(func.count()).where(handover.c.state == "waiting")).scalar_one()
+def count_waiting(conn: Connection) -> dict[str, int]:
+    """By the committee that they are to go to."""
+    query = select(session.c.committee_id, func.count()).join_from(handover, session)
+    waiting = query.where(handover.c.state == "waiting").group_by(session.c.committee_id)
+    return {row[0]: row[1] for row in conn.execute(waiting)}
 
 
 def _change(conn: Connection, session_id: str, **values: object) -> None:

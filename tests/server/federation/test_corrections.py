@@ -95,7 +95,7 @@ async def test_a_returned_report_comes_back_as_a_second_version_beside_the_first
         ok(await review(officer, accept=False, note=NOTE))
         await send_once(cell_side.services, "review")
         decided = (await cell_side.events("report-reviewed"))[0].event
-        key = (await cell_side.services.database.read(store.committee)).spki
+        key = (await cell_side.services.database.read(store.committees))[0].spki
         said = statements.review(
             SESSION, first["sha256"], "returned", NOTE, from_text(decided.reviewed_at)
         )

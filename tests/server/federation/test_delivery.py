@@ -78,7 +78,7 @@ async def test_the_report_of_a_closed_session_is_acknowledged_by_itself(pair: Pa
         "committee": "Đảng ủy xã Thử",
         "received_at": event.received_at,
     }
-    peer = await cell_side.services.database.read(store.committee)
+    (peer,) = await cell_side.services.database.read(store.committees)
     assert PublicKey.from_spki(from_base64url(peer.spki)).verify(said, event.signature)
 
 

@@ -115,7 +115,7 @@ def test_a_backup_of_the_released_version_opens_whole(config: Config) -> None:
 
 def test_an_upgrade_sends_up_no_paper_that_was_attached_before_it(config: Config) -> None:
     database = Database(config.database_url)
-    committee = database.write_blocking(peers.committee)
+    (committee,) = database.write_blocking(peers.committees)
     reported = database.write_blocking(attachments.reported, committee.id)
     database.close()
     assert reported

@@ -48,7 +48,7 @@ async def test_an_explanation_that_cannot_be_sent_is_refused_and_not_kept(
     pair: Pair, reported: Meeting
 ):
     services = pair[0].services
-    committee = await services.database.read(peers.committee)
+    (committee,) = await services.database.read(peers.committees)
     async with await of_cell(pair[0], "secretary") as leader:
         empty = await leader.post(EXPLANATIONS, json={"text": " "})
         assert empty.json()["code"] == "dispatch_empty"

@@ -53,7 +53,7 @@ async def heard(side: Installation) -> bool:
 
 async def escorted(cell: Installation) -> None:
     """As a new worker does, after any backoff has passed."""
-    committee = await cell.services.database.read(peers.committee)
+    (committee,) = await cell.services.database.read(peers.committees)
     await cell.services.database.write(outbox.end_backoff, committee.id, cell.services.clock())
     await send_once(cell.services, "audit_key", "session_key")
 
@@ -182,7 +182,7 @@ async def test_an_audit_key_that_the_committee_did_not_sign_is_not_used(
         key_escrow, "audit_key", lambda *asked: true(*asked).model_copy(update=other)
     )
     await escorted(pair[0])
-    assert await pair[0].services.database.read(key_values.get, session_keys.AUDIT) is None
+    assert await pair[0].services.database.read(key_values.with_prefix, session_keys.AUDIT) == {}
     monkeypatch.undo()
     await escorted(pair[0])
     key = await session_keys.session_key(pair[0].services, SESSION)

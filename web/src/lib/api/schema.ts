@@ -4963,6 +4963,40 @@ export interface paths {
         patch?: never;
         trace?: never;
     };
+    "/api/admin/reporting": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        /** show reporting */
+        get: operations["get_admin_reporting"];
+        put?: never;
+        post?: never;
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/api/admin/bodies/{body_id}/committee": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        get?: never;
+        /** choose committee */
+        put: operations["put_admin_bodies_body_id_committee"];
+        post?: never;
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
     "/api/admin/peers": {
         parameters: {
             query?: never;
@@ -9678,6 +9712,13 @@ export interface components {
             /** Version */
             version?: number | null;
         };
+        /** CommitteeChoice */
+        CommitteeChoice: {
+            /** Revision */
+            revision?: string | null;
+            /** Committee Id */
+            committee_id: string;
+        };
         /**
          * CommitteeHello
          * @description From a committee that asks to report to the committee that made the code.
@@ -11881,6 +11922,21 @@ export interface components {
             web_bundle: string;
             seal: components["schemas"]["SigningKey"];
             witness: components["schemas"]["SigningKey"] | null;
+            /**
+             * Witness Count
+             * @default 0
+             */
+            witness_count: number;
+            /**
+             * Witness Name
+             * @default
+             */
+            witness_name: string;
+            /**
+             * Other Witnesses
+             * @default []
+             */
+            other_witnesses: string[];
         };
         /**
          * Invitation
@@ -13850,6 +13906,13 @@ export interface components {
             /** Name */
             name: string;
         };
+        /** PairedCommittee */
+        PairedCommittee: {
+            /** Id */
+            id: string;
+            /** Name */
+            name: string;
+        };
         /**
          * PairedRoom
          * @description A device in the meeting room that sees and hears the session.
@@ -15556,6 +15619,37 @@ export interface components {
         ReportedPapers: {
             /** Papers */
             papers: components["schemas"]["ReportedPaper"][];
+        };
+        /**
+         * Reporting
+         * @description Both lists are empty while no committee witnesses this installation.
+         */
+        Reporting: {
+            /** Committees */
+            committees: components["schemas"]["PairedCommittee"][];
+            /** Bodies */
+            bodies: components["schemas"]["ReportingBody"][];
+        };
+        /** ReportingBody */
+        ReportingBody: {
+            /** Id */
+            id: string;
+            /** Parent Id */
+            parent_id: string | null;
+            /** Name */
+            name: string;
+            /** Code */
+            code: string;
+            /** Chosen */
+            chosen: string;
+            /** Committee Id */
+            committee_id: string | null;
+            /** Cells */
+            cells: number;
+            /** Unclear */
+            unclear: number;
+            /** Revision */
+            revision: string;
         };
         /** RequestBox */
         RequestBox: {
@@ -18116,6 +18210,11 @@ export interface components {
             has_committee: boolean;
             /** @default null */
             committee: components["schemas"]["UnusualReadings"] | null;
+            /**
+             * Silent
+             * @default []
+             */
+            silent: string[];
         };
         /**
          * Utterance
@@ -29191,6 +29290,70 @@ export interface operations {
                 };
                 content: {
                     "application/json": components["schemas"]["IssuedDocuments"];
+                };
+            };
+            /** @description Refused */
+            default: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["Problem"];
+                };
+            };
+        };
+    };
+    get_admin_reporting: {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            /** @description OK */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["Reporting"];
+                };
+            };
+            /** @description Refused */
+            default: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["Problem"];
+                };
+            };
+        };
+    };
+    put_admin_bodies_body_id_committee: {
+        parameters: {
+            query?: never;
+            header?: never;
+            path: {
+                body_id: string;
+            };
+            cookie?: never;
+        };
+        requestBody: {
+            content: {
+                "application/json": components["schemas"]["CommitteeChoice"];
+            };
+        };
+        responses: {
+            /** @description OK */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["Reporting"];
                 };
             };
             /** @description Refused */

@@ -160,6 +160,7 @@ export type Keepings = S['Keepings'];
 export type RecordingSpace = S['RecordingSpace'];
 export type RecordingCopy = S['RecordingCopy'];
 
+export type ReportingBody = S['ReportingBody'];
 export type Peer = S['Peer'];
 export type Peers = S['Peers'];
 export type EnrolBody = S['EnrolBody'];

@@ -17,6 +17,7 @@
   const t = texts(keyChange);
   const confirming = new Action();
   const read = $derived(fingerprint(change.spki));
+  const moved = $derived(t('moved', { name: change.committee ?? '' }));
 
   const view = $derived(live.view);
   const later = $derived(
@@ -25,13 +26,16 @@
       view.me !== (view.secretary ?? view.chair),
   );
 
-  const take = () => confirming.run(async () => live.trustAnew(await confirmKeyChange(change)));
+  const take = () =>
+    confirming.run(async () => live.trustAnew(await confirmKeyChange(change, live.session)));
 </script>
 
 {#if later}
-  <Banner kind="quiet" title={t('changed')}>{t('later')}</Banner>
+  <Banner kind="quiet" title={change.word ? t('changed') : moved}>{t('later')}</Banner>
 {:else}{#await read then fingerprint}
-    <Banner title={t('title', { date: day(change.word.time), by: change.word.by })}>
+    <Banner
+      title={change.word ? t('title', { date: day(change.word.time), by: change.word.by }) : moved}
+    >
       {t('why')}
       <span class="print">{fingerprint}</span>
       {t('otherwise')}

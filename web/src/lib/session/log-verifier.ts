@@ -158,10 +158,12 @@ export async function createLogVerifier(
   seen: Seen | null,
   received: Installation,
 ): Promise<LogVerifier> {
-  const pins = await pinned(received);
-  let last = received;
+  const ask = () => get(`/api/installation?session=${session}`);
+  // With several committees, the one of this session may not be the one that came with sign-in.
+  let last = (received.witness_count ?? 0) > 1 ? await ask().catch(() => received) : received;
+  const pins = await pinned(last);
   const renewed = async () => {
-    last = await get('/api/installation');
+    last = await ask();
     return witnesses(await pinned(last), last);
   };
   // Keys change seldom so: who meets no such change does not fetch the code that shows it.
@@ -171,10 +173,14 @@ export async function createLogVerifier(
       last,
     );
   const seal = await verifier(pins.seal);
-  return new LogVerifier(session, seen, seal, await witnesses(pins, received), renewed, accepted);
+  return new LogVerifier(session, seen, seal, await witnesses(pins, last), renewed, accepted);
 }
 
-const pinned = (received: Installation) => pin(received).catch(() => trusted(undefined, received));
+async function pinned(received: Installation): Promise<Pins> {
+  const pins = await pin(received).catch(() => trusted(undefined, received));
+  if (!pins.others?.length) return pins;
+  return (await loadWithRetry(() => import('./key-acceptance'))).withKnownCommittee(pins, received);
+}
 
 async function witnesses(pins: Pins, received: Installation): Promise<Verifier[]> {
   if (!pins.witness) return [];

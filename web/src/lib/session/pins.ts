@@ -16,10 +16,12 @@ export interface Pins {
   witness: string | null;
   /** The committee's keys before one that this device's owner took by its fingerprint. */
   former?: string[];
+  /** The keys of other committees that this device trusts, after a move or in a second cell. */
+  others?: string[];
 }
 
 /** One web address is one installation, whatever id it now says it has. */
-const PLACE = 'installation';
+export const PLACE = 'installation';
 
 /** What this device trusts after hearing this installation; throws when the disk cannot be used. */
 export async function pin(announced: Installation): Promise<Pins> {

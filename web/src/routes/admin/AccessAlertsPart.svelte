@@ -48,6 +48,9 @@
   {#snippet children(value)}
     {@render list(t('unusual.here'), value)}
     {#if value.has_committee}{@render list(t('unusual.committee'), value.committee)}{/if}
+    {#if value.committee && value.silent?.length}
+      <p class="second">{t('unusual.silent', { names: value.silent.join(', ') })}</p>
+    {/if}
   {/snippet}
 </Loaded>
 <Loaded of={searches}>

@@ -26,6 +26,7 @@
   import ConfirmPeer from './ConfirmPeer.svelte';
   import PeerHealth from './PeerHealth.svelte';
   import PeerOutbox from './PeerOutbox.svelte';
+  import Reporting from './Reporting.svelte';
   import Loaded from '$lib/ui/Loaded.svelte';
   import { editPeer } from './peer-edit';
 
@@ -197,6 +198,7 @@
       <p class="print">{value.ours}</p>
       <p class="meta">{t('peers.ours.help')}</p>
     </Card>
+    <Reporting peers={value.peers} />
     {#if listed.length || !below.length}<h3>{t('peers.title')}</h3>{/if}
     {#if listed.length}
       <Rows>

@@ -70,6 +70,7 @@ export const access = {
   'unusual.committee': 'Cán bộ cấp trên xem hồ sơ của chi bộ',
   'unusual.none': 'Không có gì bất thường.',
   'unusual.unknown': 'Máy chủ của cấp trên chưa trả lời nên chưa biết.',
+  'unusual.silent': 'Chưa trả lời nên chưa biết: {names}.',
   'unusual.many': '{n} hồ sơ trong {minutes} phút; từ {limit} hồ sơ trở lên là nhiều.',
   'unusual.night': '{n} hồ sơ ban đêm; ban đêm tính từ {from} giờ đến {to} giờ.',
   'unusual.when': '{from}, {day} đến {to}, {until}',

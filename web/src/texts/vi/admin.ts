@@ -217,6 +217,7 @@ export const admin = {
   'audit.do.issued.fix': 'Chốt nội dung văn bản',
   'audit.do.issued.sign': 'Ký văn bản',
   'audit.do.peer.remove': 'Gỡ máy chủ của chi bộ',
+  'audit.do.peer.choose': 'Chọn nơi nhận báo cáo',
   'audit.do.peer.move': 'Đổi địa chỉ của máy bên kia',
   'audit.do.peer.contact': 'Ghi người liên hệ của máy bên kia',
   'audit.do.recording.hold': 'Giữ lại bản ghi, không cho hủy',

@@ -1,0 +1,16 @@
+"""Binds a session to its committee before that committee first hears of it."""
+
+from server.base.times import vietnam_day
+from server.store.core import CoreServices
+from server.store.federation import routing
+from server.store.federation.rows import PeerRow
+
+
+async def committee_for(services: CoreServices, session_id: str) -> PeerRow | None:
+    """None while no committee is paired, or it is unclear which one is the cell's."""
+    database, today = services.database, vietnam_day(services.clock())
+    if bound := await database.read(routing.bound_committee, session_id):
+        return bound
+    if await database.read(routing.committee_of_session, session_id, today) is None:
+        return None
+    return await database.write(routing.bind_session, session_id, today)
