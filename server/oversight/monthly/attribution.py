@@ -139,7 +139,7 @@ def cell_rows(
         held = sessions.get(cell, ())
         if not held and not about.is_expected_in(month):
             continue
-        met_on = next((one.day for one in held if one.is_meeting), end)
+        met_on = next((one.day for one in held if one.is_regular), end)
         home = counted_in(cell, met_on)
         by_body: dict[str, list[MonthSession]] = {home: []}
         for one in held:

@@ -3,6 +3,7 @@
 import re
 from collections.abc import Iterator, Sequence
 from datetime import datetime
+from typing import get_args
 
 from server.base.texts import say
 from server.oversight.monthly.calendar import last_day, midnight, month_vi, shifted
@@ -28,6 +29,7 @@ from server.session.minutes.document import (
     place_date,
     superior_of,
 )
+from voting.kinds import SessionKind
 
 _PROVINCE = re.compile(r"(?:tỉnh ủy|thành ủy|đảng bộ tỉnh|đảng bộ thành phố) (.+)", re.I)
 
@@ -245,9 +247,9 @@ def _cell_rows(cell: MonthCell) -> Iterator[tuple[str, ...]]:
 
 
 def session_note(one: MonthSession) -> str:
-    """Why a session is not the cell's reported meeting; empty if it is."""
-    if one.is_meeting:
+    """How a session differs from a reported regular one; empty if it does not."""
+    if one.is_regular:
         return ""
-    if one.progress == "reported":
-        return say(f"course.kind.{one.kind}")
-    return _text(f"session.{one.progress}")
+    if one.progress != "reported":
+        return _text(f"session.{one.progress}")
+    return _text(f"kind.{one.kind if one.kind in get_args(SessionKind) else 'unknown'}")

@@ -14,7 +14,7 @@ from server.base.model import Model
 from server.oversight.monthly.calendar import MONTH_PATTERN
 from server.oversight.monthly.topics import TOPICS, Topic
 from server.store.oversight.months import MAX_FIGURE
-from voting.kinds import PARTIAL
+from voting.kinds import PARTIAL, REGULAR
 
 MAX_NAME, MAX_CELLS, MAX_BODIES = 300, 20_000, 2000
 Month = Annotated[str, Field(pattern=MONTH_PATTERN)]
@@ -24,7 +24,7 @@ Figure = Annotated[int, Field(ge=0, le=MAX_FIGURE)]
 Total = Annotated[int, Field(ge=0, le=10**12)]
 Progress = Literal["convened", "unreported", "broken_off", "reported"]
 Judged = Literal["sound", "unchecked", "doubtful", "bad"]
-CellProgress = Literal["met", "unreported", "partial", "convened", "silent", "moved"]
+CellProgress = Literal["met", "unread", "unreported", "partial", "convened", "silent", "moved"]
 
 
 class MonthSession(Model):
@@ -51,12 +51,19 @@ class MonthSession(Model):
 
     @property
     def is_meeting(self) -> bool:
-        """Whether it shows that the whole cell met."""
+        """Whether the whole cell was summoned to it, and it was held to its end."""
         return self.progress == "reported" and self.kind not in PARTIAL
+
+    @property
+    def is_regular(self) -> bool:
+        """Whether it is the session that a cell owes each month. No other kind replaces that."""
+        return self.progress == "reported" and self.kind in REGULAR
 
 
 class MonthCell(Model):
-    """`moved`: these sessions were held in this body, and the cell is counted in another."""
+    """`met`: its regular session is reported. `unread`: a report's kind is not known yet.
+    `partial`: it reported only other or broken-off sessions. `moved`: it held these sessions in
+    this body, and is counted in another."""
 
     peer_id: Ident
     cell_id: Ident
@@ -126,8 +133,10 @@ class MonthFigures(Model):
 
 def progress_of(sessions: Sequence[MonthSession]) -> CellProgress:
     """How far a cell with these sessions has come in the month."""
-    if any(one.is_meeting for one in sessions):
+    if any(one.is_regular for one in sessions):
         return "met"
+    if any(one.progress == "reported" and not one.kind for one in sessions):
+        return "unread"
     found = {one.progress for one in sessions}
     if "unreported" in found:
         return "unreported"
