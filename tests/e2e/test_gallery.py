@@ -107,6 +107,8 @@ SCREENS = {
     "nhap": ("/dang-vien/nhap",),
     "phien-moi": ("/buoi-hop/moi",),
     "quan-tri": ("/quan-tri",),
+    "tong-hop": ("/cap-tren/tong-hop?thang=2026-11",),
+    "tong-hop-chi-bo": ("/cap-tren/tong-hop/tinh/cells?thang=2026-11",),
     "so-lieu": ("/cap-tren/so-lieu?ky=2026",),
     "ban-giao": ("/dang-vien/ban-giao",),
     "so-dang-ky": ("/cap-tren/so-dang-ky/peer1/c1",),

@@ -24,6 +24,7 @@ import { library } from './library.ts';
 import { archive, checks, films } from './archive.ts';
 import * as notebook from './member.ts';
 import * as desk from './desk.ts';
+import * as monthly from './monthly.ts';
 import * as register from './register.ts';
 import { rosterAnswers } from './roster.ts';
 import { keeping, keepings } from './retention.ts';
@@ -200,6 +201,7 @@ const plain: Record<string, () => unknown> = {
   '/api/admin/resets': resets,
   ...treeAnswers,
   ...desk.answers,
+  ...monthly.answers,
   ...told.answers,
   ...register.answers,
   '/api/officer/board': board,

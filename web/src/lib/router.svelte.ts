@@ -6,7 +6,7 @@ export type Params = Record<string, string>;
 /** A place of the navigation (routes/frame/roles.ts). `any`: framed, with no place marked. */
 export type Place =
   | ('month' | 'sessions' | 'members' | 'documents' | 'tasks')
-  | ('cells' | 'calendar' | 'figures' | 'register' | 'opinions')
+  | ('cells' | 'calendar' | 'figures' | 'register' | 'opinions' | 'summary')
   | ('accounts' | 'bodies' | 'followers' | 'peers' | 'rules' | 'audit' | 'server')
   | 'any';
 

@@ -12,6 +12,8 @@ const admin = () => import('./admin/Admin.svelte');
 const bodies = () => import('./bodies/Bodies.svelte');
 const moved = () => import('./cell/Moved.svelte');
 const notices = () => import('./notices/Notices.svelte');
+const overview = () => import('./monthly/Overview.svelte');
+const summary = { place: 'summary', guide: 'can-bo#bao-cao-thang' } as const;
 
 export const leaderPages: readonly Page[] = [
   { path: '/mot-lan', load: () => import('./sign-in/OneTimeLink.svelte'), open: true },
@@ -113,6 +115,14 @@ export const leaderPages: readonly Page[] = [
     place: 'cells',
   },
   { path: '/cap-tren', load: () => import('./officer/Board.svelte'), place: 'cells' },
+  { path: '/cap-tren/tong-hop', load: overview, ...summary },
+  { path: '/cap-tren/tong-hop/:body', load: overview, ...summary },
+  {
+    path: '/cap-tren/tong-hop/:body/:figure',
+    load: () => import('./monthly/Behind.svelte'),
+    ...summary,
+  },
+  { path: '/cap-tren/bao-cao/:body', load: () => import('./monthly/Draft.svelte'), ...summary },
   { path: '/cap-tren/lich', load: () => import('./course/Calendars.svelte'), place: 'calendar' },
   { path: '/huong-dan', load: guide, open: true },
   { path: '/huong-dan/:page', load: guide, open: true },

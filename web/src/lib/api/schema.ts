@@ -716,7 +716,7 @@ export interface paths {
             path?: never;
             cookie?: never;
         };
-        /** show rules */
+        /** show own rules */
         get: operations["get_rules"];
         put?: never;
         post?: never;
@@ -754,6 +754,74 @@ export interface paths {
         put?: never;
         /** withdraw ruling */
         post: operations["post_admin_rulings_ruling_id_withdraw"];
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/api/admin/bodies/{body_id}/rules": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        /** show rules */
+        get: operations["get_admin_bodies_body_id_rules"];
+        put?: never;
+        post?: never;
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/api/admin/bodies/{body_id}/rulings": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        get?: never;
+        put?: never;
+        /** rule on */
+        post: operations["post_admin_bodies_body_id_rulings"];
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/api/admin/bodies/{body_id}/rulings/{ruling_id}/withdraw": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        get?: never;
+        put?: never;
+        /** withdraw ruling */
+        post: operations["post_admin_bodies_body_id_rulings_ruling_id_withdraw"];
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/api/admin/unmatched-bodies": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        /** list unmatched */
+        get: operations["get_admin_unmatched_bodies"];
+        put?: never;
+        post?: never;
         delete?: never;
         options?: never;
         head?: never;
@@ -6418,6 +6486,23 @@ export interface paths {
         patch?: never;
         trace?: never;
     };
+    "/api/peer/tree": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        get?: never;
+        put?: never;
+        /** compare tree */
+        post: operations["post_peer_tree"];
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
     "/api/peer/register": {
         parameters: {
             query?: never;
@@ -9665,6 +9750,18 @@ export interface components {
          */
         Circumstance: "none" | "abroad" | "offices_in_several_provinces" | "work_far_from_home" | "student_summer_break" | "armed_forces_duty" | "health_duty" | "forest_ranger_duty" | "ship_sea_or_island" | "epidemic" | "disaster" | "emergency";
         /**
+         * Claim
+         * @description The sender's bodies and cells that report to the committee. Parents come first.
+         */
+        Claim: {
+            /** Bodies */
+            bodies: components["schemas"]["ClaimedBody"][];
+            /** Cells */
+            cells: {
+                [key: string]: string;
+            };
+        };
+        /**
          * ClaimScore
          * @description Points by the key of each criterion that is not measured.
          */
@@ -9677,6 +9774,21 @@ export interface components {
             points: {
                 [key: string]: number;
             };
+        };
+        /** ClaimedBody */
+        ClaimedBody: {
+            /** Id */
+            id: string;
+            /** Parent */
+            parent: string;
+            /** Level */
+            level: string;
+            /** Name */
+            name: string;
+            /** Code */
+            code: string;
+            /** Known As */
+            known_as: string;
         };
         /** CloseVote */
         CloseVote: {
@@ -16134,6 +16246,18 @@ export interface components {
             /** Words */
             words: string;
         };
+        /**
+         * RuleLimit
+         * @description What a body above has fixed.
+         */
+        RuleLimit: {
+            /** Body Name */
+            body_name: string;
+            /** Words */
+            words: string;
+            /** Stricter */
+            stricter: boolean;
+        };
         /** RuleListed */
         RuleListed: {
             /** Key */
@@ -16161,6 +16285,18 @@ export interface components {
             choices: components["schemas"]["RuleChoice"][];
             /** Rulings */
             rulings: components["schemas"]["RulingListed"][];
+            /**
+             * Body Name
+             * @default
+             */
+            body_name: string;
+            /**
+             * Binding
+             * @default false
+             */
+            binding: boolean;
+            /** @default null */
+            limit: components["schemas"]["RuleLimit"] | null;
         };
         /**
          * RuleSetting
@@ -16178,6 +16314,11 @@ export interface components {
             version: string;
             /** Rules */
             rules: components["schemas"]["RuleListed"][];
+            /**
+             * Can Bind
+             * @default false
+             */
+            can_bind: boolean;
         };
         /**
          * RulingBody
@@ -16200,6 +16341,8 @@ export interface components {
              * Format: date
              */
             date: string;
+            /** Binding */
+            binding?: boolean;
         };
         /**
          * RulingListed
@@ -16217,6 +16360,26 @@ export interface components {
              * Format: date
              */
             effective_from: string;
+            /**
+             * Body Name
+             * @default
+             */
+            body_name: string;
+            /**
+             * Binding
+             * @default false
+             */
+            binding: boolean;
+            /**
+             * Inherited
+             * @default false
+             */
+            inherited: boolean;
+            /**
+             * Yields
+             * @default false
+             */
+            yields: boolean;
         };
         /**
          * RunningBody
@@ -17105,7 +17268,7 @@ export interface components {
              * Progress
              * @enum {string}
              */
-            progress: "met" | "unreported" | "partial" | "convened" | "silent" | "moved";
+            progress: "met" | "unread" | "unreported" | "partial" | "convened" | "silent" | "moved";
             /** Sessions */
             sessions: components["schemas"]["server__oversight__monthly__figures__MonthSession"][];
             /** Remote */
@@ -18086,6 +18249,24 @@ export interface components {
             /** Unread */
             unread?: number;
         };
+        /**
+         * TreeAnswer
+         * @description `body` is a TreeAbove as JSON. It is empty in the answer to a question without a claim.
+         */
+        TreeAnswer: {
+            /** Same */
+            same: boolean;
+            /**
+             * Body
+             * @default
+             */
+            body: string;
+            /**
+             * Signature
+             * @default
+             */
+            signature: string;
+        };
         /** TreeChangeShown */
         TreeChangeShown: {
             /** Day */
@@ -18101,6 +18282,19 @@ export interface components {
         TreeChanged: {
             /** Awaits Approval */
             awaits_approval: boolean;
+        };
+        /**
+         * TreeQuestion
+         * @description Without `claim`, it only asks whether `version` is still the answer to that digest.
+         */
+        TreeQuestion: {
+            /** Nonce */
+            nonce: string;
+            /** Digest */
+            digest: string;
+            /** Version */
+            version: string;
+            claim?: components["schemas"]["Claim"] | null;
         };
         /**
          * Tried
@@ -18162,6 +18356,29 @@ export interface components {
             name: string;
             /** Count */
             count: number;
+        };
+        /** UnmatchedBodies */
+        UnmatchedBodies: {
+            /** Bodies */
+            bodies: components["schemas"]["UnmatchedBody"][];
+        };
+        /**
+         * UnmatchedBody
+         * @description A body that a peer names, and its cells that are in `body_name` instead.
+         */
+        UnmatchedBody: {
+            /** Peer Name */
+            peer_name: string;
+            /** Name */
+            name: string;
+            /** Code */
+            code: string;
+            /** Body Name */
+            body_name: string;
+            /** Count */
+            count: number;
+            /** Cells */
+            cells: string[];
         };
         /**
          * UnusualReading
@@ -20448,6 +20665,137 @@ export interface operations {
                 };
                 content: {
                     "application/json": components["schemas"]["RulesInForce"];
+                };
+            };
+            /** @description Refused */
+            default: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["Problem"];
+                };
+            };
+        };
+    };
+    get_admin_bodies_body_id_rules: {
+        parameters: {
+            query?: never;
+            header?: never;
+            path: {
+                body_id: string;
+            };
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            /** @description OK */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["RulesInForce"];
+                };
+            };
+            /** @description Refused */
+            default: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["Problem"];
+                };
+            };
+        };
+    };
+    post_admin_bodies_body_id_rulings: {
+        parameters: {
+            query?: never;
+            header?: never;
+            path: {
+                body_id: string;
+            };
+            cookie?: never;
+        };
+        requestBody: {
+            content: {
+                "application/json": components["schemas"]["RulingBody"];
+            };
+        };
+        responses: {
+            /** @description OK */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["RulesInForce"];
+                };
+            };
+            /** @description Refused */
+            default: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["Problem"];
+                };
+            };
+        };
+    };
+    post_admin_bodies_body_id_rulings_ruling_id_withdraw: {
+        parameters: {
+            query?: never;
+            header?: never;
+            path: {
+                body_id: string;
+                ruling_id: string;
+            };
+            cookie?: never;
+        };
+        requestBody: {
+            content: {
+                "application/json": components["schemas"]["WithdrawalBody"];
+            };
+        };
+        responses: {
+            /** @description OK */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["RulesInForce"];
+                };
+            };
+            /** @description Refused */
+            default: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["Problem"];
+                };
+            };
+        };
+    };
+    get_admin_unmatched_bodies: {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            /** @description OK */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["UnmatchedBodies"];
                 };
             };
             /** @description Refused */
@@ -32351,6 +32699,39 @@ export interface operations {
                 };
                 content: {
                     "application/json": components["schemas"]["Done"];
+                };
+            };
+            /** @description Refused */
+            default: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["Problem"];
+                };
+            };
+        };
+    };
+    post_peer_tree: {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        requestBody: {
+            content: {
+                "application/json": components["schemas"]["TreeQuestion"];
+            };
+        };
+        responses: {
+            /** @description OK */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["TreeAnswer"];
                 };
             };
             /** @description Refused */

@@ -33,6 +33,7 @@
     opinions: Users,
     calendar: Calendar,
     figures: Chart,
+    summary: FileText,
     register: Book,
     accounts: Users,
     bodies: Network,

@@ -14,6 +14,7 @@ export const ADDRESSES: Record<Listed, string> = {
   cells: '/cap-tren',
   calendar: '/cap-tren/lich',
   figures: '/cap-tren/so-lieu',
+  summary: '/cap-tren/tong-hop',
   register: '/cap-tren/so-dang-ky',
   opinions: '/cap-tren/y-kien',
   accounts: '/quan-tri',
@@ -40,7 +41,10 @@ const KINDS = {
   member: { places: ['month', 'sessions', 'documents', 'tasks'], guide: 'dang-vien' },
   secretary: LEADER,
   deputy: LEADER,
-  officer: { places: ['cells', 'calendar', 'figures', 'register', 'opinions'], guide: 'can-bo' },
+  officer: {
+    places: ['cells', 'calendar', 'figures', 'summary', 'register', 'opinions'],
+    guide: 'can-bo',
+  },
   administrator: {
     places: ['accounts', 'bodies', 'peers', 'rules', 'audit', 'server'],
     guide: 'su-co',
@@ -62,8 +66,11 @@ export function rolesOf(me: Me | null, installation = ''): Role[] {
     followers: me?.installation?.kind !== 'committee',
   };
   const role = (kind: Role['kind'], key: string, where: string): Role => {
-    const [first, ...others] = KINDS[kind].places;
-    const places = [first, ...others.filter((place) => !needless[place])] as const;
+    // An officer with bodies below begins with those.
+    const above = kind === 'officer' && held(kind).some((one) => one.bodies_below);
+    const first = above ? 'summary' : KINDS[kind].places[0];
+    const others = KINDS[kind].places.filter((place) => place !== first && !needless[place]);
+    const places = [first, ...others] as const;
     return { ...KINDS[kind], places, kind, key, where };
   };
   const held = (kind: Role['kind']) => me?.roles.filter((one) => one.role === kind) ?? [];

@@ -3,12 +3,18 @@
   import type { Snippet } from 'svelte';
   import WorkHeader from '$lib/ui/WorkHeader.svelte';
 
-  let { title, detail, children }: { title: string; detail?: string; children: Snippet } = $props();
+  interface Props {
+    title: string;
+    detail?: string;
+    back?: string;
+    children: Snippet;
+  }
+  let { title, detail, back, children }: Props = $props();
 </script>
 
 <svelte:head><title>{title}</title></svelte:head>
 
-<WorkHeader {title} {detail} />
+<WorkHeader {title} {detail} {back} />
 <main class="page">{@render children()}</main>
 
 <style>

@@ -14,6 +14,7 @@
   import { dispatches } from '$texts/vi/dispatches';
   import { opinions } from '$texts/vi/opinions';
   import { exchangeTasks } from '../exchange/tasks';
+  import { dueTasks } from '../monthly/tasks';
   import Answers from './Answers.svelte';
   import { hourOrDay, shortName } from './board';
 
@@ -30,7 +31,9 @@
   const asked = $derived(written.value?.opinions.filter((one) => !one.answered_at) ?? []);
   const between = resource(() => get('/api/officer/exchange')).poll(60_000);
   const passed = $derived(exchangeTasks(between.value));
-  const count = $derived([board.disputes, tasks, more, asked, passed].flat().length);
+  const summaries = resource(() => get('/api/officer/due-summaries'));
+  const owed = $derived(dueTasks(summaries.value));
+  const count = $derived([board.disputes, tasks, more, asked, passed, owed].flat().length);
 
   const action = new Action();
   const reminded = $state<CellTile['session_id'][]>([]);
@@ -140,6 +143,12 @@
         <Button small kind="quiet" href="/cap-tren/y-kien" aria-describedby="passed-{id}"
           >{say('task.open')}</Button
         >
+      </li>
+    {/each}
+    {#each owed as { body, name, words, href, act } (body)}
+      <li>
+        <div id="owed-{body}"><b>{name}</b><span class="meta">{words}</span></div>
+        <Button small kind="quiet" {href} aria-describedby="owed-{body}">{act}</Button>
       </li>
     {/each}
   </ul>

@@ -216,6 +216,7 @@ export const admin = {
   'audit.do.issued.pass': 'Không chờ chữ ký nữa',
   'audit.do.issued.fix': 'Chốt nội dung văn bản',
   'audit.do.issued.sign': 'Ký văn bản',
+  'audit.do.summary.sign': 'Ký báo cáo tháng',
   'audit.do.peer.remove': 'Gỡ máy chủ của chi bộ',
   'audit.do.peer.choose': 'Chọn nơi nhận báo cáo',
   'audit.do.peer.move': 'Đổi địa chỉ của máy bên kia',

@@ -25,6 +25,7 @@ export const frame = {
   'place.cells': 'Các chi\u00a0bộ',
   'place.calendar': 'Lịch họp',
   'place.figures': 'Số liệu',
+  'place.summary': 'Tổng hợp',
   'place.register': 'Đăng ký',
   'place.opinions': 'Đảng viên',
   'place.accounts': 'Chi bộ',
