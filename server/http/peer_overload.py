@@ -8,7 +8,7 @@ timeout, and the server would work only on requests that nobody waits for any mo
 from server.base.errors import TooMany
 
 # Transactions that wait or run: about half a second and a second of a process's work.
-MAX_BACKLOG, MAX_BACKLOG_IF_URGENT = 100, 200
+MAX_BACKLOG, MAX_BACKLOG_IF_URGENT = 50, 100
 RETRY_SECONDS = 10
 
 
