@@ -35,11 +35,12 @@ def create_cell(
     A caller that creates many passes `managed`, from `rules.locked_tree`.
     """
     managed = managed or rules.locked_tree(conn, actor)
-    body, cell_id = rules.existing_body(managed, body_id), actor.new_id()
+    rules.require_existing(managed, body_id)
+    cell_id = actor.new_id()
     values = cell_values(conn, actor, managed.tree, body_id, cell_id, name, code, committee)
     people.create_cell(conn, {"id": cell_id, "created_at": actor.now, **values})
     if body_id != managed.tree.root:
-        place_cell(conn, ("", cell_id), body.id, ALWAYS)
+        place_cell(conn, ("", cell_id), body_id, ALWAYS)
     actor.audit(conn, "cell.create", values["name"])
     return cell_id
 
@@ -92,7 +93,7 @@ def transfer_cells(
     for key, cell in sorted(cells.items(), key=lambda pair: title_order(pair[1].name)):
         source = tree.bodies[cell.body_id]
         last_move = tree_changes.last_move_of_cell(conn, key)
-        rules.require_not_before(decision, last_move, cell.name)
+        rules.require_not_before(decision, max(last_move, source.since), cell.name)
         if last_move == ALWAYS:  # its past must not follow a later change of the pairing
             place_cell(conn, key, source.id, ALWAYS)
         if not key[0] and store.own_cell_named(conn, target.id, cell.name, actor.today):

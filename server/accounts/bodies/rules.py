@@ -45,14 +45,17 @@ def locked_tree(conn: Connection, actor: Actor) -> Managed:
     return managed_by(conn, actor.account_id, actor.today)
 
 
-def existing_body(managed: Managed, body_id: str) -> Body:
+def require_existing(managed: Managed, body_id: str) -> None:
     """Raises NotFound outside the administrator's part, and Conflict for a body that has ended."""
     if body_id not in managed:
         raise NotFound("body_not_found")
-    body = managed.tree.bodies[body_id]
     if body_id not in managed.bodies:
-        raise Conflict("body_has_ended", name=body.name)
-    return body
+        raise Conflict("body_has_ended", name=managed.tree.bodies[body_id].name)
+
+
+def existing_body(managed: Managed, body_id: str) -> Body:
+    require_existing(managed, body_id)
+    return managed.tree.bodies[body_id]
 
 
 def valid_name(tree: Tree, body_id: str, parent_id: str, name: str, code: str) -> tuple[str, str]:

@@ -86,6 +86,7 @@ STAFF_INVITATION = replace(INVITATION, route=f"POST {STAFF}/invitation")
 STAFF_ASKED = replace(ASKED, route=f"POST {STAFF}/reset")
 STAFF_NUMBER = replace(NUMBER, route=f"PUT {STAFF}")
 LIST_INVITATIONS = replace(INVITATION, route="GET /api/admin/invitation-cards")
+STAFF_GRANTS = (STAFF_ROLE, STAFF_INVITATION, STAFF_ASKED, STAFF_NUMBER)
 AUTHENTICATOR = PrivilegeGrant("authenticator", ENROLLING, SELF, "a second factor")
 PASSKEY = PrivilegeGrant("passkey", "POST /api/sign-in/new-passkey", SELF, "a second factor")
 OUTSIDE_IDENTITY = PrivilegeGrant(
@@ -109,7 +110,7 @@ PEER_BODY = PrivilegeGrant(
 PRIVILEGE_GRANTS = (
     LIST_INVITATIONS,
     *(INVITATION, CARD, ASKED, RESET, NUMBER, RETURN, ENTRY, ROLE, AUTHENTICATOR),
-    *(STAFF_ROLE, STAFF_INVITATION, STAFF_ASKED, STAFF_NUMBER),
+    *STAFF_GRANTS,
     *(PASSKEY, OUTSIDE_IDENTITY, PAIRING, PEER_KEY, PEER_NEXT_KEY, PEER_ADDRESS, PEER_BODY),
 )
 

@@ -247,9 +247,8 @@ async def test_an_unlocked_phone_hands_out_nothing_and_who_gets_a_way_in_is_told
     gone = people_[2].account
     await hands.services.database.write(accounts.set_password, gone, HASHED)
     acts = requests(hands, *people_)
-    assert {*acts, access_grants.PAIRING} == set(
-        access_grants.PRIVILEGE_GRANTS
-    )  # that one needs a session: see its tests
+    tested_elsewhere = {access_grants.PAIRING, *access_grants.STAFF_GRANTS}
+    assert {*acts, *tested_elsewhere} == set(access_grants.PRIVILEGE_GRANTS)
     hands.clock.forward(minutes=11)
     for way, (who, path, body) in acts.items():
         answer = await hands.browsers[who](way.route.split()[0], path, body)
