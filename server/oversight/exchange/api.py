@@ -30,6 +30,7 @@ from server.store.federation.dispatch_models import Envelope, ReferralStep
 from server.store.federation.referrals import ReferralRow
 
 ANSWERS_SHOWN, DISPATCHES_SHOWN = timedelta(days=90), timedelta(days=365)
+TASK_LASTS = timedelta(days=14)  # not every paper is meant for the cells
 
 
 async def show_exchange(call: Call) -> m.Exchange:
@@ -70,6 +71,9 @@ def _received(conn: Connection, call: Call) -> list[m.ReceivedDispatch]:
             dispatch=one.dispatch,
             forwarded=len(mine & sent[one.dispatch.id]),
             remaining=len(mine - sent[one.dispatch.id]),
+            is_task=bool(mine)
+            and not mine & sent[one.dispatch.id]
+            and call.now - one.dispatch.at < TASK_LASTS,
         )
         for one in threads
     ]

@@ -45,6 +45,7 @@ class ReceivedDispatch(Model):
     dispatch: DispatchShown
     forwarded: int  # of the reader's cells and lower committees, how many it was passed on to
     remaining: int
+    is_task: bool  # it is recent, and has gone to none of them
 
 
 class Undelivered(Model):

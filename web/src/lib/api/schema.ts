@@ -15036,6 +15036,8 @@ export interface components {
             forwarded: number;
             /** Remaining */
             remaining: number;
+            /** Is Task */
+            is_task: boolean;
         };
         /** ReceivedResolution */
         ReceivedResolution: {

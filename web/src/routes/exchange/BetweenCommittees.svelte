@@ -23,7 +23,7 @@
   <WaitingFirst
     title={t('received')}
     all={received}
-    waits={(one) => one.remaining > 0 || one === received[0]}
+    waits={(one) => one.is_task || one === received[0]}
   >
     {#snippet children(list)}<Received {root} {list} onchange={known.reload} />{/snippet}
   </WaitingFirst>

@@ -7,7 +7,7 @@ const t = texts(exchange);
 
 export function exchangeTasks(known: components['schemas']['Exchange'] | null | undefined) {
   const petitions = (known?.referrals ?? []).filter((one) => one.body_id);
-  const papers = (known?.received ?? []).filter((one) => one.remaining);
+  const papers = (known?.received ?? []).filter((one) => one.is_task);
   return [
     ...petitions.map(({ id, cell_name, steps }) => ({
       id,
