@@ -23,7 +23,7 @@ export const fleet = {
   disk: 'Đĩa trống',
   unknown: 'Không rõ',
   never: 'Chưa có',
-  'state.silent': 'Mất liên lạc',
+  'state.silent': 'Mất kết nối',
   'state.urgent': 'Sự cố',
   'state.warning': 'Cảnh báo',
   'state.unreported': 'Chưa báo',
