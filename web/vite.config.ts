@@ -39,7 +39,7 @@ const firstNeeded = [
     'src/lib/ui/(Banner|Button|CodeInput|Field|Header|Lazy|Reload)\\.svelte',
     'src/routes/sign-in/(CodeStep|EntryPage|Helper|PasswordStep|SignIn)\\.svelte',
     'src/texts/vi/(errors|sign-in|ui)\\.ts',
-    icons('chevron-left|clock|eye|eye-off|lock|phone|server|user-round'),
+    icons('chevron-left|clock|eye|eye-off|lock|phone|user-round'),
   ),
   group(
     'room',

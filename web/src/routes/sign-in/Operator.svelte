@@ -20,3 +20,24 @@
 </footer>
 
 <style>
+  footer {
+    background: var(--sunken);
+    border-top: 1px solid var(--line);
+  }
+  footer div {
+    display: flex;
+    gap: 14px;
+    max-width: 520px;
+    margin: 0 auto;
+    padding: 14px 24px calc(14px + var(--safe-bottom));
+    font-size: 1rem;
+    line-height: 1.42;
+    color: var(--ink-2);
+  }
+  footer b {
+    color: var(--ink);
+  }
+  footer :global(svg) {
+    margin-top: 2px;
+  }
+</style>
