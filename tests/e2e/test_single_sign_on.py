@@ -102,7 +102,7 @@ async def test_a_member_links_signs_on_and_checks_in_and_faults_lock_nobody_out(
                     await people["p01"].give("start-roll-call")
                     await page.get_by_role("button", name="Có mặt", exact=True).click()
                     await page.get_by_text("Đã ghi nhận: đồng chí có mặt").wait_for()
-            logged = await services.database.read(events.entries, town.SESSION)
+            logged = await services.database.read(events.entries_after, town.SESSION, 0)
             ways = [(one.type, json.loads(one.body)["data"].get("sso")) for one in logged]
             way = {"issuer": provider.issuer, "factor": "provider"}
             assert [one for one in ways if one[1]] == [

@@ -124,7 +124,7 @@ async def finish_link(call: Call[SsoCallbackBody]) -> Response:
         if outside_identities.linked_at(conn, account_id, settings.issuer):
             raise Conflict("sso_has_link", label=settings.label)
         if outside_identities.account_of(conn, subject_hash):
-            raise Conflict("sso_taken", label=settings.label)
+            raise Conflict("sso_taken")
         grant = access_grants.OUTSIDE_IDENTITY
         access_grants.prepare_grant(conn, grant, call.actor, account_id, label=settings.label)
         outside_identities.link(conn, account_id, settings.issuer, subject_hash, call.now)
@@ -180,7 +180,7 @@ async def _identify(
         or attempt.link_to != link_to
         or call.now - attempt.begun_at > flow.ATTEMPT_LASTS
     ):
-        raise Conflict("sso_late", label=provider.settings.label)
+        raise Conflict("sso_late")
     with _explained(provider):
         if call.body.iss not in (None, provider.settings.issuer):
             raise flow.ProviderError("issuer", "iss")
@@ -198,7 +198,7 @@ def _explained(provider: "Provider") -> Iterator[None]:
         if isinstance(error, flow.ProviderDown):
             raise Unavailable("sso_down", label=label) from None
         if error.reason == "code":
-            raise Conflict("sso_late", label=label) from None
+            raise Conflict("sso_late") from None
         raise Forbidden("sso_refused", label=label, reason=error.reason) from None
 
 
