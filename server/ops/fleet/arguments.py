@@ -32,10 +32,18 @@ def add_actions(pair: argparse.ArgumentParser, common: argparse.ArgumentParser) 
     confirm = add("confirm", "xác nhận các máy chủ có mã đối chiếu này: tất cả, hoặc không máy nào")
     confirm.add_argument("fingerprints", nargs="*", metavar="MÃ_ĐỐI_CHIẾU")
     confirm.add_argument("--file", type=Path, metavar="TỆP", help="mỗi dòng một mã đối chiếu")
-    confirm.add_argument("--body", metavar="ĐẢNG_BỘ", help=f"{body}, thay cho đảng bộ của mã ghép")
-    confirm.add_argument(
-        "--level", choices=["commune", "base"], default="commune", help="cấp của đảng bộ tạo mới"
-    )
+    for action in (join, confirm):
+        whose = action.add_mutually_exclusive_group()
+        whose.add_argument("--body", metavar="ĐẢNG_BỘ", help=f"ghép cho đảng bộ này: {body}")
+        whose.add_argument(
+            "--all", action="store_true", help="ở máy của chi bộ: mọi chi bộ báo cáo lên cấp ủy này"
+        )
+        action.add_argument(
+            "--level",
+            choices=["commune", "base"],
+            default="commune",
+            help="cấp của đảng bộ tạo mới",
+        )
     add("fingerprint", "in mã đối chiếu của máy chủ này")
     add("list", "liệt kê các máy chủ đã ghép và đang chờ xác nhận")
     add("health", "tình trạng các máy chủ báo cáo lên đây, xấu nhất trước")

@@ -20,6 +20,7 @@ from server.base.tree import Tree
 from server.base.user_text import one_line
 from server.config import Config
 from server.federation.peers import enrolment
+from server.federation.peers.reporting import CommitteeChoice, set_committee
 from server.federation.protocol.models import SeenKeyBody
 from server.ops.fleet.overview import PeerHealth, fleet_health
 from server.store.bodies.tree import tree_on
@@ -67,7 +68,7 @@ async def run_action(services: CoreServices, options: Namespace) -> int:
             rows = await _join(services, actor, options)
         case "confirm":
             given = [*options.fingerprints, *_lines(options)]
-            ids = await database.write(_confirm, actor, given, options.body, options.level)
+            ids = await database.write(_confirm, actor, given, options)
             rows = await database.read(_peer_rows, actor, ids)
         case _:
             rows = await database.read(_peer_rows, actor, None)
@@ -118,9 +119,11 @@ def _issue_codes(conn: Connection, actor: Actor, options: Namespace) -> list[Row
 
 
 async def _join(services: CoreServices, actor: Actor, options: Namespace) -> list[Row]:
+    if options.fingerprint is None and (options.body or options.all):
+        raise BadInput("pair_body_unconfirmed")
     peer_id = await enrolment.join(services, actor, options.url, options.code)
     if options.fingerprint is not None:
-        await services.database.write(_confirm, actor, [options.fingerprint], among=peer_id)
+        await services.database.write(_confirm, actor, [options.fingerprint], options, peer_id)
     ours = fingerprint(services.keys.seal.public.spki)
     print(say("pair.joined", fingerprint=ours), file=sys.stderr)
     return await services.database.read(_peer_rows, actor, [peer_id])
@@ -135,8 +138,7 @@ def _confirm(
     conn: Connection,
     actor: Actor,
     given: Sequence[str],
-    body: str | None = None,
-    level: Any = "commune",
+    options: Namespace,
     among: str = "",
 ) -> list[str]:
     """Confirms the peers with these fingerprints, and returns their ids.
@@ -145,7 +147,9 @@ def _confirm(
     """
     if not given:
         raise BadInput("pair_no_fingerprint")
-    body_id = _find_body(tree_on(conn, actor.today), body) if body else None
+    tree = tree_on(conn, actor.today)
+    named = tree.root if options.all else options.body
+    body_id = _find_body(tree, named) if named else None
     known = [row for row in peers.peers(conn) if among in ("", row.id)]
     keys = [(normalise_typed_code(_fingerprint(row)), row) for row in known]
     confirmed = []
@@ -156,10 +160,22 @@ def _confirm(
             raise BadInput("pair_fingerprint", fingerprint=one_line(one)[:80])
         if found[0].removed_at:
             raise BadInput("pair_removed", name=one_line(found[0].name))
-        seen = SeenKeyBody(fingerprint=typed, body_id=body_id, level=level)
+        seen = SeenKeyBody(fingerprint=typed, body_id=body_id, level=options.level)
         enrolment.confirm(conn, actor, found[0].id, seen)
+        if body_id:
+            _require_body(conn, actor, found[0].id, body_id, tree.root)
         confirmed.append(found[0].id)
     return confirmed
+
+
+def _require_body(conn: Connection, actor: Actor, peer_id: str, body_id: str, root: str) -> None:
+    """Makes the body's cells report to a witness. Any other peer must be paired for the body."""
+    row = peers.peer_by_id(conn, peer_id)
+    assert row is not None
+    if row.kind == "committee" and row.witness:
+        set_committee(conn, actor, body_id, CommitteeChoice(committee_id=peer_id))
+    elif row.kind == "committee" or (row.body_id or root) != body_id:
+        raise BadInput("pair_other_body", name=one_line(row.name))
 
 
 def _fingerprint(row: PeerRow) -> str:

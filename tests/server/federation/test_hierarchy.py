@@ -1,7 +1,11 @@
 """A committee pairs with the committee above it."""
 
 from datetime import UTC, datetime
+from pathlib import Path
 
+import pytest
+
+from server.routes import ROUTES
 from server.store.bodies.tree import tree_on
 from server.store.federation import peers
 from tests.server.federation.installations import Installation, ok, pair_committees, signed_post
@@ -30,3 +34,38 @@ async def test_the_committee_that_made_the_code_is_the_higher_and_gets_no_sessio
         code = ok(await here.post("/api/admin/peers/code"))["code"]
         turned = await there.post("/api/admin/peers", json={"url": committee.url, "code": code})
         assert "cấp ủy cấp trên tạo mã" in turned.json()["message"]
+
+
+async def test_a_committee_has_one_above_until_it_removes_it(
+    committee: Installation, province: Installation, tmp_path: Path
+):
+    await pair_committees(committee, province)
+    other = Installation.prepare(tmp_path / "other", "committee", "Tỉnh ủy Mới")
+    await other.start()
+    try:
+        with pytest.raises(AssertionError, match="đã báo cáo lên Tỉnh ủy Thử"):
+            await pair_committees(committee, other)
+        async with await committee.officer("administrator") as here:
+            path = f"/api/admin/peers/{province.services.keys.installation_id}/removal"
+            ok(await here.post(path, json={"reason": "Sáp nhập tỉnh"}))
+        await pair_committees(committee, other)
+    finally:
+        await other.stop()
+    above = await committee.services.database.read(peers.higher_committees)
+    assert [row.name for row in above] == ["Tỉnh ủy Mới"]
+
+
+async def test_a_committee_without_the_route_is_asked_to_upgrade(
+    committee: Installation, tmp_path: Path, monkeypatch: pytest.MonkeyPatch
+):
+    """Earlier releases have only the route for cells, and refuse their own kind there."""
+    released = [one for one in ROUTES if one.path != "/api/peer/enrol/committee"]
+    monkeypatch.setattr("server.app.ROUTES", released)
+    old = Installation.prepare(tmp_path / "old", "committee", "Tỉnh ủy Cũ")
+    await old.start()
+    try:
+        with pytest.raises(AssertionError, match="nâng cấp rồi tạo mã mới"):
+            await pair_committees(committee, old)
+        assert not await old.services.database.read(peers.peers)
+    finally:
+        await old.stop()

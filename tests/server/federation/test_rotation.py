@@ -228,7 +228,7 @@ async def test_an_unsigned_key_waits_for_its_fingerprint_typed_by_an_administrat
         assert known.json()["code"] == "bad_fields"
     done = await actions(committee)
     assert done[:2] == ["peer.key.accept", "peer.key.mistyped"]
-    assert done[-1] == "peer.key.propose"
+    assert done[-2:] == ["peer.key.propose", "peer.code"]
 
 
 async def test_a_refused_key_is_gone_and_the_old_one_stands(

@@ -19,7 +19,7 @@ from server.ops.fleet.command import NEEDS_ATTENTION, run_action
 from server.ops.fleet.overview import fleet_health, peer_health
 from server.ops.fleet.reporting import build_report
 from server.ops.monitoring.health_checks import check_health
-from server.store.bodies.tree import create_body
+from server.store.bodies.tree import create_body, tree_on
 from server.store.federation.health import PeerContact
 from tests.server.federation.installations import Installation, ok, send_once
 
@@ -62,8 +62,12 @@ async def test_a_script_pairs_many_bodies_and_the_committee_sees_their_health(
     prints = []
     for site, one in zip((commune, cells), codes, strict=True):
         args = one["url"], one["code"], "--fingerprint", one["fingerprint"]
+        args += ("--all",) if site is cells else ()
         assert (await pair(site, "join", *args))[0]["state"] == "confirmed"
         prints.append((await pair(site, "fingerprint"))[0]["fingerprint"])
+
+    ours = await cells.services.database.read(tree_on, NOW.date())
+    assert ours.bodies[ours.root].peer_id == services.keys.installation_id
 
     with pytest.raises(Refused, match="pair_fingerprint"):
         await pair(province, "confirm", prints[0], "ABCD EFGH")
@@ -74,7 +78,7 @@ async def test_a_script_pairs_many_bodies_and_the_committee_sees_their_health(
         ("cell", "Đảng bộ 02", "confirmed"),
     ]
 
-    # Nothing above the province may be one of those below it, and a commune has one above.
+    # The province cannot report to its own commune.
     (code,) = await pair(commune, "code")
     with pytest.raises(Refused) as refused:
         await pair(province, "join", code["url"], code["code"])
