@@ -1,0 +1,139 @@
+"""Officers and administrators need no cell, and a body's administrator stays in their part."""
+
+from typing import Any
+
+from server.accounts.identity import access_grants
+from tests.server.accounts.bodies.conftest import BODIES, THA, Province, refusal
+from tests.server.accounts.identity.test_recovery import NEW, token_of
+from tests.server.site import Browser
+
+STAFF = "/api/admin/staff"
+PERSON = {"name": "Điêu Chính Quyết", "phone": "0900000141"}
+QUYET = PERSON | {"role": "officer"}
+
+
+async def staff_by_name(browser: Browser) -> dict[str, Any]:
+    return {one["name"]: one for one in (await browser.ok("GET", STAFF))["people"]}
+
+
+async def enter(province: Province, link: str, phone: str) -> None:
+    browser = province.browser()
+    await browser.ok("POST", "/api/one-time-link", {"token": token_of(link), "new_password": NEW})
+    await browser.ok("POST", "/api/sign-in/password", {"phone": phone, "password": NEW})
+
+
+async def test_an_officer_is_added_invited_reset_by_two_people_and_ended(
+    province: Province,
+) -> None:
+    admin, adding = province.admin, f"{BODIES}/{province.tha}/staff"
+    account = (await admin.ok("POST", adding, QUYET))["account_id"]
+    path, lost = f"{STAFF}/{account}", {"reason": "Mất điện thoại"}
+    misdirected = (await admin.ok("POST", f"{path}/invitation"))["link"]
+    corrected = {"name": QUYET["name"], "phone": "0900000149"}
+    await admin.ok("PUT", path, corrected)
+    used = {"token": token_of(misdirected), "new_password": NEW}
+    assert await refusal(province.browser(), "POST", "/api/one-time-link", used) == "link_unknown"
+    await enter(province, (await admin.ok("POST", f"{path}/invitation"))["link"], "0900000149")
+    assert await refusal(admin, "POST", f"{path}/invitation") == "has_password"
+
+    assert await refusal(admin, "POST", f"{path}/reset", lost) == "staff_reset_alone"
+    _, colleague = await province.staff(province.tha, "officer", "Hà Thị Mến", "0900000142")
+    await admin.ok("POST", f"{path}/reset", lost)
+    assert (await admin.ok("GET", "/api/admin/resets"))["resets"] == []
+    (asked,) = (await colleague.ok("GET", "/api/me/approvals"))["approvals"]
+    await colleague.ok("POST", f"/api/me/approvals/{asked['id']}", {"approve": True})
+    (reset,) = (await admin.ok("GET", "/api/admin/resets"))["resets"]
+    done = await admin.ok("POST", f"/api/admin/resets/{reset['id']}/approve")
+    assert (await staff_by_name(admin))[QUYET["name"]]["state"] == "reset"
+    await enter(province, done["link"], "0900000149")
+    told = await province.told(account)
+    assert all(words in told for words in ("giao cho", "đổi số", "lần đầu", "Hà Thị Mến đề nghị"))
+
+    people = await staff_by_name(admin)
+    own, held = (people[name]["roles"][0]["id"] for name in ("Mùa A Phong", QUYET["name"]))
+    last = f"{STAFF}/{province.admin_id}/roles/{own}"
+    assert await refusal(admin, "DELETE", last) == "last_administrator"
+    await admin.ok("DELETE", f"{path}/roles/{held}")
+    assert QUYET["name"] not in await staff_by_name(admin)
+
+    province.clock.forward(minutes=11)
+    ids = {"body_id": province.tha, "account_id": people["Hà Thị Mến"]["account_id"]}
+    for grant in access_grants.STAFF_GRANTS:
+        assert await refusal(admin, *grant.route.format(**ids).split(), {}) == "step_up_needed"
+
+
+async def test_a_member_who_is_an_officer_keeps_one_account(province: Province) -> None:
+    admin, adding = province.admin, f"{BODIES}/{province.tha}/staff"
+    member = await province.member(await province.cell("Chi bộ cơ quan", province.tha), **PERSON)
+    assert (
+        await refusal(admin, "POST", adding, QUYET | {"name": "Lò An"}) == "staff_phone_of_another"
+    )
+    assert (await admin.ok("POST", adding, QUYET))["account_id"] == member["account_id"]
+    roles = f"/api/members/{member['id']}/roles"
+    await admin.ok("PUT", roles, {"roles": ["officer"]})  # of the root, as before there were bodies
+    listed = (await staff_by_name(admin))[QUYET["name"]]
+    assert {one["body_id"] for one in listed["roles"]} == {province.tha, province.root}
+    await admin.ok("PUT", roles, {"roles": []})
+    (kept,) = (await staff_by_name(admin))[QUYET["name"]]["roles"]
+    assert kept["body_name"] == THA
+
+
+async def test_the_administrator_of_a_body_manages_that_part_alone(province: Province) -> None:
+    tha, nhung, decided = province.tha, province.nhung, province.decided
+    base = await province.body("Đảng ủy Công an xã", tha)
+    _, local = await province.staff(tha, "body_administrator", "Hà Thị Mến", "0900000142")
+    far_officer, _ = await province.staff(nhung, "officer", "Vàng A Lạ", "0900000143")
+    far = await province.cell("Chi bộ 1", nhung)
+    stranger = await province.member(far, "Quàng Văn Thịnh", "0900000105")
+
+    province.clock.forward(seconds=1)  # the first cell to add somebody manages their account
+    cell = await local.ok("POST", "/api/cells", {"name": "Chi bộ 1"})
+    roster = f"/api/cells/{cell['id']}/members"
+    assert cell["committee"] == THA
+
+    async def enrol(name: str, phone: str) -> str:
+        new = {"name": name, "phone": phone, "kind": "official"}
+        return f"/api/members/{(await local.ok('POST', roster, new))['id']}"
+
+    chung = await enrol("Lò Văn Chung", "0900000101")
+    await local.ok("PUT", f"{chung}/roles", {"roles": ["secretary"]})
+    await enter(province, (await local.ok("POST", f"{chung}/invitation"))["link"], "0900000101")
+    await local.ok("POST", f"{BODIES}/{base}/cells", decided(cells=[{"cell_id": cell["id"]}]))
+    guest, superior = await enrol("Quàng Văn Thịnh", "0900000105"), await enrol(**PERSON)
+    await province.admin.ok("POST", f"{BODIES}/{province.root}/staff", QUYET)
+
+    assert [one["id"] for one in (await local.ok("GET", BODIES))["bodies"]] == [tha, base]
+    assert [one["id"] for one in (await local.ok("GET", "/api/cells"))["cells"]] == [cell["id"]]
+    assert list(await staff_by_name(local)) == ["Hà Thị Mến"]
+    renumbered = {"name": QUYET["name"], "phone": "0900000199", "kind": "official"}
+    taken = decided(cells=[{"cell_id": far}])
+    newcomer = {"role": "administrator", "name": "Lò An", "phone": "0900000198"}
+    for code, method, path, body in (
+        ("not_found", "GET", f"{BODIES}/{nhung}", None),
+        ("not_found", "GET", f"{BODIES}/{province.root}", None),
+        ("not_found", "GET", f"/api/cells/{far}/members", None),
+        ("not_found", "PUT", f"/api/cells/{far}", {"name": "Chi bộ 9"}),
+        ("not_found", "POST", f"/api/members/{stranger['id']}/invitation", None),
+        ("not_found", "POST", f"{STAFF}/{far_officer}/reset", {"reason": "Mất máy"}),
+        ("body_not_found", "POST", "/api/cells", {"name": "Chi bộ 9", "body_id": nhung}),
+        ("body_not_found", "POST", f"{BODIES}/{base}/move", decided(parent_id=nhung)),
+        ("tree_cell_not_found", "POST", f"{BODIES}/{tha}/cells", taken),
+        ("body_decided_above", "POST", f"{BODIES}/{tha}/end", decided()),
+        ("staff_installation_role", "POST", f"{BODIES}/{tha}/staff", newcomer),
+        ("staff_installation_role", "PUT", f"{chung}/roles", {"roles": ["administrator"]}),
+        ("staff_elsewhere", "POST", f"{BODIES}/{tha}/staff", QUYET),
+        ("account_elsewhere", "POST", f"{guest}/invitation", None),
+        ("account_elsewhere", "POST", f"{superior}/invitation", None),
+        ("account_elsewhere", "PUT", superior, renumbered),
+        *(("forbidden", "GET", f"/api/admin/{one}", None) for one in ("audit", "peers", "alarms")),
+    ):
+        assert await refusal(local, method, path, body) == code, path
+
+    await province.person("0900000101", "Lò Văn Chung")
+    secretary, lost = await province.signed_in("0900000101"), {"reason": "Mất điện thoại"}
+    sen = await enrol("Lường Thị Sen", "0900000106")
+    near, above = [await secretary.ok("POST", f"{one}/reset", lost) for one in (sen, superior)]
+    listed = (await local.ok("GET", "/api/admin/resets"))["resets"]
+    assert [one["id"] for one in listed] == [near["id"]]
+    assert await refusal(local, "POST", f"/api/admin/resets/{above['id']}/approve") == "not_found"
+    assert (await local.ok("POST", f"/api/admin/resets/{near['id']}/approve"))["link"]
