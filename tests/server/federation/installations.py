@@ -29,6 +29,7 @@ from server.store.core import CoreServices
 from server.store.database import Connection
 from server.store.documents.reports import unreported
 from server.store.federation import peers as store
+from server.store.inserting import insert_if_absent
 from server.store.meeting import events as event_store
 from server.store.tables.federation import followed, followed_header, key_directory
 from server.store.tables.federation import peer as peer_table
@@ -137,7 +138,7 @@ class Installation:
     async def hold(self, meeting: Meeting) -> None:
         """Puts the log of a meeting, as far as it has come, into the database."""
         assert self.services
-        known = await self.services.database.read(event_store.head, SESSION)
+        known = await self.services.database.read(event_store.head, meeting.session_id)
         lines = meeting.entries[known[0] if known else 0 :]
         state: State = meeting.state
 
@@ -145,12 +146,12 @@ class Installation:
             if known is None:
                 when = from_text(state.convened.starts_at)
                 named = {"id": state.convened.cell_id, "name": state.convened.cell_name}
-                conn.execute(cell.insert().values(**named, created_at=when))
-                row = {"id": SESSION, "cell_id": named["id"], "title": state.convened.title}
+                insert_if_absent(conn, cell, {**named, "created_at": when})
+                row = {"id": state.session, "cell_id": named["id"], "title": state.convened.title}
                 more = {"starts_at": when, "mode": "hybrid", "stage": "convened"}
                 conn.execute(session.insert().values(**row, **more, created_at=when))
             stage = state.stage.value
-            event_store.append(conn, SESSION, lines, stage, state.opened_at, state.ended_at)
+            event_store.append(conn, state.session, lines, stage, state.opened_at, state.ended_at)
 
         await self.services.database.write(write)
 

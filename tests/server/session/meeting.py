@@ -127,7 +127,8 @@ def convened(
 class Meeting:
     """A session in memory; `entries` is its log. Every act takes one second of virtual time."""
 
-    def __init__(self, first: e.Convened) -> None:
+    def __init__(self, first: e.Convened, session_id: str = "s1") -> None:
+        self.session_id = session_id
         self.now = from_text(first.starts_at) - timedelta(minutes=10)
         self.entries: list[Entry] = []
         self.keys: dict[str, PrivateKey] = {}
@@ -147,11 +148,13 @@ class Meeting:
 
     def _first(self, first: e.Convened) -> State:
         line = self._entry(first, "p01", None, 1, GENESIS)
-        return initial_state("s1", line.logged())
+        return initial_state(self.session_id, line.logged())
 
     def _entry(self, event: e.Event, actor: str, command: str | None, seq: int, prev: str) -> Entry:
         salt = hashlib.sha256(f"salt {seq}".encode()).digest()
-        line = make_entry("s1", seq, prev, to_text(self.now), actor, event, command, salt)
+        line = make_entry(
+            self.session_id, seq, prev, to_text(self.now), actor, event, command, salt
+        )
         self.entries.append(line)
         return line
 
@@ -193,7 +196,7 @@ class Meeting:
         self.give(actor, command, **body)
         if not written:
             del self.entries[seq:]
-        self.state = fold("s1", (line.logged() for line in self.entries))
+        self.state = fold(self.session_id, (line.logged() for line in self.entries))
         stored = self.state.seq > seq
         seq = self.alive().alive(*here).state.seq
         try:
@@ -322,7 +325,7 @@ class Meeting:
         statement = {
             "purpose": "check-in",
             "installation": "installation1",
-            "session": "s1",
+            "session": self.session_id,
             "member": person,
             "device": key.key_id,
             "counter": counter,
@@ -339,7 +342,7 @@ class Meeting:
         statement = {
             "purpose": "ballot",
             "installation": "installation1",
-            "session": "s1",
+            "session": self.session_id,
             "motion": on,
             "motion_hash": put.hash,
             "rule_version": put.rule.rule_version,
