@@ -27,6 +27,15 @@ function download<T>(url: string, body: (response: Response) => Promise<T>): Pro
 export const getText = (url: string) => download(url, (response) => response.text());
 export const getFile = (url: string) => download(url, (response) => response.blob());
 
+/** Rejects with the server's reason, which a plain link could not show. */
+export async function saveFile(url: string, name: string) {
+  const link = document.createElement('a');
+  link.href = URL.createObjectURL(await getFile(url));
+  link.download = name;
+  link.click();
+  setTimeout(() => URL.revokeObjectURL(link.href), STALLED_MS);
+}
+
 /** Reports progress from 0 to 1, which `fetch` cannot do. */
 export function upload<Url extends string>(
   url: Url,

@@ -175,3 +175,7 @@ export type AskBody = S['AskBody'];
 export type Dossier = S['Dossier'];
 export type ReviewBody = S['ReviewBody'];
 export type DossierDocument = S['DossierDocument'];
+
+export type ListCounts = S['ListCounts'];
+export type ListFinding = S['ListFinding'];
+export type InvitationProgress = S['InvitationProgress'];

@@ -12,6 +12,8 @@
   import Tabs from '$lib/ui/Tabs.svelte';
   import { admin } from '$texts/vi/admin';
   import StaffPart from '../bodies/StaffPart.svelte';
+  import InvitationsPart from '../onboarding/InvitationsPart.svelte';
+  import ListPart from '../onboarding/ListPart.svelte';
   import RetentionPart from '../retention/RetentionPart.svelte';
   import AlarmList from './AlarmList.svelte';
   import AuditPart from './AuditPart.svelte';
@@ -29,6 +31,8 @@
   const PARTS = {
     cells: CellsPart,
     staff: StaffPart,
+    list: ListPart,
+    invitations: InvitationsPart,
     peers: PeersPart,
     followers: FollowersPart,
     resets: ResetsPart,

@@ -1,7 +1,7 @@
 /** The parts of the administrator's page, by the place of the navigation that holds them. */
 
 export const PLACES = {
-  '/quan-tri': ['cells', 'staff', 'resets'],
+  '/quan-tri': ['cells', 'staff', 'list', 'invitations', 'resets'],
   '/quan-tri/ket-noi': ['peers', 'followers'],
   '/quan-tri/quy-dinh': ['rules'],
   '/quan-tri/nhat-ky': ['audit', 'readings'],

@@ -18,11 +18,13 @@
   import WorkHeader from '$lib/ui/WorkHeader.svelte';
   import CharacterNotice from '$lib/ui/CharacterNotice.svelte';
   import Field from '$lib/ui/Field.svelte';
+  import FileButton from '$lib/ui/FileButton.svelte';
   import NextStepBar from '$lib/ui/NextStepBar.svelte';
   import Unsaved from '$lib/ui/Unsaved.svelte';
   import Select from '$lib/ui/Select.svelte';
   import { convene } from '$texts/vi/convene';
   import StepUp from '../member/StepUp.svelte';
+  import { SPREADSHEETS } from './spreadsheets';
 
   /** An administrator names the cell; a leader has it at hand. */
   let { cell = own.id }: { cell?: string } = $props();
@@ -30,7 +32,6 @@
   const t = texts(convene);
   /** As the server takes it. */
   const MOST = 5 * 1024 * 1024;
-  const FILES = '.xlsx,.xls,.ods,.csv,.tsv,.txt,.htm,.html,.xml,text/*,application/vnd.ms-excel';
   let text = $state('');
   let file = $state.raw<{ name: string; bytes: string } | null>(null);
   let kind = $state<'official' | 'probationary' | ''>('');
@@ -42,10 +43,7 @@
   const action = new Action({ stepUp: true });
 
   /** Read on the server, which knows what spreadsheets and old programs write. */
-  async function choose(event: Event & { currentTarget: HTMLInputElement }) {
-    const input = event.currentTarget;
-    const chosen = input.files?.[0];
-    if (!chosen) return;
+  async function choose(chosen: File) {
     text = only = action.error = '';
     file = preview = null;
     if (chosen.size > MOST) {
@@ -54,7 +52,6 @@
       file = { name: chosen.name, bytes: await base64(chosen) };
       await loadPreview();
     }
-    input.value = ''; // the same file, mended, can be chosen again
   }
 
   const base64 = (chosen: File) =>
@@ -124,11 +121,13 @@
 <WorkHeader title={t('csv.title')} back={roster} backLabel={t('csv.back')} />
 <main>
   <p>{t('csv.help')}</p>
-  <label class="file">
-    <input type="file" accept={FILES} disabled={action.busy} onchange={choose} />
-    <span>{t('csv.choose')}</span>
-    {#if file}<span class="meta">{t('csv.chosen', { name: file.name })}</span>{/if}
-  </label>
+  <FileButton
+    label={t('csv.choose')}
+    accept={SPREADSHEETS}
+    disabled={action.busy}
+    hint={file ? t('csv.chosen', { name: file.name }) : ''}
+    onchoose={choose}
+  />
   <Field label={t('csv.or_paste')} bind:value={text} rows={preview ? 2 : 6} />
   {#if action.error}<Banner urgent title={action.error} />{/if}
   {#each preview?.guesses ?? [] as guess (guess)}<Banner title={guess} />{/each}
@@ -254,32 +253,6 @@
     max-width: 1080px;
     margin: 0 auto;
     padding: 20px 24px 40px;
-  }
-  .file {
-    display: flex;
-    flex-wrap: wrap;
-    align-items: center;
-    gap: 12px;
-  }
-  .file input {
-    position: absolute;
-    width: 1px;
-    height: 1px;
-    opacity: 0;
-  }
-  .file span:first-of-type {
-    display: inline-flex;
-    align-items: center;
-    min-height: 48px;
-    padding: 6px 18px;
-    border: 2px solid var(--ink);
-    border-radius: var(--r-small);
-    font-weight: 600;
-    cursor: pointer;
-  }
-  .file input:focus-visible + span {
-    outline: 3px solid var(--ink);
-    outline-offset: 3px;
   }
   .scroll {
     overflow-x: auto;

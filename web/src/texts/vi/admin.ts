@@ -10,6 +10,8 @@ export const admin = {
 
   'tab.cells': 'Chi bộ và chức vụ',
   'tab.staff': 'Cán bộ và quản trị',
+  'tab.list': 'Nhập danh sách',
+  'tab.invitations': 'Mời đăng nhập',
   'tab.peers': 'Máy chủ khác',
   'tab.followers': 'Theo dõi chi bộ',
   'tab.readings': 'Xem bất thường',
@@ -208,6 +210,9 @@ export const admin = {
   'audit.do.tree.ended': 'Kết thúc hoạt động của cấp ủy',
   'audit.do.tree.deleted': 'Xóa cấp ủy tạo nhầm',
   'audit.do.tree.cell_moved': 'Chuyển chi bộ',
+  'audit.do.list.import': 'Nhập danh sách của tổ chức',
+  'audit.do.invite.list': 'Mời nhiều người đăng nhập lần đầu',
+  'audit.do.command': 'Chạy lệnh trên máy chủ',
   'audit.do.cell.create': 'Thêm chi bộ',
   'audit.do.cell.change': 'Sửa chi bộ',
   'audit.do.peer.code': 'Tạo mã ghép',

@@ -6,6 +6,7 @@ export const approvals = {
     'Người đề nghị xin quyền này cho chính mình. Chỉ đồng ý nếu đã có quyết định phân công: quyền này có thể mở hồ sơ của các buổi họp trước.',
   forOther:
     'Quyền này có thể mở hồ sơ của các buổi họp trước. Chỉ đồng ý nếu đã có quyết định phân công, và chính người được giao dùng tài khoản ấy.',
+  fromList: 'Chỉ đồng ý nếu đồng chí biết việc này là đúng. Chưa rõ thì hỏi chính người ấy.',
   approve: 'Đồng ý',
   refuse: 'Không đồng ý',
   approved: 'Đồng chí đã đồng ý.',
