@@ -38,6 +38,10 @@ OFFICER = "0900000141"
 # Signing out, or changing one's password, would only make every later answer a 401.
 LEFT_OUT = ("/api/sign-out", "/api/me/password", "/api/me/sign-ins/{sign_in_id}")
 SCHEMA = schemathesis.openapi.from_dict(document(ROUTES, "chibo", "1"))
+AS_ADMINISTRATOR = {
+    *(Who.ADMINISTRATOR, Who.ANY_ADMINISTRATOR, Who.CELL_KEEPER, Who.ADMINISTRATOR_OF_CELL),
+    *(Who.ADMINISTRATOR_OF_BODY, Who.ADMINISTRATOR_OF_BODY_STEPPED_UP),
+}
 
 
 class Target:
@@ -70,6 +74,7 @@ class Target:
             "cell_id": village.cell_id,
             "session_id": session["id"],
             "member_id": village.members[SECRETARY],
+            "body_id": village.services.keys.installation_id,
         }
         self.held = await self._held(path, body | {"items": [item]}, starts)
 
@@ -120,7 +125,7 @@ class Target:
             path = path.replace("{" + name + "}", str(value).replace("/", "%2F"))
         if route.who is Who.OFFICER or route.who.name.startswith("READER"):
             browser = self.browsers[OFFICER]
-        elif route.who in (Who.ADMINISTRATOR, Who.CELL_KEEPER):
+        elif route.who in AS_ADMINISTRATOR:
             browser = self.browsers[ADMINISTRATOR]
         else:
             browser = self.browsers[SECRETARY]

@@ -19,6 +19,7 @@ export const cells: Cell[] = [
     official: 20,
     revision: '1',
     probationary: 2,
+    body_id: '',
   },
 ];
 

@@ -25,6 +25,9 @@ export const installation: Installation = {
   witness: null,
 };
 
+const NO_BODY = { body_id: null, body_name: null, bodies_below: false };
+const IN_ROOT = { ...NO_BODY, cell_id: null, cell_name: null };
+
 export const me = (): Me => ({
   account_id: 'tk1',
   member_id: 'tv1',
@@ -33,10 +36,11 @@ export const me = (): Me => ({
   cell_id: 'c1',
   cell_name: 'Chi bộ bản Nà Lúa',
   roles: [
-    { role: 'secretary', cell_id: 'c1', cell_name: 'Chi bộ bản Nà Lúa' },
-    { role: 'officer', cell_id: null, cell_name: null },
-    { role: 'administrator', cell_id: null, cell_name: null },
+    { role: 'secretary', cell_id: 'c1', cell_name: 'Chi bộ bản Nà Lúa', ...NO_BODY },
+    { role: 'officer', ...IN_ROOT },
+    { role: 'administrator', ...IN_ROOT },
   ],
+  has_bodies: false,
   factor_at: at('19:20:00'),
   factor_fresh_until: at('20:40:00'),
   stepped_up_until: null,

@@ -166,7 +166,7 @@ def _move_cells(
         "source": ", ".join(sorted(managed.tree.bodies[one].name for one in sources)),
     }
     subject = rules.with_decision(say("tree.cell_moved", target=target.name, **words), decision)
-    return _Effect(subject, administration.staff_of(conn, ["officer"], [target.id]), sources)
+    return _Effect(subject, _officers(conn, managed.tree, target.id), sources)
 
 
 def _move_body(
@@ -194,7 +194,7 @@ def _merge(
         raise Conflict("body_merge_unfit", name=body.name)
     rules.require_not_before(decision, successor.since, successor.name)
     both = body.id, successor.id
-    officers = [administration.staff_of(conn, ["officer"], [one]) for one in both]
+    officers = [_officers(conn, tree, one) for one in both]
     subject = say("tree.merged", name=body.name, target=successor.name)
     for child in tree.children(body.id):
         _move_body(conn, actor, tree.bodies[child], successor, decision)
@@ -243,6 +243,12 @@ def _end(conn: Connection, actor: Actor, tree: Tree, body: Body, decision: Decis
     subject = say("tree.ended", name=body.name)
     rules.record(conn, actor, "ended", decision, body.id, subject)
     return _Effect(subject)
+
+
+def _officers(conn: Connection, tree: Tree, body_id: str) -> set[str]:
+    """With those of a body that another installation has reported as merged into this one."""
+    inherited = [one for one in tree.bodies if tree.heir(one) == body_id]
+    return administration.staff_of(conn, ["officer"], inherited)
 
 
 def _cells_in(conn: Connection, actor: Actor, body: Body) -> dict[Cell, PlacedCell]:

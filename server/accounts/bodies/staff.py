@@ -98,8 +98,11 @@ def end_staff_role(conn: Connection, actor: Actor, account_id: str, role_id: str
     if role_id not in held:
         raise NotFound
     ended = held[role_id]
-    body = _require_may_give(managed, ended.body_id or managed.tree.root, ended.role)
+    body = managed.tree.bodies[ended.body_id or managed.tree.root]
+    if body.id not in managed:
+        raise NotFound
     if ended.role == "administrator":
+        _require_may_give(managed, body.id, ended.role)
         others = store.staff_of(conn, ["administrator"], [body.id], active=True) - {account_id}
         if not others:
             raise Conflict("last_administrator")

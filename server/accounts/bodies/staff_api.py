@@ -23,7 +23,7 @@ def _staff(conn: Connection, actor: Actor) -> m.Staff:
     managed = administration.managed_by(conn, actor.account_id, actor.today)
     placements = placements_on(conn, actor.today)
     held: dict[str, list[administration.StaffRoleHeld]] = {}
-    for one in administration.staff_in(conn, managed.bodies):
+    for one in administration.staff_in(conn, managed.bodies | managed.ended):
         held.setdefault(one.account_id, []).append(one)
 
     def person(roles: list[administration.StaffRoleHeld]) -> m.StaffPerson:

@@ -143,7 +143,6 @@ class TreeMirror:
             day = self._day(since, tree_changes.last_move_of_cell(conn, cell))
             source = self.tree.bodies[placed[cell].body_id]
             store.place_cell(conn, cell, body_id, day)
-            cell_store.end_assignments(conn, cell)
             subject = say(
                 "tree.cell_moved", cells=placed[cell].name, source=source.name, target=target
             )

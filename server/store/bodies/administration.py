@@ -82,7 +82,7 @@ def manages_account(conn: Connection, managed: Managed, account_id: str, day: da
     cells = {*conn.scalars(first.limit(1)), *(cell_id for _, cell_id in held if cell_id)}
     bodies = {body_of_cell(conn, ("", one), day) for one in cells}
     bodies |= {body_id for _, body_id in staff_roles(conn, account_id)}
-    return bool(bodies) and bodies <= managed.bodies
+    return bool(bodies) and bodies <= managed.bodies | managed.ended
 
 
 def administers_account(conn: Connection, giver: str, account_id: str, day: date) -> bool:

@@ -2,7 +2,7 @@
 
 from sqlalchemy import Column, Date, Integer, Table
 
-from server.store.tables.bodies import metadata
+from server.store.tables.federation import metadata
 from server.store.tables.columns import BoundedString, at, text
 
 tree_change = Table(
