@@ -19,6 +19,7 @@ from server.federation.cell.register import register_kinds
 from server.federation.cell.report_delivery import report_kinds
 from server.federation.cell.resync import ReportReconciler
 from server.federation.cell.reviews import ReviewPoller
+from server.federation.cell.tree import tree_kind
 from server.federation.outbox import Kind
 from server.federation.peers.key_rotation import key_rotation_kind
 from server.federation.protocol.client import PeerClient
@@ -44,6 +45,7 @@ def lanes(services: CoreServices, client: PeerClient, app: AppClient) -> dict[st
             health_kind(services, client, app),
         ],
         "register": [
+            tree_kind(services, client),
             *register_kinds(services, client),
         ],
         "documents": [

@@ -206,6 +206,7 @@ class RulingListed(Model):
     binding: bool = False
     inherited: bool = False  # a body above made it, so it cannot be withdrawn here
     yields: bool = False  # to a binding ruling above
+    coming: bool = False  # its first day is still to come
 
 
 class RuleLimit(Model):

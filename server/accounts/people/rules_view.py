@@ -32,7 +32,7 @@ def rules_in_force(conn: Connection, day: date, body_id: str | None = None) -> R
     own = levels[-1].body_id
     names = [one.name or tree.bodies[one.body_id].name for one in levels] if levels[1:] else [""]
     built_in = {rule.key: rule for rule in rules_at(day).entries}
-    rulings = _list_rulings(levels, names, found)
+    rulings = _list_rulings(levels, names, found, day)
 
     def listed(rule: Rule) -> RuleListed:
         holding, limit = found.holding.get(rule.key), above.limits.get(rule.key)
@@ -70,7 +70,7 @@ def _limit(ruling: Ruling, body_name: str) -> RuleLimit:
 
 
 def _list_rulings(
-    levels: Sequence[Level], names: Sequence[str], found: Resolution
+    levels: Sequence[Level], names: Sequence[str], found: Resolution, day: date
 ) -> defaultdict[str, list[RulingListed]]:
     """By rule. Of the bodies above, only those that this release can apply."""
     listed = defaultdict[str, list[RulingListed]](list)
@@ -87,6 +87,7 @@ def _list_rulings(
                         binding=one.binding,
                         inherited=level is not levels[-1],
                         yields=Placed(n, one) in found.yielding,
+                        coming=one.effective_from > day,
                     )
                 )
     return listed

@@ -26,8 +26,7 @@ from voting.ruleset import DAY_LISTS
 
 def rule_on(conn: Connection, actor: Actor, body: RulingBody, body_id: str | None = None) -> None:
     """All that one document decides, or nothing of it. Without `body_id`, for the root."""
-    managed = locked_tree(conn, actor)
-    tree, body_id = managed.tree, existing_body(managed, body_id or managed.tree.root).id
+    tree, body_id = _locked_body(conn, actor, body_id)
     document, since = validate_document(body, actor.today), body.effective_from
     if since < body.date:
         raise BadInput("ruling_backwards", day=f"{body.date:%d/%m/%Y}")
@@ -47,6 +46,11 @@ def rule_on(conn: Connection, actor: Actor, body: RulingBody, body_id: str | Non
         )
         _enter(conn, actor, tree, rule, row)
     verdicts.mark_undecided_stale(conn)
+
+
+def _locked_body(conn: Connection, actor: Actor, body_id: str | None) -> tuple[Tree, str]:
+    managed = locked_tree(conn, actor)
+    return managed.tree, existing_body(managed, body_id).id if body_id else managed.tree.root
 
 
 def _require_open(
@@ -91,9 +95,9 @@ def withdraw(
     reason = one_line(reason)
     if not 3 <= len(reason) <= 500:
         raise BadInput("bad_reason")
-    managed, row = locked_tree(conn, actor), kept.lock_ruling(conn, ruling_id)
-    tree = managed.tree
-    if row is None or row.body_id != existing_body(managed, body_id or tree.root).id:
+    tree, body_id = _locked_body(conn, actor, body_id)
+    row = kept.lock_ruling(conn, ruling_id)
+    if row is None or row.body_id != body_id:
         raise NotFound()
     before = _value_on(conn, actor, row)
     line = {"ruling_id": ruling_id, "reason": reason, "account_id": actor.account_id}

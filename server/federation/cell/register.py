@@ -12,6 +12,7 @@ from server.accounts.people.offices import cited
 from server.base.model import Done
 from server.base.times import vietnam_day
 from server.federation.cell.formats import exchange_formats
+from server.federation.cell.tree import claim_first, sync_tree
 from server.federation.outbox import Kind, Message, Peer, address, poll
 from server.federation.protocol.client import PeerClient
 from server.federation.protocol.formats import OFFICES, REGISTER, Formats
@@ -99,6 +100,7 @@ class _RecordSender(ABC, Generic[Record]):
         database, today = self.services.database, vietnam_day(self.services.clock())
         # Thousands of messages take minutes, in which the cell may have moved.
         if await database.read(is_cell_of, to.id, cell_id, today):
+            await claim_first(self.services, self.client, to, cell_id)
             record = await database.read(self.build, cell_id)
             await self.post(to, record)
             self._held[to.id][cell_id] = record.digest
@@ -119,6 +121,8 @@ class _Rosters(_RecordSender[CellRoster]):
 
     async def digests(self, to: Peer) -> dict[str, str]:
         held = await self.client.get(address(to), ROSTERS_PATH, RostersHeld)
+        # A committee that has lost rosters in a restore may have lost their placements too.
+        await sync_tree(self.services, self.client, to)
         return {cell_id: one.digest for cell_id, one in held.cells.items()}
 
     async def post(self, to: Peer, record: CellRoster) -> None:

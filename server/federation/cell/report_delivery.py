@@ -5,6 +5,7 @@ from collections.abc import Awaitable, Callable, Sequence
 from server.base.model import Done
 from server.base.texts import say
 from server.federation.cell.formats import require_supported_formats
+from server.federation.cell.tree import claim_first
 from server.federation.outbox import (
     Kind,
     Message,
@@ -22,6 +23,7 @@ from server.store.core import CoreServices
 from server.store.database import Connection
 from server.store.federation import outbox as store
 from server.store.federation.rows import OutboxRow
+from server.store.meeting.convening import session_by_id
 from voting.signing import PublicKey
 
 PATH = "/api/peer/reports"
@@ -48,8 +50,14 @@ def report_kinds(services: CoreServices, client: PeerClient) -> list[Kind[Outbox
             rows = store.waiting(conn, to.id, name)
             return [Message(row.id, row, row.session_id) for row in rows]
 
+        async def claim_and_send(to: Peer, row: OutboxRow) -> None:
+            session = await services.database.read(session_by_id, row.session_id or "")
+            if session:
+                await claim_first(services, client, to, session.cell_id)
+            await send(to, row)
+
         explain = explain_report_error if name == "report" else explain_error
-        return Kind(name, pending, send, explain)
+        return Kind(name, pending, claim_and_send, explain)
 
     return [queued("schedule", send_schedule), queued("report", send_report)]
 

@@ -8,7 +8,8 @@ from datetime import date
 from server.base.shortening import shorten
 from server.base.tree import Cell, Tree
 from server.federation.outbox import Peer
-from server.federation.protocol.tree import Claim, ClaimedBody
+from server.federation.protocol.register import MAX_CELLS
+from server.federation.protocol.tree import MAX_BODIES, Claim, ClaimedBody
 from server.store.bodies import received
 from server.store.bodies.cells import placed_cells
 from server.store.database import Connection
@@ -26,6 +27,7 @@ def build_claim(conn: Connection, to: Peer, today: date) -> OwnClaim:
     routing, links = routing_on(conn, today), received.links(conn, to.id)
     tree = routing.tree
     ours = [one for one in _from_top(tree) if not to.witness or routing.committee_of(one) == to.id]
+    del ours[MAX_BODIES:]
     claimed = set(ours)
     bodies = [
         ClaimedBody.from_row(
@@ -38,6 +40,8 @@ def build_claim(conn: Connection, to: Peer, today: date) -> OwnClaim:
     ]
     cells, homes = {}, {}
     for cell, placed in sorted(placed_cells(conn, today).items()):
+        if len(cells) == MAX_CELLS:
+            break
         if (body_id := tree.heir(placed.body_id)) in claimed and not (to.witness and cell[0]):
             cells[name := _id_in_claim(cell)], homes[name] = cell, body_id
     return OwnClaim(Claim(bodies=bodies, cells=homes), cells)

@@ -2,6 +2,7 @@
 
 import asyncio
 import random
+from contextlib import suppress
 from dataclasses import dataclass, field
 from datetime import datetime, timedelta
 from typing import Any
@@ -12,6 +13,7 @@ from server.base.times import to_text, vietnam_day
 from server.federation.cell.app_client import AppClient, AppUnavailable
 from server.federation.cell.binding import committee_for
 from server.federation.cell.progress import build_live_status, event_payloads, header_of
+from server.federation.cell.tree import claim_first
 from server.federation.protocol import statements
 from server.federation.protocol.client import (
     PeerAddress,
@@ -194,6 +196,11 @@ class LogHeadSender:
         await follower.read_new_entries(self.services)
         if follower.state is None or follower.finished or follower.awaits_recording_end:
             return
+        if not follower.told:
+            with suppress(PeerRefused):  # a refused claim must not cost the countersignature
+                await claim_first(
+                    self.services, self.client, committee, follower.state.convened.cell_id
+                )
         while True:
             answer = await self._post_status(follower, PeerAddress(committee.id, committee.url))
             if answer is None:

@@ -1,0 +1,310 @@
+"""The tree and its binding rulings between a province, a commune and the cells' installation."""
+
+import json
+from collections.abc import AsyncIterator
+from dataclasses import dataclass
+from datetime import UTC, datetime
+from typing import Any
+
+import httpx
+import pytest
+
+from server.base.times import vietnam_day
+from server.federation.committee import tree as committee_tree
+from server.federation.protocol import tree as m
+from server.store.accounts import people
+from server.store.bodies import tree as store
+from server.store.federation import outbox, peers
+from server.store.federation.routing import cells_of_committee
+from server.store.tables.federation import peer
+from tests.server.federation.installations import (
+    Installation,
+    introduce,
+    ok,
+    pair_committees,
+    send_once,
+    signed_post,
+)
+from tests.server.federation.restoring import backed_up, restored
+
+LENGTH, SECRET = "session.min_minutes", "online.secret_ballot_allowed"
+
+
+def today() -> str:
+    return vietnam_day(datetime.now(UTC)).isoformat()
+
+
+@dataclass
+class Site:
+    """An installation with its administrator signed in."""
+
+    installation: Installation
+    http: httpx.AsyncClient
+
+    @property
+    def root(self) -> str:
+        return self.installation.services.keys.installation_id
+
+    async def read(self, function: Any, *args: Any) -> Any:
+        return await self.installation.services.database.read(function, *args)
+
+    async def post(self, body_id: str, act: str, **fields: Any) -> httpx.Response:
+        return await self.http.post(f"/api/admin/bodies/{body_id}/{act}", json=fields)
+
+    async def add(self, parent: str, level: str, name: str, code: str = "") -> str:
+        return ok(await self.post(parent, "bodies", level=level, name=name, code=code))["id"]
+
+    async def make_province(self) -> None:
+        await self.installation.services.database.write(
+            store.change_body, self.root, {"level": "province"}
+        )
+
+    async def add_cell(self, body_id: str, name: str) -> str:
+        fields = {"name": name, "committee": "Đảng ủy xã Thử", "body_id": body_id}
+        return ok(await self.http.post("/api/cells", json=fields))["id"]
+
+    async def change(self, body_id: str, act: str, **fields: Any) -> None:
+        ok(await self.post(body_id, act, day=today(), document="Quyết định 1", **fields))
+
+    async def rule(
+        self, body_id: str, key: str, value: str, binding: bool = False
+    ) -> httpx.Response:
+        document = {
+            "issuer": "Cấp ủy",
+            "number": "1-QĐ",
+            "date": today(),
+            "effective_from": today(),
+        }
+        settings = [{"key": key, "value": value}]
+        return await self.post(body_id, "rulings", settings=settings, binding=binding, **document)
+
+    async def listed(self, body_id: str, key: str = LENGTH) -> Any:
+        rules = ok(await self.http.get(f"/api/admin/bodies/{body_id}/rules"))["rules"]
+        return next(one for one in rules if one["key"] == key)
+
+    async def body_of(self, cell_id: str, of: "Site | None" = None) -> str:
+        cell = of.root if of else "", cell_id
+        return await self.read(store.body_of_cell, cell, vietnam_day(datetime.now(UTC)))
+
+    async def names_above(self, cell_id: str) -> list[str]:
+        """From the cell's body upwards, without the root."""
+        tree = await self.read(store.tree_on, vietnam_day(datetime.now(UTC)))
+        return [tree.bodies[one].name for one in tree.chain(await self.body_of(cell_id))[:-1]]
+
+    async def poll(self, *more: str) -> None:
+        await send_once(self.installation.services, "tree", *more)
+        for above in await self.read(peers.committees_above):
+            assert not await self.read(outbox.waiting, above.id, "tree")
+
+
+async def site_of(installation: Installation) -> AsyncIterator[Site]:
+    async with await installation.officer("administrator") as http:
+        yield Site(installation, http)
+
+
+@pytest.fixture
+async def cells(cell_side: Installation) -> AsyncIterator[Site]:
+    async for one in site_of(cell_side):
+        yield one
+
+
+@pytest.fixture
+async def commune(cell_side: Installation, committee: Installation) -> AsyncIterator[Site]:
+    await introduce(cell_side, committee)
+    async for one in site_of(committee):
+        yield one
+
+
+@pytest.fixture
+async def top(province: Installation) -> AsyncIterator[Site]:
+    async for one in site_of(province):
+        yield one
+
+
+async def test_a_provinces_binding_ruling_reaches_a_cell_through_the_communes_installation(
+    cells: Site, commune: Site, top: Site
+) -> None:
+    paired = await pair_committees(commune.installation, top.installation)
+    sibling = await top.add(top.root, "commune", "Đảng ủy xã Bên")
+    await cells.add_cell(cells.root, "Chi bộ Một")
+    ok(await cells.rule(cells.root, LENGTH, "60"))
+    ok(await top.rule(top.root, "floor.seconds", "100"))
+    ok(await top.rule(top.root, LENGTH, "100", binding=True))
+    ok(await top.rule(sibling, LENGTH, "200", binding=True))
+
+    async def pass_down() -> Any:
+        await commune.poll()
+        await cells.poll()
+        return await cells.listed(cells.root)
+
+    rule = await pass_down()
+    assert (rule["value"], rule["body_name"], rule["binding"]) == ("100", "Tỉnh ủy Thử", True)
+    received, own = rule["rulings"]
+    assert (received["inherited"], own["yields"]) == (True, True)
+    assert (await cells.listed(cells.root, "floor.seconds"))["value"] == "300"
+    assert len(ok(await cells.http.get("/api/admin/bodies"))["bodies"]) == 1
+    for lower in (commune, cells):
+        refused = (await lower.rule(lower.root, LENGTH, "99")).json()
+        assert refused["code"] == "ruling_looser"
+        assert "Tỉnh ủy Thử đã quy định bắt buộc: 100 phút" in refused["message"]
+        withdrawal = await lower.post(
+            lower.root, f"rulings/{received['id']}/withdraw", reason="Bỏ đi"
+        )
+        assert withdrawal.status_code == 404
+
+    ok(await commune.rule(commune.root, LENGTH, "110", binding=True))
+    assert (await pass_down())["value"] == "110"
+    ok(await top.rule(paired, LENGTH, "120", binding=True))
+    assert (await pass_down())["value"] == "120"
+    ok(await top.rule(paired, LENGTH, "120"))  # no longer binding
+    await commune.poll()
+    ok(await commune.rule(commune.root, LENGTH, "100"))
+    assert (await pass_down())["value"] == "100"
+    ok(await top.post(top.root, f"rulings/{received['id']}/withdraw", reason="Ghi nhầm"))
+    assert (await pass_down())["value"] == "60"
+    assert "Ghi nhầm" in (await cells.read(people.audit_lines, 1))[0].subject
+
+
+async def test_cells_are_placed_once_and_then_follow_the_committee(
+    cells: Site, commune: Site
+) -> None:
+    school = await commune.add(commune.root, "base", "Đảng ủy Trường học", "TH")
+    clinic = await commune.add(commune.root, "base", "Đảng ủy Y tế Hòa Bình")
+    police = await commune.add(commune.root, "base", "Đảng ủy Công an")
+    by_code = await cells.add(cells.root, "base", "ĐU Trường", "TH")
+    by_name = await cells.add(cells.root, "base", "Đảng ủy y tế Hoà Bình")
+    unknown = await cells.add(cells.root, "base", "Đảng ủy Nông trường")
+    one, two, three = [
+        await cells.add_cell(at, f"Chi bộ {n}") for n, at in enumerate((by_code, by_name, unknown))
+    ]
+    ok(await commune.rule(police, LENGTH, "150", binding=True))
+    await cells.poll("dispatch_list")
+    assert [await commune.body_of(cell, cells) for cell in (one, two, three)] == [
+        school,
+        clinic,
+        commune.root,
+    ]
+    (unmatched,) = ok(await commune.http.get("/api/admin/unmatched-bodies"))["bodies"]
+    assert (unmatched["name"], unmatched["cells"]) == ("Đảng ủy Nông trường", ["Chi bộ 2"])
+    assert len(ok(await commune.http.get("/api/admin/bodies"))["bodies"]) == 4
+    assert "Công an" not in (await cells.http.get("/api/admin/bodies")).text
+
+    await cells.change(by_name, "cells", cells=[{"cell_id": one}])
+    await cells.poll()
+    assert await commune.body_of(one, cells) == school
+    assert await cells.names_above(one) == ["Đảng ủy Trường học"]
+
+    await commune.change(police, "cells", cells=[{"peer_id": cells.root, "cell_id": three}])
+    await commune.change(clinic, "merge", successor_id=school)
+    await cells.poll()
+    assert await cells.names_above(three) == ["Đảng ủy Công an"]
+    assert (await cells.read(people.cell_by_id, three)).committee == "Đảng ủy Công an"
+    assert (await cells.listed(await cells.body_of(three)))["value"] == "150"
+    assert (await cells.listed(by_code))["value"] == "90"
+    assert await cells.body_of(two) == by_code
+    listed = ok(await cells.http.get("/api/admin/bodies"))["bodies"]
+    assert [(body["id"], body["successor_id"]) for body in listed if body["until"]] == [
+        (by_name, by_code)
+    ]
+    assert not ok(await commune.http.get("/api/admin/unmatched-bodies"))["bodies"]
+
+
+async def test_a_peer_places_cells_only_within_its_body_and_learns_nothing_of_others(
+    cells: Site, commune: Site
+) -> None:
+    await commune.make_province()
+    ours = await commune.add(commune.root, "commune", "Đảng ủy xã Ta", "TA")
+    other = await commune.add(commune.root, "commune", "Đảng ủy xã Bên", "BEN")
+    ok(await commune.rule(other, LENGTH, "200", binding=True))
+    await commune.installation.services.database.write(
+        lambda conn: conn.execute(peer.update().values(body_id=ours))
+    )
+
+    async def claim(**body: str) -> httpx.Response:
+        named = {
+            "id": "b",
+            "parent": "",
+            "level": "commune",
+            "name": "",
+            "code": "",
+            "known_as": "",
+        }
+        claimed = {"bodies": [named | body], "cells": {"c": "b"}}
+        asked = json.dumps({"nonce": "n", "digest": "", "version": "", "claim": claimed})
+        sites = cells.installation, commune.installation
+        return await signed_post(
+            *sites, m.PATH, asked.encode(), **{"content-type": "application/json"}
+        )
+
+    for naming in ({"code": "BEN"}, {"name": "Đảng ủy xã Bên"}, {"known_as": other}):
+        answer = ok(await claim(**naming))["body"]
+        assert other not in answer
+        assert await commune.body_of("c", cells) == ours
+    assert (await claim(parent="b")).json()["code"] == "tree_claim_unfit"
+
+    cell = await cells.add_cell(cells.root, "Chi bộ Một")
+    ok(await commune.rule(ours, LENGTH, "300", binding=True))
+    await cells.poll("dispatch_list")
+    await commune.change(other, "cells", cells=[{"peer_id": cells.root, "cell_id": cell}])
+    await cells.poll()
+    assert await cells.names_above(cell) == ["Đảng ủy xã Bên"]
+    assert (await cells.listed(await cells.body_of(cell)))["value"] == "200"
+    assert await cells.read(cells_of_committee, commune.root, vietnam_day(datetime.now(UTC))) == {
+        cell
+    }
+
+
+async def test_an_unchanged_tree_is_not_sent_and_an_unknown_rule_breaks_nothing(
+    cells: Site, commune: Site, monkeypatch: pytest.MonkeyPatch
+) -> None:
+    ok(await commune.rule(commune.root, LENGTH, "100", binding=True))
+    own, answers = committee_tree.binding_rulings, []
+
+    def of_a_later_release(*args: Any) -> list[m.BindingRuling]:
+        answers.append(found := own(*args))
+        later = [("a", "later.rule", 1), ("b", "floor.seconds", {"least": 1.5}), ("c", SECRET, "x")]
+        return found + [
+            found[0].model_copy(update={"id": n, "key": key, "value": value})
+            for n, key, value in later
+        ]
+
+    monkeypatch.setattr(committee_tree, "binding_rulings", of_a_later_release)
+    for _ in range(3):
+        await cells.poll()
+    assert len(answers) == 1
+    assert (await cells.listed(cells.root))["value"] == "100"
+    assert (await cells.listed(cells.root, SECRET))["rulings"] == []
+
+
+async def test_an_answer_that_the_committee_has_not_signed_changes_nothing(
+    cells: Site, commune: Site, monkeypatch: pytest.MonkeyPatch
+) -> None:
+    ok(await commune.rule(commune.root, LENGTH, "100", binding=True))
+    monkeypatch.setattr(committee_tree.m, "TreeAnswer", Altered)
+    await send_once(cells.installation.services, "tree")
+    assert await cells.read(outbox.waiting, commune.root, "tree")
+    assert (await cells.listed(cells.root))["value"] == "90"
+
+
+class Altered(m.TreeAnswer):
+    """As a proxy between the two might change it."""
+
+    def __init__(self, **fields: Any) -> None:
+        super().__init__(**fields | {"body": fields["body"].replace('"value":100', '"value":10')})
+
+
+@pytest.mark.long
+async def test_either_side_may_be_restored(cells: Site, commune: Site) -> None:
+    school = await commune.add(commune.root, "base", "Đảng ủy Trường học", "TH")
+    cell = await cells.add_cell(
+        ours := await cells.add(cells.root, "base", "Trường", "TH"), "Chi bộ Một"
+    )
+    sites = [(one, await backed_up(one.installation)) for one in (cells, commune)]
+    ok(await commune.rule(school, LENGTH, "100", binding=True))
+    await cells.poll()
+    for (site, backup), minutes in zip(sites, ("100", "90"), strict=True):
+        await restored(site.installation, backup)
+        await cells.poll()
+        async with await cells.installation.officer("administrator") as http:
+            assert (await Site(cells.installation, http).listed(ours))["value"] == minutes
+        assert await commune.body_of(cell, cells) == school
