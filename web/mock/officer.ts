@@ -156,10 +156,14 @@ export function rules(): RulesInForce {
     unit: '',
     choices: [],
     rulings: [],
+    body_name: '',
+    binding: false,
+    limit: null,
     ...more,
   });
   return {
     version: '2026-07',
+    can_bind: false,
     rules: [
       rule({
         key: 'decision.ordinary.threshold',

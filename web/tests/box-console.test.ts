@@ -129,6 +129,7 @@ test('a ruling lifts the ticked kinds, and is cited only for rules that it chang
   const bars = rules().rules.filter((one) => BAR_RULES.includes(one.key));
   expect(liftedBy(bars)).toEqual([]);
   expect(barSettings(bars, [])).toEqual([]);
+  expect(barSettings(bars, [], true).map((one) => one.key)).toEqual(bars.map((one) => one.key));
   expect(barSettings(bars, ['election'])).toEqual([
     { key: 'online.barred_contents', value: 'congress,discipline,personnel' },
   ]);
@@ -198,6 +199,11 @@ test('withdrawing the method also withdraws what its document lifted', async () 
     source,
     words: '',
     effective_from: '2026-12-05',
+    body_name: '',
+    binding: false,
+    inherited: false,
+    yields: false,
+    coming: false,
   });
   const rule = (key: string) => ruled.rules.find((one) => one.key === `online.${key}`)!;
   rule('secret_ballot_allowed').rulings = [ruling('method', '12-QĐ/ĐU')];

@@ -16382,6 +16382,11 @@ export interface components {
              * @default false
              */
             yields: boolean;
+            /**
+             * Coming
+             * @default false
+             */
+            coming: boolean;
         };
         /**
          * RunningBody

@@ -5,24 +5,33 @@
   import TriangleAlert from '@lucide/svelte/icons/triangle-alert';
   import { get } from '$lib/api/client';
   import type { RuleListed } from '$lib/api/types';
+  import BodyPicker from '$lib/bodies/BodyPicker.svelte';
   import { lookUp, texts } from '$lib/i18n';
   import { day } from '$lib/i18n/format';
+  import { self } from '$lib/me.svelte';
   import { resource } from '$lib/resource.svelte';
   import Button from '$lib/ui/Button.svelte';
   import Chip from '$lib/ui/Chip.svelte';
+  import ErrorText from '$lib/ui/ErrorText.svelte';
   import Field from '$lib/ui/Field.svelte';
   import Rows from '$lib/ui/Rows.svelte';
   import { admin } from '$texts/vi/admin';
+  import { t as inTree } from '$texts/vi/rulings';
   import { matchesText } from '$lib/i18n/search';
   import { isConfirmed } from '../chair/thresholds.svelte';
   import Loaded from '$lib/ui/Loaded.svelte';
   import RulingDialog, { type Paper } from './RulingDialog.svelte';
+  import { loadRules } from './ruling-routes';
   import { BAR_RULES, METHOD_RULE } from './secret-ruling';
 
   let { readonly = false }: { readonly?: boolean } = $props();
 
   const t = texts(admin);
-  const rules = resource(() => get('/api/rules'));
+  const choosing = $derived(!readonly && Boolean(self.me?.has_bodies));
+  const tree = resource(() => (choosing ? get('/api/admin/bodies') : null));
+  const bodies = $derived(tree.value?.bodies ?? []);
+  let bodyId = $derived(bodies[0]?.id ?? '');
+  const rules = resource(() => (choosing && !bodyId ? null : loadRules(bodyId)), { clear: true });
   let wanted = $state('');
   let deciding = $state.raw<RuleListed | null>(null);
   let paper = $state<Paper>({ issuer: '', number: '', date: '', since: '' });
@@ -40,6 +49,8 @@
   );
 </script>
 
+<ErrorText text={tree.error} />
+{#if bodies.length > 1}<BodyPicker label={inTree('body')} {bodies} bind:value={bodyId} />{/if}
 <Loaded of={rules}>
   {#snippet children(value)}
     <p>
@@ -59,10 +70,16 @@
               {t(rule.confidence === 'decided' ? 'rules.by' : 'rules.source', {
                 source: rule.source,
               })}. {t('rules.since', { day: day(rule.effective_from) })}.
+              {#if rule.body_name}
+                {inTree(rule.binding ? 'from.binding' : 'from', { body: rule.body_name })}
+              {:else if rule.binding}
+                {inTree('binding')}
+              {/if}
             </span>
             {#each rule.rulings as ruling (ruling.id)}
-              {#if ruling.effective_from > rule.effective_from}
+              {#if ruling.yields || ruling.coming}
                 <span class="meta">
+                  {#if ruling.yields}<b>{inTree('yields')}</b>{/if}
                   {t('ruling.line', {
                     value: ruling.words,
                     day: day(ruling.effective_from),
@@ -94,9 +111,14 @@
 </Loaded>
 {#if deciding}
   <RulingDialog
+    {bodyId}
+    bodyName={bodies.find((one) => one.id === bodyId)?.name ?? ''}
+    canBind={rules.value?.can_bind ?? false}
     rule={deciding}
     {bars}
-    unsure={all.filter((one) => !isConfirmed(one) && one !== deciding && !bars.includes(one))}
+    unsure={all.filter(
+      (one) => !isConfirmed(one) && one.open_to && one !== deciding && !bars.includes(one),
+    )}
     {aspect}
     bind:paper
     onruled={(answer) => {

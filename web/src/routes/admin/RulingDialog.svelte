@@ -12,7 +12,6 @@
 <script lang="ts">
   import { untrack } from 'svelte';
   import { Action } from '$lib/action.svelte';
-  import { post } from '$lib/api/client';
   import type { RuleListed, RulesInForce, RulingBody, RulingListed } from '$lib/api/types';
   import { texts } from '$lib/i18n';
   import { day } from '$lib/i18n/format';
@@ -23,12 +22,18 @@
   import Checkboxes from '$lib/ui/Checkboxes.svelte';
   import DateField from '$lib/ui/DateField.svelte';
   import { admin } from '$texts/vi/admin';
+  import { t as inTree } from '$texts/vi/rulings';
   import { dayInWords } from '../convene/agenda';
   import StepUp from '../member/StepUp.svelte';
+  import { enterRuling, withdrawRuling } from './ruling-routes';
   import { barSettings, liftedBy } from './secret-ruling';
   import SecretRuling from './SecretRuling.svelte';
 
   interface Props {
+    /** Whose ruling it is; empty where there is only one body. */
+    bodyId: string;
+    bodyName: string;
+    canBind: boolean;
     rule: RuleListed;
     /** With the rule on secret ballots on devices: the rules that bar kinds, decided with it. */
     bars: RuleListed[];
@@ -40,12 +45,26 @@
     onruled: (rules: RulesInForce) => void;
     onclose: () => void;
   }
-  let { rule, bars, unsure, aspect, paper = $bindable(), onruled, onclose }: Props = $props();
+  let {
+    bodyId,
+    bodyName,
+    canBind,
+    rule,
+    bars,
+    unsure,
+    aspect,
+    paper = $bindable(),
+    onruled,
+    onclose,
+  }: Props = $props();
   const t = texts(admin);
   const action = new Action({ stepUp: true });
   let value = $state(untrack(() => rule.value));
   let ticked = $state(untrack(() => rule.value.split(',').filter(Boolean)));
   let lifted = $state(untrack(() => liftedBy(bars)));
+  const own = (of: RuleListed) => of.rulings.filter((one) => !one.inherited);
+  let below = $state(untrack(() => (own(rule).at(-1)?.binding ? ['binding'] : [])));
+  const binding = $derived(below.length > 0);
   let also = $state<string[]>([]);
   const choices = $derived(rule.choices.map((one) => ({ value: one.value, label: one.words })));
   const others = $derived(
@@ -67,26 +86,29 @@
     const body: RulingBody = {
       settings: [
         { key: rule.key, value: decided },
-        ...barSettings(bars, lifted),
+        ...barSettings(bars, lifted, binding),
         ...confirmed.map(({ key, value }) => ({ key, value })),
       ],
       effective_from: paper.since || paper.date,
       issuer: paper.issuer,
       number: paper.number,
       date: paper.date,
+      ...(binding && { binding }),
     };
-    onruled(await post('/api/admin/rulings', body));
+    onruled(await enterRuling(bodyId, body));
   }
 
   /** What the same document lifted goes with it. The method goes last, so a retry finds the rest. */
   const alongside = $derived(
     bars.flatMap((bar) =>
-      bar.rulings.filter((one) => one.source === mistaken?.source).map((one) => ({ bar, one })),
+      own(bar)
+        .filter((one) => one.source === mistaken?.source)
+        .map((one) => ({ bar, one })),
     ),
   );
   const withdrawn: string[] = [];
   async function withdraw() {
-    const send = (id?: string) => post(`/api/admin/rulings/${id}/withdraw`, { reason });
+    const send = (id = '') => withdrawRuling(bodyId, id, reason);
     for (const { one } of alongside) {
       if (withdrawn.includes(one.id)) continue;
       await send(one.id);
@@ -125,7 +147,7 @@
 {:else}
   <FormDialog
     wide
-    title={t('ruling.title')}
+    title={bodyName ? `${t('ruling.title')}: ${bodyName}` : t('ruling.title')}
     act={t('ruling.save')}
     cancel={t('cancel')}
     {action}
@@ -134,6 +156,12 @@
   >
     <p><b>{rule.note}</b></p>
     <p>{aspect(rule) || t('ruling.now')}: <b>{rule.words}</b></p>
+    {#if rule.limit}
+      <p>
+        {inTree('limit', { body: rule.limit.body_name, value: rule.limit.words })}
+        {inTree(rule.limit.stricter ? 'limit.stricter' : 'limit.same')}
+      </p>
+    {/if}
     {#if bars.length}
       <SecretRuling {bars} bind:value bind:lifted />
     {:else if rule.open_to === 'number'}
@@ -195,6 +223,16 @@
         bind:value={paper.since}
       />
     </div>
+    {#if canBind}
+      <div>
+        <Checkboxes
+          label={inTree('below')}
+          options={[{ value: 'binding', label: inTree('below.binding') }]}
+          bind:chosen={below}
+        />
+        <p class="second">{inTree('below.help')}</p>
+      </div>
+    {/if}
     {#if others.length}
       <details>
         <summary>{t('ruling.also')}</summary>
@@ -202,9 +240,9 @@
       </details>
     {/if}
     <p class="second">{t('ruling.help')}</p>
-    {#each rule.rulings as ruling (ruling.id)}
+    {#each own(rule) as ruling (ruling.id)}
       <div class="ruled">
-        <span>{line(ruling)}</span>
+        <span>{line(ruling)} {ruling.binding ? inTree('binding') : ''}</span>
         <Button small kind="quiet" onclick={() => (mistaken = ruling)}>
           {t('ruling.withdraw')}
         </Button>

@@ -11,11 +11,21 @@ const kindsOf = (rule: RuleListed) => rule.choices.map((one) => one.value);
 export const liftedBy = (bars: RuleListed[]): string[] =>
   bars.flatMap((rule) => kindsOf(rule).filter((kind) => !rule.value.split(',').includes(kind)));
 
-/** Only the rules that change, so that the document is not cited for the others. */
-export function barSettings(bars: RuleListed[], lifted: string[]): RulingBody['settings'] {
+/**
+ * Only the rules that change, so that the document is not cited for the others. A binding ruling
+ * takes all: another server below knows nothing of what was lifted here before.
+ */
+export function barSettings(
+  bars: RuleListed[],
+  lifted: string[],
+  binding = false,
+): RulingBody['settings'] {
   const before = liftedBy(bars);
   return bars
-    .filter((rule) => kindsOf(rule).some((kind) => before.includes(kind) !== lifted.includes(kind)))
+    .filter(
+      (rule) =>
+        binding || kindsOf(rule).some((kind) => before.includes(kind) !== lifted.includes(kind)),
+    )
     .map((rule) => ({
       key: rule.key,
       value: kindsOf(rule)

@@ -10,6 +10,7 @@
   import BodyList from './BodyList.svelte';
   import { addressOf } from './changes';
   import OneBody from './OneBody.svelte';
+  import Unmatched from './Unmatched.svelte';
 
   let { id = '' }: { id?: string } = $props();
   const t = texts(bodies);
@@ -45,6 +46,7 @@
   backLabel={parent?.name}
 />
 <main>
+  {#if !parent && self.installation?.kind === 'committee'}<Unmatched />{/if}
   <Loaded of={tree}>
     {#snippet children()}
       {#if body}

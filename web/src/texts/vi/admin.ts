@@ -209,6 +209,7 @@ export const admin = {
   'audit.do.tree.split': 'Tách cấp ủy',
   'audit.do.tree.ended': 'Kết thúc hoạt động của cấp ủy',
   'audit.do.tree.deleted': 'Xóa cấp ủy tạo nhầm',
+  'audit.do.tree.claimed': 'Xếp chi bộ của máy chủ khác',
   'audit.do.tree.cell_moved': 'Chuyển chi bộ',
   'audit.do.list.import': 'Nhập danh sách của tổ chức',
   'audit.do.invite.list': 'Mời nhiều người đăng nhập lần đầu',
@@ -274,6 +275,7 @@ export const admin = {
   'audit.do.session.remind': 'Nhắc trả lời triệu tập',
   'audit.do.session.copy': 'Soạn lại buổi họp đã hủy',
   'audit.do.rule.decide': 'Ghi quyết định về quy định',
+  'audit.do.rule.receive': 'Nhận quy định bắt buộc của cấp trên',
   'audit.do.rule.withdraw': 'Rút quyết định ghi nhầm',
   'audit.do.authorisation.create': 'Ghi văn bản cho phép',
 

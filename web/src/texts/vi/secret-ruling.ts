@@ -12,7 +12,7 @@ export const secretRuling = {
   'lifted.discipline': 'Kỷ luật',
   'lifted.congress': 'Đại hội chi bộ',
   'lifted.help': 'Việc không đánh dấu vẫn không được tiến hành trực tuyến.',
-  both: 'Văn bản cần được ghi ở cả máy chủ của chi bộ và máy chủ của cấp trên.',
+  both: 'Cấp trên ghi là bắt buộc thì máy chủ của chi bộ tự nhận. Nếu không, cần ghi ở cả hai máy chủ.',
   limits: 'Trước khi cho phép, cấp ủy cần biết',
   promise:
     'Máy chủ không nhận lựa chọn của từng người ở dạng đọc được. Có những điều không bảo đảm:',
