@@ -80,7 +80,7 @@ class BodyImport:
     def _find(
         self, unit: Unit, level: Level, code: str, parent: str, *, alone: bool
     ) -> Body | None:
-        """By code, else by name below its parent. One that exists goes before one that has ended."""
+        """By code, else by name below its parent. Bodies that have ended come last."""
         tree = self.managed.tree
         near = [parent, *tree.children(parent)] if parent in tree.bodies else []
         if level == "commune" and not alone:
@@ -98,10 +98,14 @@ class BodyImport:
         return next((one for one in found if one.level == level), None)
 
     def _is_root(self, unit: Unit) -> bool:
-        """An installation may be named after its commune, and its cells name their committee."""
-        root = self.managed.tree.bodies[self.managed.tree.root]
+        """Whether the installation is that commune's own: nothing in it speaks of another."""
+        tree = self.managed.tree
+        name = fold_for_matching(tree.bodies[tree.root].name)
         committees = {body_key(one) for one in rosters.committees_of_cells(self._conn)}
-        return f" {body_key(root.name)}".endswith(f" {unit.key}") or committees == {unit.key}
+        if f" {body_key(tree.bodies[tree.root].name)}".endswith(f" {unit.key}"):
+            return True
+        named = re.search(r"\b(tinh|thanh pho|thanh uy|xa|phuong|dac khu)\b", name)
+        return not named and committees <= {unit.key} and not tree.children(tree.root)
 
     def _compare(self, known: Body, unit: Unit, code: str, parent: str, source: Source) -> None:
         """A new name or parent needs its decision and date, which a list does not have."""
@@ -110,6 +114,10 @@ class BodyImport:
         renamed = known.id != tree.root and body_key(known.name) != unit.key
         if moved or renamed or (code and known.code and code != known.code):
             self._outcome.add("skipped", source, "body_differs", name=known.name)
+        elif known.id == tree.root and body_key(known.name) != unit.key:
+            name, code = committee_name(unit.name), code or known.code
+            editing.rename_body(self._conn, self._actor, known.id, known.level, name, code)
+            self._outcome.notes.append(say("list.root_named", name=name))
         elif code and not known.code:
             editing.rename_body(self._conn, self._actor, known.id, known.level, known.name, code)
             self._outcome.add("changed", source, "code_added", name=known.name, value=code)

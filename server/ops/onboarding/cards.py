@@ -49,7 +49,8 @@ def _render(services: CoreServices, people: list[Invitee], tree: Tree, now: date
 
 
 def _card(services: CoreServices, one: Invitee, where: str) -> dict[str, str]:
-    assert one.link_id is not None and one.expires_at is not None
+    assert one.link_id is not None
+    assert one.expires_at is not None
     # Any mask is valid, and choosing the best one takes eight times as long.
     code = segno.make_qr(link_of(services, one.link_id), error="m", mask=2)
     return {

@@ -79,7 +79,7 @@ def plan_cells(
 def _recognise(
     places: list[Place], listed: Organisation, bodies: Bodies, rosters: Rosters
 ) -> dict[Place, CellRow]:
-    """By code; else by name, in the same body, under the same committee, or with the same people."""
+    """By code; else by name, and the same body, the same committee or the same people."""
     by_code, by_name = defaultdict[str, list[CellRow]](list), defaultdict[str, list[CellRow]](list)
     for cell in rosters.cells:
         by_code[normalise_code(cell.code) or ""].append(cell)

@@ -73,6 +73,8 @@ def invite_command(config: Config, options: Namespace) -> int:
         raise BadInput("invitations_way_needed")
     if options.apply and options.by == "card" and not options.cards:
         raise BadInput("invitations_folder_needed")
+    if options.apply and options.cards:
+        options.cards.mkdir(parents=True, exist_ok=True)
     with _as_administrator(config, options.phone) as (services, actor):
         asyncio.run(_invite(services, actor, options))
     return 0
@@ -100,8 +102,6 @@ async def _invite_all(
     services: CoreServices, actor: Actor, body_id: str, asked: InvitationsBody, folder: Path | None
 ) -> int:
     write, invited, part, more = services.database.write, 0, 0, True
-    if folder:
-        folder.mkdir(parents=True, exist_ok=True)
     await write(actor.audit, "command", "chibo invite")
     while more:
         now = services.clock()

@@ -201,7 +201,7 @@ class MemberPlan:
             phone = self._reserve_number(line) or keeps or self._generate_number()
             self._taken.add(phone)
             account = replace(account, phone=phone)
-        if not same_name(account.name, person.name):
+        if account.name != person.name and not same_name(account.name, person.name):
             account = replace(account, name=person.name)
         for name in ("phone", "name"):
             if (value := getattr(account, name)) != getattr(was, name):

@@ -67,7 +67,7 @@ class Proposals:
             outcome.counts["proposals"] += 1
 
     def withdraw_others(self, accounts: set[str], entrants: Iterable[tuple[str, str]]) -> None:
-        """Ends what earlier lists proposed for these accounts, or (cell, name), and this one not."""
+        """Ends the proposals for these accounts, or (cell, name), that this list does not make."""
         named = set(entrants)
         for row in (*self._asked.waiting, *self._asked.lapsed):
             name = row.change.get("person", {}).get("name", "")

@@ -84,6 +84,16 @@ def to_unicode(text: str, font: Font, *, names: bool = True) -> str:
     return text if _strange([new]) > _strange([text]) else new
 
 
+def is_mostly_unicode(texts: Sequence[str]) -> bool:
+    """Then a text that reads well both ways, as “Lò Minh Hùng” does, is in Unicode too."""
+    marked = [text for text in texts if not text.isascii()]
+    return 2 * sum(map(_could_be_old, marked)) < len(marked)
+
+
+def is_strange(text: str) -> bool:
+    return _strange([text]) > 0
+
+
 def runs_to_unicode(runs: Sequence[str], font: Font) -> list[str]:
     """The parts of a paragraph that are set in that font. Unicode text stays as it is."""
     convert = tcvn3_letters if font == "TCVN3" else from_vni

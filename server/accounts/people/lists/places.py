@@ -105,7 +105,7 @@ class PlaceTracker:
                 self._follow_columns(row, literal=False)
             return True
         texts = (*row.cells.values(), *row.others)
-        return any([self._heading(line) for text in texts for line in text.splitlines()])
+        return sum(self._heading(line) for text in texts for line in text.splitlines()) > 0
 
     def follow_person(self, row: Row) -> Place:
         self._follow_columns(row, literal=True)

@@ -9,7 +9,14 @@ from collections.abc import Mapping
 from dataclasses import dataclass, field, replace
 
 from server.accounts.people.lists import party_cells
-from server.accounts.people.lists.legacy_fonts import CONVERT, Font, detect_font, to_unicode
+from server.accounts.people.lists.legacy_fonts import (
+    CONVERT,
+    Font,
+    detect_font,
+    is_mostly_unicode,
+    is_strange,
+    to_unicode,
+)
 from server.accounts.people.lists.sheets import Sheet
 from server.accounts.people.lists.titles import PLACE_FIELDS, Field, field_of, organisation_field_of
 from server.base.names import fold_for_matching
@@ -130,10 +137,14 @@ def _table(
         if title and one is None
     ]
     names = [n for n, one in enumerate(fields) if one in ("name", "family", "given")]
-    if font is None:
-        font = detect_font(row[n] for _, row in rows for n in names if n < len(row))
+    written = [row[n] for _, row in rows for n in names if n < len(row)]
+    font = font or detect_font(written)
+    mixed = font is not None and is_mostly_unicode(written)
     samples: list[tuple[str, str]] = []
-    read = [_row(line, row, fields, font, samples) for line, row in rows]
+    read = [
+        _row(line, row, fields, None if mixed and not any(map(is_strange, row)) else font, samples)
+        for line, row in rows
+    ]
     known = frozenset(one for one in fields if one is not None)
     return Table(
         sheet.name,

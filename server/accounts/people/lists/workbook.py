@@ -1,8 +1,8 @@
 """A resource-limited child process that reads an untrusted workbook's visible sheets.
 
 It takes its limits as arguments, reads the file from standard input and writes one JSON value:
-the sheets, or {"error": code}. It imports nothing of ours and sets its limits first: a small file may
-unpack to more than any machine holds, or name a cell in the last of a million rows.
+the sheets, or {"error": code}. It imports nothing of ours and sets its limits first: a small file
+may unpack to more than any machine holds, or name a cell in the last of a million rows.
 """
 
 import io

@@ -220,6 +220,12 @@ def test_names_in_unicode_are_left_alone(name: str) -> None:
     assert reading.guesses == []
 
 
+def test_one_name_in_an_old_font_leaves_those_in_unicode_alone() -> None:
+    names = ["Cµ ThÞ Thóy", "Lò Minh Hùng", "Vàng Hữu Thịnh", "Đỗ Minh Dũng", "Tòng Văn Thảo"]
+    rows = [[name, f"090000040{n}", "ct"] for n, name in enumerate(names)]
+    assert [one[0] for one in people(read(written([FORM, *rows])))] == ["Cà Thị Thúy", *names[1:]]
+
+
 def test_the_partys_register_tells_who_is_official_and_who_has_left() -> None:
     titles = ["Số TT", "HỌ VÀ TÊN\nHọ và tên khai sinh", "Ngày vào Đảng, ngày chính thức"]
     titles += ["Ngày chuyển đi, đến đảng bộ cơ sở", "Ngày từ trần, lý do"]

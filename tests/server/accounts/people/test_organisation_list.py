@@ -1,0 +1,150 @@
+"""The reader of a whole organisation's list: every usual layout gives the same people."""
+
+import io
+from collections.abc import Sequence
+from dataclasses import replace
+from datetime import date
+
+import pytest
+import xlsxwriter
+
+from server.accounts.people.lists import organisation
+from server.accounts.people.lists.organisation import Organisation, read_organisation
+from server.accounts.people.lists.places import normalise_code
+from server.ops.onboarding.sheets import template
+
+TODAY = date(2026, 11, 2)
+PERSON = "Họ và tên;Số điện thoại;Chức vụ;Loại"
+HEAD = f"Đảng bộ xã;Đảng bộ cơ sở;Chi bộ;{PERSON}"
+AN, BINH = "Lò Văn An;0912000001;Bí thư;CT", "Hà Thị Bình;0912000002;;CT"
+CUC, DUNG = "Vàng Thị Cúc;0912000003;PBT;CT", "Cà Văn Dũng;0912000004;;DB"
+EM = "Tòng Thị Em;0912000005;Bí thư chi bộ, trưởng bản;CT"
+THA, TAU, SCHOOL = "Xã Mường Tha", "Xã Nà Tấu", "Đảng bộ Trường Nội trú"
+EXPECTED = [
+    ("Lò Văn An", "Mường Tha", "Nội trú", "1", "secretary"),
+    ("Hà Thị Bình", "Mường Tha", "Nội trú", "1", ""),
+    ("Vàng Thị Cúc", "Mường Tha", "Nội trú", "2", "deputy"),
+    ("Cà Văn Dũng", "Mường Tha", "", "1", ""),
+    ("Tòng Thị Em", "Nà Tấu", "", "1", "secretary"),
+]
+EVERY_ROW = f"""{HEAD}
+{THA};{SCHOOL};Chi bộ 1;{AN}
+{THA};{SCHOOL};Chi bộ 1;{BINH}
+{THA};{SCHOOL};Chi bộ 2;{CUC}
+{THA};;Chi bộ 1;{DUNG}
+{TAU};;Chi bộ 1;{EM}"""
+FILLED_DOWN = f"""{HEAD}
+{THA};{SCHOOL};Chi bộ 1;{AN}
+;;nt;{BINH}
+;;Chi bộ 2;{CUC}
+;Trực thuộc;Chi bộ 1;{DUNG}
+{TAU};;Chi bộ 1;{EM}"""
+HEADINGS = f"""TỈNH ỦY ĐIỆN BIÊN
+DANH SÁCH ĐẢNG VIÊN
+{PERSON}
+I. ĐẢNG BỘ XÃ MƯỜNG THA (4 đảng viên)
+1. {SCHOOL}
+Chi bộ 1
+{AN}
+{BINH}
+Chi bộ 2
+{CUC}
+2. Các chi bộ trực thuộc
+Chi bộ 1
+{DUNG}
+II. Xã Nà Tấu
+Chi bộ 1
+{EM}
+Tổng cộng: 5"""
+
+
+def workbook(sheets: dict[str, str], merged: Sequence[tuple[str, str]] = ()) -> bytes:
+    file = io.BytesIO()
+    with xlsxwriter.Workbook(file, {"in_memory": True}) as book:
+        for name, text in sheets.items():
+            sheet = book.add_worksheet(name)
+            for line, row in enumerate(text.splitlines()):
+                sheet.write_row(line, 0, row.split(";"))
+            for cells, value in merged:
+                sheet.merge_range(cells, value)
+    return file.getvalue()
+
+
+def read(source: str | bytes, *, officers: bool = False) -> Organisation:
+    data = source.encode() if isinstance(source, str) else source
+    return read_organisation(data, TODAY, officers=officers)
+
+
+def errors(found: Organisation) -> list[tuple[str, int, str]]:
+    wrong = (one for one in found.findings if one.severity == "error")
+    return [(one.source.sheet, one.source.line, one.text) for one in wrong]
+
+
+def without_commune(rows: Sequence[str]) -> str:
+    return "\n".join(row.partition(";")[2] for row in rows)
+
+
+ROWS = EVERY_ROW.splitlines()
+MERGED = workbook(
+    {"Sheet1": FILLED_DOWN.replace("Trực thuộc", "").replace(";nt;", ";;")},
+    [("A2:A5", THA), ("B2:B4", SCHOOL), ("C2:C3", "Chi bộ 1")],
+)
+BY_SHEET = workbook(
+    {"Mường Tha": without_commune(ROWS[:5]), "Nà Tấu": without_commune([ROWS[0], ROWS[5]])}
+)
+
+
+@pytest.mark.parametrize(
+    "source",
+    [EVERY_ROW, FILLED_DOWN, HEADINGS, MERGED, BY_SHEET],
+    ids=["every row", "filled down", "headings", "merged", "a sheet for each commune"],
+)
+def test_every_layout_puts_everybody_in_their_own_cell(source: str | bytes) -> None:
+    found = read(source)
+    assert errors(found) == []
+    for one, (name, commune, base, cell, office) in zip(found.people, EXPECTED, strict=True):
+        assert (one.name, one.office) == (name, office)
+        assert one.place.commune.name.casefold().endswith(commune.casefold())
+        assert (one.place.base.name[-7:] if one.place.base else "") == base
+        assert one.place.cell.name == f"Chi bộ {cell}"
+    assert sum(place.cell is not None for place in found.places) == 4
+
+
+@pytest.mark.parametrize("office", ["Bí thư chi đoàn", "Nguyên bí thư", "Bí thư Đảng ủy xã"])
+def test_another_secretary_is_not_the_cells(office: str) -> None:
+    (person,) = read(f"{HEAD}\n{THA};;Chi bộ 1;{AN.replace('Bí thư', office)}").people
+    assert person.office == ""
+
+
+def test_a_committee_takes_the_officers_and_the_cells_installation_the_members() -> None:
+    text = f"{EVERY_ROW}\n{TAU};;;Mùa A Phong;0912000009;Cán bộ theo dõi;"
+    (officer,) = read(text, officers=True).people
+    assert (officer.name, str(officer.place)) == ("Mùa A Phong", TAU)
+    assert [one.name for one in read(text).people] == [one[0] for one in EXPECTED]
+
+
+@pytest.mark.parametrize("written", ["04.001.002.000.012", "4001002000012", "04 001 002 000 012"])
+def test_a_code_is_the_same_however_it_is_written(written: str) -> None:
+    assert normalise_code(written) == "04.001.002.000.012"
+
+
+def test_each_error_names_its_sheet_and_line() -> None:
+    head = f"Chi bộ;Mã chi bộ;{PERSON}"
+    first = f"{head}\nChi bộ thôn 1;14.001.000.000.001;{AN}\nChi bộ xóm 1;;{BINH}"
+    second = f"{head}\nChi bộ 1;14001000000001;{CUC}\nChi bộ 2;1,4E+13;{DUNG.replace('0912', 'x')}"
+    found = errors(read(workbook({THA: first, TAU: second})))
+    causes = ["Không phân biệt", "đã ghi cho Chi bộ thôn 1", "rút gọn mã", "Số điện thoại"]
+    assert [one[:2] for one in found] == [(THA, 3), (TAU, 2), (TAU, 3), (TAU, 3)]
+    assert all(cause in one[2] for cause, one in zip(causes, found, strict=True))
+
+
+def test_rows_past_the_limit_refuse_the_file_and_are_not_cut_off(monkeypatch: pytest.MonkeyPatch):
+    monkeypatch.setattr(organisation, "MAX_ROWS", 4)
+    monkeypatch.setattr(organisation, "LIMITS", replace(organisation.LIMITS, rows=5))
+    for source in (EVERY_ROW, BY_SHEET):
+        ((_, _, sentence),) = errors(read(source))
+        assert sentence.startswith("Tệp quá lớn")
+
+
+def test_the_template_has_a_header_and_nobody_in_it() -> None:
+    assert errors(read(template())) == [("", 0, "Danh sách không có dòng nào để nhập.")]

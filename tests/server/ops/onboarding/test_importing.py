@@ -1,0 +1,218 @@
+"""A list is imported whole or not at all, and next month's only proposes what concerns a cell."""
+
+import pytest
+
+from server.ops.onboarding import importing
+from server.ops.onboarding.job import handle_next_list
+from tests.server.ops.onboarding.conftest import (
+    ADMINISTRATOR,
+    AN,
+    BINH,
+    CUC,
+    DUNG,
+    EM,
+    GIANG,
+    HEAD,
+    LIST,
+    NAMES,
+    Province,
+)
+
+PUPPET = "0933000000"
+
+
+def without(name: str, text: str = LIST) -> str:
+    return "\n".join(line for line in text.splitlines() if name not in line)
+
+
+def said(checked: dict, severity: str) -> list[tuple[int, str]]:
+    findings = checked["summary"]["findings"]
+    return [(one["line"], one["text"]) for one in findings if one["severity"] == severity]
+
+
+class TestOnBothDatabases:
+    @pytest.fixture
+    def province_url(self, database_url: str) -> str:
+        return database_url
+
+    async def test_a_list_is_written_once_and_corrects_those_who_never_signed_in(
+        self, province: Province
+    ) -> None:
+        await province.check(LIST)
+        assert await province.roster() == set()
+        assert await province.imported(LIST) == {
+            "bodies": 2,
+            "cells": 2,
+            "members": 9,
+            "offices": 3,
+        }
+        first = await province.roster()
+        assert len(first) == 9
+        assert {
+            ("Mường Tha", NAMES[AN], AN, "secretary"),
+            ("Nà Tấu", NAMES[GIANG], GIANG, None),
+        } < first
+        assert await province.imported(LIST) == {}
+        assert await province.roster() == first
+
+        swapped = LIST.replace(CUC, "x").replace(DUNG, CUC).replace(";x;", f";{DUNG};")
+        later = swapped.replace("Bí thư;CT", ";CT", 1).replace("Phó bí thư", "Bí thư")
+        later = later.replace("Xã Nà Tấu;Chi bộ 1;Lý A Giang", "Xã Mường Tha;Chi bộ 1;Lý A Giang")
+        counts = await province.imported(later)
+        assert counts == {"corrected": 2, "offices": 2, "moved": 1, "left": 1}
+        assert await province.roster() - first == {
+            ("Mường Tha", NAMES[CUC], DUNG, None),
+            ("Mường Tha", NAMES[DUNG], CUC, None),
+            ("Mường Tha", NAMES[AN], AN, None),
+            ("Mường Tha", NAMES[BINH], BINH, "secretary"),
+            ("Mường Tha", NAMES[GIANG], GIANG, None),
+        }
+        assert await province.imported(later) == {}
+
+
+async def test_one_wrong_row_keeps_the_whole_list_out(province: Province) -> None:
+    wrong = f"{LIST}\nXã Nà Tấu;Chi bộ 1;=1+1;;;;CT\nXã Nà Tấu;Chi bộ 2;Lò Văn An;{AN};;;CT"
+    checked = await province.check(wrong)
+    assert [line for line, _ in said(checked, "error")] == [11, 12]
+    refused = await province.administrator("POST", "/api/admin/list/import", {"id": checked["id"]})
+    assert refused.json()["code"] == "list_unchecked"
+    assert len((await province.administrator.ok("GET", "/api/admin/bodies"))["bodies"]) == 1
+    findings = (await province.administrator("GET", "/api/admin/list/findings")).text
+    assert '"\'=1+1"' in findings
+    assert "đã có ở dòng 2" in findings
+
+
+async def test_a_cell_with_content_gets_only_proposals(province: Province) -> None:
+    await province.imported(LIST)
+    await province.hold_session(AN)
+    before = await province.roster()
+    later = without("Cà Văn Dũng").replace(f"{CUC};cuc@", f"{PUPPET};quantri@")
+    later = later.replace("Phó bí thư", "")
+    later += f"\nXã Mường Tha;Chi bộ 1;Đinh Thị Vân;{ADMINISTRATOR};;;CT"
+    later += "\nXã Mường Tha;Chi bộ 1;Mùa A Phong;0933000001;;Phó bí thư;CT"
+    assert await province.imported(later) == {"proposals": 5}
+    assert await province.roster() == before
+    assert await province.imported(later) == {}
+    own = (await province.administrator.ok("GET", "/api/me/approvals"))["approvals"]
+    assert [one["may_decide"] for one in own] == [False] * 5
+
+    assert len(await province.decide(AN)) == 5
+    after = await province.roster()
+    assert after - before == {
+        ("Mường Tha", NAMES[CUC], PUPPET, None),
+        ("Mường Tha", NAMES[BINH], BINH, None),
+        ("Mường Tha", "Đinh Thị Vân", ADMINISTRATOR, None),
+        ("Mường Tha", "Mùa A Phong", "0933000001", "deputy"),
+    }
+    assert NAMES[DUNG] not in {one[1] for one in after}
+    assert await province.imported(later) == {}
+
+
+async def test_a_proposal_ends_with_a_corrected_list_or_a_refusal(province: Province) -> None:
+    await province.imported(LIST)
+    await province.hold_session(AN)
+    mistyped = LIST.replace(CUC, PUPPET)
+    assert await province.imported(mistyped) == {"proposals": 1}
+    assert await province.imported(LIST) == {"withdrawn": 1}
+    assert await province.imported(mistyped) == {"proposals": 1}
+    assert len(await province.decide(AN, approve=False)) == 1
+    assert await province.imported(mistyped) == {}
+
+
+async def test_an_enrolled_member_moves_only_when_their_cell_agrees(province: Province) -> None:
+    await province.imported(LIST)
+    for phone in (AN, CUC):
+        await province.person(phone, NAMES[phone])
+    before = await province.roster()
+    moved = LIST.replace("Xã Mường Tha;Chi bộ 1;Vàng", "Xã Nà Tấu;Chi bộ 1;Vàng")
+    assert await province.imported(moved) == {"proposals": 1}
+    assert await province.roster() == before
+    await province.decide(AN)
+    assert await province.roster() ^ before == {
+        (commune, NAMES[CUC], CUC, None) for commune in ("Mường Tha", "Nà Tấu")
+    }
+
+
+async def test_a_list_gives_no_cell_power_over_an_account_in_use(province: Province) -> None:
+    await province.imported(LIST)
+    await province.person(GIANG, NAMES[GIANG])
+    await province.person("0900000177", "Vàng A Lạ", "administrator")
+    before = await province.roster()
+    later = LIST.replace(EM, PUPPET).replace("Lý A Khoa;;;;CT", "Lý A Khoa;;;Phó bí thư;CT")
+    later += "\nXã Mường Tha;Chi bộ 1;Vàng A Lạ;0900000177;;;CT"
+    assert [line for line, _ in said(await province.check(later), "skipped")] == [6, 9, 11]
+    assert await province.imported(later) == {}
+    assert await province.roster() == before
+
+
+async def test_a_partial_list_proposes_nobodys_leaving(province: Province) -> None:
+    await province.imported(LIST)
+    await province.hold_session(AN)
+    assert await province.imported("\n".join(LIST.splitlines()[:3])) == {}
+    assert await province.imported(without("Nà Tấu")) == {}
+    assert await province.imported(without("Cúc", without("Dũng"))) == {}
+
+
+async def test_nothing_is_written_but_what_was_shown(province: Province) -> None:
+    await province.imported(LIST)
+    checked = await province.check(LIST.replace(CUC, PUPPET))
+    assert checked["summary"]["counts"]["corrected"] == 1
+    await province.hold_session(AN)
+    again = await province.confirm(checked)
+    assert (again["state"], again["summary"]["counts"]["proposals"]) == ("checked", 1)
+    assert await province.decide(AN) == []
+
+
+async def test_a_bodys_administrator_imports_only_their_own_part(province: Province) -> None:
+    await province.imported(LIST)
+    staff = {"role": "body_administrator", "name": "Vàng A Lạ", "phone": "0900000177"}
+    path = f"/api/admin/bodies/{await province.body_id('Nà Tấu')}/staff"
+    await province.administrator.ok("POST", path, staff)
+    await province.person(staff["phone"], staff["name"])
+    browser = await province.signed_in(staff["phone"])
+    checked = await province.check(f"{LIST}\nXã Mới;Chi bộ 1;Mùa A Phong;;;;CT", browser)
+    assert [line for line, _ in said(checked, "error")] == [2, 11]
+    own = f"{HEAD}\n;Chi bộ 2;Mùa A Phong;;;;CT\n;;{NAMES[CUC]};{CUC};;;CT"
+    assert await province.imported(own, browser) == {"cells": 1, "members": 1}
+    assert ("Mường Tha", NAMES[CUC], CUC, None) in await province.roster()
+    assert ("Nà Tấu", "Mùa A Phong") in {one[:2] for one in await province.roster()}
+
+
+@pytest.mark.parametrize("settings", [{"CHIBO_KIND": "committee"}])
+async def test_a_committee_takes_bodies_and_officers_and_no_members(province: Province) -> None:
+    listed = f"{LIST}\nXã Nà Tấu;;Mùa A Phong;{PUPPET};;Cán bộ theo dõi;"
+    assert await province.imported(listed) == {"bodies": 2, "officers": 1, "passed": 9}
+    assert await province.imported(listed) == {"passed": 9}
+    assert await province.roster() == set()
+    body = await province.administrator("GET", "/api/admin/staff")
+    assert "Mùa A Phong" in body.text
+
+
+async def test_cells_made_by_hand_are_recognised(province: Province) -> None:
+    cell = {"name": "Chi bộ số 01", "committee": "Đảng ủy xã Mường Tha"}
+    await province.administrator.ok("POST", "/api/cells", cell)
+    assert await province.imported(without("Nà Tấu")) == {"members": 4, "offices": 2}
+    (root,) = (await province.administrator.ok("GET", "/api/admin/bodies"))["bodies"]
+    assert (root["name"], root["level"]) == ("Đảng ủy xã Mường Tha", "commune")
+    assert await province.imported(without("Nà Tấu")) == {}
+
+
+async def test_a_large_list_waits_for_the_end_of_a_session_on_sqlite(
+    province: Province, monkeypatch: pytest.MonkeyPatch
+) -> None:
+    await province.imported(without("Nà Tấu"))
+    await province.hold_session(AN, "items")
+    monkeypatch.setattr(importing, "MAX_DURING_SESSION", 4)
+    ((_, sentence),) = said(await province.check(LIST), "error")
+    assert "sau khi họp xong" in sentence
+
+
+@pytest.mark.long
+async def test_the_job_checks_and_imports_in_a_process_of_its_own(province: Province) -> None:
+    browser = province.administrator
+    sent = await browser.ok("POST", "/api/admin/list", files={"file": ("a.csv", LIST.encode())})
+    await handle_next_list(province.services)
+    await browser.ok("POST", "/api/admin/list/import", {"id": sent["latest"]["id"]})
+    await handle_next_list(province.services)
+    assert await handle_next_list(province.services) is None
+    assert len(await province.roster()) == 9

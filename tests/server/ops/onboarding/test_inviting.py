@@ -1,0 +1,199 @@
+"""Invitations to a whole list, by a real mail server, on cards and from the command line."""
+
+import asyncio
+import re
+from collections.abc import Iterator
+from pathlib import Path
+from typing import Any
+
+import pyotp
+import pypdfium2
+import pytest
+
+from server import cli
+from server.accounts.messages import invitations
+from server.accounts.messages.direct import enqueue
+from server.accounts.messages.sender import send_due
+from server.ops.onboarding import inviting
+from tests.server.accounts.messages.post_office import PostOffice
+from tests.server.ops.onboarding.conftest import AN, BINH, CUC, LIST, Province
+
+NEW = "mot mat khau moi 7"
+
+
+@pytest.fixture
+def office() -> Iterator[PostOffice]:
+    with PostOffice().open() as running:
+        yield running
+
+
+@pytest.fixture
+def settings(office: PostOffice) -> dict[str, str]:
+    return {
+        "CHIBO_SMTP_URL": f"smtp://127.0.0.1:{office.port}",
+        "CHIBO_MAIL_FROM": "chibo@example.org",
+    }
+
+
+async def progress(province: Province) -> Any:
+    path = f"/api/admin/bodies/{await province.body_id()}/invitations"
+    return await province.administrator.ok("GET", path)
+
+
+async def stages(province: Province) -> dict[str, int]:
+    return {one["stage"]: one["n"] for one in (await progress(province))["stages"]}
+
+
+async def invite(province: Province, way: str, **more: object) -> Any:
+    province.clock.forward(seconds=1)
+    body = {"way": way, "as_of": province.clock().isoformat(), **more}
+    path = f"/api/admin/bodies/{await province.body_id()}/invitations"
+    return await province.administrator.ok("POST", path, body)
+
+
+async def send_all(province: Province) -> None:
+    while (due := await send_due(province.services, "email")) and due <= province.clock():
+        pass
+
+
+def token_for(office: PostOffice, name: str) -> str:
+    letter = [one for one in office.taken if one["To"] == f"{name}@example.org"][-1]
+    return re.findall(r"/mot-lan#(\w+)", letter.get_content())[0]
+
+
+def is_stored(token: str, folder: Path) -> bool:
+    return any(token.encode() in one.read_bytes() for one in folder.rglob("*") if one.is_file())
+
+
+async def use(province: Province, token: str) -> str:
+    body = {"token": token, "new_password": NEW}
+    answer = await province.browser()("POST", "/api/one-time-link", body)
+    return str(answer.json().get("code", "ok"))
+
+
+class TestOnBothDatabases:
+    @pytest.fixture
+    def province_url(self, database_url: str) -> str:
+        return database_url
+
+    async def test_an_invited_member_comes_in_alone_and_the_others_are_listed(
+        self, province: Province, office: PostOffice, tmp_path: Path
+    ) -> None:
+        await province.imported(LIST)
+        office.refused["binh@example.org"] = "550 5.1.1 no such user"
+        reach = (await progress(province))["reach"]
+        assert {"way": "email", "leaders_only": True, "again": False, "n": 2} in reach
+        assert await invite(province, "email") == {"invited": 3, "more": False}
+        await send_all(province)
+        assert await stages(province) == {"in": 1, "sent": 2, "failed": 1, "uninvited": 6}
+        assert [one["n"] for one in (await progress(province))["failures"]] == [1]
+        token = token_for(office, "cuc")
+        assert not is_stored(token, tmp_path)
+
+        assert await use(province, token) == "ok"
+        phone = province.browser()
+        await phone.ok("POST", "/api/sign-in/password", {"phone": CUC, "password": NEW})
+        secret = (await phone.ok("POST", "/api/sign-in/totp"))["secret"]
+        code = {"kind": "totp", "code": pyotp.TOTP(secret).at(province.clock())}
+        await phone.ok("POST", "/api/sign-in/totp/confirm", code)
+        assert (await phone.ok("GET", "/api/me"))["name"] == "Vàng Thị Cúc"
+
+        path = f"/api/admin/bodies/{await province.body_id('Mường Tha')}/absent"
+        absent = (await province.administrator("GET", path)).text.splitlines()[1:]
+        assert [row.split(",")[2] for row in absent] == [
+            '"Lò Văn An"',
+            '"Hà Thị Bình"',
+            '"Cà Văn Dũng"',
+        ]
+        assert (await invite(province, "email"))["invited"] == 1
+        assert (await invite(province, "email", again=True))["invited"] == 2
+        assert await use(province, token_for(office, "an")) == "link_unknown"
+
+
+async def test_other_messages_do_not_wait_behind_invitations(
+    province: Province, office: PostOffice, monkeypatch: pytest.MonkeyPatch
+) -> None:
+    monkeypatch.setattr(invitations, "AT_A_TIME", 1)
+    monkeypatch.setattr(inviting, "AT_ONCE", 2)
+    await province.imported(LIST)
+    as_of = province.clock().isoformat()
+    made = [await invite(province, "email", again=True, as_of=as_of) for _ in range(3)]
+    assert [(one["invited"], one["more"]) for one in made] == [(2, True), (1, False), (0, False)]
+    await send_due(province.services, "email")
+    province.clock.forward(seconds=1)
+    now = province.clock()
+    await province.services.database.write(enqueue, "m", "email", "gap@example.org", now, now)
+    await send_all(province)
+    order = [one["To"].partition("@")[0] for one in office.taken]
+    assert (order[0], order[-1], len(order)) == ("gap", "cuc", 4)
+
+
+async def test_a_leaders_invitation_waits_for_a_second_person(
+    province: Province, office: PostOffice
+) -> None:
+    await province.imported(LIST)
+    await province.hold_session(AN)
+    assert (await invite(province, "email"))["invited"] == 2
+    await send_all(province)
+    assert (await progress(province))["awaiting_approval"] == 1
+    assert await use(province, token_for(office, "binh")) == "link_waiting"
+    secretary = await province.signed_in(AN)
+    assert "cho đồng chí Vàng Thị Cúc" in (await secretary("GET", "/api/me/notices")).text
+    await province.decide(AN)
+    assert await use(province, token_for(office, "binh")) == "ok"
+
+
+async def test_a_corrected_address_ends_the_link_that_went_to_the_wrong_one(
+    province: Province, office: PostOffice
+) -> None:
+    await province.imported(LIST)
+    await invite(province, "email")
+    await send_all(province)
+    await province.imported(LIST.replace("cuc@", "cuc2@"))
+    assert await use(province, token_for(office, "cuc")) == "link_unknown"
+
+
+async def test_cards_come_by_cell_and_only_for_a_while(province: Province) -> None:
+    await province.imported(LIST)
+    assert (await invite(province, "card"))["invited"] == 9
+    answer = await province.administrator("GET", "/api/admin/invitation-cards")
+    pages = [page.get_textpage().get_text_range() for page in pypdfium2.PdfDocument(answer.content)]
+    assert [("Mường Tha" in page, page.count("Số đăng nhập")) for page in pages] == [
+        (True, 4),
+        (False, 5),
+    ]
+    assert "0912 000 002" in pages[0]
+    province.clock.forward(minutes=31)
+    browser = await province.signed_in("0900000131")
+    assert (await browser("GET", "/api/admin/invitation-cards")).status_code == 404
+
+
+async def test_the_commands_only_show_until_told_to_apply(
+    province: Province,
+    tmp_path: Path,
+    monkeypatch: pytest.MonkeyPatch,
+    capsys: pytest.CaptureFixture[str],
+) -> None:
+    monkeypatch.setattr(cli, "settings", lambda **_: province.config)
+
+    async def run(*words: object) -> int:
+        options = cli.parser().parse_args([str(word) for word in words])
+        return int(await asyncio.to_thread(options.run, options))
+
+    file = tmp_path / "list.csv"
+    file.write_text(LIST.replace(BINH, "12"))
+    assert await run("import-list", file, "--apply") == 1
+    assert "Lỗi: dòng 3, Hà Thị Bình" in capsys.readouterr().out
+    file.write_text(LIST)
+    assert await run("import-list", file) == 0
+    assert await province.roster() == set()
+    assert await run("import-list", file, "--apply") == 0
+    cards = ("invite", "--by", "card", "--body", "Nà Tấu", "--cards", tmp_path / "cards")
+    assert await run(*cards) == 0
+    assert "Mời được 5 người" in capsys.readouterr().out
+    assert await stages(province) == {"in": 1, "uninvited": 9}
+    assert await run(*cards, "--apply") == 0
+    assert len(list((tmp_path / "cards").glob("*.pdf"))) == 1
+    assert await stages(province) == {"in": 1, "handed": 5, "uninvited": 4}
+    audit = (await province.administrator.ok("GET", "/api/admin/audit"))["lines"]
+    assert {"list.import", "invite.list", "command"} <= {one["action"] for one in audit}
