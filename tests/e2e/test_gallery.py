@@ -125,6 +125,8 @@ SCREENS = {
     "quy-dinh": ("/quan-tri/quy-dinh",),
     "quyet-dinh": ("/quan-tri/quy-dinh", "Ghi quyết định Thời gian mỗi lượt"),
     "can-bo": ("/quan-tri?phan=staff",),
+    "nhap-to-chuc": ("/quan-tri?phan=list",),
+    "moi-dang-nhap": ("/quan-tri?phan=invitations",),
     "cap-uy": ("/quan-tri/cap-uy",),
     "sap-xep-lai": ("/quan-tri/cap-uy/xa1", "Sắp xếp lại"),
     "may-chu-khac": ("/quan-tri/ket-noi",),

@@ -12,6 +12,7 @@ import {
   resets,
 } from './admin.ts';
 import { treeAnswers } from './bodies.ts';
+import { invitationProgress, latestList } from './onboarding.ts';
 import { cells, detail, eligibility, listed, members, permits } from './convene.ts';
 import { absences, month } from './month.ts';
 import { draftSources, preparedDrafts } from './drafts-before.ts';
@@ -200,6 +201,8 @@ const plain: Record<string, () => unknown> = {
   '/api/admin/peers': peers,
   '/api/admin/resets': resets,
   ...treeAnswers,
+  '/api/admin/list': latestList,
+  '/api/admin/bodies/tinh/invitations': invitationProgress,
   ...desk.answers,
   ...monthly.answers,
   ...told.answers,
