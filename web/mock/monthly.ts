@@ -19,7 +19,7 @@ const row = (id: string, name: string, of: S['MonthCounts'], number = ''): S['Bo
   ...{ summary_number: number, summary_unchecked: false, owed_month: number ? '' : month },
 });
 
-const session: S['MonthSession'] = {
+const session: S['CountedSession'] = {
   ...{ session_id: 's1', day: '2026-11-03', progress: 'reported', kind: 'monthly' },
   ...{ expected: 24, attended: 22, score: 88, tasks_due: 3, tasks_done: 2, verdict: 'doubtful' },
   ...{ disputes: 1, disputes_open: 1, petitions: ['roads'], petitions_open: 1 },

@@ -11,9 +11,9 @@ from server.base.tree import Cell, Placements, Tree
 from server.oversight.monthly.calendar import first_day, midnight, shifted
 from server.oversight.monthly.figures import (
     MAX_NAME,
+    CountedSession,
     Judged,
     MonthCell,
-    MonthSession,
     Progress,
     progress_of,
 )
@@ -58,14 +58,14 @@ def session_rows(
     sessions: Iterable[AnnouncedSession],
     petitions: Iterable[ReportedPetition] = (),
     disputes: Iterable[Dispute] = (),
-) -> dict[Cell, list[MonthSession]]:
+) -> dict[Cell, list[CountedSession]]:
     """Sessions that were called off before they began have no row."""
     asked, disputed = defaultdict(list), defaultdict(list)
     for petition in petitions:
         asked[petition.session_id].append(petition)
     for dispute in disputes:
         disputed[dispute.session_id].append(dispute)
-    found = defaultdict[Cell, list[MonthSession]](list)
+    found = defaultdict[Cell, list[CountedSession]](list)
     for one in sessions:
         if progress := _progress(one):
             row = _row(
@@ -88,8 +88,8 @@ def _row(
     progress: Progress,
     petitions: Sequence[ReportedPetition],
     disputes: Sequence[Dispute],
-) -> MonthSession:
-    return MonthSession(
+) -> CountedSession:
+    return CountedSession(
         session_id=one.session_id,
         day=vietnam_day(one.starts_at),
         progress=progress,
@@ -122,7 +122,7 @@ def cell_rows(
     tree: Tree,
     history: PlacementHistory,
     known: Mapping[Cell, KnownCell],
-    sessions: Mapping[Cell, Sequence[MonthSession]],
+    sessions: Mapping[Cell, Sequence[CountedSession]],
 ) -> dict[str, list[MonthCell]]:
     """The rows of each body, without those below it. `tree` is that of the day `end`.
 
@@ -141,7 +141,7 @@ def cell_rows(
             continue
         met_on = next((one.day for one in held if one.is_regular), end)
         home = counted_in(cell, met_on)
-        by_body: dict[str, list[MonthSession]] = {home: []}
+        by_body: dict[str, list[CountedSession]] = {home: []}
         for one in held:
             by_body.setdefault(counted_in(cell, one.day), []).append(one)
         for body_id, rows in by_body.items():

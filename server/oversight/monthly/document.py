@@ -8,11 +8,11 @@ from typing import get_args
 from server.base.texts import say
 from server.oversight.monthly.calendar import last_day, midnight, month_vi, shifted
 from server.oversight.monthly.figures import (
+    CountedSession,
     LowerBody,
     MonthCell,
     MonthCounts,
     MonthFigures,
-    MonthSession,
     MonthTrend,
 )
 from server.oversight.monthly.record import SummaryContent
@@ -94,7 +94,7 @@ def summary_document(content: SummaryContent) -> Document:
         addressee=_text("addressee", name=upper) if upper else "",
         blocks=blocks,
         left=None,
-        recipients=(say("reports.recipients"), *copies, _text("to_file")),
+        recipients=(_text("recipients"), *copies, _text("to_file")),
         right=Signature(signature_lines(content), content.signer),
         footer=_text("footer", version=content.version, code=content.sha256[:12].upper()),
     )
@@ -246,7 +246,7 @@ def _cell_rows(cell: MonthCell) -> Iterator[tuple[str, ...]]:
         yield cell.name, when, came, score, _text(f"verdict.{one.verdict}")
 
 
-def session_note(one: MonthSession) -> str:
+def session_note(one: CountedSession) -> str:
     """How a session differs from a reported regular one; empty if it does not."""
     if one.is_regular:
         return ""

@@ -27,7 +27,7 @@ Judged = Literal["sound", "unchecked", "doubtful", "bad"]
 CellProgress = Literal["met", "unread", "unreported", "partial", "convened", "silent", "moved"]
 
 
-class MonthSession(Model):
+class CountedSession(Model):
     """None is unknown. With attendance known, a session may still have no score and no tasks."""
 
     session_id: Ident
@@ -70,7 +70,7 @@ class MonthCell(Model):
     name: Name
     body_name: Name
     progress: CellProgress
-    sessions: list[MonthSession] = Field(max_length=MAX_FIGURE)
+    sessions: list[CountedSession] = Field(max_length=MAX_FIGURE)
 
 
 class MonthCounts(Model):
@@ -131,7 +131,7 @@ class MonthFigures(Model):
         return [*self.own_cells, *self.lower_cells]
 
 
-def progress_of(sessions: Sequence[MonthSession]) -> CellProgress:
+def progress_of(sessions: Sequence[CountedSession]) -> CellProgress:
     """How far a cell with these sessions has come in the month."""
     if any(one.is_regular for one in sessions):
         return "met"
@@ -157,7 +157,7 @@ def count(cells: Iterable[MonthCell], bodies_missing: int = 0) -> MonthCounts:
     return _counts(sums, topics)
 
 
-def _count_session(sums: Counter[str], one: MonthSession) -> None:
+def _count_session(sums: Counter[str], one: CountedSession) -> None:
     sums["sessions"] += 1
     sums[one.verdict] += 1
     sums["unmeasured"] += one.expected is None
@@ -197,7 +197,7 @@ def urgency(counts: MonthCounts, summary_late: bool) -> tuple[object, ...]:
     )
 
 
-_SESSIONS_BEHIND: dict[str, Callable[[MonthSession], object]] = {
+_SESSIONS_BEHIND: dict[str, Callable[[CountedSession], object]] = {
     "attendance": lambda one: one.is_meeting and one.expected is not None,
     "score": lambda one: one.is_meeting and one.score is not None,
     "unmeasured": lambda one: one.expected is None,

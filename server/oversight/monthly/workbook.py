@@ -7,7 +7,7 @@ from server.base.user_text import one_line
 from server.oversight.desk.sheets import Sheet, Value
 from server.oversight.monthly.calendar import month_vi
 from server.oversight.monthly.document import session_note
-from server.oversight.monthly.figures import MonthCell, MonthCounts, MonthSession, MonthTrend
+from server.oversight.monthly.figures import CountedSession, MonthCell, MonthCounts, MonthTrend
 from server.oversight.monthly.record import SummaryContent
 
 
@@ -64,7 +64,7 @@ def _rows(cell: MonthCell) -> Iterator[list[Value]]:
         yield [*named]
 
 
-def _figures(one: MonthSession) -> list[Value]:
+def _figures(one: CountedSession) -> list[Value]:
     topics = "; ".join(say(f"monthly.topic.{topic}") for topic in one.petitions[:100])
     checked: list[Value] = [say(f"monthly.verdict.{one.verdict}"), one.disputes]
     return [one.expected, one.attended, one.score, *checked, one.tasks_due, one.tasks_done, topics]

@@ -6,7 +6,7 @@
   import Field from '$lib/ui/Field.svelte';
   import Rows from '$lib/ui/Rows.svelte';
   import { t } from '$texts/vi/monthly';
-  import { labelOf, type MonthSession, type ShownCell } from './month';
+  import { labelOf, type CountedSession, type ShownCell } from './month';
   import Topics from './Topics.svelte';
 
   interface Props {
@@ -22,9 +22,9 @@
   let wanted = $state('');
   let topicsOf = $state('');
   const rows = $derived(cells.filter((one) => matchesText(`${one.name} ${one.body_name}`, wanted)));
-  const reported = (one: MonthSession) => /^(reported|broken_off)$/.test(one.progress);
+  const reported = (one: CountedSession) => /^(reported|broken_off)$/.test(one.progress);
 
-  function facts(one: MonthSession): string {
+  function facts(one: CountedSession): string {
     const { expected, attended, score, progress } = one;
     const kind = KINDS.find((kind) => kind === one.kind);
     const left = (one.tasks_due ?? 0) - (one.tasks_done ?? 0);

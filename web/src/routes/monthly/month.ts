@@ -10,7 +10,7 @@ export type BodyMonth = S['BodyMonth'];
 export type Counts = S['MonthCounts'];
 export type Trend = S['MonthTrend'];
 export type ShownCell = S['ShownCell'];
-export type MonthSession = S['MonthSession'];
+export type CountedSession = S['CountedSession'];
 export type SummaryDraft = S['SummaryDraft'];
 export type Topic = S['PetitionTopic']['topic'];
 

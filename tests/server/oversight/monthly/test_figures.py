@@ -1,0 +1,221 @@
+"""A month's figures from the stored rows, on both databases."""
+
+from datetime import date
+
+import pytest
+
+from server.oversight.monthly import files, views
+from server.oversight.monthly.drafting import load_draft
+from server.oversight.monthly.figures import behind
+from server.oversight.monthly.loading import load_figures, load_months
+from server.oversight.monthly.topics import classify, keywords
+from server.store.bodies import tree
+from server.store.database import Connection, Database
+from server.store.oversight import months
+from server.store.tables.confirmations import confirmation, confirmation_answer
+from server.store.tables.federation import inbox
+from server.store.tables.main import account, installation, role
+from tests.server.oversight.monthly.reports import (
+    ABSENT,
+    LONG_AGO,
+    MONTH,
+    PEER,
+    add_body,
+    add_cell,
+    announce,
+    report,
+    sheet_of,
+)
+
+TODAY = date(2025, 4, 10)
+
+
+def province(conn: Connection) -> None:
+    conn.execute(
+        installation.insert().values(
+            id="root", name="Tỉnh ủy Thử", kind="committee", created_at=LONG_AGO
+        )
+    )
+    tree.create_root(conn, "root", "Tỉnh ủy Thử")
+    for body in ("A", "B"):
+        add_body(conn, body, "root")
+    for name, body in (("above", None), ("of A", "A")):
+        conn.execute(account.insert().values(id=name, phone=name, name=name, created_at=LONG_AGO))
+        held = {"id": name, "account_id": name, "role": "officer", "body_id": body}
+        conn.execute(role.insert().values(**held, granted_at=LONG_AGO))
+
+
+def dispute(conn: Connection, session_id: str, person: str, *outcomes: str) -> None:
+    asked = {"id": person, "session_id": session_id, "person_id": person, "person": person}
+    conn.execute(
+        confirmation.insert().values(**asked, statement={}, sampled=False, expires_at=LONG_AGO)
+    )
+    for n, outcome in enumerate(outcomes):
+        answer = {"id": f"{person}{n}", "confirmation_id": person, "answer": "disputed"}
+        rest = {"way": "call", "shown": {}, "about": "", "at": LONG_AGO, "outcome": outcome}
+        conn.execute(confirmation_answer.insert(), answer | rest)
+
+
+def figures_of(conn: Connection, body: str, month: str = MONTH):
+    return load_figures(conn, load_months(conn, body, month, TODAY), body)
+
+
+@pytest.fixture
+def conn_test(database: Database):
+    """Runs a check in one transaction, on a province with the communes A and B."""
+    return lambda check: database.write_blocking(lambda conn: (province(conn), check(conn)))
+
+
+def test_every_cell_and_session_is_counted_as_what_is_known_of_it(conn_test):
+    def check(conn: Connection) -> None:
+        for cell in "abcdefgh":
+            add_cell(conn, cell, "A")
+        asked = ("Xin sửa đường ống nước", "Đề nghị làm đường bê tông")
+        first = report(conn, "a", "2025-03-01", 18, petitions=asked, score_reckoned=90)
+        dispute(conn, first, "p1", "unfounded", "")
+        dispute(conn, first, "p2", "upheld")
+        report(conn, "a", "2025-03-20", 3, kind="committee")
+        report(conn, "a", "2025-04-01")
+        report(conn, "a", "2025-02-28", 10)
+        report(conn, "b", "2025-03-31", 12, "bad", tasks_due=5, tasks_done=2)
+        report(conn, "c", "2025-03-03", None, None)
+        report(conn, "d", "2025-03-03", 20, "open", kind="thematic")
+        announce(conn, "e", "2025-03-03", "closed")
+        announce(conn, "f", "2025-03-03", "convened", opened=False)
+        announce(conn, "g", "2025-03-03", "abandoned", opened=False)
+
+        found = figures_of(conn, "A")
+        assert [one.progress for one in found.own_cells] == [
+            *("met", "met", "unread", "partial", "unreported", "convened", "silent", "silent")
+        ]
+        assert found.counts.model_dump() == {
+            "cells": 8,
+            "met": 2,
+            "bodies_missing": 0,
+            "sessions": 5,
+            "unreported": 1,
+            "unmeasured": 1,
+            "expected": 60,
+            "attended": 50,
+            "scored": 1,
+            "score_sum": 90,
+            "sound": 2,
+            "unchecked": 2,
+            "doubtful": 0,
+            "bad": 1,
+            "disputes": 2,
+            "disputes_open": 1,
+            "tasks_due": 5,
+            "tasks_done": 2,
+            "petitions": {"roads": 1, "water": 1},
+            "petitions_open": 2,
+        }
+        assert (found.earlier[0].month, found.earlier[0].attended) == ("2025-02", 10)
+        assert [one.month for one in found.earlier] == ["2025-02", "2025-01"], "paired in January"
+        assert figures_of(conn, "root").counts == found.counts
+        assert figures_of(conn, "B").cells == []
+        assert ABSENT not in found.model_dump_json()
+
+        for figure in ("sound", "unchecked", "bad", "unmeasured"):
+            rows = [one for cell in behind(figure, found.cells) for one in cell.sessions]
+            assert len(rows) == getattr(found.counts, figure)
+        assert [one.cell_id for one in behind("not_met", found.cells)] == list("cdefgh")
+        months.choose_topic(conn, first, "k0", "roads")
+        assert figures_of(conn, "A").counts.petitions == {"roads": 2}
+        conn.execute(inbox.update().filter_by(session_id=first).values(number=10**6))
+        assert figures_of(conn, "A").counts.sound == 1, "a corrected report is not checked yet"
+
+    conn_test(check)
+
+
+def test_a_session_counts_where_its_cell_was_on_that_day(conn_test):
+    def check(conn: Connection) -> None:
+        for cell in "abc":
+            add_cell(conn, cell, "A")
+            tree.place_cell(conn, (PEER, cell), "B", date(2025, 3, 15))
+        report(conn, "a", "2025-03-14", 11)
+        report(conn, "a", "2025-03-15", 12, kind="thematic")
+        report(conn, "b", "2025-03-15", 13)
+
+        old, new, whole = (figures_of(conn, body).counts for body in ("A", "B", "root"))
+        assert (old.cells, old.met, old.attended) == (1, 1, 11)
+        assert (new.cells, new.met, new.attended) == (2, 1, 25)
+        assert (whole.cells, whole.met, whole.attended) == (3, 2, 36)
+        assert figures_of(conn, "A", "2025-04").counts.cells == 0
+        shown = views.body_month(conn, "of A", "A", MONTH, TODAY)
+        assert [one.readable for one in shown.cells] == [["a-2025-03-14"]]
+        assert shown.above == []
+
+    conn_test(check)
+
+
+@pytest.mark.parametrize(("successor", "of_b"), [("B", 1), ("", 0)])
+def test_a_body_that_ends_keeps_its_months_and_loses_no_session(conn_test, successor, of_b):
+    def check(conn: Connection) -> None:
+        add_body(conn, "base", "A", "base")
+        add_cell(conn, "a", "base")
+        for day in ("2025-02-03", "2025-03-03"):
+            report(conn, "a", day)
+        tree.change_body(conn, "base", {"until": date(2025, 3, 15), "successor_id": successor})
+        tree.place_cell(conn, (PEER, "a"), "B", date(2025, 3, 15))
+
+        def sessions(month: str) -> list[int]:
+            return [figures_of(conn, body, month).counts.sessions for body in ("A", "B", "root")]
+
+        assert sessions("2025-02") == [1, 0, 1]
+        assert sessions(MONTH) == [1 - of_b, of_b, 1]
+
+    conn_test(check)
+
+
+def test_the_province_sees_urgent_bodies_first_and_reads_no_dossier(conn_test):
+    def check(conn: Connection) -> None:
+        add_body(conn, "C", "root")
+        for cell, body in zip("abc", "ABC", strict=True):
+            add_cell(conn, cell, body)
+        report(conn, "a", "2025-03-03")
+        report(conn, "c", "2025-03-03", tone="bad")
+
+        shown = views.body_month(conn, "above", "root", MONTH, TODAY)
+        assert [(one.id, one.owed_month) for one in shown.bodies] == [(one, MONTH) for one in "CBA"]
+        (cell,) = views.cells_behind(conn, "above", "root", MONTH, TODAY, "bad")
+        assert (cell.cell_id, len(cell.sessions), cell.readable) == ("c", 1, [])
+        assert [one.month for one in views.due_summaries(conn, "of A", TODAY)] == [MONTH]
+        assert views.due_summaries(conn, "above", TODAY) == [], "nobody is above the province"
+
+    conn_test(check)
+
+
+def test_files_say_unknown_and_keep_names_as_text(conn_test):
+    def check(conn: Connection) -> None:
+        add_cell(conn, "a", "A", name="=1+1 <b>")
+        report(conn, "a", "2025-03-03", None, None)
+        content = load_draft(conn, "A", MONTH, TODAY, "Lò Thị Mai").content
+
+        page = files.render(content, "html").decode()
+        for words in ("Chưa có số liệu về đảng viên dự họp", "1 chưa kiểm tra xong", "=1+1 &lt;b"):
+            assert words in page
+        assert "0%" not in page.partition("<body>")[2]
+        assert "đều đã họp" not in page
+        book = files.render(content, "xlsx")
+        (sums,), (row,) = sheet_of(book, "Tổng hợp"), sheet_of(book, "Buổi họp")
+        assert (sums["Có mặt"], row["Có mặt"], row["Chi bộ"]) == ("", "", "=1+1 <b>")
+
+    conn_test(check)
+
+
+@pytest.mark.parametrize(
+    ("text", "topic", "words"),
+    [
+        ("Xin hỗ trợ XI MĂNG làm đường", "roads", ("xi măng", "đường")),
+        ("Đường ống đầu bản bị vỡ", "water", ("đường ống",)),
+        ("Sửa điện, nạo vét kênh mương", "water", ("kênh", "mương")),
+        ("Yêu cầu xử lý trách nhiệm về lũy tre", "other", ()),
+    ],
+)
+def test_a_petition_has_the_topic_of_most_of_its_keywords(text, topic, words):
+    assert classify(text) == (topic, words)
+
+
+def test_every_keyword_can_be_found():
+    assert all(classify(word)[0] == topic for word, topic in keywords().items())
