@@ -10094,6 +10094,49 @@ export interface components {
             /** Seen Head */
             seen_head: string;
         };
+        /**
+         * CountedSession
+         * @description None is unknown. With attendance known, a session may still have no score and no tasks.
+         */
+        CountedSession: {
+            /** Session Id */
+            session_id: string;
+            /**
+             * Day
+             * Format: date
+             */
+            day: string;
+            /**
+             * Progress
+             * @enum {string}
+             */
+            progress: "convened" | "unreported" | "broken_off" | "reported";
+            /** Kind */
+            kind: string;
+            /** Expected */
+            expected: number | null;
+            /** Attended */
+            attended: number | null;
+            /** Score */
+            score: number | null;
+            /** Tasks Due */
+            tasks_due: number | null;
+            /** Tasks Done */
+            tasks_done: number | null;
+            /**
+             * Verdict
+             * @enum {string}
+             */
+            verdict: "sound" | "unchecked" | "doubtful" | "bad";
+            /** Disputes */
+            disputes: number;
+            /** Disputes Open */
+            disputes_open: number;
+            /** Petitions */
+            petitions: ("roads" | "water" | "power" | "land" | "farming" | "welfare" | "education" | "health" | "environment" | "security" | "culture" | "party" | "other")[];
+            /** Petitions Open */
+            petitions_open: number;
+        };
         /** Countersignature */
         Countersignature: {
             /** Session Id */
@@ -13173,6 +13216,33 @@ export interface components {
             /** Urgent */
             urgent: boolean;
         };
+        /** MonthSession */
+        MonthSession: {
+            /** Id */
+            id: string;
+            /** Title */
+            title: string;
+            /**
+             * Kind
+             * @enum {string}
+             */
+            kind: "monthly" | "thematic" | "monthly_thematic" | "extraordinary" | "congress" | "committee" | "group" | "review";
+            /**
+             * Starts At
+             * Format: date-time
+             */
+            starts_at: string;
+            /** Place */
+            place: string;
+            /**
+             * Mode
+             * @enum {string}
+             */
+            mode: "online" | "hybrid" | "in_room";
+            /** Stage */
+            stage: string;
+            replies: components["schemas"]["ReplyCounts"] | null;
+        };
         /**
          * MonthStep
          * @description What the bar offers.
@@ -13250,7 +13320,7 @@ export interface components {
             month: string;
             /** Is New */
             is_new: boolean;
-            session: components["schemas"]["server__notebook__month__models__MonthSession"] | null;
+            session: components["schemas"]["MonthSession"] | null;
             /** Tasks */
             tasks: components["schemas"]["MonthTask"][];
             step: components["schemas"]["MonthStep"] | null;
@@ -17277,7 +17347,7 @@ export interface components {
              */
             progress: "met" | "unread" | "unreported" | "partial" | "convened" | "silent" | "moved";
             /** Sessions */
-            sessions: components["schemas"]["server__oversight__monthly__figures__MonthSession"][];
+            sessions: components["schemas"]["CountedSession"][];
             /** Remote */
             remote: boolean;
             /** Withheld */
@@ -18943,82 +19013,12 @@ export interface components {
              */
             starts_at: string;
         };
-        /** MonthSession */
-        server__notebook__month__models__MonthSession: {
-            /** Id */
-            id: string;
-            /** Title */
-            title: string;
-            /**
-             * Kind
-             * @enum {string}
-             */
-            kind: "monthly" | "thematic" | "monthly_thematic" | "extraordinary" | "congress" | "committee" | "group" | "review";
-            /**
-             * Starts At
-             * Format: date-time
-             */
-            starts_at: string;
-            /** Place */
-            place: string;
-            /**
-             * Mode
-             * @enum {string}
-             */
-            mode: "online" | "hybrid" | "in_room";
-            /** Stage */
-            stage: string;
-            replies: components["schemas"]["ReplyCounts"] | null;
-        };
         /** PassBody */
         server__oversight__exchange__models__PassBody: {
             /** Id */
             id: string;
             /** Note */
             note: string;
-        };
-        /**
-         * MonthSession
-         * @description None is unknown. With attendance known, a session may still have no score and no tasks.
-         */
-        server__oversight__monthly__figures__MonthSession: {
-            /** Session Id */
-            session_id: string;
-            /**
-             * Day
-             * Format: date
-             */
-            day: string;
-            /**
-             * Progress
-             * @enum {string}
-             */
-            progress: "convened" | "unreported" | "broken_off" | "reported";
-            /** Kind */
-            kind: string;
-            /** Expected */
-            expected: number | null;
-            /** Attended */
-            attended: number | null;
-            /** Score */
-            score: number | null;
-            /** Tasks Due */
-            tasks_due: number | null;
-            /** Tasks Done */
-            tasks_done: number | null;
-            /**
-             * Verdict
-             * @enum {string}
-             */
-            verdict: "sound" | "unchecked" | "doubtful" | "bad";
-            /** Disputes */
-            disputes: number;
-            /** Disputes Open */
-            disputes_open: number;
-            /** Petitions */
-            petitions: ("roads" | "water" | "power" | "land" | "farming" | "welfare" | "education" | "health" | "environment" | "security" | "culture" | "party" | "other")[];
-            /** Petitions Open */
-            petitions_open: number;
         };
     };
     responses: never;
