@@ -50,6 +50,13 @@
   let body = $state('');
   const inRoot = $derived(!body || body === tree.value?.root);
 
+  /** The checklist follows one cell, so it ends once a tree holds several. */
+  const setsUp = $derived(
+    self.has('administrator') &&
+      self.installation?.kind === 'cell' &&
+      !(self.me?.has_bodies && cells.value?.cells[1]),
+  );
+
   function show(cell: Cell | 'new') {
     body = cell === 'new' ? shownBody || (bodies[0]?.id ?? '') : (cell.body_id ?? '');
     editing = cell;
@@ -87,7 +94,7 @@
   }
 </script>
 
-{#if cells.value && self.has('administrator') && self.installation?.kind === 'cell'}
+{#if cells.value && setsUp}
   <FirstSteps
     cells={cells.value.cells}
     onadd={() => show('new')}

@@ -5,6 +5,7 @@
   import type { ManagedBody } from '$lib/api/types';
   import BodyPicker from '$lib/bodies/BodyPicker.svelte';
   import { texts } from '$lib/i18n';
+  import { self } from '$lib/me.svelte';
   import FormDialog from '$lib/ui/FormDialog.svelte';
   import { bodies } from '$texts/vi/bodies';
   import StepUp from '../member/StepUp.svelte';
@@ -48,7 +49,7 @@
     only={(id) => id !== body.id}
     bind:value={target}
   />
-  <p class="second">{t('cells.help')}</p>
+  <p class="second">{t(`cells.help.${self.installation?.kind ?? 'cell'}`)}</p>
   <DecisionFields bind:decision />
 </FormDialog>
 <StepUp {action} />

@@ -1,12 +1,12 @@
 <!-- One body: what lies below it, its cells and its history. -->
 <script lang="ts">
-  import Plus from '@lucide/svelte/icons/plus';
   import { SvelteSet } from 'svelte/reactivity';
   import { get } from '$lib/api/client';
   import type { ManagedBody } from '$lib/api/types';
   import { existing } from '$lib/bodies/tree';
   import { texts } from '$lib/i18n';
   import { day } from '$lib/i18n/format';
+  import { self } from '$lib/me.svelte';
   import { resource } from '$lib/resource.svelte';
   import Banner from '$lib/ui/Banner.svelte';
   import Button from '$lib/ui/Button.svelte';
@@ -33,8 +33,6 @@
   const detail = resource(() => get(`/api/admin/bodies/${id}`));
   const cells = $derived(detail.value?.cells ?? []);
   const successor = $derived(all.find((one) => one.id === body.successor_id));
-  const hasLower = $derived(all.some((one) => one.parent_id === id));
-  const mayAdd = $derived(!body.until && body.level !== 'base');
   const chosen = new SvelteSet<string>();
   let open = $state<'add' | 'edit' | 'change' | 'move' | ''>('');
   let waits = $state(false);
@@ -66,23 +64,16 @@
       <Button small onclick={() => (open = 'change')}>{t('change')}</Button>
     {/if}
     <Button small href="/quan-tri?phan=staff&cap-uy={id}">{t('staff')}</Button>
-  </div>
-{/if}
-{#if hasLower || mayAdd}
-  <div class="line">
-    <h2>{t('lower')}</h2>
-    {#if mayAdd}
-      <Button small kind="quiet" onclick={() => (open = 'add')}>
-        {#snippet icon()}<Plus size={20} />{/snippet}
-        {t('add')}
-      </Button>
+    {#if body.level !== 'base'}
+      <Button small onclick={() => (open = 'add')}>{t('add')}</Button>
     {/if}
   </div>
-  {#if hasLower}
-    <BodyList {all} parent={id} />
-  {:else if all.length === 1}
-    <p class="second">{t('lower.none')}</p>
-  {/if}
+{/if}
+{#if all.some((one) => one.parent_id === id)}
+  <h2>{t('lower')}</h2>
+  <BodyList {all} parent={id} />
+{:else if all.length === 1 && self.has('administrator')}
+  <p class="second">{t('lower.none')}</p>
 {/if}
 <Loaded of={detail}>
   {#snippet children({ history })}
@@ -126,7 +117,6 @@
     gap: 8px;
   }
   h2 {
-    margin-right: auto;
     font-size: 1.25rem;
   }
   section {

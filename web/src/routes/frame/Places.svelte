@@ -111,7 +111,7 @@
       white-space: normal;
     }
   }
-  /* Five names do not fit a small phone in one line each. */
+  /* Five or six names do not fit a small phone in one line each. */
   @media (max-width: 459px) {
     .many.tabs span {
       width: min-content;
@@ -120,7 +120,7 @@
       white-space: normal;
     }
     .many.tabs a {
-      flex-basis: 3.5rem;
+      flex-basis: 3rem;
     }
   }
 </style>

@@ -9,7 +9,7 @@ export const admin = {
   sections: 'Các phần quản trị',
 
   'tab.cells': 'Chi bộ và chức vụ',
-  'tab.staff': 'Cán bộ và quản trị',
+  'tab.staff': 'Cán bộ',
   'tab.list': 'Nhập danh sách',
   'tab.invitations': 'Mời đăng nhập',
   'tab.peers': 'Máy chủ khác',

@@ -18,7 +18,7 @@ export const bodies = {
 
   lower: 'Cấp ủy trực thuộc',
   'lower.find': 'Tìm theo tên, tên cũ hoặc mã',
-  'lower.none': 'Chỉ cần thêm khi máy chủ này phục vụ nhiều đảng ủy.',
+  'lower.none': 'Chỉ cần thêm cấp ủy khi máy chủ này phục vụ nhiều đảng ủy.',
   add: 'Thêm cấp ủy',
   'add.title': 'Thêm cấp ủy trực thuộc {name}',
   'add.communes': 'Để thêm cấp xã, mời đồng chí sửa {name} thành cấp tỉnh trước.',
@@ -62,7 +62,8 @@ export const bodies = {
   'cells.all': 'Chọn cả {n} chi bộ',
   'cells.move': 'Chuyển {n} chi bộ',
   'cells.target': 'Chuyển về',
-  'cells.help':
+  'cells.help.cell': 'Chi bộ sẽ báo cáo cho cấp ủy nhận. Bí thư, phó bí thư được báo ngay.',
+  'cells.help.committee':
     'Cán bộ của cấp ủy nhận sẽ xem được mọi hồ sơ của chi bộ. Cấp ủy cũ chỉ còn xem các buổi họp trước ngày chuyển.',
 
   history: 'Lịch sử',
