@@ -10,8 +10,8 @@ from server.base.model import Done
 from server.base.names import title_order
 from server.base.tree import ALWAYS, Cell, Tree
 from server.http.call import Call
+from server.store.accounts.placed_cells import placed_cells
 from server.store.bodies import administration, tree_changes
-from server.store.bodies.cells import placed_cells
 from server.store.caller import Actor
 from server.store.database import Connection
 

@@ -12,10 +12,10 @@ from server.base.texts import say
 from server.base.tree import ALWAYS, Body, Cell, Tree
 from server.base.user_text import one_line
 from server.store.accounts import accounts, people
-from server.store.bodies import cells as store
+from server.store.accounts import placed_cells as store
+from server.store.accounts.placed_cells import PlacedCell
 from server.store.bodies import tree_changes
 from server.store.bodies.administration import STAFF, Managed, staff_of
-from server.store.bodies.cells import PlacedCell
 from server.store.bodies.tree import place_cell
 from server.store.caller import Actor
 from server.store.database import Connection

@@ -6,8 +6,8 @@ from server.base.errors import Conflict
 from server.base.revisions import require_revision, revision_of
 from server.base.texts import say
 from server.base.tree import Body, Level
+from server.store.accounts import placed_cells as cell_store
 from server.store.bodies import administration
-from server.store.bodies import cells as cell_store
 from server.store.bodies import tree as store
 from server.store.caller import Actor
 from server.store.database import Connection

@@ -20,11 +20,11 @@ from server.base.shortening import shorten
 from server.base.texts import say
 from server.base.tree import Body, Cell, Tree
 from server.store.accounts import approvals, people
+from server.store.accounts import placed_cells as cell_store
+from server.store.accounts.placed_cells import PlacedCell
 from server.store.bodies import administration
-from server.store.bodies import cells as cell_store
 from server.store.bodies import tree as store
 from server.store.bodies.administration import Managed
-from server.store.bodies.cells import PlacedCell
 from server.store.caller import Actor
 from server.store.database import Connection
 
@@ -200,7 +200,7 @@ def _merge(
         _move_body(conn, actor, tree.bodies[child], successor, decision)
     cells.transfer_cells(conn, actor, tree, _cells_in(conn, actor, body), successor, decision)
     cells.tell_staff(conn, actor, both, rules.with_decision(subject, decision))
-    for held in administration.roles_in(conn, body.id):
+    for held in people.roles_in_body(conn, body.id):
         people.end_role(conn, held.id, actor.now)
         if (held.role, successor.id) not in administration.staff_roles(conn, held.account_id):
             staff.write_role(conn, actor, held.account_id, held.role, successor.id)
@@ -237,7 +237,7 @@ def _end(conn: Connection, actor: Actor, tree: Tree, body: Body, decision: Decis
     if tree.children(body.id) or _cells_in(conn, actor, body):
         raise Conflict("body_not_empty", name=body.name)
     administration.pass_peers_on(conn, body.id, tree.parents[body.id])
-    for held in administration.roles_in(conn, body.id):
+    for held in people.roles_in_body(conn, body.id):
         staff.end_role(conn, actor, held, body)
     store.change_body(conn, body.id, {"until": decision.day})
     subject = say("tree.ended", name=body.name)

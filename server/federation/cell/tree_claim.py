@@ -10,8 +10,8 @@ from server.base.tree import Cell, Tree
 from server.federation.outbox import Peer
 from server.federation.protocol.register import MAX_CELLS
 from server.federation.protocol.tree import MAX_BODIES, Claim, ClaimedBody
+from server.store.accounts.placed_cells import placed_cells
 from server.store.bodies import received
-from server.store.bodies.cells import placed_cells
 from server.store.database import Connection
 from server.store.federation.routing import routing_on
 

@@ -14,8 +14,8 @@ from server.federation.cell.tree_claim import OwnClaim
 from server.federation.outbox import Peer
 from server.federation.protocol.tree import BodyAbove, TreeAbove
 from server.store.accounts import accounts
+from server.store.accounts import placed_cells as cell_store
 from server.store.bodies import administration, received, tree_changes
-from server.store.bodies import cells as cell_store
 from server.store.bodies import tree as store
 from server.store.bodies.history import TreeHistory
 from server.store.bodies.received import BodyLinkRow

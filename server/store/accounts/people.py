@@ -190,6 +190,12 @@ def roles_of(conn: Connection, account_ids: Iterable[str]) -> Sequence[RoleRow]:
     return fetch_all(conn, RoleRow, query.order_by(role.c.granted_at))
 
 
+def roles_in_body(conn: Connection, body_id: str) -> list[RoleRow]:
+    """The roles held now in a body that is not the root."""
+    query = select(role).where(role.c.body_id == body_id, role.c.ended_at.is_(None))
+    return fetch_all(conn, RoleRow, query.order_by(role.c.granted_at))
+
+
 def holders(conn: Connection, name: str, cell_id: str | None) -> Sequence[RoleHolder]:
     """Who holds a role now, of that cell or of the installation."""
     query = (

@@ -8,8 +8,6 @@ from typing import Any
 from sqlalchemy import CompoundSelect, Connection, delete, exists, func, select, update
 
 from server.base.tree import Cell, Tree
-from server.store.accounts import permissions
-from server.store.accounts.rows import RoleRow
 from server.store.bodies.tree import OWN_BODY, bodies_of_role, body_of_cell, on_day, tree_on
 from server.store.rows import fetch_all
 from server.store.tables.bodies import body, body_parent, cell_body
@@ -74,14 +72,15 @@ def manages_account(conn: Connection, managed: Managed, account_id: str, day: da
     """
     if managed.whole:
         return True
-    held = permissions.roles_held(conn, account_id)
-    if ("administrator", None) in held:
+    held = staff_roles(conn, account_id)
+    if any(name == "administrator" for name, _ in held):
         return False
     stays = member.c.account_id == account_id, member.c.left_at.is_(None)
     first = select(member.c.cell_id).where(*stays).order_by(member.c.created_at, member.c.id)
-    cells = {*conn.scalars(first.limit(1)), *(cell_id for _, cell_id in held if cell_id)}
+    leads = select(role.c.cell_id).filter_by(account_id=account_id, ended_at=None)
+    cells = {*conn.scalars(first.limit(1)), *filter(None, conn.scalars(leads))}
     bodies = {body_of_cell(conn, ("", one), day) for one in cells}
-    bodies |= {body_id for _, body_id in staff_roles(conn, account_id)}
+    bodies |= {body_id for _, body_id in held}
     return bool(bodies) and bodies <= managed.bodies | managed.ended
 
 
@@ -126,12 +125,6 @@ def has_bodies(conn: Connection) -> bool:
 
 def body_name(conn: Connection, body_id: str) -> str:
     return conn.scalar(select(body.c.name).where(body.c.id == body_id)) or ""
-
-
-def roles_in(conn: Connection, body_id: str) -> list[RoleRow]:
-    """The roles held now in a body that is not the root."""
-    query = select(role).where(role.c.body_id == body_id, role.c.ended_at.is_(None))
-    return fetch_all(conn, RoleRow, query.order_by(role.c.granted_at))
 
 
 @dataclass(frozen=True, slots=True)
