@@ -37,9 +37,9 @@ const firstNeeded = [
     'vite/preload-helper',
     'src/lib/(clock|app/open-sessions)',
     'src/lib/ui/(Banner|Button|CodeInput|Field|Header|Lazy|Reload)\\.svelte',
-    'src/routes/sign-in/(CodeStep|EntryPage|Helper|PasswordStep|SignIn)\\.svelte',
+    'src/routes/sign-in/(CodeStep|EntryPage|PasswordStep|SignIn)\\.svelte',
     'src/texts/vi/(errors|sign-in|ui)\\.ts',
-    icons('chevron-left|clock|eye|eye-off|lock|phone|user-round'),
+    icons('chevron-left|clock|eye|eye-off|lock|user-round'),
   ),
   group(
     'room',

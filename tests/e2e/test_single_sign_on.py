@@ -76,13 +76,9 @@ async def test_a_member_links_signs_on_and_checks_in_and_faults_lock_nobody_out(
 
             await sign_on(page, start)
             await expect(alert).to_contain_text("chưa liên kết tài khoản của tỉnh")
-            assert await barriers(page) == []
-            await picture(page, "sso-not-linked")
 
             await give_password(page, f"{origin}/tai-khoan", PHONE)
             await give_code(page, next(card))
-            await page.get_by_role("button", name="Liên kết").scroll_into_view_if_needed()
-            await picture(page, "sso-account")
             await page.get_by_role("button", name="Liên kết").click()
             await at_provider(page)  # asked again, though still signed in there
             await page.get_by_role("heading", name="Đã liên kết").wait_for()

@@ -4,10 +4,10 @@
   import { texts } from '$lib/i18n';
   import { phone } from '$lib/i18n/phone';
   import { self } from '$lib/me.svelte';
-  import { signIn } from '$texts/vi/sign-in';
+  import { operator } from '$texts/vi/operator';
 
   let { forgot = false }: { forgot?: boolean } = $props();
-  const t = texts(signIn);
+  const t = texts(operator);
 </script>
 
 {#if self.installation?.helper_phone}

@@ -3,9 +3,9 @@
   import Server from '@lucide/svelte/icons/server';
   import { texts } from '$lib/i18n';
   import { self } from '$lib/me.svelte';
-  import { signIn } from '$texts/vi/sign-in';
+  import { operator } from '$texts/vi/operator';
 
-  const t = texts(signIn);
+  const t = texts(operator);
   const place = $derived(self.installation?.place ?? '');
 </script>
 

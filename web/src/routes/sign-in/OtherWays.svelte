@@ -33,8 +33,8 @@
   <Button kind="quiet" wide onclick={fill}>{s('demoFill')}</Button>
 {/if}
 {#if self.installation?.sso_label}
+  <ErrorText text={action.error} />
   <Button wide busy={action.busy} onclick={begin}>
     {t('enter', { label: self.installation.sso_label })}
   </Button>
-  <ErrorText text={action.error} />
 {/if}

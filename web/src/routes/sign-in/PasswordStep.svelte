@@ -10,7 +10,6 @@
   import { phone as grouped } from '$lib/i18n/phone';
   import { self } from '$lib/me.svelte';
   import { signIn } from '$texts/vi/sign-in';
-  import Helper from './Helper.svelte';
 
   let { onstep }: { onstep: (step: FactorStep) => void } = $props();
   const t = texts(signIn);
@@ -64,7 +63,7 @@
   {/if}
 </form>
 <hr class="rule" />
-<Helper forgot />
+<Lazy of={() => import('./Helper.svelte')} given={{ forgot: true }} />
 
 <style>
   .head {

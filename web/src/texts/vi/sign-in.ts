@@ -5,12 +5,7 @@ export const signIn = {
   phone: 'Số điện thoại',
   password: 'Mật khẩu',
   enter: 'Đăng nhập',
-  forgot: 'Quên mật khẩu?',
-  callHelper: 'Gọi\u00a0{phone}',
   guide: 'Hướng dẫn',
-  runBy: 'Trang này do',
-  runOnly: 'quản lý.',
-  runAt: 'quản lý, máy chủ đặt tại {place}.',
   phoneMissing: 'Mời đồng chí nhập số điện thoại.',
   passwordMissing: 'Mời đồng chí nhập mật khẩu.',
 
@@ -22,7 +17,6 @@ export const signIn = {
   codeTime: 'Còn',
   codeSeconds: '{seconds} giây',
   codeThen: ', sau đó mã đổi số mới.',
-  callHelp: 'Gọi người hỗ trợ: {phone}',
   recoveryLabel: 'Mã dự phòng',
 
   demoFill: 'Điền giúp',
