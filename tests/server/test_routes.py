@@ -5,11 +5,12 @@ import json
 from collections.abc import AsyncIterator
 from dataclasses import replace
 from pathlib import Path
-from typing import Any, get_type_hints
+from typing import Any, get_args, get_type_hints
 
 import httpx
 import pytest
 import pytest_asyncio
+from structlog.testing import capture_logs
 
 import server.app
 from server.base.errors import Refused
@@ -26,13 +27,21 @@ from server.store.tables import main as t
 from server.store.tables.assignments import cell_officer, reading_grant
 from server.store.tables.federation import followed, peer
 from tests.server.federation.installations import pair_for
+from tests.server.route_walk import (
+    NOT_ALLOWED,
+    OUTSIDE,
+    REACHED,
+    fill,
+    headers_of,
+    reached,
+    status_of,
+    walking,
+)
 from tests.server.site import ORIGIN, Browser, Site
 from voting.signing import to_base64url
 
 pytestmark = pytest.mark.asyncio(loop_scope="module")
 
-REACHED = 418  # what our handlers answer instead of working
-NOT_ALLOWED = (401, 403, 404)
 # Our own cell is "a"; "b" is its sibling, "c" belongs to another committee.
 LEADERS = {"secretary", "deputy"}
 ADMINISTRATORS = {"administrator", "stale administrator"}
@@ -68,6 +77,8 @@ MAY: dict[Who, set[str]] = {
     Who.BODY_OVERSEER: {"officer", "stale officer"},
     Who.BODY_OFFICER: {"officer", "stale officer"},
     Who.BODY_OFFICER_STEPPED_UP: {"officer"},
+    Who.CELL_OVERSEER: {"officer", "stale officer"},
+    Who.READER_IN_BODY: {"officer", "stale officer"},
     Who.FOLLOWER: {"officer", "stale officer"},
     Who.ASSIGNED_STEPPED_UP: {"officer"},
     Who.READER: {"officer", "stale officer"},
@@ -117,7 +128,7 @@ class World(Site):
         await self.services.database.write(self._followed)
 
     def _outside(self) -> Browser:
-        return self.browser("10.0.0.1")  # not this machine, which may read the metrics
+        return self.browser(OUTSIDE)
 
     def _seed(self, conn: Connection) -> None:
         now = self.clock()
@@ -216,46 +227,16 @@ class World(Site):
 
     async def status(self, caller: str, route: Route, path: str) -> int:
         """What the caller gets, as status; for sockets, of the refusal, or REACHED."""
-        browser = self.browsers.get(caller) or self._outside()
-        headers = {}
+        headers = headers_of(self.browsers[caller]) if caller in self.browsers else {}
         if caller in ("recorder", "worker"):
             recorder = self.config.recorder_service_key.value
             key = recorder if caller == "recorder" else worker_key(self.services.keys)
             headers["Authorization"] = f"Bearer {key}"
         if keys := self.peer_keys.get(caller):
-            await self.services.database.write(pair_for, route)
             headers |= signed_headers(
                 keys, self.services.keys.installation_id, route.method, path, b"", self.clock()
             )
-        if route.method == "WS":
-            return await self._socket(browser, path, headers)
-        return (await browser(route.method, path, headers=headers)).status_code
-
-    async def _socket(self, browser: Browser, path: str, headers: dict[str, str]) -> int:
-        cookies = "; ".join(f"{c.name}={c.value}" for c in browser.http.cookies.jar)
-        sent = {"host": "localhost:8000", "origin": ORIGIN, "cookie": cookies} | headers
-        scope = {
-            "type": "websocket",
-            "path": path,
-            "raw_path": path.encode(),
-            "query_string": b"",
-            "headers": [(k.lower().encode(), v.encode()) for k, v in sent.items()],
-            "client": ("10.0.0.1", 5),
-            "server": ("localhost", 8000),
-            "subprotocols": [],
-            "extensions": {"websocket.http.response": {}},
-        }
-        answers: list[Any] = []
-
-        async def receive() -> dict[str, Any]:
-            return {"type": "websocket.connect"}
-
-        async def send(message: Any) -> None:
-            answers.append(message)
-
-        await self.app(scope, receive, send)
-        first = answers[0]
-        return int(first["status"]) if "status" in first else int(first["code"])
+        return await status_of(self, route.method, path, headers)
 
 
 # name, cells they are members of, roles without a cell; the first becomes "half" as well
@@ -284,63 +265,38 @@ async def world(tmp_path_factory: pytest.TempPathFactory) -> AsyncIterator[World
     with pytest.MonkeyPatch.context() as patch:
         patch.setattr(server.app, "ROUTES", [replace(r, handler=_handler(r)) for r in ROUTES])
         made = World(folder / "data", CHIBO_METRICS_TOKEN="m" * 40)
-    async with made.running():
-        await made.settle(folder)
-        yield made
+    with capture_logs():  # the sessions have no logs, and the hub would print that at every turn
+        async with made.running():
+            await made.settle(folder)
+            yield made
 
 
 def _handler(route: Route) -> Any:
-    if route.path.startswith("/api/sign-in/") or route.path == "/api/me":
-        return route.handler
-
-    async def reached(_call: Call, socket: Any = None) -> None:
-        if socket is not None:
-            await socket.receive()
-            await socket.close(REACHED)
-            return
-        refusal = Refused("internal")
-        refusal.status = REACHED
-        raise refusal
-
-    return reached
+    signs_in = route.path.startswith("/api/sign-in/") or route.path == "/api/me"
+    return route.handler if signs_in else reached
 
 
-def address(route: Route, session: str = "held", cell: str = "a") -> str:
+def address(route: Route, session: str = "held", cell: str = "a", body: str = "1") -> str:
     """The route's path with our own cell, member and session in it."""
-    names = {"cell_id": cell, "member_id": f"member {cell}", "session_id": session}
-    path = route.path
-    for name in ("cell_id", "member_id", "session_id"):
-        path = path.replace("{" + name + "}", names[name].replace(" ", "%20"))
-    for other in (
-        "document_id",
-        "sign_in_id",
-        "factor_id",
-        "reset_id",
-        "peer_id",
-        "page",
-        "file",
-        "name",
-        "ruling_id",
-        "grant_id",
-        "device_id",
-        "approval_id",
-        "proposal_id",
-        "group_id",
-        "box",
-    ):
-        path = path.replace("{" + other + "}", "1")
-    return path.replace("{kind}.{form}", "report.pdf").replace("{kind}", "report")
+    names = {"cell_id": cell, "member_id": f"member%20{cell}", "session_id": session}
+    return fill(route, names | {"body_id": body, "account_id": "account%20officer"})
 
 
 async def let_in_by(world: World, routes: list[Route], **where: str) -> dict[str, set[str]]:
     """Per route, the callers that got past the permission check."""
     found: dict[str, set[str]] = {}
-    for route in routes:
-        let_in = found.setdefault(f"{route.method} {route.path}", set())
-        for caller in CALLERS:
-            status = await world.status(caller, route, address(route, **where))
-            if status not in NOT_ALLOWED:
-                let_in.add(caller)
+    root = world.services.keys.installation_id  # the only body; test_positions.py has a tree
+    for of_peers in (*PEERS, None):  # the peers take on the kind that these routes are for
+        group = [one for one in routes if (one.who if one.who in PEERS else None) is of_peers]
+        if group:
+            await world.services.database.write(pair_for, group[0])
+        with walking(world):
+            for route in group:
+                path = address(route, body=root, **where)
+                statuses = {caller: await world.status(caller, route, path) for caller in CALLERS}
+                assert max(statuses.values()) < 500, (route.path, statuses)
+                let_in = {caller for caller in CALLERS if statuses[caller] not in NOT_ALLOWED}
+                found[f"{route.method} {route.path}"] = let_in
     return found
 
 
@@ -349,6 +305,7 @@ STATELESS = [r for r in ROUTES if not r.path.startswith(("/api/sign-in/", "/api/
 
 @pytest.mark.timeout(600)
 async def test_everybody_gets_where_the_table_says_and_nowhere_else(world: World) -> None:
+    await world.services.database.write(pair_for, ROUTES[0])  # as a walk leaves the peers
     before = await world.services.database.read(everything)
     found = await let_in_by(world, STATELESS)
     expected = {f"{r.method} {r.path}": MAY[r.who] for r in STATELESS}
@@ -438,7 +395,8 @@ async def test_every_handler_is_annotated_with_the_body_model_of_its_route() -> 
     for route in ROUTES:
         annotated, *_ = get_type_hints(route.handler).values()
         body = Command if route.role else route.body  # the law takes each command's own model
-        if annotated != (Call[body] if body else Call):
+        given = get_args(annotated)  # one handler may serve several routes, as a union
+        if annotated != (Call[body] if body else Call) and body not in get_args(given and given[0]):
             wrong.append(f"{route.method} {route.path}: {annotated}, not {route.body}")
     assert wrong == []
 
@@ -482,11 +440,15 @@ async def test_a_changing_request_needs_our_page_and_our_token(world: World) -> 
 async def test_a_socket_of_another_site_is_refused(world: World) -> None:
     live = next(r for r in ROUTES if r.method == "WS")
     evil = {"origin": "https://evil.example"}
-    assert await world._socket(world.browsers["member"], address(live), evil) == 403
+    assert (
+        await status_of(world, "WS", address(live), headers_of(world.browsers["member"]) | evil)
+        == 403
+    )
 
 
 async def test_a_signed_request_of_a_peer_counts_once_and_only_unchanged(world: World) -> None:
     path, body = "/api/peer/schedule", b"{}"
+    await world.services.database.write(pair_for, next(r for r in ROUTES if r.path == path))
     keys, ours = world.peer_keys["peer"], world.services.keys.installation_id
 
     async def post(
@@ -519,8 +481,6 @@ async def test_what_gives_power_or_trust_asks_for_a_fresh_second_factor() -> Non
     """A phone that is signed in and lost must not make anybody administrator or committee."""
     who = {(route.method, route.path): route.who for route in ROUTES}
     for method, path in (
-        ("PUT", "/api/members/{member_id}/roles"),
-        ("POST", "/api/admin/resets/{reset_id}/approve"),
         ("POST", "/api/admin/peers/{peer_id}/confirm"),
         ("POST", "/api/admin/peers/{peer_id}/address"),
         ("POST", "/api/admin/peers/{peer_id}/removal"),
@@ -528,6 +488,8 @@ async def test_what_gives_power_or_trust_asks_for_a_fresh_second_factor() -> Non
         ("POST", "/api/admin/peers/{peer_id}/key/refuse"),
     ):
         assert who[method, path] is Who.ADMINISTRATOR_STEPPED_UP
+    assert who["PUT", "/api/members/{member_id}/roles"] is Who.ADMINISTRATOR_OF_MEMBER_STEPPED_UP
+    assert who["POST", "/api/admin/resets/{reset_id}/approve"] is Who.ANY_ADMINISTRATOR_STEPPED_UP
 
 
 async def test_too_large_and_unreadable_bodies_are_refused_before_the_handler(world: World) -> None:

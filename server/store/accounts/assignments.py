@@ -24,7 +24,6 @@ from server.base.tree import Tree
 from server.store.accounts import scopes
 from server.store.accounts.rows import NamedGrant, ReadingGrantRow
 from server.store.accounts.scopes import access_scope as access_scope
-from server.store.accounts.scopes import scope_filter as scope_filter
 from server.store.bodies.tree import bodies_of_role, body_of_cell, tree_on
 from server.store.rows import Values, fetch_all, fetch_first
 from server.store.tables.assignments import cell_officer, reading_grant, stated_purpose

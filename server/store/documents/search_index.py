@@ -22,7 +22,7 @@ from sqlalchemy import (
 from server.base.access_scope import AccessScope
 from server.base.search_passage import Passage
 from server.base.search_terms import Phrase, index_terms
-from server.store.accounts.assignments import scope_filter
+from server.store.accounts.scopes import scope_filter
 from server.store.documents.rows import FoundPassage
 from server.store.rows import fetch_all
 from server.store.tables.main import cell, member, session, summons

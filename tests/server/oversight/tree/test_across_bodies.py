@@ -1,0 +1,210 @@
+"""What passes between bodies: grants, assignments after a move, and dispatches down the tree."""
+
+from collections.abc import AsyncIterator
+from datetime import timedelta
+from pathlib import Path
+from typing import Any
+
+import pytest
+
+from server.base.times import vietnam_day
+from server.store.bodies.tree import place_cell
+from server.store.federation import dispatches
+from server.store.federation.dispatch_envelopes import has_valid_signature, parse_dispatch
+from server.store.federation.dispatch_models import Dispatch
+from server.store.notebook import notices
+from tests.server.oversight.tree.province import (
+    ONLY_PERMISSION,
+    PEER,
+    Province,
+    running_province,
+)
+from tests.server.route_walk import REACHED
+from tests.server.site import Browser
+
+SEND = "/api/officer/dispatches"
+
+
+@pytest.fixture
+async def province(tmp_path: Path) -> AsyncIterator[Province]:
+    async with running_province(tmp_path) as made:
+        yield made
+
+
+def officers(province: Province, *keys: str) -> list[Browser]:
+    return [province.people["officer", key] for key in keys]
+
+
+def cell(key: str) -> dict[str, str]:
+    return {"peer_id": PEER, "cell_id": f"cell-{key}"}
+
+
+async def refusal(who: Browser, path: str, body: Any = None, method: str = "POST") -> str:
+    return str((await who(method, path, body)).json().get("code"))
+
+
+async def dossier(who: Browser, session: str) -> int:
+    path = f"/api/officer/sessions/session-{session}"
+    return (await who("GET", path, headers=ONLY_PERMISSION)).status_code
+
+
+async def review(who: Browser, session: str) -> int:
+    path, body = (
+        f"/api/officer/sessions/session-{session}/review",
+        {"accept": True, "note": "", "sha256": ""},
+    )
+    return (await who("POST", path, body, headers=ONLY_PERMISSION)).status_code
+
+
+async def found_by(who: Browser) -> set[str]:
+    reach = await who.ok("POST", "/api/search", {"text": "lam duong"})
+    return {hit["session_id"].removeprefix("session-") for hit in reach["hits"]}
+
+
+async def move(province: Province, key: str, to: str) -> None:
+    moved = (PEER, f"cell-{key}"), province.body(to), vietnam_day(province.clock())
+    await province.services.database.write(place_cell, *moved)
+
+
+async def sent(province: Province, kind: str) -> dict[str, Dispatch]:
+    """The last of this kind to each cell."""
+    found = await province.services.database.read(dispatches.find, kind=kind)
+    assert all(map(has_valid_signature, found))
+    return {one.cell_id.removeprefix("cell-"): one for one in map(parse_dispatch, found)}
+
+
+async def test_a_higher_officer_reads_a_dossier_only_by_its_own_bodys_grant(
+    province: Province,
+) -> None:
+    top, east, base, west = officers(province, "province", "east", "base", "west")
+    ask = {"session_id": "session-base", "purpose": "Giám sát"}
+    assert await refusal(west, "/api/officer/grants", ask) == "not_found"
+    of_cell = {**cell("base"), "purpose": "Giám sát"}
+    assert await refusal(west, "/api/officer/grants", of_cell) == "not_found"
+    asked = (await top.ok("POST", "/api/officer/grants", ask))["grants"]
+    grant = next(one for one in asked if one["purpose"] == "Giám sát")
+    decision = f"/api/grants/{grant['id']}/decision"
+    until = {"until": str(vietnam_day(province.clock()))}
+    assert await refusal(top, decision, until) == "grant_of_others"
+    assert await refusal(east, decision, until) == "grant_of_others"
+    assert await refusal(province.people["administrator", "west"], decision, until) == "not_found"
+    assert await dossier(top, "base") == 403
+
+    decided = (await base.ok("POST", decision, until))["grants"]
+    assert [one["from_body"] for one in decided if one["id"] == grant["id"]] == ["Tỉnh ủy"]
+    assert (await dossier(top, "base"), await dossier(top, "east")) == (REACHED, 403)
+    assert await review(top, "base") == 403
+    tasks = (await top.ok("GET", "/api/officer/tasks"))["tasks"]
+    assert [one["session_id"] for one in tasks] == ["session-province"]
+
+    asked = (await east.ok("POST", "/api/officer/grants", of_cell))["grants"]
+    grant = next(one for one in asked if one["purpose"] == "Giám sát")
+    decision = f"/api/grants/{grant['id']}/decision"
+    await province.people["administrator", "base"].ok("POST", decision, until)
+    assert await dossier(east, "base") == REACHED
+    await move(province, "base", "west")
+    assert await dossier(east, "base") == 403, "the grant lapses; the figures of its time stay"
+
+
+async def test_an_assignment_binds_only_the_body_in_which_it_was_made(province: Province) -> None:
+    east, colleague, west = officers(province, "east", "merged", "west")
+    administrator, path = province.people["administrator", "east"], "/api/admin/followers"
+    for of, who, code in (
+        ("east", "officer-west", "not_an_officer"),
+        ("east", "officer-province", "not_an_officer"),
+        ("west", "officer-west", "not_found"),
+    ):
+        assert await refusal(administrator, path, {**cell(of), "officers": [who]}, "PUT") == code
+    await administrator.ok("PUT", path, {**cell("east"), "officers": ["officer-east"]})
+    assert (await dossier(east, "east"), await dossier(colleague, "east")) == (REACHED, 403)
+
+    await move(province, "east", "west")
+    assert await review(west, "east") == REACHED
+    assert await review(east, "east") == 403
+    assert (await dossier(east, "east"), await dossier(colleague, "east")) == (REACHED, 403)
+    register = f"/api/officer/cells/{PEER}/cell-east/register"
+    assert (await east("GET", register)).status_code == 403
+    assert (await west("GET", register)).status_code == 200
+    tiles = (await east.ok("GET", "/api/officer/board"))["tiles"]
+    assert [one["name"] for one in tiles] == ["Chi bộ merged"]
+
+
+async def test_a_search_finds_only_what_the_officer_may_read(
+    province: Province, monkeypatch: pytest.MonkeyPatch
+) -> None:
+    async def unchanged(*_: Any) -> list[str]:  # the reports have no logs to check against
+        return []
+
+    monkeypatch.setattr("server.oversight.desk.api.check_index", unchanged)
+    assert [await found_by(one) for one in officers(province, "province", "east", "west")] == [
+        {"province"},
+        {"east", "merged", "before"},
+        {"west", "before", "after"},
+    ]
+
+
+async def test_a_lower_body_cannot_undo_a_higher_ones_permit_or_revocation(
+    database_url: str, tmp_path: Path
+) -> None:
+    async with running_province(tmp_path / "data", database_url) as province:
+        top, east = officers(province, "province", "east")
+        listed = await top.ok("GET", "/api/officer/cells")
+        assert [one["name"] for one in listed["cells"]] == ["Chi bộ province"]
+        assert [(one["name"], one["cells"]) for one in listed["bodies"]] == [
+            ("Đảng ủy east", 3),
+            ("Đảng ủy west", 2),
+        ]
+        until = str(vietnam_day(province.clock()) + timedelta(days=30))
+        permit = {"kind": "permit", "title": "Đồng ý", "number": "01-CV/TU", "until": until}
+        whole = {"bodies": [province.body("east")]}
+        for to in ({"bodies": [province.body("west")]}, {"cells": [cell("moved")]}):
+            assert await refusal(east, SEND, permit | to) == "dispatch_cell"
+        assert await refusal(east, SEND, permit) == "dispatch_nobody"
+        for _ in range(2):
+            await top.ok("POST", SEND, permit | whole)
+        issuers = {key: one.issuer for key, one in (await sent(province, "permit")).items()}
+        assert issuers == dict.fromkeys(("east", "merged", "base"), "Tỉnh ủy")
+
+        at = f"/api/officer/cells/{PEER}/cell-east"
+        (shown,) = (await east.ok("GET", f"{at}/register"))["permits"]
+        assert (shown["issuer"], shown["from_above"]) == ("Tỉnh ủy", True)
+        revocation = f"{at}/permits/{shown['id']}/revocation"
+        assert await refusal(east, revocation, {"reason": "Thử việc"}) == "permit_from_above"
+
+        revoke = {"kind": "revocation", "title": "Thu hồi", "number": "1-cv/tu", "text": "Hết bão"}
+        await top.ok("POST", SEND, revoke | whole)
+        assert (await sent(province, "revocation")).keys() == issuers.keys()
+        assert await refusal(top, SEND, revoke | whole) == "permit_not_held"
+        own = permit | {"cells": [cell("east")]}
+        assert await refusal(east, SEND, own) == "permit_number_revoked"
+        assert await refusal(east, SEND, own | {"number": "07-CV/ĐU"}) == "permit_barred"
+
+        province.clock.forward(seconds=1)
+        await top.ok("POST", SEND, permit | whole | {"number": "02-CV/TU"})
+        province.clock.forward(seconds=1)
+        await east.ok("POST", SEND, own | {"number": "07-CV/ĐU"})
+        assert (await sent(province, "permit"))["east"].issuer == "Đảng ủy east"
+
+
+async def test_a_notice_goes_down_and_only_sums_come_up(province: Province) -> None:
+    top, east, west = officers(province, "province", "east", "west")
+    path = "/api/officer/notices"
+    await east.ok("POST", path, {"title": "Của xã", "cells": [cell("east")]})
+    said = {"title": "Của tỉnh", "bodies": [province.body("east")]}
+    (notice,) = (await top.ok("POST", path, said))["notices"]
+    assert (await west.ok("GET", path))["notices"] == []
+    below = {one["title"]: one for one in (await east.ok("GET", path))["notices"]}
+    assert (below["Của tỉnh"]["from_above"], below["Của xã"]["from_above"]) == (True, False)
+
+    at, now = f"{path}/{notice['id']}", province.clock()
+    readers = [{"name": "Lò Văn An", "read_at": now.isoformat()}, {"name": "B", "read_at": None}]
+    report = notices.NoticeReportRow((await sent(province, "notice"))["merged"].id, readers, now)
+    await province.services.database.write(notices.put_report, report)
+    sums = {"name": "Đảng ủy east", "cells": 3, "received": 0, "recipients": 2, "read": 1}
+    assert await top.ok("GET", f"{at}/readers") == {"cells": [], "bodies": [sums]}
+    assert "Lò Văn An" in (await east("GET", f"{at}/readers")).text
+
+    assert await refusal(west, f"{at}/withdraw") == "not_found"
+    assert await refusal(east, f"{at}/withdraw") == "notice_from_above"
+    assert (await top.ok("POST", f"{at}/withdraw"))["notices"][0]["withdrawn"]
+    assert (await sent(province, "notice_withdrawal")).keys() == {"east", "merged", "base"}
