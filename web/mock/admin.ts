@@ -56,21 +56,31 @@ export const peers = (): Peers => ({
 export const followers = (): Followers => ({
   awaits_approval: false,
   officers: [
-    { account_id: 'tk8', name: 'Điêu Chính Quyết', officer: true },
-    { account_id: 'tk9', name: 'Hà Thị Mến', officer: true },
+    { account_id: 'tk8', name: 'Điêu Chính Quyết', officer: true, body_ids: ['xa'] },
+    { account_id: 'tk9', name: 'Hà Thị Mến', officer: true, body_ids: ['xa'] },
   ],
   cells: [
     {
       peer_id: 'peer1',
       cell_id: 'c1',
       name: 'Chi bộ bản Nậm Sao',
+      body_id: 'xa',
+      body_name: 'Đảng ủy xã Mường Tha',
       revision: '1',
       officers: [
-        { account_id: 'tk8', name: 'Điêu Chính Quyết', officer: true },
-        { account_id: 'tk7', name: 'Lò Văn Páo', officer: false },
+        { account_id: 'tk8', name: 'Điêu Chính Quyết', officer: true, body_ids: ['xa'] },
+        { account_id: 'tk7', name: 'Lò Văn Páo', officer: false, body_ids: ['xa'] },
       ],
     },
-    { peer_id: 'peer1', cell_id: 'c2', name: 'Chi bộ Công an xã', revision: '1', officers: [] },
+    {
+      peer_id: 'peer1',
+      cell_id: 'c2',
+      name: 'Chi bộ Công an xã',
+      body_id: 'xa',
+      body_name: 'Đảng ủy xã Mường Tha',
+      revision: '1',
+      officers: [],
+    },
   ],
 });
 
@@ -91,6 +101,7 @@ export const grants = (): Grants => ({
       decided_by: '',
       to_decide: true,
       to_end: false,
+      from_body: '',
       ended_at: null,
     },
     {
@@ -107,6 +118,7 @@ export const grants = (): Grants => ({
       decided_by: 'Điêu Chính Quyết',
       to_decide: false,
       to_end: true,
+      from_body: '',
       ended_at: null,
     },
   ],

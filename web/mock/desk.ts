@@ -16,6 +16,8 @@ export const history = (length = 5): History => ({
   sessions: Array.from({ length }, (_, n) => ({
     ...session,
     session_id: `s${n}`,
+    readable: true,
+    body_name: '',
     peer_id: 'peer1',
     cell_id: 'c1',
     starts_at: new Date(Date.UTC(2026, 12 - length + n, 3, 12)).toISOString(),

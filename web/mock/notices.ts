@@ -65,9 +65,10 @@ export const answers: Record<string, () => unknown> = {
   }),
   '/api/me/notices/n1/open': notice,
   '/api/officer/notices': (): S['CommitteeNotices'] => ({
-    notices: [{ ...notice(), author: 'Mùa A Phong', withdrawn: false }],
+    notices: [{ ...notice(), author: 'Mùa A Phong', withdrawn: false, from_above: false }],
   }),
   '/api/officer/notices/n1/readers': (): S['NoticeAtCells'] => ({
+    bodies: [],
     cells: [
       {
         name: atCell.cell_name,

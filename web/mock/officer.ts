@@ -90,6 +90,7 @@ function tiles(): CellTile[] {
 
 export function dossier(): Dossier {
   return {
+    read_only: false,
     session_id: 's1',
     peer_id: 'peer1',
     cell_name: 'Chi bộ bản Nà Lúa',

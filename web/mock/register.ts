@@ -29,7 +29,15 @@ const member = (n: number, name: string, more: Partial<RegisterMember> = {}): Re
   ...more,
 });
 
-const permit = { expired: false, revoked_at: null, revoked_by: '', reason: '', told_at: null };
+const permit = {
+  issuer: 'Đảng ủy xã Mường Tha',
+  from_above: false,
+  expired: false,
+  revoked_at: null,
+  revoked_by: '',
+  reason: '',
+  told_at: null,
+};
 
 const register = (): CellRegister => ({
   cell,

@@ -20,10 +20,12 @@ from server.config import Config
 from server.federation.cell.app_client import AppClient
 from server.federation.outbox import Outbox
 from server.federation.protocol.client import PeerClient
+from server.federation.protocol.models import CellBoard
 from server.http.peer_signatures import signed_headers
 from server.http.routing import Route, Who
 from server.http.services import Services
 from server.outbox_kinds import lanes
+from server.oversight.portal.live_board import current_board
 from server.session.log.state import State
 from server.store.core import CoreServices
 from server.store.database import Connection
@@ -294,3 +296,16 @@ async def report_delivered(cell_side: Installation) -> None:
 
     async with cell_side.worker():
         await until(acknowledged)
+
+
+async def officers_board(services: Services) -> CellBoard:
+    """As a new officer of the installation's own body sees it."""
+    account_id, now = new_id(), datetime.now(UTC)
+
+    def write(conn: Connection) -> None:
+        conn.execute(account.insert().values(id=account_id, phone=account_id[:15], created_at=now))
+        held = {"id": account_id, "account_id": account_id, "role": "officer", "granted_at": now}
+        conn.execute(role.insert().values(**held))
+
+    await services.database.write(write)
+    return await current_board(services, account_id)

@@ -13,7 +13,6 @@ from server.base.errors import BadInput, Refused
 from server.base.fingerprints import fingerprint
 from server.base.keys import Keyring
 from server.federation.peers import enrolment
-from server.oversight.portal.live_board import current_board
 from server.store.accounts import people
 from server.store.federation import peers as store
 from server.verify import findings
@@ -24,6 +23,7 @@ from tests.server.federation.installations import (
     Installation,
     confirm,
     enrol,
+    officers_board,
     ok,
     signed_post,
     until,
@@ -133,7 +133,7 @@ async def test_an_administrator_writes_down_whom_officers_phone(
         body = {"name": " Lò  Thị Hoa", "phone": "912 000 111"}
         named = ok(await administrator.post(path, json=body))
         assert (named["contact"], named["phone"]) == ("Lò Thị Hoa", "0912000111")
-    (tile,) = (await current_board(committee.services, "")).tiles
+    (tile,) = (await officers_board(committee.services)).tiles
     assert (tile.contact, tile.phone) == ("Lò Thị Hoa", "0912000111")
 
 

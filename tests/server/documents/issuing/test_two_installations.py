@@ -16,7 +16,6 @@ from server.documents.signatures.personal_keys import unlock_personal_key
 from server.federation.cell.reports import package_blob
 from server.federation.committee.document_check import check_content
 from server.oversight.desk.indexing import Indexer
-from server.oversight.portal.live_board import current_board
 from server.oversight.verdict.verdict import INITIAL_BUDGET, verify_received_report
 from server.recordings.models import Verdict
 from server.store.accounts import messages
@@ -38,6 +37,7 @@ from tests.server.documents.issuing.office import (
 from tests.server.federation.installations import (
     SESSION,
     meeting_of,
+    officers_board,
     ok,
     review,
     send_once,
@@ -62,7 +62,7 @@ async def headline(committee, days: int) -> tuple[Verdict, list[str]]:
     services = later(committee, days=days)
     await Indexer(services).index()
     row = await services.database.read(peers.received, SESSION)
-    board = await current_board(services, "")
+    board = await officers_board(services)
     tasks = [one.signatures for one in (*board.waiting, *board.unsigned)]
     return await verify_received_report(services, row, services.clock(), INITIAL_BUDGET), tasks
 

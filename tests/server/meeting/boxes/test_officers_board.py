@@ -2,8 +2,7 @@
 
 from pathlib import Path
 
-from server.oversight.portal.live_board import current_board
-from tests.server.federation.installations import send_once
+from tests.server.federation.installations import officers_board, send_once
 from tests.server.meeting.boxes.voting_cell import voting_cell
 
 
@@ -12,7 +11,7 @@ async def test_from_the_key_to_the_count(tmp_path: Path) -> None:
 
         async def shown() -> str:
             await send_once(cell.cell.services)
-            (tile,) = (await current_board(cell.committee.services, "officer")).tiles
+            (tile,) = (await officers_board(cell.committee.services)).tiles
             return tile.secret_vote
 
         await cell.propose("classify", "p01")

@@ -77,14 +77,15 @@ class Province(Site):
             limited = key != "province"
             name = "body_administrator" if role == "administrator" and limited else role
             held = {"id": named["id"], "account_id": named["id"], "role": name, "granted_at": now}
-            conn.execute(
-                t.role.insert().values(**held, body_id=self.body(key) if limited else None)
-            )
+            body_id = self.body("east" if key == "merged" else key)  # a merger moves the staff
+            conn.execute(t.role.insert().values(**held, body_id=body_id if limited else None))
         conn.execute(t.account.insert().values(id="asker", phone="0900000299", created_at=now))
         for number, key in enumerate(CELLS):
             for where in (PEER, ""):
                 cell = where, f"cell-{key}"
                 tree.place_cell(conn, cell, self.body("east" if key == "moved" else key), ALWAYS)
+                if key == "merged":
+                    tree.place_cell(conn, cell, self.body("east"), today - timedelta(days=20))
                 if key == "moved":
                     tree.place_cell(conn, cell, self.body("west"), today - timedelta(days=10))
             _seed_cell(conn, key, f"09000003{number:02d}", now)

@@ -85,7 +85,10 @@ async def province(tmp_path_factory: pytest.TempPathFactory) -> AsyncIterator[Pr
 
 def address(province: Province, route: Route, session: str, form: str = "xlsx") -> str:
     cell = SESSIONS[session][0]
-    body, month = "west" if cell == "moved" else cell, f"{_yesterday(province):%Y-%m}"
+    body, month = (
+        {"moved": "west", "merged": "east"}.get(cell, cell),
+        f"{_yesterday(province):%Y-%m}",
+    )
     names = {"session_id": f"session-{session}", "peer_id": PEER, "cell_id": f"cell-{cell}"}
     names |= {"body_id": province.body(body), "account_id": f"officer-{body}"}
     names |= {"member_id": f"member-{cell}", "grant_id": f"grant-{cell}"}
@@ -181,7 +184,7 @@ async def test_no_list_names_a_sibling_or_a_higher_bodys_cell(
     shown = await everything_shown(province, role, "east", about="east")
     assert showing(shown, "Chi bộ east") >= lists
     assert showing(shown, "Chi bộ merged") >= lists
-    hidden = ("west", "Chi bộ province", "-province", "session-after", "Bí mật after")
+    hidden = (" west", "-west", "Chi bộ province", "-province", "session-after", "Bí mật after")
     assert showing(shown, *hidden) == set()
 
 
