@@ -17,7 +17,9 @@ from server.store.tables.main import session, upkeep
 # uploads), `scribe` (the recogniser's last heartbeat), `overloaded` (when video last had to be
 # recorded at a lower resolution), `history_differs` (the committee holds different entries of a
 # session), `formats/<peer id>` (the formats that this peer can verify), `failing/<channel>` (the
-# last failures of e-mail or SMS), `running` and `off/<time>` (see `ops/downtime.py`).
+# last failures of e-mail or SMS), `tree/<peer id>` (the version of its last answer about the tree),
+# `unmatched/<peer id>` (the bodies that it claims and we lack),
+# `running` and `off/<time>` (see `ops/downtime.py`).
 
 _GET = select(upkeep).where(upkeep.c.name == bindparam("key"))
 

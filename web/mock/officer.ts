@@ -162,6 +162,7 @@ export function rules(): RulesInForce {
     limit: null,
     ...more,
   });
+  const own = { body_name: '', binding: false, inherited: false, yields: false, coming: false };
   return {
     version: '2026-07',
     can_bind: false,
@@ -223,12 +224,15 @@ export function rules(): RulesInForce {
             words: '600 giây',
             source: '12-QĐ/ĐU ngày 05/12/2026, Đảng ủy xã Mường Tha',
             effective_from: '2026-12-05',
+            ...own,
           },
           {
             id: 'q2',
             words: '420 giây',
             source: '03-QĐ/ĐU ngày 04/01/2027, Đảng ủy xã Mường Tha',
             effective_from: '2027-02-01',
+            ...own,
+            coming: true,
           },
         ],
       }),

@@ -73,15 +73,17 @@ async def sync_tree(
     theirs = await read(announced_formats, to.id) or await exchange_formats(services, client, to)
     if theirs.lacks(TREE):
         return
-    own = own or await read(build_claim, to, vietnam_day(services.clock()))
+    if own is None:
+        own = await read(build_claim, to, vietnam_day(services.clock()))
+    claim = own.claim
     held = await read(key_values.get, PREFIX + to.id)
     asked = m.TreeQuestion(
-        nonce=services.new_id(), digest=own.claim.digest(), version=held[0] if held else ""
+        nonce=services.new_id(), digest=claim.digest(), version=held[0] if held else ""
     )
     try:
         if held and (await client.post_model(address(to), m.PATH, asked, m.TreeAnswer)).same:
             return
-        asked = asked.model_copy(update={"claim": own.claim})
+        asked = asked.model_copy(update={"claim": claim})
         answer = await client.post_model(address(to), m.PATH, asked, m.TreeAnswer)
     except PeerRefused as refusal:
         if refusal.is_unknown_route and (await exchange_formats(services, client, to)).lacks(TREE):

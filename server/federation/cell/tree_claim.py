@@ -38,7 +38,7 @@ def build_claim(conn: Connection, to: Peer, today: date) -> OwnClaim:
         )
         for one in ours
     ]
-    cells, homes = {}, {}
+    cells, homes = dict[str, Cell](), dict[str, str]()
     for cell, placed in sorted(placed_cells(conn, today).items()):
         if len(cells) == MAX_CELLS:
             break

@@ -17,6 +17,7 @@ from server.base.tree import Cell
 from server.store.accounts.rows import RulingRow
 from server.store.bodies import received
 from server.store.bodies.history import TreeHistory
+from server.store.bodies.rows import Binding, ReceivedRulingRow
 from server.store.bodies.tree import body_of_cell, own_body
 from server.store.rows import fetch_all, fetch_first
 from server.store.tables.federation import followed
@@ -99,7 +100,7 @@ class RuleBook:
         above += self._above(of_root, day, lambda key: key in OF_INSTALLATION)
         return above + [Level(one, None, self._own(one)) for one in reversed(chain)]
 
-    def binding_of(self, chain: Sequence[str]) -> received.Binding | None:
+    def binding_of(self, chain: Sequence[str]) -> Binding | None:
         """That of the lowest body that has one. Cells are bound only by the committee that they
         report to."""
         for one in chain:
@@ -109,11 +110,11 @@ class RuleBook:
         return None
 
     def _above(
-        self, binding: received.Binding | None, day: date, wanted: Callable[[str], bool]
+        self, binding: Binding | None, day: date, wanted: Callable[[str], bool]
     ) -> Iterator[Level]:
         if binding is None:
             return
-        made = defaultdict[str, list[received.ReceivedRulingRow]](list)
+        made = defaultdict[str, list[ReceivedRulingRow]](list)
         for row in self._received(binding.peer_id):
             stands = row.withdrawn is None and (row.until is None or day < row.until)
             if stands and wanted(row.key) and is_rule_value(row.value):
@@ -177,7 +178,7 @@ def is_rule_value(value: object) -> bool:
     return value is None or isinstance(value, int | str)
 
 
-def value_of(row: RulingRow | received.ReceivedRulingRow) -> RuleValue:
+def value_of(row: RulingRow | ReceivedRulingRow) -> RuleValue:
     value: RuleValue = tuple(row.value) if isinstance(row.value, list) else row.value
     return value
 

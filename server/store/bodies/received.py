@@ -1,48 +1,14 @@
 """Queries for what a committee above has sent about its bodies, our cells and its rulings."""
 
 from collections.abc import Iterable, Mapping, Sequence
-from dataclasses import asdict, dataclass
-from datetime import date
-from typing import Any
+from dataclasses import asdict
 
 from sqlalchemy import Connection, Table, bindparam, delete, insert, select
 
+from server.store.bodies.rows import Binding, BodyLinkRow, ReceivedRulingRow
 from server.store.rows import Values, fetch_all
 from server.store.tables.federation import peer
 from server.store.tables.received_tree import body_link, received_placement, received_ruling
-
-
-@dataclass(frozen=True, slots=True)
-class BodyLinkRow:
-    body_id: str
-    peer_id: str
-    remote_id: str
-    described: dict[str, str]
-    bound_by: list[str]
-
-
-@dataclass(frozen=True, slots=True)
-class Binding:
-    """The bodies of a paired committee whose rulings bind one of ours, the highest first."""
-
-    peer_id: str
-    bound_by: list[str]
-    witness: bool
-
-
-@dataclass(frozen=True, slots=True)
-class ReceivedRulingRow:
-    peer_id: str
-    id: str
-    remote_id: str
-    body_name: str
-    key: str
-    value: Any
-    effective_from: date
-    until: date | None
-    source: str
-    withdrawn: str | None
-
 
 _BINDINGS = (
     select(*body_link.c["peer_id", "bound_by"], peer.c.witness)
