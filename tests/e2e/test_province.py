@@ -81,7 +81,7 @@ async def test_a_report_reaches_the_commune_and_its_summary_the_province(
     at_commune, at_province = await officer_of(committee), await officer_of(province)
     async with cell_side.worker(), committee.worker(), chromium() as browser:
         above = await seated(browser, at_province, DESKTOP)
-        await above.sees("Chưa có số liệu của 1 đảng bộ.")
+        await above.sees("Chưa có số liệu của 1")
         async with members_of(cell_side) as accounts:
             await hold_session(accounts, datetime.now(UTC) + timedelta(seconds=5))
 

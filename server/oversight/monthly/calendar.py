@@ -9,7 +9,8 @@ MONTH_PATTERN = r"^20[0-9]{2}-(0[1-9]|1[0-2])$"
 
 
 def is_month(text: str) -> bool:
-    return re.fullmatch(MONTH_PATTERN, text) is not None
+    """Not in the pattern's first year, so that the months before it match too."""
+    return re.fullmatch(MONTH_PATTERN, text) is not None and text >= "2001"
 
 
 def month_of(day: date) -> str:

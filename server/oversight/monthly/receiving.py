@@ -35,7 +35,7 @@ from server.verify.findings import Finding
 from voting.errors import VotingError
 from voting.signing import from_base64url
 
-MAX_SUMMARY_BYTES = 32 << 20
+MAX_SUMMARY_BYTES, MAX_SESSIONS = 32 << 20, 40_000
 CLOCKS_DIFFER = timedelta(days=1)
 
 
@@ -84,11 +84,12 @@ def _verified(
     except (ValueError, VotingError):
         raise BadInput("summary_unusable") from None
     month, figures = record.content.month, record.content.figures
-    days = (one.day for cell in figures.cells for one in cell.sessions)
+    days = [one.day for cell in figures.cells for one in cell.sessions]
     sound = (
         record.pdf_sha256 == sha256_of(pdf)
         and record.unsigned_size < len(pdf)
         and midnight(first_day(month)) <= record.signed_at <= now + CLOCKS_DIFFER
+        and len(days) <= MAX_SESSIONS
         and all(month_of(day) == month for day in days)
         and figures.counts == count(figures.cells, figures.counts.bodies_missing)
     )
