@@ -58,7 +58,8 @@ async def show_answers(call: Call) -> LeadersAnswers:
 
 async def _ask_committee(call: Call) -> FirstAnswers | None:
     services, path = call.services, f"/api/peer/sessions/{call.path['session_id']}/answers"
-    if committee := await services.database.read(routing.bound_committee, call.path["session_id"]):
+    asked = call.path["session_id"], call.actor.today
+    if committee := await services.database.read(routing.committee_of_session, *asked):
         with suppress(PeerUnavailable, PeerRefused, TimeoutError):
             async with PeerClient(services.keys, services.clock) as client:
                 asking = client.get(address(committee), path, FirstAnswers)

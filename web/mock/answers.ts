@@ -199,6 +199,7 @@ const plain: Record<string, () => unknown> = {
   '/api/admin/jobs': jobs,
   '/api/admin/audit': audit,
   '/api/admin/peers': peers,
+  '/api/admin/reporting': () => ({ committees: [], bodies: [] }),
   '/api/admin/resets': resets,
   ...treeAnswers,
   '/api/admin/list': latestList,

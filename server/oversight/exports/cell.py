@@ -12,7 +12,7 @@ from server.base.errors import Unavailable
 from server.base.json_lines import json_lines
 from server.base.scratch import scratch_file
 from server.base.threads import in_long_task_pool
-from server.base.times import to_text
+from server.base.times import to_text, vietnam_day
 from server.federation.cell.reports import package_blob
 from server.http.services import Services
 from server.recordings.playback.export import recording_files
@@ -115,7 +115,7 @@ def require_room(services: Services) -> None:
 def _keys(conn: Connection, services: Services, session_id: str) -> dict[str, Any]:
     """Public keys, for checking only; trust in them comes from fingerprints read out elsewhere."""
     recorder = enrolled_key(services.config.recorder_spki_file)
-    seal = services.keys.seal
+    seal, today = services.keys.seal, vietnam_day(services.clock())
     return {
         "installation": {
             "id": services.keys.installation_id,
@@ -124,7 +124,9 @@ def _keys(conn: Connection, services: Services, session_id: str) -> dict[str, An
             "rotations": [asdict(one) for one in services.keys.rotations],
         },
         "recorder": recorder and {"key_id": recorder.key_id, "spki": to_base64url(recorder.spki)},
-        "committees": [asdict(key) for key in peer_keys.of_sessions_committee(conn, session_id)],
+        "committees": [
+            asdict(key) for key in peer_keys.of_sessions_committee(conn, session_id, today)
+        ],
     }
 
 

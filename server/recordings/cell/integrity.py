@@ -12,6 +12,7 @@ from server.base.errors import NotFound, Unavailable
 from server.base.json_lines import json_lines
 from server.base.texts import say
 from server.base.threads import in_long_task_pool
+from server.base.times import vietnam_day
 from server.http.services import Services
 from server.recordings.models import Verdict
 from server.recordings.statements import enrolled_key
@@ -55,7 +56,7 @@ async def verify_stored_session(services: Services, session_id: str, now: dateti
         raise NotFound()
     head = await database.read(events.head, session_id)
     statements = await database.read(sessions.checkpoints, session_id)
-    committees = await database.read(peer_keys.of_sessions_committee, session_id)
+    committees = await database.read(peer_keys.of_sessions_committee, session_id, vietnam_day(now))
     key = await asyncio.to_thread(enrolled_key, services.config.recorder_spki_file)
     evidence = StoredEvidence(entries, statements, recording_directory(services, session_id))
     if certificates := await database.read(retention.certificates, session_id):

@@ -15,6 +15,7 @@ from pyrage import DecryptError, x25519
 
 from recording.encryption import decrypt, encryptor
 from server.base.errors import Conflict, Unavailable
+from server.base.times import vietnam_day
 from server.recordings.keys import age_key
 from server.store import key_values
 from server.store.blobs import BlobMissing, LocalBlobs, translate_os_errors
@@ -169,8 +170,8 @@ def is_cell(services: CoreServices) -> bool:
 
 async def _key_recipients(services: CoreServices, session_id: str) -> list[str]:
     """Our key, and the audit key of the session's own committee."""
-    read = services.database.read
-    committee = await read(routing.bound_committee, session_id)
+    read, today = services.database.read, vietnam_day(services.clock())
+    committee = await read(routing.committee_of_session, session_id, today)
     audit = await read(key_values.get, AUDIT + committee.id) if committee else None
     return [age_key.recipient(services), *([audit[0]["recipient"]] if audit else [])]
 

@@ -1,15 +1,15 @@
 """Queries for other installations' keys: current, former and proposed."""
 
 from collections.abc import Sequence
-from datetime import datetime
+from datetime import date, datetime
 from typing import Literal
 
 from sqlalchemy import Connection, delete, exists, insert, or_, select, update
 
+from server.store.federation.routing import committee_of_session
 from server.store.federation.rows import CommitteeKey, PeerRow, ProposedKeyRow
 from server.store.rows import fetch_all
 from server.store.tables.federation import former_key, peer, proposed_key
-from server.store.tables.main import session
 
 How = Literal["rotation", "administrator"]
 
@@ -79,9 +79,11 @@ def acceptances(conn: Connection, peer_id: str) -> Sequence[str]:
     return conn.execute(query.order_by(former_key.c.ended_at)).scalars().all()
 
 
-def of_sessions_committee(conn: Connection, session_id: str) -> Sequence[CommitteeKey]:
-    """Every key, also those given up, of the committee that the session is bound to."""
-    ours = peer.c.id.in_(select(session.c.committee_id).where(session.c.id == session_id))
+def of_sessions_committee(conn: Connection, session_id: str, day: date) -> Sequence[CommitteeKey]:
+    """Every key, also those given up, of the committee that the session reports to."""
+    if (committee := committee_of_session(conn, session_id, day)) is None:
+        return []
+    ours = peer.c.id == committee.id
     now = select(peer.c.name, peer.c.key_id, peer.c.spki).where(ours)
     before = (
         select(peer.c.name, former_key.c.key_id, former_key.c.spki)

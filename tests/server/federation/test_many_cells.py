@@ -1,0 +1,129 @@
+"""The polls of a cells' installation stay cheap when it holds the cells of a province."""
+
+import time
+from collections.abc import AsyncIterator, Iterator
+from contextlib import contextmanager
+from datetime import UTC, datetime
+from typing import Any
+
+import pytest
+from sqlalchemy import event
+
+from server.federation.cell.dispatches import DispatchSync
+from server.federation.cell.register import register_kinds
+from server.federation.outbox import Outbox
+from server.federation.peers import dispatch_digest
+from server.federation.protocol.client import PeerClient
+from server.store.accounts import people
+from server.store.database import Connection
+from server.store.federation import dispatch_envelopes, dispatches
+from server.store.oversight import register
+from server.store.tables.main import cell, member
+from server.store.tables.oversight import dispatch
+from tests.server.federation.installations import Installation
+
+Pair = tuple[Installation, Installation]
+
+
+def add_cells(conn: Connection, count: int, members: int) -> None:
+    now = datetime.now(UTC)
+    names = [{"id": f"{n:032}", "name": f"Chi bộ thôn Đông Hải số {n}"} for n in range(count)]
+    conn.execute(cell.insert().values(created_at=now), names)
+    rows = [
+        {"id": f"{n}-{i}", "cell_id": f"{n:032}", "name": f"Đảng viên {i}", "phone": f"091{i:07}"}
+        for n in range(count)
+        for i in range(members)
+    ]
+    conn.execute(member.insert().values(kind="official", created_at=now), rows)
+
+
+@pytest.fixture
+async def client(cell_side: Installation) -> AsyncIterator[PeerClient]:
+    async with PeerClient(cell_side.services.keys, cell_side.services.clock) as found:
+        yield found
+
+
+@contextmanager
+def statements_of(side: Installation) -> Iterator[list[str]]:
+    found, engine = list[str](), side.services.database.engine
+
+    def note(*arguments: Any) -> None:
+        found.append(arguments[2])
+
+    event.listen(engine, "before_cursor_execute", note)
+    yield found
+    event.remove(engine, "before_cursor_execute", note)
+
+
+async def test_a_running_worker_builds_only_the_rosters_that_change(
+    pair: Pair, client: PeerClient
+) -> None:
+    below, above = (side.services for side in pair)
+    await below.database.write(add_cells, 20, 2)
+    outbox = Outbox(below, client, lambda: 0.0, register_kinds(below, client))
+    await outbox.send_due()
+    with statements_of(pair[0]) as statements:
+        await outbox.send_due()
+    assert sum("FROM member" in sql for sql in statements) == 0
+
+    changes = [{"name": "Lò Văn Mới"}, {"phone": "0912345678"}, {"email": "moi@example.vn"}]
+    changes += [{"kind": "probationary"}, {"temporary": "elsewhere"}]
+    flags = [{name: True} for name in ("exempt", "suspended", "detained")]
+    for entries, values in enumerate([*changes, *flags, {"left_at": below.clock().date()}], 2):
+        await below.database.write(people.change_member, "7-1", values)
+        await outbox.send_due()
+        held = await above.database.read(register.cell, "installation1", f"{7:032}")
+        assert held.entries == entries, values
+
+
+async def test_a_stored_digest_gives_way_to_a_new_dispatch(
+    committee: Installation, monkeypatch: pytest.MonkeyPatch
+) -> None:
+    monkeypatch.setattr(dispatch_digest, "STORED_FROM", 1)
+    services, ids = committee.services, []
+    for kind in ("paper", "revocation"):
+        said = {"kind": kind, "receiver": "below", "cell_id": "c", "issuer": "Đảng ủy", "by": ""}
+        envelope = dispatch_envelopes.sign_dispatch(services.keys, services.clock(), **said)
+        await services.database.write(dispatches.put, "below", envelope, services.clock())
+        ids.append(dispatch_envelopes.parse_dispatch(envelope).id)
+        for _ in range(2):
+            with statements_of(committee) as statements:
+                digest = await dispatch_digest.dispatch_digest(services, "below")
+            assert digest == dispatch_envelopes.digest(ids)
+        assert not any("dispatch.id" in sql for sql in statements)
+    older = await dispatch_digest.dispatch_digest(services, "below", {"revocation"})
+    assert older == dispatch_envelopes.digest(ids[:1])
+
+
+@pytest.mark.long
+@pytest.mark.timeout(900)
+async def test_the_polls_of_3000_cells_take_little_time(pair: Pair, client: PeerClient) -> None:
+    below, above = (side.services for side in pair)
+    await below.database.write(add_cells, 3000, 30)
+
+    def add_dispatches(conn: Connection, peer_id: str) -> None:
+        same = {"peer_id": peer_id, "session_id": "", "about": "", "kind": "paper"}
+        rows = [{"id": f"{n:032}", "cell_id": f"{n % 3000:032}"} for n in range(200_000)]
+        conn.execute(dispatch.insert().values(**same, kept_at=below.clock()), rows)
+
+    await below.database.write(add_dispatches, above.keys.installation_id)
+    await above.database.write(add_dispatches, "installation1")
+    roster_list, roster, office_list, offices = register_kinds(below, client)
+    dispatch_list = DispatchSync(below, client).kinds()[0]
+    (to,) = await below.database.read(roster.receivers)
+    for poll in (roster_list, office_list):
+        await poll.send(to, None)
+    steps = {
+        "rosters": lambda: below.database.read(roster.pending, to),
+        "offices": lambda: below.database.read(offices.pending, to),
+        "dispatches, both sides": lambda: dispatch_list.send(to, None),
+    }
+    for name, step in steps.items():
+        took = []
+        for _ in range(2):
+            began = time.process_time()
+            await step()
+            took.append(time.process_time() - began)
+        print(f"{name}: {took[0]:.2f} s of CPU at first, then {took[1]:.3f} s")
+        assert took[1] < 1
+    assert len(await above.database.read(dispatches.reported_cells, "installation1")) == 3000
