@@ -120,7 +120,7 @@ async def lied_to(member: Screen) -> None:
             word["by"] = "Lò Văn Chung"
         await route.fulfill(json=told)
 
-    await member.page.route("**/api/installation", lie)
+    await member.page.route("**/api/installation*", lie)
 
 
 async def alarmed(member: Screen, name: str) -> None:

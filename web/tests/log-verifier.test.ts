@@ -1,9 +1,10 @@
-import { describe, expect, test } from 'vitest';
+import { describe, expect, test, vi } from 'vitest';
 import type { EventHeader, Head, Installation, KeyAcceptance } from '../src/lib/api/types';
-import { pendingKeyChange } from '../src/lib/session/key-acceptance';
+import { confirmKeyChange, pendingKeyChange } from '../src/lib/session/key-acceptance';
 import { base64url, canonicalBytes, statementHash, type Json } from '../src/lib/session/canonical';
 import { faultTitle } from '../src/lib/session/fault';
-import { pin, repin, trusted } from '../src/lib/session/pins';
+import { PLACE, pin, repin, trusted } from '../src/lib/session/pins';
+import * as storage from '../src/lib/session/storage';
 import type { Rotation } from '../src/lib/session/key-rotation';
 import { verifier } from '../src/lib/session/verifier';
 import { LogVerifier, createLogVerifier as pinnedWatch } from '../src/lib/session/log-verifier';
@@ -298,7 +299,7 @@ describe('a key that was taken by its fingerprint', () => {
     const next = await signer();
     const word = await acceptance(committee, next, seal);
     const found = await pendingKeyChange(pins(seal, committee), told(seal, next, [word]));
-    expect(found?.word.by).toBe('Hà Văn Tám');
+    expect(found?.word?.by).toBe('Hà Văn Tám');
     const known = [committee.check];
     const watch = new LogVerifier(
       SESSION,
@@ -331,6 +332,36 @@ describe('a key that was taken by its fingerprint', () => {
     await watch.countersigned(await countersigned(headers[0]!, one!));
     await watch.countersigned(await countersigned(headers[1]!, two!));
     expect([watch.broken, watch.awaiting]).toEqual([null, null]);
+  });
+
+  test('of another committee is confirmed once, and each session is held to its own', async () => {
+    const [seal, former, next, stranger] = await Promise.all([1, 2, 3, 4].map(signer));
+    await storage.write('pins', PLACE, pins(seal!, former!));
+    const headers = await log(2);
+    const verify = async (own: Signer, other: Signer, by = own) => {
+      const several = { witness_count: 2, other_witnesses: [other.check.keyId] };
+      const announced = { ...told(seal!, own, []), ...several, witness_name: 'Đảng ủy xã Đồi' };
+      vi.stubGlobal('fetch', async () => Response.json(announced));
+      const watch = await pinnedWatch(SESSION, null, { ...told(seal!, next!, []), ...several });
+      await watch.headers(headers, none);
+      await watch.countersigned(await countersigned(headers[1]!, by));
+      return watch;
+    };
+    expect((await verify(stranger!, next!)).broken?.why).toBe('witness');
+    const moved = await verify(next!, former!);
+    expect([moved.broken, moved.awaiting?.committee]).toEqual([null, 'Đảng ủy xã Đồi']);
+    expect(await moved.committee(next!.check.keyId)).toBeUndefined();
+    await confirmKeyChange(moved.awaiting!, SESSION);
+    for (const [own, other] of [
+      [next!, former!],
+      [former!, next!],
+    ] as const) {
+      const watch = await verify(own, other);
+      expect([watch.broken, watch.awaiting]).toEqual([null, null]);
+      expect(await watch.committee(own.check.keyId)).toBeDefined();
+      expect((await verify(own, other, other)).broken?.why).toBe('witness');
+    }
+    vi.unstubAllGlobals();
   });
 
   test('is one that our own installation signed for, from the key that is known', async () => {

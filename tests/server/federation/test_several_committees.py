@@ -3,6 +3,7 @@
 import asyncio
 import io
 import zipfile
+from collections import defaultdict
 from collections.abc import AsyncIterator
 from dataclasses import dataclass, replace
 from datetime import UTC, datetime, timedelta
@@ -26,7 +27,7 @@ from server.store.bodies import tree
 from server.store.caller import Actor
 from server.store.database import Connection
 from server.store.documents import register
-from server.store.federation import dispatch_envelopes, dispatches, peers, permits, restores
+from server.store.federation import dispatch_envelopes, dispatches, outbox, peers, permits, restores
 from server.store.meeting import events
 from server.store.oversight import register as committee_register
 from server.store.recordings import handovers
@@ -48,7 +49,7 @@ from tests.server.session.meeting import Meeting
 HILL_SESSION = "sessionofthehill"
 # What must never reach the other committee. The valley's cell is that of the session tests.
 OF_VALLEY = ("cell1", "bản Thử", "Đảng viên 01", "member1", "0912000001", '"s1"', "/s1", "Thung")
-OF_HILL = ("cellofthehill", "bản Đèo", "Giàng A Đèo", "hillmember", "0977000001", HILL_SESSION)
+OF_HILL = ("cellofthehill", "bản Đèo", "Giàng A Đèo", "hillperson", "0977000001", HILL_SESSION)
 
 
 @dataclass
@@ -89,7 +90,7 @@ class Province:
     def hill_meeting(self) -> Meeting:
         first = meeting_of(self.cells).state.convened
         roster = tuple(
-            replace(line, member_id=f"hillmember{n}", name=f"Giàng A Đèo {n}")
+            replace(line, member_id=f"hillperson{n}", name=f"Giàng A Đèo {n}")
             for n, line in enumerate(first.roster, 1)
         )
         named = {"cell_id": "cellofthehill", "cell_name": "Chi bộ bản Đèo", "roster": roster}
@@ -104,7 +105,7 @@ def two_communes(conn: Connection) -> None:
     now = datetime.now(UTC)
     tree.change_body(conn, "installation1", {"level": "province"})
     people.create_cell(conn, {"id": "cellofthehill", "name": "Chi bộ bản Đèo", "created_at": now})
-    who = {"id": "hillmember1", "name": "Giàng A Đèo 1", "kind": "official", "phone": "0977000001"}
+    who = {"id": "hillperson1", "name": "Giàng A Đèo 1", "kind": "official", "phone": "0977000001"}
     people.create_member(conn, {**who, "cell_id": "cellofthehill", "created_at": now})
     for body_id, name, cell_id in (("valley", "Thung", "cell1"), ("hill", "Đồi", "cellofthehill")):
         body = Body(body_id, "commune", f"Đảng ủy xã {name}", "", ALWAYS, None, "", "")
@@ -113,7 +114,9 @@ def two_communes(conn: Connection) -> None:
 
 
 @pytest.fixture
-async def unchosen(cell_side: Installation, tmp_path: Path) -> AsyncIterator[Province]:
+async def unchosen(tmp_path: Path) -> AsyncIterator[Province]:
+    cell_side = Installation.prepare(tmp_path / "cells", "cell", "Các chi bộ", "installation1")
+    await cell_side.start()
     await with_members(cell_side)
     await cell_side.services.database.write(two_communes)
     sides = [
@@ -124,7 +127,7 @@ async def unchosen(cell_side: Installation, tmp_path: Path) -> AsyncIterator[Pro
         await side.start()
         await introduce(cell_side, side)
     yield Province(cell_side, *sides)
-    await asyncio.gather(*(side.stop() for side in sides))
+    await asyncio.gather(*(side.stop() for side in (cell_side, *sides)))
 
 
 @pytest.fixture
@@ -170,7 +173,7 @@ async def test_each_committee_gets_all_of_its_own_cell_and_nothing_of_the_other(
     chosen: Province, monkeypatch: pytest.MonkeyPatch
 ) -> None:
     cells, hill, valley = chosen.cells, chosen.hill, chosen.valley
-    sent, send = {hill.url: b"", valley.url: b""}, client.send_bounded_request
+    sent, send = defaultdict[str, bytes](bytes), client.send_bounded_request
 
     async def tapped(http: Any, method: str, url: str, headers: Any, body: Any, *more: Any) -> Any:
         base = url.partition("/api/")[0]
@@ -269,8 +272,8 @@ async def test_after_a_move_a_committee_keeps_its_session_and_loses_the_cell(
         await until(lambda: is_reported(chosen, SESSION))
     await synchronise(cells)
     async with await valley.officer() as officer:
-        (shown,) = ok(await officer.get("/api/officer/sessions"))["sessions"]
-    assert shown["received_at"]
+        (shown,) = ok(await officer.get("/api/officer/board"))["waiting"]
+    assert (shown["session_id"], shown["state"]) == (SESSION, "reported")
     assert await hill.services.database.read(peers.followed_row, "installation1", SESSION) is None
     assert await hill.services.database.read(committee_register.cell, "installation1", "cell1")
 
@@ -297,7 +300,9 @@ async def test_a_committee_that_hangs_delays_no_other(chosen: Province) -> None:
     async def is_witnessed() -> bool:
         read = chosen.valley.services.database.read
         row = await read(peers.followed_row, "installation1", SESSION)
-        return bool(row and row.seq and "scheduled_at_seq" in row.status)
+        to = id_of(chosen.valley)
+        waiting = await cells.services.database.read(outbox.waiting, to, "schedule")
+        return bool(row and row.seq and not waiting)
 
     async with cells.worker():
         await until(hangs)

@@ -215,3 +215,24 @@ async def test_jobs_are_polled_while_notifications_do_not_work(
     runs = Runs()
     async with running(services, Job("cells", runs, ["cell"], min_interval=0)):
         await runs.reach(4)
+
+
+async def test_a_part_that_hangs_or_fails_holds_up_no_other(services: CoreServices) -> None:
+    runs = Runs()
+
+    async def parts() -> list[str]:
+        return ["hangs", "fails", "works"]
+
+    async def run(part: str) -> None:
+        if part == "hangs":
+            await asyncio.Event().wait()
+        if part == "fails":
+            raise Unavailable("storage_away")
+        await runs()
+
+    async with running(services, Job("peers", run, ["cell"], 300, 0, parts)):
+        await runs.settle()
+        await services.database.write(add_cell)
+        await runs.reach(1)
+        status = await stored(services.database, "peers", failing=True)
+    assert status.last_error == "storage_away"
