@@ -147,6 +147,7 @@ export const readings = (): UnusualReadings => ({
   night_to: 5,
   has_committee: true,
   committee: null,
+  silent: [],
 });
 
 export const resets = (): Resets => ({

@@ -23,6 +23,9 @@ export const installation: Installation = {
   web_bundle: 'a'.repeat(64),
   seal: key,
   witness: null,
+  witness_count: 0,
+  witness_name: '',
+  other_witnesses: [],
 };
 
 const NO_BODY = { body_id: null, body_name: null, bodies_below: false };
