@@ -26,7 +26,7 @@ NOT_EDITS = """
     MemberChange PastedDraftBody PaperReceivedBody
     CommitteeNoticeBody NoticeBody OpinionAnswerBody OpinionBody
     AbsenceAnswerBody PhonedReplyBody PrepareMonthBody
-    RecordAnswerBody RecordEntryBody TaskReportBody
+    RecordAnswerBody RecordEntryBody ReferralAnswerBody TaskReportBody
     CallAnswerBody ReleaseDisputeBody SettleDisputeBody InviteBody RevocationBody RevokeDeviceBody
     BoxBallotBody BoxShareBody KeyPartBody KeyRoundBody
     EndBody MergeBody MoveBody MoveCells NewBodyBody NewStaffBody SplitBody

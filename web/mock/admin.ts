@@ -13,11 +13,13 @@ const PRINT = '4f2a 91c7 0be3 d85a 66f1 2c9e 7a40 b3d8';
 
 export const peers = (): Peers => ({
   ours: PRINT,
+  bodies: [],
   peers: [
     {
       id: 'm1',
       name: 'Đảng ủy xã Mường Tha',
       kind: 'committee',
+      body_id: '',
       url: 'https://hop.danguy.example',
       key_id: 'khoa-cap-tren',
       fingerprint: PRINT,
@@ -36,6 +38,7 @@ export const peers = (): Peers => ({
       id: 'm2',
       name: 'Chi bộ bản Nậm Sao, xã Mường Tha',
       kind: 'cell',
+      body_id: '',
       url: 'https://namsao.example',
       key_id: 'khoa-khac',
       fingerprint: PRINT,

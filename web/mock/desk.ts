@@ -56,6 +56,7 @@ const finding: DispatchShown = {
   report: '',
   rests_on: {},
   personal: null,
+  steps: [],
   personal_key_id: '',
   key_id: '',
   intact: true,
@@ -72,7 +73,7 @@ const answer: DispatchShown = {
 
 export const threads = (): Threads => ({
   threads: [{ dispatch: finding, received_at: at, answers: [answer], concluded: false }],
-  petitions: [{ id: 'k1', text: 'Đề nghị xã hỗ trợ 400 m ống nước.' }],
+  petitions: [{ id: 'k1', text: 'Đề nghị xã hỗ trợ 400 m ống nước.', above: '', waits_at: '' }],
 });
 
 export const answers = {

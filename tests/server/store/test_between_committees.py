@@ -1,0 +1,57 @@
+"""The queries for peers' health, pairing codes and referrals, on both databases."""
+
+from datetime import UTC, datetime, timedelta
+
+from server.store.database import Connection, Database
+from server.store.federation import committee_dispatches, dispatches, health, peers, referrals
+from server.store.federation.referrals import ReferralRow
+
+NOW = datetime(2031, 3, 3, 12, tzinfo=UTC)
+EARLIER = NOW - timedelta(hours=3)
+
+
+def test_only_a_peer_that_polls_and_reports_here_can_be_silent(database: Database):
+    def check(conn: Connection) -> None:
+        for name in ("quiet", "calling", "polled", "never", "above"):
+            kind = "committee" if name == "above" else "cell"
+            times = {"enrolled_at": EARLIER, "confirmed_at": EARLIER}
+            peers.put_peer(conn, {"id": name, "name": name, "kind": kind, "key_id": name, **times})
+        for name in ("quiet", "calling", "above"):
+            health.record_report(conn, name, {"release": "0.3.0"}, EARLIER)
+        dispatches.put_cells(conn, "polled", {"cell": "Chi bộ"})
+        health.record_contacts(conn, {"calling": NOW})
+        assert health.silent_since(conn, NOW - timedelta(hours=1)) == ("polled", "quiet")
+        (calling,) = (row for row in health.contacts(conn) if row.id == "calling")
+        assert (calling.seen_at, calling.report) == (NOW, {"release": "0.3.0"})
+
+    database.write_blocking(check)
+
+
+def test_a_code_ends_only_the_earlier_code_of_its_body(database: Database):
+    def check(conn: Connection) -> None:
+        for code, body in (("first", "east"), ("other", "west"), ("second", "east")):
+            peers.put_code(conn, code, NOW, body)
+        usable = [one for one in ("first", "other", "second") if peers.use_code(conn, one, EARLIER)]
+        assert [peers.body_of_code(conn, one) for one in usable] == ["west", "east"]
+
+    database.write_blocking(check)
+
+
+def test_a_petition_is_referred_once_and_a_dispatch_passed_on_once(database: Database):
+    def check(conn: Connection) -> None:
+        row = ReferralRow("r", "p", "c", "s", "k1", "Chi bộ", "Sửa cầu", [{"by": "An"}], "b", NOW)
+        assert [referrals.create(conn, row) for _ in range(2)] == [True, False]
+        assert referrals.lock(conn, "r") == row
+        assert referrals.open_or_answered_since(conn, NOW) == [row]
+        referrals.change(conn, "r", {"answered_at": EARLIER})
+        assert not referrals.open_or_answered_since(conn, NOW)
+        assert referrals.count_open(conn, "p") == 0
+
+        one, other = ("p", "c"), ("lower", "")
+        assert committee_dispatches.claim_forwarding(conn, "d", [one]) == [one]
+        assert committee_dispatches.claim_forwarding(conn, "d", [one, other]) == [other]
+        assert committee_dispatches.forwarded_to(conn, ["d"]) == {"d": {one, other}}
+        assert committee_dispatches.received(conn, NOW) == []
+        assert committee_dispatches.count_undelivered(conn, {"lower": ""}.keys()) == {}
+
+    database.write_blocking(check)
