@@ -45,6 +45,8 @@ OTHERWISE_GUARDED = {
     "VerifiedContactBody",  # typed in whole each time, so no form holds an older value
     "DuesBody",  # each change gives the state that was read, `before`
     "SignAllBody",  # gives the hash of each document that was shown
+    "SummarySignature",  # gives the hash of the draft that was shown
+    "TopicChoice",  # one choice from a list, saved at once; the last one holds
     "MendBody",  # the revision of a transcript's line is its text, `before`
     "EnterCount",  # a new count voids the confirmations, and the board signs its figures
     # The revision of a draft resolution is its `version`, which these must give.
