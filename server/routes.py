@@ -602,7 +602,7 @@ ROUTES: list[Route] = [
     Route("POST", "/api/officer/bodies/{body_id}/months/{month}/signed/{sha256}", None, Done, Who.BODY_OFFICER_STEPPED_UP, monthly.take_signed, max_body=MAX_SIGNED_BYTES, rate=PREVIEW_RATE),
     Route("GET", "/api/officer/bodies/{body_id}/summaries/{summary_id}.{form}", None, None, Who.BODY_OVERSEER, monthly.read_summary, rate=HEAVY_RATE),
     Route("GET", "/api/officer/sessions/{session_id}/topics", None, mm.PetitionTopics, Who.READER, monthly.list_topics),
-    Route("POST", "/api/officer/sessions/{session_id}/topics", mm.TopicChoice, mm.PetitionTopics, Who.READER, monthly.choose_topic),
+    Route("POST", "/api/officer/sessions/{session_id}/topics", mm.TopicChoice, mm.PetitionTopics, Who.READER_IN_BODY, monthly.choose_topic),
     Route("GET", "/api/peer/summaries", None, SummariesHeld, Who.LOWER_COMMITTEE, summary_inbox.list_held, rate=PEER_RATE),
     Route("POST", "/api/peer/summaries", None, SummaryReceipt, Who.LOWER_COMMITTEE, summary_inbox.receive_summary, max_body=summary_inbox.MAX_SUMMARY_BYTES, rate=HEAVY_RATE),
     Route("POST", "/api/search", SearchBody, SearchHits, Who.SIGNED_IN, desk.search, rate=HEAVY_RATE),
