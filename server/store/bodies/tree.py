@@ -7,7 +7,18 @@ from collections.abc import Mapping
 from dataclasses import asdict
 from datetime import date
 
-from sqlalchemy import ColumnElement, Connection, Table, delete, func, insert, select, update
+from sqlalchemy import (
+    ColumnElement,
+    Connection,
+    Date,
+    Table,
+    bindparam,
+    delete,
+    func,
+    insert,
+    select,
+    update,
+)
 
 from server.base.tree import ALWAYS, Body, Cell, Placements, Tree
 from server.store.inserting import insert_if_absent
@@ -24,7 +35,7 @@ def own_body(conn: Connection) -> str:
     return str(conn.scalar(select(OWN_BODY)))
 
 
-def on_day(table: Table, day: date) -> ColumnElement[bool]:
+def on_day(table: Table, day: date | ColumnElement[date]) -> ColumnElement[bool]:
     return (table.c.since <= day) & (table.c.until.is_(None) | (table.c.until > day))
 
 
@@ -42,14 +53,20 @@ def placements_on(conn: Connection, day: date) -> Placements:
     return Placements(own_body(conn), placed, {one.id: one.body_id for one in paired})
 
 
+_PLACED = select(cell_body.c.body_id).where(
+    cell_body.c.peer_id == bindparam("peer"),
+    cell_body.c.cell_id == bindparam("cell"),
+    on_day(cell_body, bindparam("day", type_=Date)),
+)
+_PAIRED = select(peer.c.body_id).where(peer.c.id == bindparam("peer"), peer.c.body_id != "")
+_BODY_OF_CELL = select(
+    func.coalesce(_PLACED.scalar_subquery(), _PAIRED.scalar_subquery(), OWN_BODY)
+)
+
+
 def body_of_cell(conn: Connection, cell: Cell, day: date) -> str:
-    """`Placements.body_of` for one cell."""
-    placed = select(cell_body.c.body_id).filter_by(peer_id=cell[0], cell_id=cell[1])
-    paired = select(peer.c.body_id).where(peer.c.id == cell[0], peer.c.body_id != "")
-    first = func.coalesce(
-        placed.where(on_day(cell_body, day)).scalar_subquery(), paired.scalar_subquery(), OWN_BODY
-    )
-    return str(conn.scalar(select(first)))
+    """`Placements.body_of` for one cell. Building its query would cost more than running it."""
+    return str(conn.scalar(_BODY_OF_CELL, {"peer": cell[0], "cell": cell[1], "day": day}))
 
 
 def bodies_of_role(conn: Connection, account_id: str, name: str) -> frozenset[str]:
