@@ -22,6 +22,7 @@
   import { firstSteps } from '$texts/vi/first-steps';
   import { fleet } from '$texts/vi/fleet';
   import { handover } from '$texts/vi/handover';
+  import Unmatched from '../bodies/Unmatched.svelte';
   import StepUp from '../member/StepUp.svelte';
   import ConfirmPeer from './ConfirmPeer.svelte';
   import PeerHealth from './PeerHealth.svelte';
@@ -199,6 +200,7 @@
       <p class="meta">{t('peers.ours.help')}</p>
     </Card>
     <Reporting peers={value.peers} />
+    {#if self.installation?.kind === 'committee' && !self.me?.has_bodies}<Unmatched />{/if}
     {#if listed.length || !below.length}<h3>{t('peers.title')}</h3>{/if}
     {#if listed.length}
       <Rows>
