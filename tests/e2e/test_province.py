@@ -9,7 +9,7 @@ import pytest
 from server.demo.headless import Account, HeadlessMember
 from server.store.database import Connection
 from server.store.tables import main as t
-from tests.e2e.drive import give, run_session
+from tests.e2e.drive import give, press_next, run_session, start_roll_call
 from tests.e2e.screens import DESKTOP, PHONE, chromium
 from tests.e2e.test_desk import seated
 from tests.server.federation.conftest import cell_side, committee, province
@@ -61,15 +61,19 @@ async def hold_session(accounts: list[Account], starts_at: datetime) -> None:
         items=[item],
     )
     await accounts[0].post(f"/api/sessions/{draft['id']}/convene")
-    chair, *others = [await HeadlessMember(one, draft["id"]).join() for one in accounts]
-
-    async def petition(chair: HeadlessMember) -> None:
-        await give(chair, "petition", text="Xin hỗ trợ xi măng")
-
+    chair, scribe = [await HeadlessMember(one, draft["id"]).join() for one in accounts[:2]]
     try:
-        await run_session(chair, others[0], others, {"conclude": petition})
+        await start_roll_call(chair, scribe.view["me"])
+        for person in [one["id"] for one in chair.view["people"]]:
+            by = chair if person == scribe.view["me"] else scribe  # nobody enters themselves
+            await give(by, "mark-in-room", person=person)
+        await give(chair, "finish-roll-call")
+        await give(chair, "approve-agenda")
+        await press_next(chair)
+        await give(scribe, "petition", text="Xin hỗ trợ xi măng")
+        await run_session(chair, scribe, [])
     finally:
-        for member in (chair, *others):
+        for member in (chair, scribe):
             await member.leave()
 
 
@@ -83,7 +87,7 @@ async def test_a_report_reaches_the_commune_and_its_summary_the_province(
         above = await seated(browser, at_province, DESKTOP)
         await above.sees("Chưa có số liệu của 1")
         async with members_of(cell_side) as accounts:
-            await hold_session(accounts, datetime.now(UTC) + timedelta(seconds=5))
+            await hold_session(accounts, datetime.now(UTC) + timedelta(seconds=3))
 
         async def checked() -> bool:
             tiles = ok(await at_commune.get("/api/officer/board"))["tiles"]
