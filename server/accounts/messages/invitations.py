@@ -8,6 +8,7 @@ from datetime import datetime, timedelta
 
 from server.accounts.messages import direct
 from server.accounts.messages.mail import Mail
+from server.accounts.messages.queue import CHANNELS
 from server.accounts.messages.timing import INVITATION_LASTS, defer_past_quiet_hours
 from server.accounts.messages.wording import without_diacritics
 from server.base.keys import Keyring
@@ -40,7 +41,7 @@ def link_of(services: CoreServices, link_id: str) -> str:
 
 async def release_next(services: CoreServices, way: str) -> None:
     now, database = services.clock(), services.database
-    if not _is_night(now) and await database.read(store.has_held, way):
+    if way in CHANNELS and not _is_night(now) and await database.read(store.has_held, way):
         await database.write(store.release, way, now, most=AT_A_TIME, most_pending=MAX_PENDING)
 
 

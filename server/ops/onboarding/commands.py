@@ -59,7 +59,9 @@ def _print_outcome(outcome: Outcome) -> None:
     for line in (*counted(summary.counts), *summary.notes):
         print(one_line(line))
     for one in outcome.ordered()[: len(summary.findings)]:
-        where = ", ".join(filter(None, (one.source.line and str(one.source), one.source.name)))
+        where = ", ".join(
+            filter(None, (str(one.source) if one.source.line else "", one.source.name))
+        )
         parts = say(f"list.severity.{one.severity}"), where, one.text
         print(one_line(": ".join(filter(None, parts))))
     if more := summary.total_findings - len(summary.findings):

@@ -156,7 +156,9 @@ def progress(conn: Connection, config: Config, actor: Actor, body_id: str) -> m.
         failures=[m.FailureCount(cause=cause, n=n) for cause, n in failures.most_common(10)],
         awaiting_approval=store.count_awaiting_approval(conn, actor.account_id or "", since),
         ways=ways,
-        reach=[_reach(tallies, *options) for options in product(ways, *[(False, True)] * 2)],
+        reach=[
+            _reach(tallies, *options) for options in product(ways, (False, True), (False, True))
+        ],
         parts=[
             m.PartProgress(
                 is_cell=part[0],

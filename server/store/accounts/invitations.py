@@ -41,8 +41,16 @@ KIND = "invite"
 Way = Literal["email", "sms", "card"]
 # `unfinished` has a password and no second factor. `reset` needs the link of two people.
 Stage = Literal[
-    *("in", "unfinished", "reset", "uninvited", "expired", "failed"),
-    *("queued", "unknown", "sent", "handed"),
+    "in",
+    "unfinished",
+    "reset",
+    "uninvited",
+    "expired",
+    "failed",
+    "queued",
+    "unknown",
+    "sent",
+    "handed",
 ]
 WITHOUT_LINK: tuple[Stage, ...] = ("uninvited", "expired", "failed")
 WITH_LINK: tuple[Stage, ...] = ("queued", "unknown", "sent", "handed")

@@ -29,7 +29,7 @@ class StoredList:
 _LISTS = select(*(one for one in list_import.c if one.name not in ("file", "findings")))
 
 
-def find(conn: Connection, **having: str) -> StoredList | None:
+def find(conn: Connection, /, **having: str) -> StoredList | None:
     return fetch_first(conn, StoredList, _LISTS.filter_by(**having))
 
 

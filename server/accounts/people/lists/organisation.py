@@ -219,7 +219,7 @@ class _Reading:
         if "circumstance" in details:
             details["circumstance"] = member.circumstance.value
         ours: tuple[Office, ...] = ("officer",) if self._officers else ("secretary", "deputy")
-        office = next((one for one in ours if one in offices), "")
+        office: Office = next((one for one in ours if one in offices), "")
         contact = member.name, member.phone, member.email or ""
         found.people.append(Person(source, place, *contact, office, has_left, details))
 
