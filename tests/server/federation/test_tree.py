@@ -10,16 +10,22 @@ import httpx
 import pytest
 
 from server.base.times import vietnam_day
+from server.base.tree import ALWAYS
 from server.federation.committee import tree as committee_tree
 from server.federation.protocol import tree as m
+from server.store import key_values
 from server.store.accounts import people
 from server.store.bodies import tree as store
 from server.store.federation import outbox, peers
 from server.store.federation.routing import cells_of_committee
+from server.store.oversight import register
 from server.store.tables.federation import peer
+from server.worker import Worker
 from tests.server.federation.installations import (
+    SESSION,
     Installation,
     introduce,
+    meeting_of,
     ok,
     pair_committees,
     send_once,
@@ -308,3 +314,77 @@ async def test_either_side_may_be_restored(cells: Site, commune: Site) -> None:
         async with await cells.installation.officer("administrator") as http:
             assert (await Site(cells.installation, http).listed(ours))["value"] == minutes
         assert await commune.body_of(cell, cells) == school
+
+
+@pytest.mark.parametrize("first", ["roster", "head"])
+async def test_a_cell_is_placed_before_the_committee_gets_anything_of_it(
+    cells: Site, commune: Site, first: str
+) -> None:
+    school = await commune.add(commune.root, "base", "Đảng ủy Trường học", "TH")
+    ours, services = (
+        await cells.add(cells.root, "base", "Trường", "TH"),
+        cells.installation.services,
+    )
+    meeting = meeting_of(cells.installation).gather().open()
+    await cells.installation.hold(meeting)
+    cell = meeting.state.convened.cell_id
+    await services.database.write(store.place_cell, ("", cell), ours, ALWAYS)
+    if first == "roster":
+        member = {"name": "Lò Thị Mai", "phone": "0912000001", "kind": "official"}
+        ok(await cells.http.post(f"/api/cells/{cell}/members", json=member))
+        await send_once(services, "roster_list", "roster")
+        assert await commune.read(register.cell, cells.root, cell)
+    else:
+        worker = Worker(services, lambda: 0.0)
+        await worker.witness.send(SESSION)
+        await worker.client.close()
+        await worker.app.close()
+        assert await commune.read(peers.followed_row, cells.root, SESSION)
+    assert await commune.read(store.body_of_cell, (cells.root, cell), ALWAYS) == school
+
+
+async def test_secret_ballots_need_no_second_entry_and_the_alarm_goes_by_each_cells_body(
+    cells: Site, commune: Site
+) -> None:
+    async def alarmed() -> bool:
+        await send_once(cells.installation.services, "secret_ballots")
+        return await cells.read(key_values.get, "ruling_missing") is not None
+
+    school = await commune.add(commune.root, "base", "Đảng ủy Trường học", "TH")
+    ours = await cells.add(cells.root, "base", "Trường", "TH")
+    await cells.add_cell(ours, "Chi bộ Một")
+    await cells.add_cell(cells.root, "Chi bộ Hai")
+    ok(await commune.rule(school, SECRET, "true", binding=True))
+    await cells.poll()
+    assert [(await cells.listed(one, SECRET))["value"] for one in (ours, cells.root)] == [
+        "true",
+        "false",
+    ]
+    assert not await alarmed()
+    ok(await commune.rule(school, SECRET, "false", binding=True))
+    assert not await alarmed()
+    ok(await cells.rule(cells.root, SECRET, "true"))
+    assert await alarmed()
+
+
+@pytest.mark.long
+async def test_a_commune_keeps_its_own_moves_and_takes_over_the_provinces_merger(
+    cells: Site, commune: Site, top: Site
+) -> None:
+    paired = await pair_committees(commune.installation, top.installation)
+    codes = "A", "B", "C"
+    above, between, below = [
+        [await site.add(parent, "base", f"Đảng ủy {code}", code) for code in codes]
+        for site, parent in ((top, paired), (commune, commune.root), (cells, cells.root))
+    ]
+    cell = await cells.add_cell(below[0], "Chi bộ Một")
+    await cells.add_cell(below[1], "Chi bộ Hai")
+    await cells.poll("dispatch_list")
+    await commune.poll()
+    await commune.change(between[1], "cells", cells=[{"peer_id": cells.root, "cell_id": cell}])
+    await commune.poll()
+    assert await commune.body_of(cell, cells) == between[1]
+    await top.change(above[1], "merge", successor_id=above[2])
+    await commune.poll()
+    await cells.poll()
+    assert await cells.body_of(cell) == below[2]
