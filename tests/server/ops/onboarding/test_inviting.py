@@ -16,6 +16,7 @@ from server.accounts.messages.direct import enqueue
 from server.accounts.messages.sender import send_due
 from server.ops.onboarding import inviting
 from tests.server.accounts.messages.post_office import PostOffice
+from tests.server.accounts.messages.sms_gateway import SmsGateway
 from tests.server.ops.onboarding.conftest import AN, BINH, CUC, LIST, Province
 
 NEW = "mot mat khau moi 7"
@@ -108,6 +109,33 @@ class TestOnBothDatabases:
         assert (await invite(province, "email"))["invited"] == 1
         assert (await invite(province, "email", again=True))["invited"] == 2
         assert await use(province, token_for(office, "an")) == "link_unknown"
+
+
+class TestBySms:
+    @pytest.fixture
+    def gateway(self) -> Iterator[SmsGateway]:
+        with SmsGateway().open() as running:
+            yield running
+
+    @pytest.fixture
+    def settings(self, gateway: SmsGateway) -> dict[str, str]:
+        body = '{"to": "{number}", "text": "{text}"}'
+        return {"CHIBO_SMS_URL": f"http://127.0.0.1:{gateway.port}", "CHIBO_SMS_BODY": body}
+
+    async def test_everybody_with_a_telephone_gets_one_message_by_day(
+        self, province: Province, gateway: SmsGateway
+    ) -> None:
+        await province.imported(LIST)
+        assert (await invite(province, "sms"))["invited"] == 6
+        province.clock.forward(hours=14)
+        assert await send_due(province.services, "sms") is None
+        province.clock.forward(days=9, hours=10)
+        for _ in range(2):
+            await send_due(province.services, "sms")
+        texts = {one["to"]: one["text"] for one in gateway.taken}
+        assert len(gateway.taken) == len(texts) == 6
+        assert all(text.isascii() and len(text) <= 160 for text in texts.values())
+        assert await use(province, texts[CUC].rpartition("#")[2]) == "ok"
 
 
 async def test_other_messages_do_not_wait_behind_invitations(
