@@ -17,7 +17,7 @@ from server.oversight.monthly.figures import (
     Progress,
     progress_of,
 )
-from server.oversight.monthly.topics import classify
+from server.oversight.monthly.topics import TOPICS, Topic, classify
 from server.session.log.stages import BROKEN_OFF, GATHERING, RUNNING
 from server.store.oversight.months import AnnouncedSession, CellPeriod, Dispute, ReportedPetition
 
@@ -102,9 +102,15 @@ def _row(
         verdict=_judged(one.marks),
         disputes=len({each.confirmation_id for each in disputes}),
         disputes_open=len({each.confirmation_id for each in disputes if not each.outcome}),
-        petitions=[each.topic or classify(each.text)[0] for each in petitions],
+        petitions=[_topic(each) for each in petitions],
         petitions_open=sum(not each.answered for each in petitions),
     )
+
+
+def _topic(petition: ReportedPetition) -> Topic:
+    if petition.topic:
+        return next((one for one in TOPICS if one == petition.topic), "other")
+    return classify(petition.text)[0]
 
 
 def _judged(marks: Sequence[Mapping[str, str]] | None) -> Judged:

@@ -9,6 +9,7 @@ from server.base.texts import say
 from server.oversight.monthly.calendar import last_day, midnight, month_vi, shifted
 from server.oversight.monthly.figures import (
     CountedSession,
+    Judged,
     LowerBody,
     MonthCell,
     MonthCounts,
@@ -133,14 +134,14 @@ def _results(figures: MonthFigures, month: str) -> Iterator[Block]:
     for key, words in parts.items():
         yield paragraph(" ".join(words), _text(f"lead.{key}"))
     if figures.earlier:
-        yield paragraph("", _text("lead.earlier"))
+        yield Heading(_text("lead.earlier"))
         rows = [MonthTrend.from_row(counts, month=month), *figures.earlier]
         yield _table("earlier", (3, 4, 5, 4), [_trend_row(one) for one in rows])
     if figures.bodies:
-        yield paragraph("", _text("lead.bodies"))
+        yield Heading(_text("lead.bodies"))
         yield _table("bodies", (7, 3, 3, 3, 3, 4), [_body_row(one) for one in figures.bodies])
     if figures.own_cells:
-        yield paragraph("", _text("lead.cells"))
+        yield Heading(_text("lead.cells"))
         rows_of_cells = [row for one in figures.own_cells for row in _cell_rows(one)]
         yield _table("cells", (7, 6, 3, 2, 5), rows_of_cells)
 
@@ -178,7 +179,9 @@ def _verdicts(counts: MonthCounts) -> Iterator[str]:
     if not counts.sessions:
         yield _text("no_reports")
         return
-    yield _text("verdicts", **counts.model_dump())
+    found = ((getattr(counts, one), _text(f"verdict.{one}").lower()) for one in get_args(Judged))
+    parts = ", ".join(f"{n} {words}" for n, words in found if n)
+    yield _text("verdicts", sessions=counts.sessions, parts=parts)
     if counts.disputes:
         yield _text("disputes", n=counts.disputes, open=counts.disputes_open)
     else:

@@ -6,7 +6,8 @@ These models are part of a signed summary. They hold no title, no text and nobod
 from collections import Counter
 from collections.abc import Callable, Iterable, Sequence
 from datetime import date
-from typing import Annotated, Literal
+from functools import partial
+from typing import Annotated, Literal, TypeVar
 
 from pydantic import Field
 
@@ -197,6 +198,10 @@ def urgency(counts: MonthCounts, summary_late: bool) -> tuple[object, ...]:
     )
 
 
+def _asks_about(topic: Topic, one: CountedSession) -> bool:
+    return topic in one.petitions
+
+
 _SESSIONS_BEHIND: dict[str, Callable[[CountedSession], object]] = {
     "attendance": lambda one: one.is_meeting and one.expected is not None,
     "score": lambda one: one.is_meeting and one.score is not None,
@@ -208,20 +213,22 @@ _SESSIONS_BEHIND: dict[str, Callable[[CountedSession], object]] = {
     "disputes": lambda one: one.disputes,
     "tasks": lambda one: (one.tasks_done or 0) < (one.tasks_due or 0),
     "petitions": lambda one: one.petitions,
+    **{topic: partial(_asks_about, topic) for topic in TOPICS},
 }
 _CELLS_BEHIND: dict[str, Callable[[MonthCell], bool]] = {
     "cells": lambda _: True,
     "met": lambda cell: cell.progress == "met",
     "not_met": lambda cell: cell.progress not in ("met", "moved"),
 }
-FIGURES = frozenset({*_CELLS_BEHIND, *_SESSIONS_BEHIND, *TOPICS})
+FIGURES = frozenset({*_CELLS_BEHIND, *_SESSIONS_BEHIND})
+C = TypeVar("C", bound=MonthCell)
 
 
-def behind(figure: str, cells: Iterable[MonthCell]) -> list[MonthCell]:
+def behind(figure: str, cells: Iterable[C]) -> list[C]:
     """The cells and sessions that one of `FIGURES` is made of."""
     if figure in _CELLS_BEHIND:
         return list(filter(_CELLS_BEHIND[figure], cells))
-    counts_in = _SESSIONS_BEHIND.get(figure, lambda one: figure in one.petitions)
+    counts_in = _SESSIONS_BEHIND[figure]
     chosen = (
         (cell, [one for one in cell.sessions if one.is_reported and counts_in(one)])
         for cell in cells

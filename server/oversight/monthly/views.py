@@ -85,7 +85,7 @@ def _body_row(
 def _shown_cells(
     conn: Connection, loaded: LoadedMonth, scope: AccessScope, bodies: Sequence[str], figure: str
 ) -> list[ShownCell]:
-    found = []
+    found: list[ShownCell] = []
     for body_id in bodies:
         found += behind(figure, [_within_scope(one, scope) for one in loaded.own_cells(body_id)])
         for one in behind(figure, carried_cells(conn, loaded, body_id)):

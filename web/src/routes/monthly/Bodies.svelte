@@ -102,6 +102,11 @@
     align-items: center;
     min-height: 44px;
   }
+  @media (max-width: 479px) {
+    div:not(.wide) > .meta:first-child {
+      min-height: 2.5em;
+    }
+  }
   .warn {
     color: var(--warn);
     font-weight: 600;

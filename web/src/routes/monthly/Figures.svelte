@@ -54,6 +54,7 @@
 </ul>
 <p>
   <Count body={id} {month} figure="not_met" n={counts.cells - counts.met} />
+  {#if counts.sessions}<span class="second">{t('body.dossiers')}:</span>{/if}
   {#each [...VERDICTS, 'unmeasured' as const] as figure (figure)}
     <Count body={id} {month} {figure} n={counts[figure]} />
   {/each}
@@ -127,6 +128,7 @@
   div {
     display: flex;
     flex-wrap: wrap;
+    align-items: center;
     column-gap: 20px;
   }
   details[open] {

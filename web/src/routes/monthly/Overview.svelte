@@ -78,19 +78,19 @@
         </nav>
       {/if}
       <Versions {shown} />
-      {#if !shown.exists}
-        <p>{t('absent')}</p>
-      {:else if shown.counts.cells || shown.counts.sessions}
-        <Figures {shown} />
-      {:else if !shown.counts.bodies_missing}
-        <p class="second">{t('cells.none')}</p>
-      {/if}
       {#if shown.counts.bodies_missing}
         <Banner
           title={shown.remote && !shown.summaries.length
             ? t('missing.own')
             : t('missing', { n: shown.counts.bodies_missing })}
         />
+      {/if}
+      {#if !shown.exists}
+        <p>{t('absent')}</p>
+      {:else if shown.counts.cells || shown.counts.sessions}
+        <Figures {shown} />
+      {:else if !shown.counts.bodies_missing}
+        <p class="second">{t('cells.none')}</p>
       {/if}
       {#if shown.bodies.length}<Bodies {shown} />{/if}
       {#if shown.cells.length}

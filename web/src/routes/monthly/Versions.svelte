@@ -15,7 +15,7 @@
     {#each shown.summaries as one, i (one.id)}
       {@const url = `/api/officer/bodies/${shown.id}/summaries/${one.id}`}
       <li>
-        <div>
+        <div class="about">
           <b id="summary-{i}">{t('summary.version', one)}</b>
           <span class="meta">
             {t('summary.signed', { name: one.signer, day: day(one.signed_at) })}
@@ -46,6 +46,9 @@
 {/if}
 
 <style>
+  li > div.about {
+    flex-basis: 18rem;
+  }
   strong {
     color: var(--warn);
   }

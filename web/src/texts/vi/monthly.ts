@@ -59,8 +59,7 @@ export const t = texts({
   'cell.silent': 'Chưa có tin về buổi họp',
   'cell.moved': 'Tính ở cấp ủy khác',
   'cell.withheld': '{n} buổi họp do cán bộ khác theo dõi.',
-  'cell.remote':
-    'Hồ sơ lưu ở máy chủ của cấp dưới. Muốn xem, mời đồng chí liên hệ cấp ủy đó.',
+  'cell.remote': 'Hồ sơ lưu ở máy chủ của cấp dưới. Muốn xem, mời đồng chí liên hệ cấp ủy đó.',
   'session.convened': 'mới triệu tập',
   'session.unreported': 'chưa báo cáo',
   'session.broken_off': 'dừng giữa chừng',
