@@ -528,4 +528,4 @@ def everything(conn: Connection) -> str:
     return "\n".join(repr(conn.execute(table.select()).all()) for table in kept)
 
 
-NOTED = ("throttle", "sign_in", "peer_nonce", "job_lease", "upkeep")
+NOTED = ("throttle", "sign_in", "peer_nonce", "peer_health", "job_lease", "upkeep")
