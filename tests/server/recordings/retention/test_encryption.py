@@ -28,7 +28,7 @@ from server.store.blobs import BlobMissing
 from server.store.composition import build_core
 from server.store.federation import outbox, peers
 from tests.server.conftest import Desk
-from tests.server.federation.installations import SESSION, Installation, ok, send_once
+from tests.server.federation.installations import SESSION, Installation, meeting_of, ok, send_once
 from tests.server.oversight.portal.test_handover import OFFICER, Pair, segments
 from tests.server.oversight.portal.test_officer import get_verdict, sentences
 from tests.server.recordings.retention.conftest import (
@@ -185,6 +185,7 @@ async def test_an_audit_key_that_the_committee_did_not_sign_is_not_used(
     assert await pair[0].services.database.read(key_values.with_prefix, session_keys.AUDIT) == {}
     monkeypatch.undo()
     await escorted(pair[0])
+    await pair[0].hold(meeting_of(pair[0]))
     key = await session_keys.session_key(pair[0].services, SESSION)
     file = await session_keys.read_key_file(pair[0].services, SESSION)
     assert session_keys.unwrap_key(pair[1].services, SESSION, file) == key
