@@ -316,7 +316,7 @@ async def test_either_side_may_be_restored(cells: Site, commune: Site) -> None:
         assert await commune.body_of(cell, cells) == school
 
 
-@pytest.mark.parametrize("first", ["roster", "head"])
+@pytest.mark.parametrize("first", [pytest.param("roster", marks=pytest.mark.long), "head"])
 async def test_a_cell_is_placed_before_the_committee_gets_anything_of_it(
     cells: Site, commune: Site, first: str
 ) -> None:
@@ -343,6 +343,7 @@ async def test_a_cell_is_placed_before_the_committee_gets_anything_of_it(
     assert await commune.read(store.body_of_cell, (cells.root, cell), ALWAYS) == school
 
 
+@pytest.mark.long
 async def test_secret_ballots_need_no_second_entry_and_the_alarm_goes_by_each_cells_body(
     cells: Site, commune: Site
 ) -> None:
