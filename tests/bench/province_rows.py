@@ -10,8 +10,6 @@ from collections.abc import Iterator
 from datetime import UTC, datetime, timedelta
 from typing import Any
 
-from server.store.oversight.months import figures_row
-from server.store.tables.monthly import session_figures
 from sqlalchemy import Table, func, select
 
 from server.base.search_passage import Passage
@@ -24,8 +22,10 @@ from server.oversight.desk.models import SessionFigures
 from server.store.bodies.tree import change_body, own_body
 from server.store.database import Connection
 from server.store.documents import search_index
+from server.store.oversight.months import figures_row
 from server.store.tables.bodies import body, body_parent, cell_body
 from server.store.tables.federation import followed, inbox, peer
+from server.store.tables.monthly import session_figures
 from server.store.tables.oversight import passage, summary, told_cell, verdict_summary
 
 WRITTEN, CELLS, MEMBERS, MONTHS, PASSAGES = 2, 30, 30, 36, 40

@@ -67,7 +67,7 @@ class ReviewPoller:
         return [Message("", sessions)] if sessions else []
 
     async def _list(self, to: Peer, sessions: list[str]) -> None:
-        listed = {}
+        listed: dict[str, ReviewListed] = {}
         try:
             for first in range(0, len(sessions), MAX_SESSIONS):
                 asked = ReviewsAsked(sessions=sessions[first : first + MAX_SESSIONS])

@@ -53,7 +53,7 @@ _SENDER = (
 A_YEAR = timedelta(days=365)
 # Run for every message of every running session, and dearer to build than to run.
 _PEER = select(peer).where(peer.c.id == bindparam("peer"))
-_OF_SESSION = {"peer_id": bindparam("peer"), "session_id": bindparam("session")}
+_OF_SESSION: Values = {"peer_id": bindparam("peer"), "session_id": bindparam("session")}
 _LOCK_FOLLOWED = select(followed).filter_by(**_OF_SESSION).with_for_update()
 _UPDATE_FOLLOWED = update(followed).filter_by(**_OF_SESSION)
 _HASHES = (

@@ -2,8 +2,8 @@
 
 from sqlalchemy import Column, Date, Integer, Table
 
-from server.store.tables.federation import metadata
 from server.store.tables.columns import BoundedString, at, text
+from server.store.tables.federation import metadata
 
 tree_change = Table(
     "tree_change",
