@@ -88,7 +88,7 @@
           <span class="meta">
             {t('cells', { n: body.cells })} ·
             {#if name}{t('to', { name })}
-            {:else if body.cells && !body.unclear}{t('own')}
+            {:else if body === root && body.unclear < body.cells}{t('own')}
             {:else}<span class="warn">{t('none')}</span>{/if}
           </span>
         </div>
