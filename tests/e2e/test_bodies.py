@@ -17,6 +17,10 @@ from tests.e2e.test_first_steps import empty, enter, press, well_made
 pytestmark = pytest.mark.long
 
 
+def database_in(folder: Path) -> Database:
+    return Database(f"sqlite:///{next(folder.rglob('chibo.db'))}")
+
+
 def add_communes(conn: Connection) -> None:
     actor = Actor(None, datetime.now(UTC), new_id)
     root = rules.locked_tree(conn, actor).tree.root
@@ -45,7 +49,7 @@ async def test_a_province_is_reorganised_and_a_commune_gets_its_administrator(
         await press(page, "Lưu")
         await expect(places).to_have_count(6)
 
-        database = Database(f"sqlite:///{next(tmp_path.rglob('chibo.db'))}")
+        database = database_in(tmp_path)
         await database.write(add_communes)
         database.close()
         await page.reload()
