@@ -1,6 +1,6 @@
 """Turns stored facts into a month's rows, and decides which body each counts for. Pure."""
 
-from collections import defaultdict
+from collections import Counter, defaultdict
 from collections.abc import Iterable, Mapping, Sequence
 from dataclasses import dataclass
 from datetime import date, datetime
@@ -8,18 +8,26 @@ from datetime import date, datetime
 from server.base.shortening import shorten
 from server.base.times import vietnam_day
 from server.base.tree import Cell, Placements, Tree
-from server.oversight.monthly.calendar import first_day, midnight, shifted
+from server.oversight.monthly.calendar import month_span
 from server.oversight.monthly.figures import (
     MAX_NAME,
     CountedSession,
     Judged,
     MonthCell,
+    MonthCounts,
     Progress,
     progress_of,
 )
 from server.oversight.monthly.topics import TOPICS, Topic, classify
 from server.session.log.stages import BROKEN_OFF, GATHERING, RUNNING
-from server.store.oversight.months import AnnouncedSession, CellPeriod, Dispute, ReportedPetition
+from server.store.oversight.months import (
+    AnnouncedSession,
+    CellPeriod,
+    Dispute,
+    MeasuredMeeting,
+    ReportedPetition,
+)
+from voting.kinds import REGULAR
 
 
 @dataclass(frozen=True, slots=True)
@@ -30,8 +38,7 @@ class KnownCell:
     since: datetime
     until: datetime | None
 
-    def is_expected_in(self, month: str) -> bool:
-        begin, end = midnight(first_day(month)), midnight(first_day(shifted(month, 1)))
+    def is_expected_in(self, begin: datetime, end: datetime) -> bool:
         return self.since < end and (self.until is None or self.until >= begin)
 
 
@@ -49,6 +56,11 @@ class PlacementHistory:
                 return one.body_id
         return self._unplaced.body_of(cell)
 
+    def counted_in(self, tree: Tree, cell: Cell, day: date) -> str:
+        """The cell's body on that day, or its heir if the tree no longer has it."""
+        heir = tree.heir(self.body_of(cell, day))
+        return heir if heir in tree.parents else tree.root
+
     def bodies_of(self, cell: Cell) -> set[str]:
         """All that it may ever have been in."""
         return {self._unplaced.body_of(cell), *(one.body_id for one in self._periods.get(cell, ()))}
@@ -56,8 +68,8 @@ class PlacementHistory:
 
 def session_rows(
     sessions: Iterable[AnnouncedSession],
-    petitions: Iterable[ReportedPetition] = (),
-    disputes: Iterable[Dispute] = (),
+    petitions: Iterable[ReportedPetition],
+    disputes: Iterable[Dispute],
 ) -> dict[Cell, list[CountedSession]]:
     """Sessions that were called off before they began have no row."""
     asked, disputed = defaultdict(list), defaultdict(list)
@@ -135,21 +147,16 @@ def cell_rows(
     A session counts for the body that its cell was in on its day, or for that body's heir if it
     ended within the month. A cell counts once: where it first met, or else where it is at the end.
     """
-
-    def counted_in(cell: Cell, day: date) -> str:
-        heir = tree.heir(history.body_of(cell, day))
-        return heir if heir in tree.parents else tree.root
-
-    found = defaultdict[str, list[MonthCell]](list)
+    found, span = defaultdict[str, list[MonthCell]](list), month_span(month)
     for cell, about in known.items():
         held = sessions.get(cell, ())
-        if not held and not about.is_expected_in(month):
+        if not held and not about.is_expected_in(*span):
             continue
         met_on = next((one.day for one in held if one.is_regular), end)
-        home = counted_in(cell, met_on)
+        home = history.counted_in(tree, cell, met_on)
         by_body: dict[str, list[CountedSession]] = {home: []}
         for one in held:
-            by_body.setdefault(counted_in(cell, one.day), []).append(one)
+            by_body.setdefault(history.counted_in(tree, cell, one.day), []).append(one)
         for body_id, rows in by_body.items():
             row = MonthCell(
                 peer_id=cell[0],
@@ -161,3 +168,32 @@ def cell_rows(
             )
             found[body_id].append(row)
     return found
+
+
+def trend_counts(
+    month: str,
+    end: date,
+    tree: Tree,
+    history: PlacementHistory,
+    known: Mapping[Cell, KnownCell],
+    meetings: Iterable[MeasuredMeeting],
+) -> dict[str, MonthCounts]:
+    """What `cell_rows` would add up to in the fields of `MonthTrend`, without making the rows."""
+    sums, met_in = defaultdict[str, Counter[str]](Counter), dict[Cell, str]()
+    for one in meetings:
+        if (cell := (one.peer_id, one.cell_id)) in known:
+            body_id = history.counted_in(tree, cell, vietnam_day(one.starts_at))
+            of_body = sums[body_id]
+            of_body["expected"] += one.expected
+            of_body["attended"] += one.attended
+            of_body["scored"] += one.score is not None
+            of_body["score_sum"] += one.score or 0
+            if one.kind in REGULAR:
+                met_in.setdefault(cell, body_id)
+    span = month_span(month)
+    for cell, about in known.items():
+        if cell in met_in or about.is_expected_in(*span):
+            of_body = sums[met_in.get(cell) or history.counted_in(tree, cell, end)]
+            of_body["cells"] += 1
+            of_body["met"] += cell in met_in
+    return {body_id: MonthCounts.model_validate(found) for body_id, found in sums.items()}

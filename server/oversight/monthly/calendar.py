@@ -34,5 +34,9 @@ def midnight(day: date) -> datetime:
     return datetime.combine(day, time(), VIETNAM)
 
 
+def month_span(month: str) -> tuple[datetime, datetime]:
+    return midnight(first_day(month)), midnight(first_day(shifted(month, 1)))
+
+
 def month_vi(month: str) -> str:
     return f"{month[5:]}/{month[:4]}"

@@ -14,8 +14,9 @@ from server.oversight.monthly.attribution import (
     PlacementHistory,
     cell_rows,
     session_rows,
+    trend_counts,
 )
-from server.oversight.monthly.calendar import first_day, last_day, midnight, shifted
+from server.oversight.monthly.calendar import first_day, last_day, month_span, shifted
 from server.oversight.monthly.figures import (
     MAX_NAME,
     LowerBody,
@@ -43,6 +44,7 @@ class LoadedMonth:
     month: str
     tree: Tree
     local: Mapping[str, Sequence[MonthCell]]  # of the cells that report to this installation
+    sums: Mapping[str, MonthCounts]  # of those cells
     summaries: Sequence[StoredSummary]  # in the order of signing
     remote: frozenset[str]  # bodies that work on another installation
 
@@ -60,9 +62,9 @@ class LoadedMonth:
         """With all below it."""
         bodies = self.tree.subtree([body_id])
         missing = sum(one in self.remote and not self.received(one) for one in bodies)
-        here = count((cell for one in bodies for cell in self.local.get(one, ())), missing)
+        here = (self.sums[one] for one in bodies if one in self.sums)
         carried = (MonthCounts(**sent.counts) for one in bodies for sent in self.received(one))
-        return total([here, *carried])
+        return total([MonthCounts(bodies_missing=missing), *here, *carried])
 
     def trend(self, body_id: str) -> MonthTrend | None:
         """None for a month of which nothing is known."""
@@ -106,7 +108,7 @@ class LoadedMonth:
 def load_months(
     conn: Connection, body_id: str, month: str, today: date, earlier: int = EARLIER_MONTHS
 ) -> list[LoadedMonth]:
-    """The month, then earlier ones. Those lack verdicts, disputes and petitions."""
+    """The month, then earlier ones. Those have no rows, and only the sums of a trend."""
     wanted = [shifted(month, -back) for back in range(earlier + 1)]
     ends = {one: min(last_day(one), today) for one in wanted}
     trees = {one: _tree_of(conn, one, ends[one]) for one in wanted}
@@ -121,13 +123,16 @@ def load_months(
     remote = {one.body_id for one in paired if one.kind == "lower_committee" and one.confirmed_at}
 
     def load(one: str) -> LoadedMonth:
-        during = midnight(first_day(one)), midnight(first_day(shifted(one, 1)))
-        span, whole = months.Span(*during, {cell[1] for cell in known}), one == month
-        more = (months.petitions(conn, span), months.disputes(conn, span)) if whole else ((), ())
-        sessions = session_rows(months.sessions(conn, span, whole), *more)
-        local = cell_rows(one, ends[one], trees[one], history, known, sessions)
+        span = months.Span(*month_span(one), {cell[1] for cell in known})
+        frame, local = (one, ends[one], trees[one], history, known), dict[str, list[MonthCell]]()
+        if one == month:
+            facts = months.petitions(conn, span), months.disputes(conn, span)
+            local = cell_rows(*frame, session_rows(months.sessions(conn, span), *facts))
+            sums = {body: count(cells) for body, cells in local.items()}
+        else:
+            sums = trend_counts(*frame, months.meetings(conn, span))
         summaries = [each for each in signed if each.month == one]
-        return LoadedMonth(one, trees[one], local, summaries, frozenset(remote))
+        return LoadedMonth(one, trees[one], local, sums, summaries, frozenset(remote))
 
     return [load(one) for one in wanted]
 

@@ -5,8 +5,9 @@ from dataclasses import dataclass
 from datetime import date, datetime
 from typing import Any
 
-from sqlalchemy import ColumnElement, Connection, Select, case, delete, exists, func, null, select
+from sqlalchemy import ColumnElement, Connection, Select, Table, case, delete, exists, func, select
 
+from server.session.log.stages import BROKEN_OFF
 from server.store.inserting import insert_if_absent
 from server.store.rows import fetch_all
 from server.store.tables.bodies import cell_body
@@ -15,6 +16,7 @@ from server.store.tables.federation import followed, inbox
 from server.store.tables.monthly import petition_topic, session_figures
 from server.store.tables.oversight import dispatch, petition, told_cell, verdict_summary
 from server.store.tables.register import registered_cell
+from voting.kinds import PARTIAL
 
 MAX_FIGURE = 10_000  # no session has more members, points or tasks
 MAX_FILTERED_CELLS = 500  # with more, it is cheaper to read the sessions of all
@@ -53,6 +55,19 @@ class AnnouncedSession:
     tasks_due: int | None
     tasks_done: int | None
     marks: list[dict[str, str]] | None
+
+
+@dataclass(frozen=True, slots=True)
+class MeasuredMeeting:
+    """A reported session of a whole cell that was held to its end, and whose figures are known."""
+
+    peer_id: str
+    cell_id: str
+    starts_at: datetime
+    kind: str
+    expected: int
+    attended: int
+    score: int | None
 
 
 @dataclass(frozen=True, slots=True)
@@ -110,31 +125,41 @@ def put_figures(conn: Connection, peer_id: str, session_id: str, stored: Any) ->
         insert_if_absent(conn, session_figures, row)
 
 
-def sessions(conn: Connection, span: Span, with_verdicts: bool) -> list[AnnouncedSession]:
+def _same(table: Table) -> ColumnElement[bool]:
+    return (table.c.session_id == followed.c.session_id) & (table.c.peer_id == followed.c.peer_id)
+
+
+def sessions(conn: Connection, span: Span) -> list[AnnouncedSession]:
     """The oldest first."""
-
-    def same(table: Any) -> Any:
-        return (table.c.session_id == followed.c.session_id) & (
-            table.c.peer_id == followed.c.peer_id
-        )
-
-    reported = inbox.c.number.is_not(None)
+    reported, newest = inbox.c.number.is_not(None), verdict_summary.c.version == inbox.c.number
     query = (
         select(
             *followed.c["peer_id", "cell_id", "session_id", "starts_at", "stage"],
             reported.label("reported"),
             case((~reported, followed.c.status)).label("status"),
             *session_figures.c["kind", "expected", "attended", "score", "tasks_due", "tasks_done"],
-            (verdict_summary.c.marks if with_verdicts else null()).label("marks"),
+            verdict_summary.c.marks,
         )
-        .outerjoin_from(followed, inbox, same(inbox))
-        .outerjoin(session_figures, same(session_figures))
+        .outerjoin_from(followed, inbox, _same(inbox))
+        .outerjoin(session_figures, _same(session_figures))
+        .outerjoin(verdict_summary, _same(verdict_summary) & newest)
+        .where(span.condition())
+        .order_by(followed.c.starts_at, followed.c.session_id)
     )
-    if with_verdicts:
-        newest = verdict_summary.c.version == inbox.c.number
-        query = query.outerjoin(verdict_summary, same(verdict_summary) & newest)
-    ordered = query.where(span.condition()).order_by(followed.c.starts_at, followed.c.session_id)
-    return fetch_all(conn, AnnouncedSession, ordered)
+    return fetch_all(conn, AnnouncedSession, query)
+
+
+def meetings(conn: Connection, span: Span) -> list[MeasuredMeeting]:
+    """The oldest first."""
+    query = select(
+        *followed.c["peer_id", "cell_id", "starts_at"],
+        *session_figures.c["kind", "expected", "attended", "score"],
+    ).join_from(followed, session_figures, _same(session_figures))
+    whole = followed.c.stage.not_in(list(map(str, BROKEN_OFF))) & session_figures.c.kind.not_in(
+        PARTIAL
+    )
+    ordered = query.where(span.condition(), whole).order_by(followed.c.starts_at)
+    return fetch_all(conn, MeasuredMeeting, ordered)
 
 
 def petitions(conn: Connection, span: Span) -> list[ReportedPetition]:

@@ -6,7 +6,7 @@ import pytest
 
 from server.oversight.monthly import files, views
 from server.oversight.monthly.drafting import load_draft
-from server.oversight.monthly.figures import behind
+from server.oversight.monthly.figures import MonthTrend, behind
 from server.oversight.monthly.loading import load_figures, load_months
 from server.oversight.monthly.topics import classify, keywords
 from server.store.bodies import tree
@@ -58,6 +58,13 @@ def dispute(conn: Connection, session_id: str, person: str, *outcomes: str) -> N
 
 def figures_of(conn: Connection, body: str, month: str = MONTH):
     return load_figures(conn, load_months(conn, body, month, TODAY), body)
+
+
+def assert_same_a_month_later(conn: Connection, *bodies: str) -> None:
+    """Earlier months are added up in a quicker way."""
+    for body in bodies:
+        now = MonthTrend.from_row(figures_of(conn, body).counts, month=MONTH)
+        assert figures_of(conn, body, "2025-04").earlier[0] == now
 
 
 @pytest.fixture
@@ -114,6 +121,7 @@ def test_every_cell_and_session_is_counted_as_what_is_known_of_it(conn_test):
         assert [one.month for one in found.earlier] == ["2025-02", "2025-01"], "paired in January"
         assert figures_of(conn, "root").counts == found.counts
         assert figures_of(conn, "B").cells == []
+        assert_same_a_month_later(conn, "A", "root")
         assert ABSENT not in found.model_dump_json()
 
         for figure in ("sound", "unchecked", "bad", "unmeasured"):
@@ -142,6 +150,7 @@ def test_a_session_counts_where_its_cell_was_on_that_day(conn_test):
         assert (new.cells, new.met, new.attended) == (2, 1, 25)
         assert (whole.cells, whole.met, whole.attended) == (3, 2, 36)
         assert figures_of(conn, "A", "2025-04").counts.cells == 0
+        assert_same_a_month_later(conn, "A", "B", "root")
         shown = views.body_month(conn, "of A", "A", MONTH, TODAY)
         assert [one.readable for one in shown.cells] == [["a-2025-03-14"]]
         assert shown.above == []
