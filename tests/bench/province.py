@@ -86,7 +86,7 @@ async def _median(do: Callable[..., Awaitable[Any]], *args: Any) -> int:
     return round(statistics.median(taken) * 1000)
 
 
-async def _view(officer: httpx.AsyncClient, browser: Browser, selector: str) -> int:
+async def _view(officer: httpx.AsyncClient, browser: Browser, path: str, selector: str) -> int:
     """From the address until `selector` is laid out, with an empty cache."""
     url, taken = str(officer.base_url), []
     cookie = {"name": "chibo", "value": officer.cookies["chibo"], "url": url}
@@ -95,7 +95,7 @@ async def _view(officer: httpx.AsyncClient, browser: Browser, selector: str) -> 
         async with await browser.new_context(bypass_csp=True) as context:
             await context.add_cookies([cookie])
             page = await context.new_page()
-            await page.goto(f"{url}/cap-tren", wait_until="commit")
+            await page.goto(url + path, wait_until="commit")
             taken.append(await (await page.wait_for_function(drawn)).json_value())
     return round(statistics.median(taken))
 
@@ -115,8 +115,8 @@ async def _timed(
         "one cell": await _median(get, "cells/p0/c1/figures"),
         "one month": await _median(get, f"periods/{month}/figures"),
         "search": max([await _median(search, text) for text in SEARCHES]),
-        "commune": await _view(commune, browser, ".tile"),
-        "province": await _view(province, browser, "tbody tr"),
+        "commune": await _view(commune, browser, "/cap-tren", ".tile"),
+        "province": await _view(province, browser, "/cap-tren/tong-hop", "li > .name"),
     }
 
 

@@ -134,7 +134,8 @@ def load_months(
         summaries = [each for each in signed if each.month == one]
         return LoadedMonth(one, trees[one], local, sums, summaries, frozenset(remote))
 
-    return [load(one) for one in wanted]
+    with months.joining_by_key(conn):
+        return [load(one) for one in wanted]
 
 
 def carried_cells(conn: Connection, loaded: LoadedMonth, body_id: str) -> list[MonthCell]:

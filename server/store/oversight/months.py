@@ -1,6 +1,7 @@
 """Queries for the facts that a month's figures are added up from. None reads a log's JSON."""
 
-from collections.abc import Collection, Mapping
+from collections.abc import Collection, Iterator, Mapping
+from contextlib import contextmanager
 from dataclasses import dataclass
 from datetime import date, datetime
 from typing import Any
@@ -123,6 +124,18 @@ def put_figures(conn: Connection, peer_id: str, session_id: str, stored: Any) ->
     conn.execute(delete(session_figures).filter_by(session_id=session_id))
     if row := figures_row(peer_id, session_id, stored):
         insert_if_absent(conn, session_figures, row)
+
+
+@contextmanager
+def joining_by_key(conn: Connection) -> Iterator[None]:
+    """For the queries of a `Span`. PostgreSQL would join a month of a province by reading the rows
+    of all years, which takes several times as long as looking its sessions up."""
+    methods = () if conn.dialect.name == "sqlite" else ("enable_hashjoin", "enable_mergejoin")
+    for method in methods:
+        conn.execute(select(func.set_config(method, "off", True)))
+    yield
+    for method in methods:
+        conn.execute(select(func.set_config(method, "on", True)))
 
 
 def _same(table: Table) -> ColumnElement[bool]:
