@@ -38,7 +38,7 @@ def add_staff(
         people.create_account(conn, account_id, phone, name, actor.now)
     elif (role, body_id) in store.staff_roles(conn, account_id):
         return account_id, False
-    elif not managed.whole and _has_role_outside(conn, actor, managed, account_id):
+    elif not managed.whole and _belongs_outside(conn, actor, managed, account_id):
         raise Forbidden("staff_elsewhere")
     if second_person.role_needs_approval(conn, actor, account_id, ""):
         access_grants.require_recent_factor(conn, actor)
@@ -69,9 +69,10 @@ def _require_may_give(managed: Managed, body_id: str, role: str) -> Body:
     return body
 
 
-def _has_role_outside(conn: Connection, actor: Actor, managed: Managed, account_id: str) -> bool:
-    has_roles = bool(people.roles_of(conn, [account_id]))
-    return has_roles and not store.manages_account(conn, managed, account_id, actor.today)
+def _belongs_outside(conn: Connection, actor: Actor, managed: Managed, account_id: str) -> bool:
+    """A role here would take the account from the cell or the body that manages it."""
+    belongs = people.roles_of(conn, [account_id]) or people.members_of_account(conn, account_id)
+    return bool(belongs) and not store.manages_account(conn, managed, account_id, actor.today)
 
 
 def _grant(
@@ -155,6 +156,7 @@ def request_reset(conn: Connection, actor: Actor, account_id: str, reason: str) 
         managed_account(conn, actor, managed, account_id),
         recovery.valid_reason(reason),
     )
+    _require_in_no_cell(conn, account_id)
     bodies = (body_id for _, body_id in store.staff_roles(conn, account_id))
     highest = min(bodies, key=lambda one: len(managed.tree.chain(one)), default="")
     if not second_person.deciders(conn, "", actor.account_id, account_id, body_id=highest):
@@ -163,6 +165,18 @@ def request_reset(conn: Connection, actor: Actor, account_id: str, reason: str) 
     second_person.withdraw(conn, account_id, "reset", actor.now)
     subject = say("approval.staff_reset", name=account.name, reason=reason)
     second_person.ask(conn, actor, "reset", account_id, "", {"reason": reason}, subject, highest)
+
+
+def apply_reset_request(conn: Connection, colleague: Actor, account_id: str, reason: str) -> None:
+    """Raises Conflict if the person has entered a cell since the request."""
+    _require_in_no_cell(conn, account_id)
+    recovery.vouch_for_reset(conn, colleague, account_id, reason)
+
+
+def _require_in_no_cell(conn: Connection, account_id: str) -> None:
+    """A member's account opens their cell's sessions, so a leader of the cell must vouch."""
+    if people.members_of_account(conn, account_id):
+        raise Conflict("staff_reset_by_cell", name=accounts.name_of(conn, account_id))
 
 
 def managed_account(

@@ -5,9 +5,8 @@ from datetime import datetime
 
 from server.accounts.access.assignments import apply_assignment
 from server.accounts.bodies.reorganising import apply_approved
-from server.accounts.bodies.staff import apply_staff_role
+from server.accounts.bodies.staff import apply_reset_request, apply_staff_role
 from server.accounts.identity import access_grants
-from server.accounts.identity.recovery import vouch_for_reset
 from server.accounts.identity.second_person import WAITS, deciders
 from server.accounts.people.listed_changes import ListedChange, apply_listed_change
 from server.accounts.people.members import apply_role
@@ -112,7 +111,7 @@ def _decide(conn: Connection, actor: Actor, approval_id: str, approve: bool) -> 
     if approve and row.kind == "tree":
         apply_approved(conn, asker, row.change)
     if approve and row.kind == "reset":
-        vouch_for_reset(conn, actor, row.account_id, **row.change)
+        apply_reset_request(conn, actor, row.account_id, **row.change)
     if approve and row.kind == "listed":
         return  # its asker would get hundreds of notices
     words = {"by": accounts.name_of(conn, actor.account_id), "subject": row.subject}

@@ -78,6 +78,18 @@ async def test_a_member_who_is_an_officer_keeps_one_account(province: Province) 
     assert kept["body_name"] == THA
 
 
+async def test_staff_cannot_reset_a_member_without_their_cell(province: Province) -> None:
+    admin, lost = province.admin, {"reason": "Mất điện thoại"}
+    account, _ = await province.staff(province.tha, "officer", **PERSON)
+    _, colleague = await province.staff(province.tha, "officer", "Hà Thị Mến", "0900000142")
+    await admin.ok("POST", f"{STAFF}/{account}/reset", lost)
+    await province.member(await province.cell("Chi bộ 1", province.tha), **PERSON)
+    (asked,) = (await colleague.ok("GET", "/api/me/approvals"))["approvals"]
+    decision = f"/api/me/approvals/{asked['id']}"
+    assert await refusal(colleague, "POST", decision, {"approve": True}) == "staff_reset_by_cell"
+    assert await refusal(admin, "POST", f"{STAFF}/{account}/reset", lost) == "staff_reset_by_cell"
+
+
 async def test_the_administrator_of_a_body_manages_that_part_alone(province: Province) -> None:
     tha, nhung, decided = province.tha, province.nhung, province.decided
     base = await province.body("Đảng ủy Công an xã", tha)
@@ -107,6 +119,7 @@ async def test_the_administrator_of_a_body_manages_that_part_alone(province: Pro
     assert list(await staff_by_name(local)) == ["Hà Thị Mến"]
     renumbered = {"name": QUYET["name"], "phone": "0900000199", "kind": "official"}
     taken = decided(cells=[{"cell_id": far}])
+    thinh = {"name": stranger["name"], "phone": stranger["phone"]}
     newcomer = {"role": "administrator", "name": "Lò An", "phone": "0900000198"}
     for code, method, path, body in (
         ("not_found", "GET", f"{BODIES}/{nhung}", None),
@@ -122,6 +135,7 @@ async def test_the_administrator_of_a_body_manages_that_part_alone(province: Pro
         ("staff_installation_role", "POST", f"{BODIES}/{tha}/staff", newcomer),
         ("staff_installation_role", "PUT", f"{chung}/roles", {"roles": ["administrator"]}),
         ("staff_elsewhere", "POST", f"{BODIES}/{tha}/staff", QUYET),
+        ("staff_elsewhere", "POST", f"{BODIES}/{tha}/staff", QUYET | thinh),
         ("account_elsewhere", "POST", f"{guest}/invitation", None),
         ("account_elsewhere", "POST", f"{superior}/invitation", None),
         ("account_elsewhere", "PUT", superior, renumbered),

@@ -93,7 +93,7 @@
         </li>
       {/each}
     </Rows>
-    {#if person.managed && person.state !== 'new' && person.account_id !== self.me?.account_id}
+    {#if person.managed && !person.cell_id && person.state !== 'new' && person.account_id !== self.me?.account_id}
       <div><Button small onclick={() => show('reset')}>{t('reset')}</Button></div>
     {/if}
   {/if}
