@@ -45,10 +45,11 @@ async def release_next(services: CoreServices, way: str) -> None:
         await database.write(store.release, way, now, most=AT_A_TIME, most_pending=MAX_PENDING)
 
 
-def addressed(conn: Connection, message: MessageRow) -> InvitationMessage | None:
-    """None, and the message is dropped, if its link has been used or replaced."""
+def addressed(conn: Connection, message: MessageRow, now: datetime) -> InvitationMessage | None:
+    """None, and the message and its link are dropped, if the link would let nobody in."""
     if (invited := store.invited_by_link(conn, message.id)) is None:
         messages.drop(conn, message.id)
+        store.end_link(conn, message.id, now)
         return None
     return InvitationMessage(**asdict(message), **asdict(invited))
 

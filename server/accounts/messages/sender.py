@@ -147,7 +147,7 @@ def claim(conn: Connection, message_id: str, now: datetime) -> MessageRow | None
     pending = message is not None and message.state in ("waiting", "sending")
     if message is None or not pending or message.next_try_at > now:
         return None  # dropped, settled, or another worker's
-    if message.kind == "invite" and (message := invitations.addressed(conn, message)) is None:
+    if message.kind == "invite" and (message := invitations.addressed(conn, message, now)) is None:
         return None
     if (isinstance(message, AddressedMessage) and _is_idle(conn, message)) or (
         isinstance(message, NewsMessage) and news.is_idle(message, now)

@@ -24,7 +24,7 @@ from server.base.settings.messages import mail_address
 from server.base.shortening import shorten
 from server.base.texts import say
 from server.base.user_text import one_line
-from server.store.accounts import accounts, approvals, permissions
+from server.store.accounts import accounts, approvals, invitations, permissions
 from server.store.accounts import people as store
 from server.store.accounts.rows import CountedCell, MemberRow, RoleRow
 from server.store.bodies import administration
@@ -122,6 +122,8 @@ def change_member(conn: Connection, actor: Actor, member_id: str, body: MemberBo
                 conn, access_grants.NUMBER, actor, account_id, phone=values["phone"]
             )
         store.change_account(conn, account_id, values["phone"], values["name"])
+    if account_id and "email" in changed:
+        _prepare_new_address(conn, actor, before, account_id)
     if returns and account_id:
         _prepare_access_grant(conn, access_grants.RETURN, actor, account_id, cell=cell.name)
         _tell_of_own_entry(conn, actor, account_id, cell.id)
@@ -325,6 +327,16 @@ def _require_account_manager(conn: Connection, actor: Actor, account_id: str) ->
     )
     if not nobodys and not permissions.may_manage_account(conn, actor_id, account_id):
         raise Conflict("account_elsewhere")
+
+
+def _prepare_new_address(
+    conn: Connection, actor: Actor, member: MemberRow, account_id: str
+) -> None:
+    """Until an account has a password, its invitation may go to the managing cell's address."""
+    account = accounts.by_id(conn, account_id)
+    if account and not account.password_hash and permissions.cell_manages_account(conn, member.id):
+        _require_account_manager(conn, actor, account_id)
+        invitations.end_links_sent_to(conn, account_id, member.email, actor.now)
 
 
 def _prepare_access_grant(

@@ -175,8 +175,8 @@ class MemberPlan:
             else:
                 self._correct_member(line, member)
             self._plan_office(line, account.id, member.id, guarded=guarded, member=member)
-        elif member is not None and member.left_reason in ("died", "expelled"):
-            reason = say(f"left_reason.{member.left_reason}")
+        elif gone := self._left_the_party(account.id, member):
+            reason = say(f"left_reason.{gone.left_reason}")
             self._outcome.add("skipped", line.person.source, "has_left", reason=reason)
             return
         elif line.cell.id in self._directory.with_content:
@@ -192,6 +192,12 @@ class MemberPlan:
         for other in others:
             if self._manages_cell(other.cell_id):
                 self._plan_leave(line.person.source, other, "transferred", "leave_for", line)
+
+    def _left_the_party(self, account_id: str, listed: MemberRow | None) -> MemberRow | None:
+        """The listed cell's entry that says so, or any cell's while the person is in none."""
+        others = [] if self._current(account_id) else self._directory.memberships(account_id)
+        entries = filter(None, (listed, *others))
+        return next((one for one in entries if one.left_reason in ("died", "expelled")), None)
 
     def _correct_account(self, line: Line, account: KnownAccount) -> KnownAccount:
         """Returns the account as it will be."""

@@ -19,9 +19,11 @@ from sqlalchemy import (
     insert,
     literal,
     select,
+    tuple_,
     update,
 )
 
+from server.store.bodies.administration import ADMINISTRATORS
 from server.store.bodies.tree import OWN_BODY, on_day
 from server.store.rows import Values, fetch_all
 from server.store.tables.approvals import approval
@@ -91,12 +93,35 @@ class Tally:
     n: int
 
 
+def _trusted_email() -> Any:
+    """Any cell may add anybody and enter an address. Only that of the cell which manages the
+    account counts, and none for a role in a body, which no cell answers for."""
+    other = member.alias()
+    earlier = exists().where(
+        other.c.account_id == member.c.account_id,
+        other.c.left_at.is_(None),
+        tuple_(other.c.created_at, other.c.id) < tuple_(member.c.created_at, member.c.id),
+    )
+    in_body = role.c.cell_id.is_(None), role.c.ended_at.is_(None)
+    is_staff = exists().where(role.c.account_id == member.c.account_id, *in_body)
+    return case((earlier | is_staff, ""), else_=member.c.email)
+
+
+def _has_lost_issuer() -> Any:
+    """Such a link is refused when it is used: its issuer holds no role that may invite."""
+    inviting = role.c.role.in_(ADMINISTRATORS) | role.c.cell_id.is_not(None)
+    issuers = select(role.c.account_id).where(role.c.ended_at.is_(None), inviting)
+    return one_time_link.c.given_by.is_not(None) & one_time_link.c.given_by.not_in(issuers)
+
+
 def _people(bodies: Collection[str], today: date, now: datetime) -> Subquery:
     placed = (cell_body.c.cell_id == cell.c.id) & (cell_body.c.peer_id == "")
     stays = member.c.left_at.is_(None), member.c.temporary != "here"
     members = (
         select(
-            *member.c["account_id", "email", "cell_id"],
+            member.c.account_id,
+            _trusted_email().label("email"),
+            member.c.cell_id,
             cell.c.name.label("cell_name"),
             func.coalesce(cell_body.c.body_id, OWN_BODY).label("body_id"),
         )
@@ -126,6 +151,7 @@ def _people(bodies: Collection[str], today: date, now: datetime) -> Subquery:
         (account.c.password_hash.is_not(None), case((has_factor, "in"), else_="unfinished")),
         (was_reset, "reset"),
         (link.c.id.is_(None), "uninvited"),
+        (_has_lost_issuer(), "expired"),
         (message.c.state.in_(("held", "waiting", "sending")), "queued"),
         (message.c.state == "failed", "failed"),
         (link.c.expires_at <= now, "expired"),
@@ -262,11 +288,29 @@ class Invited:
 
 
 def invited_by_link(conn: Connection, link_id: str) -> Invited | None:
-    """None once the link is used or replaced."""
+    """None once the link is used or replaced, or the person or the issuer has left."""
     link = one_time_link
-    query = select(*account.c["name", "phone"]).join_from(link, account)
-    found = fetch_all(conn, Invited, query.where(link.c.id == link_id, link.c.used_at.is_(None)))
-    return next(iter(found), None)
+    in_a_cell = exists().where(member.c.account_id == account.c.id, member.c.left_at.is_(None))
+    has_role = exists().where(role.c.account_id == account.c.id, role.c.ended_at.is_(None))
+    query = (
+        select(*account.c["name", "phone"])
+        .join_from(link, account)
+        .where(link.c.id == link_id, link.c.used_at.is_(None))
+        .where(in_a_cell | has_role, ~_has_lost_issuer())
+    )
+    return next(iter(fetch_all(conn, Invited, query)), None)
+
+
+def end_link(conn: Connection, link_id: str, now: datetime) -> None:
+    conn.execute(update(one_time_link).filter_by(id=link_id, used_at=None).values(used_at=now))
+
+
+def end_links_sent_to(conn: Connection, account_id: str, email: str, now: datetime) -> None:
+    """Also those that are still queued for that address."""
+    mailed = message.c.id == one_time_link.c.id, message.c.way == "email"
+    query = update(one_time_link).filter_by(account_id=account_id, used_at=None)
+    sent = exists().where(*mailed, message.c.recipient == email)
+    conn.execute(query.where(sent).values(used_at=now))
 
 
 def set_expiry(conn: Connection, link_id: str, expires_at: datetime) -> None:
