@@ -149,7 +149,7 @@ from server.oversight.enrolment import member_api as enrolling
 from server.oversight.enrolment import models as en
 from server.oversight.enrolment import officer_api as enrolments
 from server.oversight.exchange import api as exchange
-from server.oversight.exchange.models import Exchange, PassBody, ReferralAnswerBody
+from server.oversight.exchange.models import Exchange, ReferralAnswerBody, ReferralBody
 from server.oversight.exchange.sync import receive_petition
 from server.oversight.exports import api as reports
 from server.oversight.monthly import api as monthly
@@ -572,8 +572,8 @@ ROUTES: list[Route] = [
     Route("POST", "/api/peer/replies", d.Envelope, Done, Who.PEER_BELOW, dispatches.receive_reply, rate=PEER_RATE),
     Route("POST", "/api/peer/petitions", d.Envelope, Done, Who.LOWER_COMMITTEE, receive_petition, max_body=256 * 1024, rate=PEER_RATE),
     Route("GET", "/api/officer/exchange", None, Exchange, Who.OFFICER, exchange.show_exchange),
-    Route("POST", "/api/officer/sessions/{session_id}/referrals", PassBody, Done, Who.READER, exchange.refer_petition),
-    Route("POST", "/api/officer/bodies/{body_id}/referrals/pass", PassBody, Done, Who.BODY_OFFICER, exchange.pass_referral),
+    Route("POST", "/api/officer/sessions/{session_id}/referrals", ReferralBody, Done, Who.READER, exchange.refer_petition),
+    Route("POST", "/api/officer/bodies/{body_id}/referrals/pass", ReferralBody, Done, Who.BODY_OFFICER, exchange.pass_referral),
     Route("POST", "/api/officer/bodies/{body_id}/referrals/answer", ReferralAnswerBody, Done, Who.BODY_OFFICER, exchange.answer_referral),
     Route("GET", "/api/officer/bodies/{body_id}/received/{dispatch_id}.{form}", None, None, Who.BODY_OFFICER, exchange.download_received, rate=HEAVY_RATE),
     Route("POST", "/api/officer/bodies/{body_id}/received/{dispatch_id}/forward", None, Done, Who.BODY_OFFICER, exchange.forward_received, rate=HEAVY_RATE),

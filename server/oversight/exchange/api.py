@@ -79,7 +79,7 @@ def _received(conn: Connection, call: Call) -> list[m.ReceivedDispatch]:
     ]
 
 
-async def refer_petition(call: Call[m.PassBody]) -> Done:
+async def refer_petition(call: Call[m.ReferralBody]) -> Done:
     """Passes a petition of this session to the body above its cell's."""
     report = await dossiers.access_dossier(call)
     session_id, petition_id = report.session_id, call.body.id
@@ -110,7 +110,7 @@ async def refer_petition(call: Call[m.PassBody]) -> Done:
     return Done()
 
 
-async def pass_referral(call: Call[m.PassBody]) -> Done:
+async def pass_referral(call: Call[m.ReferralBody]) -> Done:
     """Passes a petition that this body was given to the body above."""
 
     def write(conn: Connection) -> None:
@@ -156,7 +156,7 @@ def _author(conn: Connection, call: Call) -> str:
     return audit_log.name_of(conn, call.principal.account_id or "")
 
 
-def _step(conn: Connection, call: Call[m.PassBody], tree: Tree, body_id: str) -> ReferralStep:
+def _step(conn: Connection, call: Call[m.ReferralBody], tree: Tree, body_id: str) -> ReferralStep:
     name, by = tree.bodies[body_id].name, _author(conn, call)
     return ReferralStep(body_id=body_id, body=name, by=by, note=call.body.note, at=call.now)
 

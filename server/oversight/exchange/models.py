@@ -15,7 +15,7 @@ from server.store.federation.dispatch_models import (
 )
 
 
-class PassBody(Model):
+class ReferralBody(Model):
     id: Ident  # of the petition in its session, or of the referral
     note: Paragraphs = Field(max_length=MAX_NOTE)
 

@@ -11,7 +11,7 @@ from server.store.archive import disposals
 from server.store.boxes import ballots, cell_boxes, secrets
 from server.store.database import Connection
 from server.store.tables.federation import inbox
-from tests.server.federation.installations import Installation, introduce
+from tests.server.federation.installations import Installation, introduce, meeting_of
 from tests.server.meeting.boxes.voting_cell import rule
 
 CAST = datetime(2027, 1, 5, 3, tzinfo=UTC)
@@ -53,6 +53,7 @@ async def test_each_server_keeps_counted_ballots_for_their_term_and_while_held(
             leaving.push_async_callback(site.stop)
             await stocked(site)
         await introduce(cell, committee)
+        await cell.hold(meeting_of(cell))
         above = committee.services.database
         for site in (cell, committee):
             assert await left(site, 1) == {"counted", "forgotten", "under way", "part"}

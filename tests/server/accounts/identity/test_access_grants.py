@@ -230,6 +230,12 @@ def requests(
             "/api/me/sso/callback",
             {"code": "a", "state": "b"},
         ),
+        access_grants.LIST_INVITATIONS: ("administrator", "/api/admin/invitation-cards", None),
+        access_grants.PEER_BODY: (
+            "administrator",
+            f"/api/admin/bodies/{hands.services.keys.installation_id}/committee",
+            {"committee_id": ""},
+        ),
         access_grants.PEER_KEY: ("administrator", "/api/admin/peers/1/confirm", seen),
         access_grants.PEER_NEXT_KEY: ("administrator", "/api/admin/peers/1/key", seen),
         access_grants.PEER_ADDRESS: (
@@ -258,7 +264,7 @@ async def test_an_unlocked_phone_hands_out_nothing_and_who_gets_a_way_in_is_told
         await hands.browsers[name].ok("POST", "/api/me/factor", code)
     reset = ""
     for way, (who, path, body) in acts.items():
-        if way.to != access_grants.MEMBER:
+        if way.to != access_grants.MEMBER or way is access_grants.LIST_INVITATIONS:
             continue
         answer = await hands.browsers[who].ok(
             way.route.split()[0], path.replace("{reset}", reset), body

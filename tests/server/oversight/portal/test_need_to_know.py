@@ -90,6 +90,7 @@ BODIES: dict[str, Any] = {
     "call": {"id": "none", "answer": "confirmed"},
     "outcome": {"id": "none", "outcome": "upheld", "note": "Thử việc"},
     "release": {"id": "none", "text": "Thử việc"},
+    "referrals": {"id": "none", "note": "Thử việc"},
     "topics": {"petition": "none", "topic": "other"},
     "keeping": {"act": "ask", "reason": "Thử việc"},
 }
@@ -105,6 +106,8 @@ def status_of(method: str, url: str, follows: bool) -> int:
         return 409 if follows else 403  # not due; and a grant is only for looking
     if method == "POST" and url.endswith("/topics"):
         return 404  # it has no petition
+    if url.endswith("/referrals"):
+        return 404 if follows else 403  # likewise
     if "/witnesses/" in url:  # nobody has been asked
         return (409 if url.endswith("/reminder") else 404) if follows else 403
     if "/issued/" in url or "/papers/" in url or (method == "GET" and "/films/" in url):
