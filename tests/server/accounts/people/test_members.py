@@ -45,6 +45,7 @@ async def test_a_new_member_has_an_account_that_no_password_opens(
 async def test_an_address_is_right_or_refused_and_stays_when_nothing_is_said_of_it(
     desk: Desk, cell_id: str, member: Body
 ) -> None:
+    await desk.administer()
     made = await add(desk, cell_id, member(1, email=" Lo.An@Example.vn "))
     assert made.email == "Lo.An@example.vn"
     with pytest.raises(BadInput, match="bad_email"):
