@@ -107,7 +107,7 @@ def status_of(method: str, url: str, follows: bool) -> int:
     if method == "POST" and url.endswith("/topics"):
         return 404  # it has no petition
     if url.endswith("/referrals"):
-        return 404 if follows else 403  # likewise
+        return 404  # likewise
     if "/witnesses/" in url:  # nobody has been asked
         return (409 if url.endswith("/reminder") else 404) if follows else 403
     if "/issued/" in url or "/papers/" in url or (method == "GET" and "/films/" in url):
