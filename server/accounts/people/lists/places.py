@@ -25,6 +25,12 @@ _DIRECT = re.compile(r"(\w{1,4} )?(cac |khoi )?(chi bo (co so )?)?truc thuoc( (d
 _TAIL = re.compile(r"\s*(?:\(|[,;]|[:-]\s*\d+ \w|\b(?:(?:năm|tháng|quý) \d|tính đến)).*", re.I)
 _PREFIX = re.compile(rf"^(?:{_COMMITTEE})?(?:(?:cơ sở|bộ phận) )?(?:{_AREA} ?)?", re.I)
 _KIND = re.compile(r"\b(xã|phường|đặc khu|thị trấn|bản|thôn|xóm|ấp)\b")
+# “Cộng Hòa” is a commune.
+_SUM_OR_SIGNATURE = re.compile(
+    r"tổng (?:cộng|số)\b|(?:tổng|cộng)\s*(?:$|[:\d]|(?:xã|phường|đảng|chi bộ|toàn)\b)"
+    r"|(?:ghi chú|nơi nhận|người lập|t/m)\b|tm\.|.*\bngày\b.*\btháng\b.*\bnăm\b",
+    re.I,
+)
 _DITTO = frozenset(["nt", "nt.", "-nt-", "như trên", '"', "''", "//", "〃"])
 _OWN_CODE = re.compile(r"[\w./-]{1,40}")
 _LEVELS = ("commune", "base", "party_cell")
@@ -101,8 +107,11 @@ class PlaceTracker:
         """Whether this row without a person names a place."""
         if any(row.cells.get(one) for one in _LEVELS):
             alone = [value for one in _LEVELS if (value := row.cells.get(one))]
-            if len(alone) > 1 or not self._heading(alone[0]):
-                self._follow_columns(row, literal=False)
+            if len(alone) == 1 and self._heading(alone[0]):
+                return True
+            if any(_SUM_OR_SIGNATURE.match(normalized("NFC", one[:300])) for one in alone):
+                return False
+            self._follow_columns(row, literal=False)
             return True
         texts = (*row.cells.values(), *row.others)
         return sum(self._heading(line) for text in texts for line in text.splitlines()) > 0

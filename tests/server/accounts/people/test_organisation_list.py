@@ -148,3 +148,14 @@ def test_rows_past_the_limit_refuse_the_file_and_are_not_cut_off(monkeypatch: py
 
 def test_the_template_has_a_header_and_nobody_in_it() -> None:
     assert errors(read(template())) == [("", 0, "Danh sách không có dòng nào để nhập.")]
+
+
+@pytest.mark.parametrize("column", range(3))
+def test_sums_and_signatures_in_a_column_of_places_name_no_place(column: int) -> None:
+    listed = f"{EVERY_ROW}\nCộng Hòa"
+    ends = ["Tổng cộng: 5 đồng chí", "Cộng xã Nà Tấu", "TỔNG", "Người lập biểu", "Ghi chú: họp bù"]
+    ends += ["T/M BAN TỔ CHỨC", "Nà Tấu, ngày 02 tháng 11 năm 2026"]
+    ended = "\n".join([listed, *(";" * column + one for one in ends)])
+    places = read_organisation(ended.encode(), TODAY).places
+    assert places == read_organisation(listed.encode(), TODAY).places
+    assert "Cộng Hòa" in map(str, places)
