@@ -1,22 +1,25 @@
 """Finds or creates the bodies of a list, and at a committee their officers."""
 
 import re
+from collections.abc import Iterable, Mapping
 
 from server.accounts.bodies import editing, staff
 from server.accounts.people.lists.organisation import Organisation, Person, Source
 from server.accounts.people.lists.places import Place, Unit, body_key
 from server.base.errors import Refused
 from server.base.names import fold_for_matching, same_name
+from server.base.shortening import shorten
 from server.base.texts import say
 from server.base.tree import Body, Level
 from server.ops.onboarding.outcome import Outcome
 from server.store.accounts import approvals, people
-from server.store.bodies.administration import managed_by, staff_in
+from server.store.bodies.administration import StaffRoleHeld, managed_by, staff_in
 from server.store.caller import Actor
 from server.store.database import Connection
 from server.store.ops import rosters
 
 MAX_BODIES, MAX_OFFICERS = 2000, 2000  # each is written with the checks of its own page
+MAX_ALIKE = 10  # notes about names that differ only in diacritics
 
 
 class BodyImport:
@@ -44,6 +47,26 @@ class BodyImport:
                 self._write_body(place, source, alone=len(communes) == 1)
             except Refused as refusal:
                 self._outcome.refuse(source, refusal.message)
+        self._name_new_bodies(places)
+
+    def _name_new_bodies(self, places: Mapping[Place, Source]) -> None:
+        """A mistyped name makes another body, which a count alone does not show."""
+        tree, names, alike = self.managed.tree, list[str](), list[str]()
+        first: dict[tuple[str, str], str] = {}
+        for one in self.managed.bodies & tree.parents.keys():
+            name = tree.bodies[one].name
+            first[tree.parents[one], fold_for_matching(body_key(name))] = name
+        for place, source in places.items():
+            if (unit := place.base or place.commune) and self.ids.get(place) in self._new:
+                names.append(unit.name)
+                parent = self.ids[Place(place.commune)] if place.base else tree.root
+                other = first.setdefault((parent, fold_for_matching(unit.key)), unit.name)
+                if other != unit.name:
+                    words = {"name": unit.name, "where": str(source), "other": other}
+                    alike.append(say("list.body_alike", **words))
+        if names:
+            new = say("list.new_bodies", names=shorten("; ".join(names), 400))
+            self._outcome.notes[:0] = [*alike[:MAX_ALIKE], new]
 
     def _write_body(self, place: Place, source: Source, *, alone: bool) -> None:
         tree, unit, code = self.managed.tree, place.base or place.commune, self._code(place)
@@ -154,6 +177,20 @@ class BodyImport:
                 outcome.add("skipped", person.source, "officer_enrolled")
             else:
                 self._add_officer(person, body_id)
+        if officers:
+            self._report_unlisted(held)
+
+    def _report_unlisted(self, held: Iterable[StaffRoleHeld]) -> None:
+        """The officers of listed bodies who have no row. A list ends nobody's role."""
+        listed: dict[str, list[str]] = {self.ids[one]: [] for one in self.ids if one != Place()}
+        for person in self._listed.people:
+            if person.place in self.ids:
+                listed.setdefault(self.ids[person.place], []).append(person.name)
+        for one in held:
+            names = listed.get(one.body_id)
+            if names is not None and not any(same_name(one.name, name) for name in names):
+                body = self.managed.tree.bodies[one.body_id].name
+                self._outcome.add("skipped", Source(name=one.name), "officer_unlisted", body=body)
 
     def _add_officer(self, person: Person, body_id: str) -> None:
         if not person.phone:

@@ -1,13 +1,14 @@
 """Recognises the cells of a list among those of the installation, and plans the new ones. Pure."""
 
 import re
-from collections import defaultdict
+from collections import Counter, defaultdict
 from collections.abc import Callable, Mapping
 from dataclasses import dataclass
 
 from server.accounts.people.lists.organisation import Organisation
 from server.accounts.people.lists.party_cells import key_of
 from server.accounts.people.lists.places import Place, body_key, normalise_code
+from server.base.names import is_generated_number
 from server.base.shortening import shorten
 from server.base.texts import say
 from server.base.tree import ALWAYS, Placements
@@ -17,6 +18,8 @@ from server.store.caller import Actor
 from server.store.ops.rosters import Rosters, RosterWrites
 
 MAX_NAME = 120
+# A cell under another name keeps at least this many members, and more than this share of them.
+MIN_KEPT, KEPT_SHARE = 3, 3 / 4
 
 
 @dataclass(frozen=True, slots=True)
@@ -79,7 +82,7 @@ def plan_cells(
 def _recognise(
     places: list[Place], listed: Organisation, bodies: Bodies, rosters: Rosters
 ) -> dict[Place, CellRow]:
-    """By code; else by name, and the same body, the same committee or the same people."""
+    """By code; else by name, and the same body, committee or people; else by its people alone."""
     by_code, by_name = defaultdict[str, list[CellRow]](list), defaultdict[str, list[CellRow]](list)
     for cell in rosters.cells:
         by_code[normalise_code(cell.code) or ""].append(cell)
@@ -88,6 +91,11 @@ def _recognise(
     homes = defaultdict[Place, list[str]](list)
     for person in listed.people:
         homes[person.place].append(cell_of_phone.get(person.phone, ""))
+    by_id = {one.id: one for one in rosters.cells}
+    listed_phones = Counter(one.place for one in listed.people if one.phone)
+    known_phones = Counter(
+        cell_id for phone, cell_id in cell_of_phone.items() if not is_generated_number(phone)
+    )
 
     def coded(place: Place) -> list[CellRow]:
         return by_code[listed.codes[place]] if place in listed.codes else []
@@ -109,9 +117,24 @@ def _recognise(
         held = homes[place]
         return [one for one in namesakes(place) if 2 * held.count(one.id) > len(held)]
 
+    def in_body_with_people(place: Place) -> list[CellRow]:
+        """A merger at the committee can leave two cells of one name in a body."""
+        theirs = with_people(place)
+        return [one for one in in_body(place) if one in theirs]
+
+    def renamed(place: Place) -> list[CellRow]:
+        """Else its members would be moved to a new cell, away from their sessions."""
+        return [
+            by_id[cell_id]
+            for cell_id, n in Counter(filter(None, homes[place])).items()
+            if n >= MIN_KEPT
+            and n > KEPT_SHARE * max(listed_phones[place], known_phones[cell_id])
+            and not (place in listed.codes and by_id[cell_id].code)
+        ]
+
     found: dict[Place, CellRow] = {}
     taken: set[str] = set()
-    for candidates in (coded, in_body, in_root, with_people):
+    for candidates in (coded, in_body_with_people, in_body, in_root, with_people, renamed):
         for place in places:
             free = [] if place in found else [c for c in candidates(place) if c.id not in taken]
             if free:

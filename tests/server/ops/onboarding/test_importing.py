@@ -4,6 +4,7 @@ import pytest
 
 from server.ops.onboarding import importing
 from server.ops.onboarding.job import handle_next_list
+from server.store.tables import main as t
 from tests.server.ops.onboarding.conftest import (
     ADMINISTRATOR,
     AN,
@@ -216,3 +217,48 @@ async def test_the_job_checks_and_imports_in_a_process_of_its_own(province: Prov
     await handle_next_list(province.services)
     assert await handle_next_list(province.services) is None
     assert len(await province.roster()) == 9
+
+
+async def test_the_check_names_new_bodies_and_those_that_differ_only_in_diacritics(
+    province: Province,
+) -> None:
+    mistyped = LIST.replace("Xã Nà Tấu;Chi bộ 1;Lý A Giang", "Xã Na Tau;Chi bộ 1;Lý A Giang")
+    notes = (await province.check(mistyped))["summary"]["notes"]
+    assert "Cấp ủy mới: Xã Mường Tha; Xã Nà Tấu; Xã Na Tau." in notes
+    assert any("“Xã Na Tau” (dòng 7) chỉ khác dấu với “Xã Nà Tấu”" in one for one in notes)
+    await province.imported(LIST)
+    notes = (await province.check(mistyped))["summary"]["notes"]
+    assert any("chỉ khác dấu với “Đảng ủy xã Nà Tấu”" in one for one in notes)
+
+
+async def test_a_cell_under_another_name_is_recognised_by_its_members(province: Province) -> None:
+    await province.imported(LIST)
+    await province.hold_session(AN)
+    renamed = LIST.replace("Tha;Chi bộ 1", "Tha;Chi bộ bản Mới")
+    ((_, finding),) = said(await province.check(renamed), "skipped")
+    assert "“Chi bộ 1”" in finding
+    assert await province.imported(renamed) == {}
+    halved = renamed.replace("bản Mới", "bản Cũ", 2)
+    assert (await province.check(halved))["summary"]["counts"]["cells"] == 2
+
+
+@pytest.mark.parametrize("settings", [{"CHIBO_KIND": "committee"}])
+async def test_an_officer_who_is_no_longer_listed_is_reported(province: Province) -> None:
+    stays = f"{LIST}\nXã Mường Tha;;Mùa A Sùng;0933000001;;Cán bộ theo dõi;"
+    await province.imported(f"{stays}\nXã Nà Tấu;;Mùa A Phong;{PUPPET};;Cán bộ theo dõi;")
+    (finding,) = (await province.check(stays))["summary"]["findings"]
+    assert (finding["severity"], finding["name"]) == ("skipped", "Mùa A Phong")
+    for partial in (LIST, without("Nà Tấu", stays)):
+        assert said(await province.check(partial), "skipped") == []
+
+
+async def test_cells_of_one_name_in_a_body_are_told_apart_by_their_members(
+    province: Province,
+) -> None:
+    merged = LIST.replace("Nà Tấu;Chi bộ 1", "Mường Tha;Chi bộ 2")
+    await province.imported(merged)
+    namesakes = t.cell.update().values(name="Chi bộ 1")
+    await province.services.database.write(lambda conn: conn.execute(namesakes))
+    for other in ("Nà Tấu;Chi bộ 1", "Mường Tha;Chi bộ 1"):
+        one_cell = without(other).replace("Nà Tấu", "Mường Tha")
+        assert await province.imported(one_cell) == {}
