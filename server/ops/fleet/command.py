@@ -10,6 +10,7 @@ from datetime import timedelta
 from typing import Any
 
 from server.accounts.identity.installation import register_installation
+from server.accounts.people.lists.places import body_key
 from server.base.errors import BadInput
 from server.base.fingerprints import fingerprint, normalise_typed_code
 from server.base.machine import format_size
@@ -88,8 +89,13 @@ def _print(rows: Sequence[Row], as_json: bool) -> None:
 def _find_body(tree: Tree, named: str) -> str:
     """The existing body with this id, code or name. Raises BadInput."""
     existing = [tree.bodies[one] for one in (tree.root, *tree.parents)]
-    for field in ("id", "code", "name"):
-        found = [one.id for one in existing if getattr(one, field) == one_line(named) != ""]
+    wanted = one_line(named)
+    for found in (
+        [one.id for one in existing if one.id == wanted],
+        [one.id for one in existing if one.code == wanted != ""],
+        [one.id for one in existing if one.name == wanted],
+        [one.id for one in existing if body_key(one.name) == body_key(wanted)],
+    ):
         if len(found) > 1:
             raise BadInput("pair_body_ambiguous", name=named)
         if found:
@@ -121,6 +127,8 @@ def _issue_codes(conn: Connection, actor: Actor, options: Namespace) -> list[Row
 async def _join(services: CoreServices, actor: Actor, options: Namespace) -> list[Row]:
     if options.fingerprint is None and (options.body or options.all):
         raise BadInput("pair_body_unconfirmed")
+    if options.body:  # before the code is used up
+        _find_body(await services.database.read(tree_on, actor.today), options.body)
     peer_id = await enrolment.join(services, actor, options.url, options.code)
     if options.fingerprint is not None:
         await services.database.write(_confirm, actor, [options.fingerprint], options, peer_id)

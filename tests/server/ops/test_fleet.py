@@ -59,6 +59,10 @@ async def test_a_script_pairs_many_bodies_and_the_committee_sees_their_health(
         body = Body(f"b{code}", "base", f"Đảng bộ {code}", code, ALWAYS, None, "", "")
         await services.database.write(create_body, body, services.keys.installation_id)
     codes = await pair(province, "code", "--all", "--hours", "24")
+    joining = "join", codes[1]["url"], codes[1]["code"], "--fingerprint", codes[1]["fingerprint"]
+    with pytest.raises(Refused, match="pair_body_unknown"):
+        await pair(cells, *joining, "--body", "Xã Ba")
+    assert await pair(province, "list") == []
     prints = []
     for site, one in zip((commune, cells), codes, strict=True):
         args = one["url"], one["code"], "--fingerprint", one["fingerprint"]
