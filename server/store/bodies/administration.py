@@ -11,7 +11,7 @@ from server.base.tree import Cell, Tree
 from server.store.bodies.tree import OWN_BODY, bodies_of_role, body_of_cell, on_day, tree_on
 from server.store.rows import fetch_all
 from server.store.tables.bodies import body, body_parent, cell_body
-from server.store.tables.federation import peer
+from server.store.tables.federation import enrolment_code, peer
 from server.store.tables.main import account, member, reset, role
 from server.store.tables.tree_changes import tree_change
 
@@ -180,8 +180,8 @@ def is_committee_above(conn: Connection, peer_id: str) -> bool:
 
 
 def body_has_history(conn: Connection, body_id: str) -> bool:
-    """Whether it was ever used: any table but those of its own creation names it."""
-    own = {body_parent.c.body_id, tree_change.c.body_id}
+    """Whether it was ever used: any table but those of its creation and pairing codes names it."""
+    own = {body_parent.c.body_id, tree_change.c.body_id, enrolment_code.c.body_id}
     names = ("body_id", "parent_id", "successor_id", "other_id")
     columns = [
         column
@@ -198,6 +198,6 @@ def body_has_history(conn: Connection, body_id: str) -> bool:
 
 
 def delete_body(conn: Connection, body_id: str) -> None:
-    for table in (role, tree_change, body_parent):
+    for table in (role, tree_change, body_parent, enrolment_code):
         conn.execute(delete(table).where(table.c.body_id == body_id))
     conn.execute(delete(body).where(body.c.id == body_id))

@@ -7,6 +7,7 @@ from server.base.times import vietnam_day
 from server.store.bodies.tree import body_of_cell
 from server.store.bodies.tree_changes import names_on
 from server.store.database import Connection
+from server.store.federation.peers import put_code
 from server.store.tables.federation import inbox, peer
 from server.store.tables.oversight import told_cell
 from tests.server.accounts.bodies.conftest import BODIES, NHUNG, THA, Province, refusal
@@ -56,6 +57,7 @@ async def test_a_change_that_breaks_the_tree_is_refused_and_changes_nothing(
     again = {"name": "Chi bộ 2", "body_id": tha}
     assert await refusal(province.admin, "POST", "/api/cells", again) == "cell_exists"
     assert (await listed(province), await committees(province)) == before
+    await province.services.database.write(put_code, "unused", province.clock(), base)
     await province.admin.ok("DELETE", f"{BODIES}/{base}")
     assert base not in await listed(province)
 
