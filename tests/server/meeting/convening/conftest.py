@@ -158,6 +158,6 @@ def ruled(monkeypatch: pytest.MonkeyPatch) -> Callable[..., Any]:
         old = rules_at(STARTS.date())
         entries = [replace(r, value=changed.get(r.key, r.value)) for r in old.entries]
         rules = RuleSet.of(old.label, entries)
-        monkeypatch.setattr(preparation, "rules_on", lambda _conn, _day: rules)
+        monkeypatch.setattr(preparation, "rules_of_cell", lambda _conn, _cell, _day: rules)
 
     return in_force
