@@ -222,8 +222,13 @@ def _grant(
 
 
 def _tell_of_own_entry(conn: Connection, actor: Actor, account_id: str, cell_id: str) -> None:
+    """Also of an account whose password the actor may have set while it was outside the cell."""
     if account_id == actor.account_id:
         second_person.tell_leaders(conn, actor, cell_id, "own_entry", account_id)
+        return
+    was_reset = accounts.was_reset(conn, account_id)
+    if was_reset and actor.account_id in second_person.people_behind(conn, account_id):
+        second_person.tell_leaders(conn, actor, cell_id, "entry_after_reset", account_id)
 
 
 def delete_member(conn: Connection, actor: Actor, member_id: str) -> None:

@@ -90,6 +90,25 @@ async def test_staff_cannot_reset_a_member_without_their_cell(province: Province
     assert await refusal(admin, "POST", f"{STAFF}/{account}/reset", lost) == "staff_reset_by_cell"
 
 
+async def test_a_cell_is_told_when_somebody_returns_whom_the_administrator_has_reset(
+    province: Province,
+) -> None:
+    admin, cell = province.admin, await province.cell("Chi bộ 1", province.tha)
+    leader = await province.member(cell, "Lò Văn Chung", "0900000101")
+    await admin.ok("PUT", f"/api/members/{leader['id']}/roles", {"roles": ["secretary"]})
+    entry = f"/api/members/{(await province.member(cell, **PERSON))['id']}"
+    await admin.ok("PUT", entry, PERSON | {"kind": "official", "left_at": "2020-01-01"})
+    account, _ = await province.staff(province.tha, "officer", **PERSON)
+    _, colleague = await province.staff(province.tha, "officer", "Hà Thị Mến", "0900000142")
+    await admin.ok("POST", f"{STAFF}/{account}/reset", {"reason": "Mất điện thoại"})
+    (asked,) = (await colleague.ok("GET", "/api/me/approvals"))["approvals"]
+    await colleague.ok("POST", f"/api/me/approvals/{asked['id']}", {"approve": True})
+    (reset,) = (await admin.ok("GET", "/api/admin/resets"))["resets"]
+    await admin.ok("POST", f"/api/admin/resets/{reset['id']}/approve")
+    await admin.ok("PUT", entry, PERSON | {"kind": "official"})
+    assert "cấp lại mật khẩu" in await province.told(leader["account_id"])
+
+
 async def test_the_administrator_of_a_body_manages_that_part_alone(province: Province) -> None:
     tha, nhung, decided = province.tha, province.nhung, province.decided
     base = await province.body("Đảng ủy Công an xã", tha)
