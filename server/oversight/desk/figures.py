@@ -11,6 +11,7 @@ from server.meeting.followup.session_summary import Roll, roll_of
 from server.oversight.desk.models import SessionFigures
 from server.session.law.scoring import score_sheet
 from server.session.log.state import Attendance, Member, State
+from voting.errors import RuleMissing
 from voting.kinds import PARTIAL, least_minutes
 from voting.rules import RuleSet
 
@@ -34,8 +35,11 @@ class Kept(Model):
 
     def measured_by(self, rules: RuleSet) -> Self:
         """With the least length and lead time of these rules in place of the log's."""
-        minutes = least_minutes(self.roll.kind, rules) if self.roll else self.least_minutes
-        lead = rules.number("materials.lead_days") * 24
+        try:
+            minutes = least_minutes(self.roll.kind, rules) if self.roll else self.least_minutes
+            lead = rules.number("materials.lead_days") * 24
+        except RuleMissing:  # the session is older than these rules
+            return self
         return self.model_copy(update={"least_minutes": minutes, "least_lead_hours": lead})
 
 
