@@ -25,6 +25,7 @@ class Stay:
     until: datetime
     figures: bool
     readable: bool
+    body_id: str
 
 
 @dataclass(frozen=True, slots=True)
@@ -58,6 +59,15 @@ class AccessScope:
 
     def is_below(self, cell: Cell) -> bool:
         return self.placements.body_of(cell) in self.below
+
+    def body_at(self, cell: Cell, at: datetime) -> str:
+        """The cell's body at that time if the officer oversees it, or else its present one."""
+        stay = self._stay(cell, at)
+        return stay.body_id if stay else self.placements.body_of(cell)
+
+    def bodies_of(self, cell: Cell) -> set[str]:
+        """All that `body_at` can name."""
+        return {self.placements.body_of(cell), *(one.body_id for one in self.former.get(cell, ()))}
 
     def knows_cell(self, cell: Cell) -> bool:
         return self.oversees(cell) or cell in self.former

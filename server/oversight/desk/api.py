@@ -112,9 +112,14 @@ def _period_history(conn: Connection, call: Call) -> History:
     )
     if len(rows) > MAX_SESSIONS:
         raise BadInput("period_too_large")
+
+    def is_wanted(one: SessionSummary) -> bool:
+        body_id = scope.body_at((one.peer_id, one.cell_id), one.starts_at)
+        return one.starts_at >= begin and (bodies is None or body_id in bodies)
+
     return History(
         name=say("desk.month" if named[2] else "desk.year", month=first, year=year),
-        sessions=[one for one in _summarise(conn, call, scope, rows) if one.starts_at >= begin],
+        sessions=list(filter(is_wanted, _summarise(conn, call, scope, rows))),
     )
 
 
@@ -149,7 +154,7 @@ def _summarise(
             figures, found = stored.figures, find_anomalies(stored, before, limits)
             before.append(stored)
         readable = scope.covers_session(cell, row.session_id, row.starts_at)
-        body_id = scope.placements.body_of(cell)
+        body_id = scope.body_at(cell, row.starts_at)
         seen = {
             "readable": readable,
             "title": row.title if readable else "",

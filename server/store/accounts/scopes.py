@@ -36,7 +36,7 @@ def access_scope(
 
     def stay(cell: Cell, since: date, until: date, body: str) -> Stay:
         readable = body in own and account_id in named.get((cell, body), (account_id,))
-        return Stay(_midnight(since), _midnight(until), readable or body in below, readable)
+        return Stay(_midnight(since), _midnight(until), readable or body in below, readable, body)
 
     former = {
         cell: stays

@@ -91,11 +91,12 @@ def summaries_between(
     most: int,
     bodies: Collection[str] | None = None,
 ) -> Sequence[SummaryRow]:
-    """With `bodies`, only of the cells that are now in one of them."""
+    """With `bodies`, only of the cells that are or were in one of them."""
     query = _visible_sessions(sight).where(summary.c.starts_at >= begin, summary.c.starts_at < end)
     if bodies is not None:
-        body_of = sight.placements.body_of
-        query = query.where(cell_filter(sight, summary, lambda one: body_of(one) in bodies))
+        query = query.where(
+            cell_filter(sight, summary, lambda one: any(x in bodies for x in sight.bodies_of(one)))
+        )
     return fetch_all(conn, SummaryRow, query.limit(most))
 
 

@@ -143,6 +143,20 @@ async def test_a_search_finds_only_what_the_officer_may_read(
     ]
 
 
+async def test_figures_list_a_session_under_the_body_of_its_day(province: Province) -> None:
+    """As the month's sums and the signed summaries do."""
+    (above,) = officers(province, "province")
+    years = {vietnam_day(province.clock() - timedelta(days=back)).year for back in (1, 15)}
+
+    async def listed(body: str) -> dict[str, str]:
+        paths = (f"/api/officer/periods/{y}/figures?body={province.body(body)}" for y in years)
+        rows = [one for path in paths for one in (await above.ok("GET", path))["sessions"]]
+        return {x["session_id"]: x["body_name"] for x in rows if x["cell_id"] == "cell-moved"}
+
+    assert await listed("east") == {"session-before": "Đảng ủy east"}
+    assert await listed("west") == {"session-after": "Đảng ủy west"}
+
+
 async def test_a_lower_body_cannot_undo_a_higher_ones_permit_or_revocation(
     database_url: str, tmp_path: Path
 ) -> None:
