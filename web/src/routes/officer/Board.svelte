@@ -48,7 +48,7 @@
 
   const t = texts(desk);
   const asks = texts(access);
-  const grants = resource(() => get('/api/officer/grants'));
+  const grants = resource(() => get('/api/officer/grants')).poll(60_000);
   let asking = $state.raw<CellTile | null>(null);
   const feed = new BoardFeed();
   $effect(() => {
@@ -149,11 +149,11 @@
   <Notices />
   <main class="board">
     <aside aria-label={t('board.running')}>
-      <Tasks {board} />
+      <Tasks {board} requests={grants.value?.grants.filter((one) => one.to_decide) ?? []} />
       <Running tiles={board.tiles} />
       <ErrorText text={grants.error} />
       {#if grants.value?.grants.length}
-        <h2>{asks('grant.title')}</h2>
+        <h2 id="xin-xem" tabindex="-1">{asks('grant.title')}</h2>
         <GrantList grants={grants.value} ondecided={grants.reload} />
       {/if}
       <Button small kind="quiet" href="/quy-dinh">{t('board.rules')}</Button>

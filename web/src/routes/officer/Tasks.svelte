@@ -6,9 +6,10 @@
   import ErrorText from '$lib/ui/ErrorText.svelte';
   import { Action } from '$lib/action.svelte';
   import { get, post } from '$lib/api/client';
-  import type { CellBoard, CellTile } from '$lib/api/types';
+  import type { CellBoard, CellTile, Grant } from '$lib/api/types';
   import { texts } from '$lib/i18n';
   import { day } from '$lib/i18n/format';
+  import { access } from '$texts/vi/access';
   import { answers } from '$texts/vi/answers';
   import { desk } from '$texts/vi/desk';
   import { dispatches } from '$texts/vi/dispatches';
@@ -18,7 +19,7 @@
   import Answers from './Answers.svelte';
   import { hourOrDay, shortName } from './board';
 
-  let { board }: { board: CellBoard } = $props();
+  let { board, requests }: { board: CellBoard; requests: Grant[] } = $props();
 
   const t = texts(desk);
   let whole = $state(false);
@@ -33,7 +34,11 @@
   const passed = $derived(exchangeTasks(between.value));
   const summaries = resource(() => get('/api/officer/due-summaries'));
   const owed = $derived(dueTasks(summaries.value));
-  const count = $derived([board.disputes, tasks, more, asked, passed, owed].flat().length);
+  const count = $derived(
+    [board.disputes, tasks, more, asked, passed, requests, owed].flat().length,
+  );
+
+  const showRequests = () => document.getElementById('xin-xem')?.focus();
 
   const action = new Action();
   const reminded = $state<CellTile['session_id'][]>([]);
@@ -141,6 +146,17 @@
       <li>
         <div id="passed-{id}"><b>{title}</b><span class="meta">{detail}</span></div>
         <Button small kind="quiet" href="/cap-tren/y-kien" aria-describedby="passed-{id}"
+          >{say('task.open')}</Button
+        >
+      </li>
+    {/each}
+    {#each requests as { id, cell_name, name } (id)}
+      <li>
+        <div id="request-{id}">
+          <b>{shortName(cell_name)}</b>
+          <span class="meta">{texts(access)('grant.task', { name })}</span>
+        </div>
+        <Button small kind="quiet" onclick={showRequests} aria-describedby="request-{id}"
           >{say('task.open')}</Button
         >
       </li>
