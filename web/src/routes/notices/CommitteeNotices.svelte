@@ -14,6 +14,8 @@
   const sent = resource(() => get('/api/officer/notices'));
   const reminded = $state<string[]>([]);
   const known = async () => onlyCells(await get('/api/officer/cells'));
+  const addressees = resource(known);
+  const to = $derived(addressees.value?.bodies?.length ? 'bodies' : 'cells');
   const choices = async () => choicesOf(await known());
 
   async function send(said: { title: string; text: string }, chosen: string[] | null) {
@@ -30,7 +32,7 @@
     (sent.value = await post(`/api/officer/notices/${id}/withdraw`));
 </script>
 
-<WriteNotice title={t('committee.title')} to="cells" {choices} onsend={send} />
+<WriteNotice title={t('committee.title')} {to} {choices} onsend={send} />
 <Loaded of={sent}>
   {#snippet children({ notices })}
     {#each notices as notice (notice.id)}

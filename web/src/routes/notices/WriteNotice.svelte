@@ -13,7 +13,7 @@
 
   interface Props {
     title: string;
-    to: 'members' | 'cells';
+    to: 'members' | 'cells' | 'bodies';
     choices: () => Promise<{ value: string; label: string }[]>;
     /** `chosen` is null for all. */
     onsend: (words: { title: string; text: string }, chosen: string[] | null) => Promise<void>;
