@@ -53,6 +53,7 @@ export const witnesses = (): Witnesses => ({
   open_disputes: 0,
   to_remind: 1,
   no_reminder: '',
+  read_only: false,
 });
 
 export const linkedStatement = () => ({

@@ -108,6 +108,7 @@ class Witnesses(Model):
     open_disputes: int
     to_remind: int
     no_reminder: str  # why not now
+    read_only: bool  # the reader has a grant, or is of the cell's former body
 
 
 class SettleDisputeBody(Model):

@@ -44,9 +44,7 @@ async def _change(call: Call, act: Callable[[Connection, ReceivedReport], None])
     report = await access_dossier(call)
 
     def write(conn: Connection) -> None:
-        scope = assignments.access_scope(conn, call.principal.account_id or "", call.actor.today)
-        cell = assignments.cell_of(conn, report.session_id)
-        if cell is None or not scope.assigned_to(cell):
+        if not _follows_cell(conn, call):
             raise Forbidden("witnesses_of_others")
         store.round_of(conn, report.session_id, lock=True)
         act(conn, report)
@@ -56,16 +54,28 @@ async def _change(call: Call, act: Callable[[Connection, ReceivedReport], None])
     return await call.services.database.read(_witnesses, call)
 
 
+def _follows_cell(conn: Connection, call: Call) -> bool:
+    if (cell := assignments.cell_of(conn, call.path["session_id"])) is None:
+        return False
+    me = call.principal.account_id or ""
+    return assignments.access_scope(conn, me, call.actor.today, cell).assigned_to(cell)
+
+
 def _witnesses(conn: Connection, call: Call) -> m.Witnesses:
     hearing = load_hearing(conn, call.path["session_id"])
-    refusal = _reminder_refusal(hearing, call.now)
+    refusal, follows = _reminder_refusal(hearing, call.now), _follows_cell(conn, call)
+    members = [_witness(conn, call, one, hearing) for one in hearing.members]
+    if not follows:  # the numbers are today's, from a register that this reader may not open
+        hidden = {"phone": "", "phone_verified": False, "demo_link": ""}
+        members = [one.model_copy(update=hidden) for one in members]
     return m.Witnesses(
         asked_at=hearing.round.asked_at if hearing.round else None,
         obstacles=[one.sentence for one in obstacles(hearing, call.services.config)],
-        members=[_witness(conn, call, one, hearing) for one in hearing.members],
+        members=members,
         open_disputes=sum(said.is_open_dispute for one in hearing.members for said in one.answers),
-        to_remind=len(_to_remind(conn, call, hearing)),
+        to_remind=len(_to_remind(conn, call, hearing)) if follows else 0,
         no_reminder=refusal.message if refusal else "",
+        read_only=not follows,
     )
 
 

@@ -3,8 +3,10 @@
 from dataclasses import replace
 from datetime import UTC, datetime, timedelta
 
+from server.base.times import vietnam_day
 from server.oversight.confirmations.asking import ask_members
 from server.oversight.confirmations.witnesses import load_hearing, obstacles
+from server.store.bodies.tree import place_cell
 from server.store.database import Connection, Database
 from server.store.oversight import confirmations as store
 from server.store.schema import upgrade
@@ -27,6 +29,7 @@ from tests.server.oversight.confirmations.members import (
     third_answer,
     visitor,
 )
+from tests.server.oversight.monthly.reports import add_body
 from tests.server.oversight.portal.test_officer import Pair, delivered
 
 
@@ -156,3 +159,26 @@ async def test_only_the_demo_shows_the_officer_a_members_link(pair: Pair) -> Non
     async with await committee.officer() as officer, visitor(committee) as http:
         token = (await listed(officer))[4]["demo_link"].rpartition("/")[2]
         assert (await opened(http, token))["statement"]["name"] == "Đảng viên 04"
+
+
+async def test_a_former_body_gets_no_numbers_and_nothing_to_enter(pair: Pair) -> None:
+    committee = pair[1]
+    await delivered(pair, held(pair[0]))
+    await registered(committee, 6, phone="0900000111")
+    await ask_members(committee.services)
+    root = committee.services.keys.installation_id
+
+    def move(conn: Connection) -> None:
+        add_body(conn, "base", root, "base")
+        place_cell(conn, ("installation1", "cell1"), "base", vietnam_day(datetime.now(UTC)))
+        conn.execute(followed.update().values(starts_at=datetime.now(UTC) - timedelta(days=2)))
+
+    async with await committee.officer() as officer:
+
+        async def shown() -> tuple[set[str], bool]:
+            found = ok(await officer.get(WITNESSES))
+            return {one["phone"] for one in found["members"]}, found["read_only"]
+
+        assert await shown() == ({"0900000111"}, False)
+        await committee.services.database.write(move)
+        assert await shown() == ({""}, True)

@@ -15,9 +15,10 @@
     id: string;
     member: Witness;
     dispute: DisputeShown;
+    readOnly: boolean;
     onchange: (list: Witnesses) => void;
   }
-  let { id, member, dispute, onchange }: Props = $props();
+  let { id, member, dispute, readOnly, onchange }: Props = $props();
   const t = texts(witnesses);
   const action = new Action();
   const base = $derived(`/api/officer/sessions/${id}/witnesses` as const);
@@ -65,7 +66,7 @@
         note: dispute.outcome_note,
       })}
     </p>
-  {:else}
+  {:else if !readOnly}
     <div>
       <Button small onclick={() => begin('release')}>{t('release')}</Button>
       <Button small onclick={() => begin('settle')}>{t('settle')}</Button>

@@ -32,7 +32,8 @@
       .flatMap((member) => member.disputes.map((one): [Witness, DisputeShown] => [member, one]))
       .sort(([, a], [, b]) => Number(!!a.outcome) - Number(!!b.outcome)),
   );
-  const toCall = $derived(members.filter((one) => one.sampled && !one.answer));
+  const readOnly = $derived(!!list.value?.read_only);
+  const toCall = $derived(readOnly ? [] : members.filter((one) => one.sampled && !one.answer));
 
   function changed(next: Witnesses) {
     list.value = next;
@@ -70,9 +71,11 @@
     {#if one.demo_link}
       <Button kind="quiet" small href={one.demo_link} target="_blank">{t('demo')}</Button>
     {/if}
-    <Button kind="quiet" small onclick={() => (calling = one)}
-      >{t('enter')}<span class="sr"> {one.statement.name}</span></Button
-    >
+    {#if !readOnly}
+      <Button kind="quiet" small onclick={() => (calling = one)}
+        >{t('enter')}<span class="sr"> {one.statement.name}</span></Button
+      >
+    {/if}
   </li>
 {/snippet}
 
@@ -81,7 +84,7 @@
   <Loaded of={list}>
     {#snippet children({ obstacles })}
       {#each disputes as [member, dispute] (dispute.id)}
-        <WitnessDispute {id} {member} {dispute} onchange={changed} />
+        <WitnessDispute {id} {member} {dispute} {readOnly} onchange={changed} />
       {/each}
       {#each obstacles as sentence (sentence)}<p class="second">{sentence}</p>{/each}
       {#if toCall.length}
