@@ -17,6 +17,7 @@ const before = { ...counts(30, 27, { attended: 560 }), month: '2026-10' };
 const row = (id: string, name: string, of: S['MonthCounts'], number = ''): S['BodyRow'] => ({
   ...{ id, name, open: true, counts: of, before: of.cells ? before : null },
   ...{ summary_number: number, summary_unchecked: false, owed_month: number ? '' : month },
+  summary_outdated: false,
 });
 
 const session: S['CountedSession'] = {
@@ -48,6 +49,7 @@ const province = (): S['BodyMonth'] => ({
       ...{ waits_because: '', findings: [] },
     },
   ],
+  changed_since_signed: false,
 });
 
 const base = `/api/officer/bodies/tinh/months/${month}`;

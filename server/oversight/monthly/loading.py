@@ -78,6 +78,18 @@ class LoadedMonth:
         counts = self.counts(body_id)
         return bool(counts.cells or counts.bodies_missing)
 
+    def differs_from_summary(self, body_id: str) -> bool:
+        """Whether any sum is no longer the one that the body signed last."""
+        signed = self.newest_summary(body_id)
+        return signed is not None and MonthCounts(**signed.counts) != self.counts(body_id)
+
+    def needs_correction(self, body_id: str) -> bool:
+        """Whether reports have come or moved away, or a lower summary has come, since it signed."""
+        if (signed := self.newest_summary(body_id)) is None:
+            return False
+        then, now = MonthCounts(**signed.counts), self.counts(body_id)
+        return now.sessions != then.sessions or now.bodies_missing < then.bodies_missing
+
     def children(self, body_id: str) -> list[str]:
         """By name. The bodies below one on another installation are counted in its summary."""
         found = self.tree.children(body_id)

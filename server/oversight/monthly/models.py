@@ -56,6 +56,7 @@ class BodyRow(BodyLink):
     before: MonthTrend | None  # the month before
     summary_number: str  # empty: none was signed for this month
     summary_unchecked: bool
+    summary_outdated: bool  # it covers other reports than `counts` does
     owed_month: str  # the last ended month, if its summary has not come
 
 
@@ -71,6 +72,7 @@ class BodyMonth(BodyLink):
     bodies: list[BodyRow]  # the most urgent first
     cells: list[ShownCell]  # directly in it
     summaries: list[SignedSummary]  # the newest first
+    changed_since_signed: bool  # `counts` are not those of the newest summary
 
 
 class DueSummary(BodyLink):

@@ -8,7 +8,7 @@ from server.base.names import title_order
 from server.base.tree import Tree
 from server.oversight.monthly.calendar import midnight, month_of, shifted
 from server.oversight.monthly.drafting import upper_name
-from server.oversight.monthly.figures import MonthCell, MonthCounts, behind, urgency
+from server.oversight.monthly.figures import MonthCell, behind, urgency
 from server.oversight.monthly.loading import LoadedMonth, carried_cells, load_months, trends
 from server.oversight.monthly.models import (
     BodyLink,
@@ -54,6 +54,7 @@ def body_month(
         bodies=sorted(rows, key=lambda one: urgency(one.counts, bool(one.owed_month))),
         cells=sorted(cells, key=_needs_nothing),
         summaries=[_signed(conn, tree, one) for one in signed],
+        changed_since_signed=now.differs_from_summary(body_id),
     )
 
 
@@ -78,6 +79,7 @@ def _body_row(
         before=loaded[1].trend(body_id),
         summary_number=signed.number if signed else "",
         summary_unchecked=any(one["level"] == "unchecked" for one in findings),
+        summary_outdated=loaded[0].needs_correction(body_id),
         owed_month=ended.month if ended.lacks_summary(body_id) else "",
     )
 
@@ -143,15 +145,7 @@ def due_summaries(conn: Connection, account_id: str, today: date) -> list[DueSum
             continue
         (loaded,) = load_months(conn, body.id, month, today, earlier=0)
         if body.id not in loaded.remote:
-            outdated = _is_outdated(loaded, body.id)
+            outdated = loaded.needs_correction(body.id)
             if outdated or loaded.lacks_summary(body.id):
                 due.append(DueSummary.from_row(body, month=month, correction=outdated))
     return due
-
-
-def _is_outdated(loaded: LoadedMonth, body_id: str) -> bool:
-    """Whether a report or a lower summary has come since the body signed its own."""
-    if (signed := loaded.newest_summary(body_id)) is None:
-        return False
-    then, now = MonthCounts(**signed.counts), loaded.counts(body_id)
-    return now.sessions > then.sessions or now.bodies_missing < then.bodies_missing

@@ -1,6 +1,8 @@
 """A month's figures from the stored rows, on both databases."""
 
+from dataclasses import replace
 from datetime import date
+from types import SimpleNamespace
 
 import pytest
 
@@ -191,6 +193,29 @@ def test_the_province_sees_urgent_bodies_first_and_reads_no_dossier(conn_test):
         assert (cell.cell_id, len(cell.sessions), cell.readable) == ("c", 1, [])
         assert [one.month for one in views.due_summaries(conn, "of A", TODAY)] == [MONTH]
         assert views.due_summaries(conn, "above", TODAY) == [], "nobody is above the province"
+
+    conn_test(check)
+
+
+def test_a_late_report_or_a_backdated_move_outdates_a_signed_summary(conn_test):
+    def check(conn: Connection) -> None:
+        for cell in "abc":
+            add_cell(conn, cell, "A")
+        report(conn, "a", "2025-03-03")
+        signed = SimpleNamespace(body_id="A", peer_id="", counts=dict(figures_of(conn, "A").counts))
+
+        def state() -> tuple[bool, bool]:
+            (loaded,) = load_months(conn, "A", MONTH, TODAY, earlier=0)
+            loaded = replace(loaded, summaries=[signed])
+            return loaded.differs_from_summary("A"), loaded.needs_correction("A")
+
+        assert state() == (False, False)
+        tree.place_cell(conn, (PEER, "a"), "B", date(2025, 3, 1))
+        assert state() == (True, True)
+        report(conn, "b", "2025-03-04", 5)
+        assert state() == (True, False), "as many reports as were signed for, but others"
+        report(conn, "c", "2025-03-05")
+        assert state() == (True, True)
 
     conn_test(check)
 

@@ -9090,6 +9090,8 @@ export interface components {
             cells: components["schemas"]["ShownCell"][];
             /** Summaries */
             summaries: components["schemas"]["SignedSummary"][];
+            /** Changed Since Signed */
+            changed_since_signed: boolean;
         };
         /** BodyRow */
         BodyRow: {
@@ -9105,6 +9107,8 @@ export interface components {
             summary_number: string;
             /** Summary Unchecked */
             summary_unchecked: boolean;
+            /** Summary Outdated */
+            summary_outdated: boolean;
             /** Owed Month */
             owed_month: string;
         };
@@ -14338,6 +14342,11 @@ export interface components {
             /** Groups */
             groups: components["schemas"]["PartyGroup"][];
         };
+        /** PassBody */
+        PassBody: {
+            /** Person */
+            person: string;
+        };
         /**
          * PasskeyAnswer
          * @description What `navigator.credentials` gave, written likewise.
@@ -15491,6 +15500,13 @@ export interface components {
             id: string;
             /** Text */
             text: string;
+        };
+        /** ReferralBody */
+        ReferralBody: {
+            /** Id */
+            id: string;
+            /** Note */
+            note: string;
         };
         /**
          * ReferralStep
@@ -18847,6 +18863,8 @@ export interface components {
             to_remind: number;
             /** No Reminder */
             no_reminder: string;
+            /** Read Only */
+            read_only: boolean;
         };
         /**
          * WordRun
@@ -18985,11 +19003,6 @@ export interface components {
                 [key: string]: string;
             };
         };
-        /** PassBody */
-        server__documents__issuing__models__PassBody: {
-            /** Person */
-            person: string;
-        };
         /** HeldSession */
         server__federation__protocol__recovery_models__HeldSession: {
             /** Session Id */
@@ -19012,13 +19025,6 @@ export interface components {
              * Format: date-time
              */
             starts_at: string;
-        };
-        /** PassBody */
-        server__oversight__exchange__models__PassBody: {
-            /** Id */
-            id: string;
-            /** Note */
-            note: string;
         };
     };
     responses: never;
@@ -29444,7 +29450,7 @@ export interface operations {
         };
         requestBody: {
             content: {
-                "application/json": components["schemas"]["server__documents__issuing__models__PassBody"];
+                "application/json": components["schemas"]["PassBody"];
             };
         };
         responses: {
@@ -33018,7 +33024,7 @@ export interface operations {
         };
         requestBody: {
             content: {
-                "application/json": components["schemas"]["server__oversight__exchange__models__PassBody"];
+                "application/json": components["schemas"]["ReferralBody"];
             };
         };
         responses: {
@@ -33053,7 +33059,7 @@ export interface operations {
         };
         requestBody: {
             content: {
-                "application/json": components["schemas"]["server__oversight__exchange__models__PassBody"];
+                "application/json": components["schemas"]["ReferralBody"];
             };
         };
         responses: {

@@ -54,6 +54,7 @@
           <span class="value">{t('body.unsigned')}</span>
         {/if}
         {#if summary.summary_unchecked}<span class="warn">{t('body.unchecked')}</span>{/if}
+        {#if summary.summary_outdated}<span class="warn">{t('body.outdated')}</span>{/if}
         {#if summary.owed_month}
           <span class="warn">{t('body.owed', { month: written(summary.owed_month) })}</span>
         {/if}

@@ -10,6 +10,7 @@
   import Loaded from '$lib/ui/Loaded.svelte';
   import Sections from '$lib/ui/Sections.svelte';
   import { t } from '$texts/vi/monthly';
+  import { exchangeTasks } from '../exchange/tasks';
   import OfficerPage from '../officer/OfficerPage.svelte';
   import Bodies from './Bodies.svelte';
   import Cells from './Cells.svelte';
@@ -26,6 +27,10 @@
   found.poll(() => !!found.value?.summaries.some((one) => one.delivery === 'waiting') && 5000);
   const mine = $derived(!!found.value?.own);
   const due = resource(() => (mine ? get('/api/officer/due-summaries') : null), { clear: true });
+  /** An officer with bodies below begins here, and has little other reason to open the board. */
+  const first = $derived(mine && !!found.value?.bodies.length);
+  const between = resource(() => (first ? get('/api/officer/exchange') : null), { clear: true });
+  const passed = $derived(exchangeTasks(between.value));
   const sections = $derived(
     (own.value?.bodies ?? []).map((one) => ({
       href: bodyPage(one.id, month),
@@ -68,6 +73,12 @@
       {#snippet action()}<Button small href={task.href}>{t('task.open')}</Button>{/snippet}
     </Banner>
   {/each}
+  {#if passed.length}
+    <Banner title={t('task.waiting', { n: passed.length })}>
+      {passed[0]?.detail}{passed.length > 1 ? '…' : '.'}
+      {#snippet action()}<Button small href="/cap-tren/y-kien">{t('task.see')}</Button>{/snippet}
+    </Banner>
+  {/if}
   <Loaded of={found}>
     {#snippet children(shown)}
       {#if shown.merged.length}

@@ -43,6 +43,7 @@
       </li>
     {/each}
   </Rows>
+  {#if shown.changed_since_signed}<p class="second">{t('summary.changed')}</p>{/if}
 {/if}
 
 <style>
