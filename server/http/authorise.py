@@ -25,7 +25,7 @@ from server.store.bodies.tree import tree_on
 from server.store.caller import Principal
 from server.store.core import CoreServices
 from server.store.database import Connection
-from server.store.federation.routing import committee_of_session
+from server.store.federation.routing import recording_reader
 from server.store.meeting.rehearsals import is_rehearsal
 
 SEEN_EVERY = timedelta(minutes=5)  # how often "last seen" is written
@@ -415,8 +415,7 @@ async def witness(s: CoreServices, path: Path, principal: Principal, now: dateti
     if principal.peer_kind != "committee" or s.config.installation_kind != "cell":
         raise NotFound
     today = now.astimezone(VIETNAM).date()
-    committee = await s.database.read(committee_of_session, path["session_id"], today)
-    if committee is None or committee.id != principal.peer_id:
+    if await s.database.read(recording_reader, path["session_id"], today) != principal.peer_id:
         raise NotFound
     return principal
 

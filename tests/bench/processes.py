@@ -42,6 +42,12 @@ def memory_megabytes(pid: int) -> float:
     return _proportional(pid, "Pss:")
 
 
+def peak_megabytes(pid: int) -> float:
+    """The most resident memory that one process has had; 0 once it has ended."""
+    lines = Path(f"/proc/{pid}/status").read_text().splitlines()
+    return sum(int(line.split()[1]) for line in lines if line.startswith("VmHWM:")) / 1024
+
+
 def own_megabytes(pid: int) -> float:
     """The tree's memory without that of files, whose part depends on who else has them open."""
     return _proportional(pid, "Pss_Anon:")

@@ -21,7 +21,7 @@ from server.store.tables.main import role
 from tests.bench import province_rows as rows
 from tests.bench.committee import CHIBO, running_app
 from tests.bench.postgres import private_cluster
-from tests.bench.processes import memory_megabytes
+from tests.bench.processes import memory_megabytes, peak_megabytes
 from tests.bench.province_list import province_list
 from tests.e2e.screens import chromium
 from tests.server.federation.installations import Installation, ok
@@ -57,10 +57,12 @@ def _run_import(site: Installation, file: Path) -> tuple[float, float]:
     """Seconds, and the most megabytes."""
     began, command = time.perf_counter(), [CHIBO, "import-list", str(file), "--apply"]
     child = subprocess.Popen(command, env=os.environ | site.env, stdout=subprocess.DEVNULL)
-    _, status, usage = os.wait4(child.pid, 0)
-    child.returncode = os.waitstatus_to_exitcode(status)
+    most = 0.0
+    while child.poll() is None:
+        most = max(most, peak_megabytes(child.pid))
+        time.sleep(0.1)
     assert child.returncode == 0
-    return time.perf_counter() - began, usage.ru_maxrss / 1024
+    return time.perf_counter() - began, most
 
 
 async def _import(folder: Path, url: str, communes: int) -> dict[str, int]:

@@ -41,7 +41,13 @@ def _session(cell: dict[str, str], name: str, number: int, at: datetime, open_: 
     key = {"peer_id": cell["peer_id"], "session_id": f"s{number}"}
     named = key | cell | {"cell_name": name, "starts_at": at, "title": "Sinh hoạt thường kỳ"}
     yield followed, named | {"stage": "closed", "status": {"opened": True}, "heard_at": at}
-    report = {"number": number, "sha256": "", "blob": "none", "receipt": "", "received_at": at}
+    report = {
+        "number": number,
+        "sha256": "",
+        "blob": "inbox/none",
+        "receipt": "",
+        "received_at": at,
+    }
     yield inbox, key | report | {"state": "received" if open_ else "accepted"}
     yield verdict_summary, key | {"version": number, "checked_at": at, "marks": [MARK] * 3}
     came = [f"{cell['cell_id']}m{n:016}" for n in range(chance.randint(MEMBERS - 5, MEMBERS))]

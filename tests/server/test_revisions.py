@@ -31,7 +31,8 @@ NOT_EDITS = """
     BoxBallotBody BoxShareBody KeyPartBody KeyRoundBody
     EndBody MergeBody MoveBody MoveCells NewBodyBody NewStaffBody SplitBody
     ConfirmChangeBody DismissChangeBody SuccessorBody
-    PassBody ReferralBody RulingBody SeenKeyBody SendBody SignBody SpeechSearch VisitBody WithdrawalBody
+    InvitationsBody ListConfirmation ReferralBody
+    PassBody RulingBody SeenKeyBody SendBody SignBody SpeechSearch VisitBody WithdrawalBody
 
     Adjourn AddNote AgreeMinutes AgreeScore AllowChat AnswerGuest BeginStep CastBallot CheckIn
     CheckInByCode CloseVote Command Conclude ConfirmCount CorrectReport EnterHand ExtendVote

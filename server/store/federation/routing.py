@@ -100,6 +100,19 @@ def committee_of_session(conn: Connection, session_id: str, day: date) -> PeerRo
     return committees_of_sessions(conn, [session_id], day).get(session_id)
 
 
+def recording_reader(conn: Connection, session_id: str, day: date) -> str | None:
+    """The id of the committee that may fetch the session's recording.
+
+    A restored database may lack a session whose files are still on disk. An only committee gets
+    those too, or it would note them as lost.
+    """
+    if conn.scalar(select(session.c.id).where(session.c.id == session_id)) is None:
+        paired = peers.committees(conn)
+        return paired[0].id if len(paired) == 1 else None
+    committee = committee_of_session(conn, session_id, day)
+    return committee.id if committee else None
+
+
 def committees_of_sessions(
     conn: Connection, session_ids: Collection[str], day: date
 ) -> dict[str, PeerRow]:

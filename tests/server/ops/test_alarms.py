@@ -82,7 +82,7 @@ def test_each_trouble_has_its_alarm_and_its_words() -> None:
         ),
         HealthStatus(upload_waits=NOW - hour, damaged=1, history_differs=True),
         HealthStatus(ruling_missing=True),
-        HealthStatus(unclear_cells=3),
+        HealthStatus(unclear_cells=3, silent_peers=("Xã Thử",)),
         HealthStatus(older_committees=("Đảng ủy (0.1.0)",), newer_cells=("Chi bộ (9.0.0)",)),
         HealthStatus(backups=BackupStatus(NOW - 3 * day), unsent={"an@example.vn": NOW - hour}),
     ]

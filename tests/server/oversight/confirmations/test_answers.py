@@ -9,10 +9,8 @@ from server.base.keys import Keyring
 from server.http.peer_signatures import signed_headers
 from server.http.routing import Who
 from server.routes import ROUTES
-from server.store.accounts.assignments import access_scope
-from server.store.oversight.confirmations import open_disputes
 from tests.server.accounts.messages.post_office import PostOffice
-from tests.server.federation.installations import SESSION, ok, review, signed_post
+from tests.server.federation.installations import SESSION, officers_board, ok, review, signed_post
 from tests.server.oversight.confirmations.members import (
     DOSSIER,
     WITNESSES,
@@ -35,11 +33,7 @@ FRESH = {"signature", "checked_at", "challenge", "wanted_since"}  # made anew fo
 
 
 async def on_board(pair: Pair) -> int:
-    def read(conn: Any) -> int:
-        scope = access_scope(conn, "", datetime.now(UTC).date())
-        return sum(one.count for one in open_disputes(conn, scope))
-
-    return await pair[1].services.database.read(read)
+    return sum(one.count for one in (await officers_board(pair[1].services)).disputes)
 
 
 async def test_only_the_members_own_devices_make_it_green(pair: Pair, office: PostOffice) -> None:
