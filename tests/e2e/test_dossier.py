@@ -42,6 +42,10 @@ pytestmark = [pytest.mark.browser, pytest.mark.asyncio(loop_scope="module")]
 PAGE = Path(__file__).parents[2] / "docs/reference/dossier-format.md"
 TABLE = PAGE.read_text().partition("| row |")[2]
 ROWS = re.findall(r"^\| `(.+?)` \| (.+?) \| .+? \| (\w+) \| (.+) \|$", TABLE, re.M)
+CASES = [  # every fourth row runs in continuous integration
+    pytest.param(*row, id=row[0], marks=pytest.mark.long if n % 4 else ())
+    for n, row in enumerate(ROWS)
+]
 EVERY = DEEDS | SIGNED
 signatures = cache(lambda trust, *given: verify_dossier_document(*given, datetime.now(UTC), trust))
 
@@ -128,7 +132,7 @@ async def test_the_table_has_every_deed():
     assert [row[0] for row in ROWS] == list(EVERY)
 
 
-@pytest.mark.parametrize(("row", "who", "word", "says"), ROWS, ids=[r[0] for r in ROWS])
+@pytest.mark.parametrize(("row", "who", "word", "says"), CASES)
 async def test_command_and_page_give_the_verdict_of_the_table(
     truth: Truth, page: Page, folder: Path, row: str, who: str, word: str, says: str
 ):

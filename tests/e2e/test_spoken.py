@@ -18,7 +18,7 @@ from tests.e2e.stack import Stack
 from tests.server.federation.installations import until
 from tests.server.recordings.transcription.speaking import SAID, voice
 
-pytestmark = [pytest.mark.browser, pytest.mark.timeout(400)]
+pytestmark = [pytest.mark.browser, pytest.mark.long, pytest.mark.timeout(400)]
 # `make words` has no other interface, and Chromium would find no way for media.
 LOOPBACK = "--allow-loopback-in-peer-connection"
 

@@ -26,6 +26,7 @@ from server.recordings.storage import committee_copies
 from server.routes import ROUTES
 from server.store.database import Connection
 from server.store.federation import outbox
+from server.store.federation.routing import bind_session
 from server.store.federation.rows import OutboxRow
 from server.store.recordings import handovers
 from server.store.recordings import status as status_store
@@ -56,6 +57,7 @@ async def reported(
 
     def write(conn: Connection) -> None:
         now = cell_side.services.clock()
+        bind_session(conn, SESSION, now.date())
         outbox.queue(conn, "m1", committee.services.keys.installation_id, "report", SESSION, now)
         outbox.acknowledge(conn, "m1")
         status_store.finish(conn, SESSION, finished, now)
