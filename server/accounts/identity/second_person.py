@@ -39,19 +39,38 @@ def deciders(conn: Connection, cell_id: str, *concerned: str | None, body_id: st
 
 def role_needs_approval(conn: Connection, actor: Actor, account_id: str, cell_id: str) -> bool:
     """`cell_id` is empty for a role in a body or of the installation."""
-    acting = people_behind(conn, actor.account_id or "")
+    acting = people_behind(conn, actor.account_id or "", cell_id)
     if account_id in acting:
         return bool(deciders(conn, cell_id, actor.account_id, account_id))
-    may_be_same = acting & people_behind(conn, account_id)
+    may_be_same = acting & people_behind(conn, account_id, cell_id)
     return bool(may_be_same) and _opens_content(conn, actor, account_id, cell_id)
 
 
-def people_behind(conn: Connection, account_id: str) -> set[str]:
-    """The account, the administrators who could have set its password, and so on from theirs."""
-    found = {account_id}
-    while more := store.link_issuers(conn, found) - found:
+def return_needs_approval(conn: Connection, actor: Actor, account_id: str, cell_id: str) -> bool:
+    """Whether a former member's account may have been reset, or still could be, without the cell.
+
+    A cell that they entered meanwhile goes on managing the account after their return.
+    """
+    elsewhere = any(one != cell_id for _, one in permissions.memberships(conn, account_id))
+    exposed = elsewhere or store.reset_was_requested(conn, account_id)
+    returns = exposed and store.was_member(conn, account_id, cell_id)
+    return returns and _opens_content(conn, actor, account_id, cell_id)
+
+
+def people_behind(conn: Connection, account_id: str, cell_id: str = "") -> set[str]:
+    """The account, and the administrators who could have set its password.
+
+    They may have done so through other accounts, such as an invented secretary's. The leaders of
+    `cell_id` are not followed: who is behind one of them reads that cell already.
+    """
+    found = {account_id: True}
+    while more := {
+        issuer: administers
+        for issuer, administers in store.link_issuers(conn, list(found), cell_id).items()
+        if issuer not in found
+    }:
         found |= more
-    return found
+    return {one for one, counts in found.items() if counts}
 
 
 def _opens_content(conn: Connection, actor: Actor, account_id: str, cell_id: str) -> bool:

@@ -10,6 +10,7 @@ from server.accounts.people import models as m
 from server.accounts.people.cited_documents import validate_document
 from server.accounts.people.member_import import import_members
 from server.accounts.people.party_dates import probation_ends
+from server.accounts.people.returning import write_or_ask
 from server.accounts.people.roster import eligibility_view, in_roster_order
 from server.base.errors import BadInput, Conflict, NotFound
 from server.base.model import Done
@@ -126,14 +127,13 @@ async def _affected_summonses(call: Call) -> list[m.SummonedOtherwise]:
 
 
 async def create_member(call: Call[m.MemberBody]) -> m.Member:
-    write = call.services.database.write
-    member_id = await write(members.create_member, call.actor, call.path["cell_id"], call.body)
+    member_id = await write_or_ask(call, members.create_member, call.path["cell_id"])
     return await _member_view(call, member_id)
 
 
 async def change_member(call: Call[m.MemberBody]) -> m.Member:
     member_id = call.path["member_id"]
-    await call.services.database.write(members.change_member, call.actor, member_id, call.body)
+    await write_or_ask(call, members.change_member, member_id)
     return await _member_view(call, member_id)
 
 

@@ -11,6 +11,7 @@ from server.accounts.identity.second_person import WAITS, deciders
 from server.accounts.people.listed_changes import ListedChange, apply_listed_change
 from server.accounts.people.members import apply_role
 from server.accounts.people.offices import OfficeChange, apply_change
+from server.accounts.people.returning import apply_return
 from server.base.errors import Conflict, Forbidden, NotFound
 from server.base.model import Model
 from server.base.times import vietnam_day
@@ -104,6 +105,8 @@ def _decide(conn: Connection, actor: Actor, approval_id: str, approve: bool) -> 
         apply_change(conn, asker, OfficeChange.model_validate(row.change))
     if approve and row.kind == "listed":
         apply_listed_change(conn, asker, ListedChange.model_validate(row.change))
+    if approve and row.kind == "return":
+        apply_return(conn, asker, row)
     if approve and row.kind == "assignment":
         apply_assignment(conn, asker, **row.change)
     if approve and row.kind == "staff":

@@ -36,7 +36,7 @@ def apply_listed_change(conn: Connection, actor: Actor, change: ListedChange) ->
     """Makes it as the roster's own page would. Raises Refused if it no longer fits."""
     if change.what == "entry":
         assert change.person is not None
-        member_id = members.create_member(conn, actor, change.cell_id, change.person)
+        member_id = members.create_member(conn, actor, change.cell_id, change.person, approved=True)
         if change.office:
             _set_office(conn, actor, member_id, change.office)
         return

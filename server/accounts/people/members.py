@@ -37,6 +37,14 @@ _AUDITED = ("kind", "exempt", "suspended", "detained", "temporary", "circumstanc
 _EDITABLE = sorted(MemberBody.model_fields.keys() - {"revision", *RECORD_FIELDS})
 
 
+class ReturnNeedsApproval(Conflict):
+    """Raised before any write. `returning.write_or_ask` makes the request."""
+
+    def __init__(self, account_id: str, cell_id: str, name: str) -> None:
+        super().__init__("return_needs_approval", name=name)
+        self.account_id, self.cell_id = account_id, cell_id
+
+
 def held_roles(member: MemberRow, roles: Iterable[RoleRow]) -> list[Role]:
     held = _roster_roles(member, roles)
     return [role for role in get_args(Role) if role in held]
@@ -58,10 +66,13 @@ def member_revision(member: MemberRow, roles: Iterable[RoleRow], *, with_record:
     return revision_of([getattr(member, name) for name in names], held_roles(member, roles))
 
 
-def create_member(conn: Connection, actor: Actor, cell_id: str, body: MemberBody) -> str:
+def create_member(
+    conn: Connection, actor: Actor, cell_id: str, body: MemberBody, *, approved: bool = False
+) -> str:
     """A member of the cell, with the account of that phone or a new one without a password.
 
     A former member of the same phone and name comes back. Raises Refused before any write.
+    `approved` says that the cell has agreed.
     """
     cell = locked_cell(conn, cell_id)
     values = _validated_values(actor, body, "")
@@ -70,7 +81,7 @@ def create_member(conn: Connection, actor: Actor, cell_id: str, body: MemberBody
     if known is not None:
         if known.left_at is None or not same_name(known.name, values["name"]):
             raise Conflict("phone_in_cell", name=known.name)
-        change_member(conn, actor, known.id, body)
+        change_member(conn, actor, known.id, body, approved=approved)
         return str(known.id)
     values |= record_values(body, None, actor.today, may_empty=True)
     found = store.account_by_phone(conn, values["phone"])
@@ -80,6 +91,8 @@ def create_member(conn: Connection, actor: Actor, cell_id: str, body: MemberBody
     if found is None:
         store.create_account(conn, account_id, values["phone"], values["name"], actor.now)
     else:
+        if not approved:
+            _require_may_return(conn, actor, account_id, cell_id)
         _prepare_access_grant(conn, access_grants.ENTRY, actor, account_id, cell=cell.name)
         _tell_of_own_entry(conn, actor, account_id, cell_id)
     member_id = actor.new_id()
@@ -89,7 +102,9 @@ def create_member(conn: Connection, actor: Actor, cell_id: str, body: MemberBody
     return member_id
 
 
-def change_member(conn: Connection, actor: Actor, member_id: str, body: MemberBody) -> bool:
+def change_member(
+    conn: Connection, actor: Actor, member_id: str, body: MemberBody, *, approved: bool = False
+) -> bool:
     """Writes what differs, and whether anything did. Leaving the cell ends the roles in it."""
     before, cell = locked_member(conn, actor, member_id, body.revision)
     values = _validated_values(actor, body, before.phone)
@@ -115,6 +130,8 @@ def change_member(conn: Connection, actor: Actor, member_id: str, body: MemberBo
         if owner is not None and owner.id != before.account_id:
             raise Conflict("phone_of_another", phone=values["phone"])
     account_id, returns = before.account_id, before.left_at is not None and not leaves
+    if returns and account_id and not approved:
+        _require_may_return(conn, actor, account_id, cell.id)
     if account_id and ("phone" in changed or "name" in changed):
         _require_account_manager(conn, actor, account_id)
         if "phone" in changed:
@@ -141,6 +158,11 @@ def change_member(conn: Connection, actor: Actor, member_id: str, body: MemberBo
     subject = f"{values['name']} ({cell.name}): {_differences(before, changed)}"
     actor.audit(conn, "member.change", subject)
     return True
+
+
+def _require_may_return(conn: Connection, actor: Actor, account_id: str, cell_id: str) -> None:
+    if second_person.return_needs_approval(conn, actor, account_id, cell_id):
+        raise ReturnNeedsApproval(account_id, cell_id, accounts.name_of(conn, account_id))
 
 
 def change_roles(

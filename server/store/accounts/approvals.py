@@ -12,14 +12,14 @@ from server.store.rows import fetch_all
 from server.store.tables.approvals import approval
 from server.store.tables.dues import dues_mark
 from server.store.tables.federation import inbox
-from server.store.tables.main import account, member, one_time_link, role, session, summons
+from server.store.tables.main import account, member, one_time_link, reset, role, session, summons
 from server.store.tables.member_records import record_entry, record_request
 from server.store.tables.opinions import cell_opinion
 from server.store.tables.review import self_assessment
 from voting.kinds import REHEARSAL
 
 ApprovalKind = Literal[
-    "role", "invitation", "assignment", "office", "staff", "tree", "reset", "listed"
+    "role", "invitation", "assignment", "office", "staff", "tree", "reset", "listed", "return"
 ]
 ApprovalState = Literal["waiting", "approved", "refused", "replaced"]
 # What only a member and the leaders of their cell may read.
@@ -89,11 +89,27 @@ def active_members(conn: Connection, cell_id: str) -> set[str]:
     return _with_password(conn, select(member.c.account_id).where(*here))
 
 
-def link_issuers(conn: Connection, account_ids: Collection[str]) -> set[str]:
-    """The administrators, also former ones, who have held a link that sets such a password."""
+def link_issuers(conn: Connection, account_ids: Collection[str], cell_id: str) -> dict[str, bool]:
+    """Who has held a link that sets such a password, and whether they were ever an administrator.
+
+    The cell's leaders, also former ones, are left out unless they were.
+    """
     issuers = select(one_time_link.c.given_by).where(one_time_link.c.account_id.in_(account_ids))
-    among = role.c.role.in_(ADMINISTRATORS), role.c.account_id.in_(issuers)
-    return set(conn.execute(select(role.c.account_id).where(*among)).scalars())
+    held = conn.execute(select(role).where(role.c.account_id.in_(issuers))).all()
+    administrators = {one.account_id for one in held if one.role in ADMINISTRATORS}
+    leaders = {one.account_id for one in held if one.cell_id == cell_id} - administrators
+    return {one: one in administrators for one in {one.account_id for one in held} - leaders}
+
+
+def was_member(conn: Connection, account_id: str, cell_id: str) -> bool:
+    entries = select(member.c.id).filter_by(account_id=account_id, cell_id=cell_id)
+    return conn.execute(entries.limit(1)).first() is not None
+
+
+def reset_was_requested(conn: Connection, account_id: str) -> bool:
+    """Whether anybody has ever vouched for a reset of the account, approved or not."""
+    requests = select(reset.c.id).filter_by(account_id=account_id)
+    return conn.execute(requests.limit(1)).first() is not None
 
 
 def count_sessions(conn: Connection, cell_id: str) -> int:
