@@ -8,7 +8,7 @@ from dataclasses import dataclass
 from server.accounts.people.lists.organisation import Organisation
 from server.accounts.people.lists.party_cells import key_of
 from server.accounts.people.lists.places import Place, body_key, normalise_code
-from server.base.names import is_generated_number
+from server.base.names import fold_for_matching, is_generated_number
 from server.base.shortening import shorten
 from server.base.texts import say
 from server.base.tree import ALWAYS, Placements
@@ -48,6 +48,10 @@ def plan_cells(
     known = _recognise(places, listed, bodies, rosters)
     found: dict[Place, CellRow] = {}
     named: dict[tuple[str, str], Place] = {}
+    spelt = {
+        (bodies.of_cell(one.id), fold_for_matching(key_of(one.name))): one.name
+        for one in rosters.cells
+    }
     for place in places:
         assert place.cell is not None
         source, code = listed.places[place], listed.codes.get(place, "")
@@ -68,6 +72,9 @@ def plan_cells(
         elif len(name) > MAX_NAME:
             outcome.add("error", source, "cell_name_long", name=shorten(name, 60), most=MAX_NAME)
         else:
+            first = spelt.setdefault((body_id, fold_for_matching(place.cell.key)), name)
+            if first != name:
+                outcome.add("note", source, "cell_alike", name=name, other=first)
             cell_id, committee = actor.new_id(), bodies.names[body_id]
             found[place] = CellRow(cell_id, name, committee, code, actor.now)
             values = {"name": name, "committee": committee, "code": code, "created_at": actor.now}

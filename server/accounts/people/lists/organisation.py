@@ -14,6 +14,7 @@ from server.accounts.people.lists.places import Place, PlaceTracker, are_namesak
 from server.accounts.people.lists.rows import TableReader, is_person, section_of, with_name
 from server.accounts.people.lists.sheets import MB, Limits, Sheet, UnreadableSheet, sheets_of_file
 from server.accounts.people.lists.table import Row, Table, find_table
+from server.accounts.people.lists.titles import field_of
 from server.accounts.people.models import MemberKind
 from server.base.names import fold_for_matching, normalized
 from server.base.shortening import shorten
@@ -26,6 +27,7 @@ MAX_FILE, MAX_SHEETS, MAX_ROWS = 30 * MB, 300, 150_000
 MAX_CELL = 1000  # members; more means that the list's cells were not recognised
 # One sheet and one row more are read, to tell that the list has too many.
 LIMITS = Limits(MAX_FILE, MAX_FILE, MAX_SHEETS + 1, MAX_ROWS + 1, memory=2048 * MB, seconds=120)
+_FORMULA_ERROR = re.compile(r"#(?:N/A|NAME\?|(?:REF|VALUE|DIV/0|NUM|NULL)!)")
 _OFFICES: tuple[tuple[Office, re.Pattern[str]], ...] = (
     ("secretary", re.compile(r"(bi thu|bt)( ?cb| chi bo( .*)?| chi uy)?")),
     ("deputy", re.compile(r"(pho bi thu|p bi thu|pho bt|p ?bt)( ?cb| chi bo( .*)?| chi uy)?")),
@@ -145,7 +147,7 @@ class _Reading:
                 section = section if was.cell is None or place == was else None
                 self._add_place(place, row, source)
                 self._add_person(reader, row, source, place, section)
-            elif tracker.follow_heading(row):
+            elif not _repeats_header(row) and tracker.follow_heading(row):
                 section = None
                 self._add_place(tracker.place, row, source)
             else:
@@ -166,6 +168,9 @@ class _Reading:
                 self.found.places[one] = replace(source, name="")
                 if is_lossy([str(one)]):
                     self.found.findings.append(Finding("error", source, say("csv.letters_lost")))
+                unit = one.cell or one.base or one.commune
+                if unit and _FORMULA_ERROR.search(unit.name):
+                    self.refuse(source, "formula_error", value=shorten(unit.name, 40))
         first = self._first.setdefault(place, place)
         if are_namesakes(first.cell, place.cell) or are_namesakes(first.commune, place.commune):
             self.refuse(source, "alike", one=str(first), other=str(place))
@@ -233,6 +238,12 @@ def _is_person(row: Row, table: Table) -> bool:
         if _offices(row.cells.get("office", "")[:300]):
             row = replace(row, cells={**row.cells, "office": "x"})
     return is_person(row, table)
+
+
+def _repeats_header(row: Row) -> bool:
+    """Lists that were pasted together have it again above each part."""
+    titled = any(row.cells.get(one) for one in ("commune", "base", "party_cell"))
+    return titled and field_of(row.cells["name"][:300]) in ("name", "family", "given")
 
 
 def _names_a_body(name: str) -> bool:

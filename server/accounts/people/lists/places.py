@@ -28,6 +28,7 @@ _KIND = re.compile(r"\b(xã|phường|đặc khu|thị trấn|bản|thôn|xóm|�
 # “Cộng Hòa” is a commune.
 _SUM_OR_SIGNATURE = re.compile(
     r"tổng (?:cộng|số)\b|(?:tổng|cộng)\s*(?:$|[:\d]|(?:xã|phường|đảng|chi bộ|toàn)\b)"
+    r"|toàn (?:tỉnh|thành phố|xã|phường|đảng bộ)\b"
     r"|(?:ghi chú|nơi nhận|người lập|t/m)\b|tm\.|.*\bngày\b.*\btháng\b.*\bnăm\b",
     re.I,
 )

@@ -159,3 +159,15 @@ def test_sums_and_signatures_in_a_column_of_places_name_no_place(column: int) ->
     places = read_organisation(ended.encode(), TODAY).places
     assert places == read_organisation(listed.encode(), TODAY).places
     assert "Cộng Hòa" in map(str, places)
+
+
+@pytest.mark.parametrize("row", [HEAD, "Toàn tỉnh", ";;Toàn xã: 5 đồng chí"])
+def test_a_repeated_header_or_a_total_names_no_place(row: str) -> None:
+    assert read(f"{EVERY_ROW}\n{row}").places == read(EVERY_ROW).places
+
+
+@pytest.mark.parametrize("place", ["#N/A;;Chi bộ 1", f"{THA};#REF!;Chi bộ 1", f"{THA};;#NAME?"])
+def test_the_error_of_a_formula_is_refused_as_a_place(place: str) -> None:
+    ((_, line, sentence),) = errors(read(f"{HEAD}\n{THA};;Chi bộ 1;{AN}\n{place};{BINH}"))
+    assert line == 3
+    assert "công thức" in sentence

@@ -262,3 +262,12 @@ async def test_cells_of_one_name_in_a_body_are_told_apart_by_their_members(
     for other in ("Nà Tấu;Chi bộ 1", "Mường Tha;Chi bộ 1"):
         one_cell = without(other).replace("Nà Tấu", "Mường Tha")
         assert await province.imported(one_cell) == {}
+
+
+async def test_the_check_names_cells_that_differ_only_in_diacritics(province: Province) -> None:
+    listed = LIST.replace("Chi bộ 1", "Chi bộ Nà Lầu")
+    mistyped = listed.replace("Nà Lầu;Cà", "Na Lau;Cà")
+    for _ in ("first list", "next list"):
+        notes = [text for line, text in said(await province.check(mistyped), "note") if line == 5]
+        assert any("“Chi bộ Na Lau” chỉ khác dấu với “Chi bộ Nà Lầu”" in one for one in notes)
+        await province.imported(listed)
