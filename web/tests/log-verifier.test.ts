@@ -382,7 +382,7 @@ describe('a key that was taken by its fingerprint', () => {
     const on = await pendingKeyChange(known, told(seal!, three!, [word], [later]));
     expect(on?.keys.map((key) => key.keyId)).toEqual([two!.check.keyId, three!.check.keyId]);
     // What the committee reads out is the key that it signs by now.
-    expect([on?.word.spki, on?.spki]).toEqual([two!.spki, three!.spki]);
+    expect([on?.word?.spki, on?.spki]).toEqual([two!.spki, three!.spki]);
     // Without a word for it, an unsigned key stays what it was: a stranger's.
     expect(await pendingKeyChange(known, told(seal!, two!, []))).toBeNull();
   });
