@@ -109,6 +109,8 @@ def find(
         .outerjoin(cell, cell.c.id == session.c.cell_id)
         .where(_CELL.is_not(None), _access_filter(reach))
     )
+    if conn.dialect.name != "sqlite":
+        conn.execute(text("SET LOCAL jit = off"))  # compiling takes ten times as long as searching
     newest: Any = passage.c.at
     if (few := _few_sessions(conn, reach)) is None:
         query = query.where(_match_clause(conn, phrases))
