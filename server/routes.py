@@ -594,6 +594,7 @@ ROUTES: list[Route] = [
     Route("GET", "/api/officer/own-bodies", None, mm.OwnBodies, Who.OFFICER, monthly.list_own_bodies),
     Route("GET", "/api/officer/due-summaries", None, mm.DueSummaries, Who.OFFICER, monthly.list_due),
     Route("GET", "/api/officer/bodies/{body_id}/months/{month}", None, mm.BodyMonth, Who.BODY_OVERSEER, monthly.show_month, rate=HEAVY_RATE),
+    Route("GET", "/api/officer/bodies/{body_id}/months/{month}/earlier", None, mm.EarlierMonths, Who.BODY_OVERSEER, monthly.show_earlier, rate=HEAVY_RATE),
     Route("GET", "/api/officer/bodies/{body_id}/months/{month}/figures/{figure}", None, mm.ShownCells, Who.BODY_OVERSEER, monthly.show_cells, rate=HEAVY_RATE),
     Route("GET", "/api/officer/bodies/{body_id}/months/{month}/draft", None, mm.SummaryDraft, Who.BODY_OFFICER, monthly.show_draft, rate=HEAVY_RATE),
     Route("PUT", "/api/officer/bodies/{body_id}/months/{month}/draft", mm.SummaryEdit, mm.SummaryDraft, Who.BODY_OFFICER, monthly.write_draft, max_body=256 * 1024, rate=HEAVY_RATE),

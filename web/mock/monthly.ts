@@ -57,5 +57,6 @@ export const answers: Record<string, () => unknown> = {
   '/api/officer/own-bodies': (): S['OwnBodies'] => ({ bodies: [{ id: 'tinh', name }] }),
   '/api/officer/due-summaries': (): S['DueSummaries'] => ({ due: [] }),
   [base]: province,
+  [`${base}/earlier`]: (): S['EarlierMonths'] => ({ months: province().earlier }),
   [`${base}/figures/cells`]: (): S['ShownCells'] => ({ cells }),
 };

@@ -18,6 +18,7 @@ from server.oversight.monthly.figures import FIGURES
 from server.oversight.monthly.models import (
     BodyMonth,
     DueSummaries,
+    EarlierMonths,
     OwnBodies,
     PetitionTopic,
     PetitionTopics,
@@ -49,6 +50,11 @@ async def list_due(call: Call) -> DueSummaries:
 async def show_month(call: Call) -> BodyMonth:
     asked = call.principal.account_id or "", call.path["body_id"], _month(call), call.actor.today
     return await call.services.database.read(views.body_month, *asked)
+
+
+async def show_earlier(call: Call) -> EarlierMonths:
+    asked = call.path["body_id"], _month(call), call.actor.today
+    return await call.services.database.read(views.earlier_months, *asked)
 
 
 async def show_cells(call: Call) -> ShownCells:

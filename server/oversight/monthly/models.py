@@ -46,6 +46,10 @@ class ShownCell(MonthCell):
     readable: list[str]  # the sessions whose dossier opens without asking
 
 
+class EarlierMonths(Model):
+    months: list[MonthTrend]  # the latest first; a month without any cell is left out
+
+
 class ShownCells(Model):
     cells: list[ShownCell]
 
@@ -68,7 +72,7 @@ class BodyMonth(BodyLink):
     above: list[BodyLink]  # as far as the reader oversees them, the highest first
     merged: list[BodyLink]  # into this body after that month
     counts: MonthCounts
-    earlier: list[MonthTrend]  # the latest first; a month without any cell is left out
+    earlier: list[MonthTrend]  # the month before, unless it had no cell
     bodies: list[BodyRow]  # the most urgent first
     cells: list[ShownCell]  # directly in it
     summaries: list[SignedSummary]  # the newest first

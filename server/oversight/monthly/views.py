@@ -15,6 +15,7 @@ from server.oversight.monthly.models import (
     BodyMonth,
     BodyRow,
     DueSummary,
+    EarlierMonths,
     ShownCell,
     SignedSummary,
     SummaryFinding,
@@ -32,7 +33,7 @@ def body_month(
     conn: Connection, account_id: str, body_id: str, month: str, today: date
 ) -> BodyMonth:
     scope, tree = access_scope(conn, account_id, today), tree_on(conn, today)
-    loaded = load_months(conn, body_id, month, today)
+    loaded = load_months(conn, body_id, month, today, earlier=1)
     now = loaded[0]
     ended = loaded[1] if month == month_of(today) else now
     rows = [_body_row(loaded, ended, scope, one) for one in now.children(body_id)]
@@ -56,6 +57,11 @@ def body_month(
         summaries=[_signed(conn, tree, one) for one in signed],
         changed_since_signed=now.differs_from_summary(body_id),
     )
+
+
+def earlier_months(conn: Connection, body_id: str, month: str, today: date) -> EarlierMonths:
+    """Not part of `body_month`: in a province each month costs a tenth of a second."""
+    return EarlierMonths(months=trends(load_months(conn, body_id, month, today)[1:], body_id))
 
 
 def cells_behind(

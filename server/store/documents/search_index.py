@@ -2,12 +2,10 @@
 
 from collections.abc import Iterable, Sequence
 from dataclasses import dataclass
-from datetime import timedelta
 from typing import Any
 
 from sqlalchemy import (
     Connection,
-    Interval,
     and_,
     delete,
     exists,
@@ -99,26 +97,26 @@ def find(
     most: int,
 ) -> Sequence[FoundPassage]:
     """The newest first. A session that has not ended has no summary, but may have a summons."""
-    query = (
-        select(passage, _PEER.label("peer_id"), _CELL.label("cell_id"), summary.c.figures)
-        .add_columns(func.coalesce(summary.c.cell_name, cell.c.name).label("cell_name"))
-        .add_columns(func.coalesce(summary.c.title, session.c.title).label("title"))
-        .select_from(passage)
-        .outerjoin(summary, summary.c.session_id == passage.c.session_id)
-        .outerjoin(session, session.c.id == passage.c.session_id)
-        .outerjoin(cell, cell.c.id == session.c.cell_id)
-        .where(_CELL.is_not(None), _access_filter(reach))
-    )
     if conn.dialect.name != "sqlite":
         conn.execute(text("SET LOCAL jit = off"))  # compiling takes ten times as long as searching
-    newest: Any = passage.c.at
+    found: Any = passage
     if (few := _few_sessions(conn, reach)) is None:
-        query = query.where(_match_clause(conn, phrases))
-    else:
-        query = query.where(passage.c.session_id.in_(few), _contains(conn, phrases, passage))
-        newest += literal(timedelta(0), Interval())  # or all passages are read by their time
-    query = query.order_by(newest.desc(), passage.c.n)
-    query = query.where(passage.c.kind == kind if kind else _is_no_quotation(conn, phrases))
+        wanted = [_match_clause(conn, phrases)]
+    else:  # a step of its own, or the planner repeats it for every session
+        within = passage.c.session_id.in_(few), _contains(conn, phrases, passage)
+        found, wanted = select(passage).where(*within).cte().prefix_with("MATERIALIZED"), []
+    wanted.append(found.c.kind == kind if kind else _is_no_quotation(conn, phrases, found))
+    query = (
+        select(found, _PEER.label("peer_id"), _CELL.label("cell_id"), summary.c.figures)
+        .add_columns(func.coalesce(summary.c.cell_name, cell.c.name).label("cell_name"))
+        .add_columns(func.coalesce(summary.c.title, session.c.title).label("title"))
+        .select_from(found)
+        .outerjoin(summary, summary.c.session_id == found.c.session_id)
+        .outerjoin(session, session.c.id == found.c.session_id)
+        .outerjoin(cell, cell.c.id == session.c.cell_id)
+        .where(_CELL.is_not(None), _access_filter(reach, found), *wanted)
+        .order_by(found.c.at.desc(), found.c.n)
+    )
     return fetch_all(conn, FoundPassage, query.offset(skip).limit(most))
 
 
@@ -143,14 +141,14 @@ def _contains(conn: Connection, phrases: Sequence[Phrase], table: Any) -> Any:
     return and_(*(_position(conn, words, f" {' '.join(one)} ") > 0 for one in phrases))
 
 
-def _is_no_quotation(conn: Connection, phrases: Sequence[Phrase]) -> Any:
+def _is_no_quotation(conn: Connection, phrases: Sequence[Phrase], found: Any) -> Any:
     """Documents quote the log. Where both match, the log's passage is shown: it has the time."""
     logged = passage.alias("logged")
-    return (passage.c.kind != "document") | ~exists().where(
-        logged.c.session_id == passage.c.session_id,
+    return (found.c.kind != "document") | ~exists().where(
+        logged.c.session_id == found.c.session_id,
         logged.c.kind != "document",
-        logged.c.told | ~passage.c.told,
-        _position(conn, passage.c.text, func.substr(logged.c.text, 1, QUOTED)) > 0,
+        logged.c.told | ~found.c.told,
+        _position(conn, found.c.text, func.substr(logged.c.text, 1, QUOTED)) > 0,
         _contains(conn, phrases, logged),
     )
 
@@ -167,8 +165,8 @@ def _match_clause(conn: Connection, phrases: Sequence[Phrase]) -> Any:
     return text(match).bindparams(asked=asked)
 
 
-def _access_filter(reach: SearchScope) -> Any:
-    session_id, here = passage.c.session_id, _PEER == ""
-    written = session_id.in_(reach.summoned) & passage.c.told
+def _access_filter(reach: SearchScope, found: Any) -> Any:
+    session_id, here = found.c.session_id, _PEER == ""
+    written = session_id.in_(reach.summoned) & found.c.told
     own = here & (_CELL.in_(reach.leads) | written) & session_id.not_in(reach.shut_out)
     return own if reach.sight is None else own | (~here & scope_filter(reach.sight, summary))

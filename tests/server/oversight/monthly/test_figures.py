@@ -11,6 +11,7 @@ from server.oversight.monthly.drafting import load_draft
 from server.oversight.monthly.figures import MonthTrend, behind
 from server.oversight.monthly.loading import load_figures, load_months
 from server.oversight.monthly.topics import classify, keywords
+from server.oversight.monthly.views import earlier_months
 from server.store.bodies import tree
 from server.store.database import Connection, Database
 from server.store.oversight import months
@@ -121,6 +122,7 @@ def test_every_cell_and_session_is_counted_as_what_is_known_of_it(conn_test):
         }
         assert (found.earlier[0].month, found.earlier[0].attended) == ("2025-02", 10)
         assert [one.month for one in found.earlier] == ["2025-02", "2025-01"], "paired in January"
+        assert earlier_months(conn, "A", MONTH, TODAY).months == found.earlier
         assert figures_of(conn, "root").counts == found.counts
         assert figures_of(conn, "B").cells == []
         assert_same_a_month_later(conn, "A", "root")

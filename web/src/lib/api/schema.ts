@@ -6980,6 +6980,23 @@ export interface paths {
         patch?: never;
         trace?: never;
     };
+    "/api/officer/bodies/{body_id}/months/{month}/earlier": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        /** show earlier */
+        get: operations["get_officer_bodies_body_id_months_month_earlier"];
+        put?: never;
+        post?: never;
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
     "/api/officer/bodies/{body_id}/months/{month}/figures/{figure}": {
         parameters: {
             query?: never;
@@ -11114,6 +11131,11 @@ export interface components {
              * @default null
              */
             session_id: string | null;
+        };
+        /** EarlierMonths */
+        EarlierMonths: {
+            /** Months */
+            months: components["schemas"]["MonthTrend"][];
         };
         /**
          * EditDraft
@@ -33672,6 +33694,38 @@ export interface operations {
                 };
                 content: {
                     "application/json": components["schemas"]["BodyMonth"];
+                };
+            };
+            /** @description Refused */
+            default: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["Problem"];
+                };
+            };
+        };
+    };
+    get_officer_bodies_body_id_months_month_earlier: {
+        parameters: {
+            query?: never;
+            header?: never;
+            path: {
+                body_id: string;
+                month: string;
+            };
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            /** @description OK */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["EarlierMonths"];
                 };
             };
             /** @description Refused */

@@ -1,6 +1,7 @@
 <!-- One row for each body directly below, in the server's order: the most urgent first. -->
 <script lang="ts">
   import { matchesText } from '$lib/i18n/search';
+  import Button from '$lib/ui/Button.svelte';
   import Field from '$lib/ui/Field.svelte';
   import { t } from '$texts/vi/monthly';
   import Count from './Count.svelte';
@@ -8,14 +9,16 @@
 
   let { shown }: { shown: BodyMonth } = $props();
   const { month } = $derived(shown);
+  const FIRST_ROWS = 20;
   let wanted = $state('');
+  let all = $state(false);
   const rows = $derived(shown.bodies.filter((one) => matchesText(one.name, wanted)));
 </script>
 
 <h2>{t('bodies', { n: shown.bodies.length })}</h2>
 {#if shown.bodies.length > 12}<Field type="search" label={t('find')} bind:value={wanted} />{/if}
 <ul>
-  {#each rows as { id, name, open, counts, before, ...summary } (id)}
+  {#each all ? rows : rows.slice(0, FIRST_ROWS) as { id, name, open, counts, before, ...summary } (id)}
     {@const worst = VERDICTS.find((one) => counts[one])}
     <li>
       <div class="name">
@@ -64,6 +67,9 @@
     <li>{t('find.none')}</li>
   {/each}
 </ul>
+{#if !all && rows.length > FIRST_ROWS}
+  <p><Button small onclick={() => (all = true)}>{t('bodies.all', { n: rows.length })}</Button></p>
+{/if}
 
 <style>
   ul {

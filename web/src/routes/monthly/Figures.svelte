@@ -1,14 +1,30 @@
 <!-- The sums of a body's month. Each leads to the sessions behind it. -->
 <script lang="ts">
+  import { get } from '$lib/api/client';
   import { number } from '$lib/i18n/written';
+  import { resource } from '$lib/resource.svelte';
+  import ErrorText from '$lib/ui/ErrorText.svelte';
   import { t } from '$texts/vi/monthly';
   import Count from './Count.svelte';
-  import { bodyPage, labelOf, MEASURES, shifted, TOPICS, VERDICTS, written } from './month';
+  import {
+    bodyPage,
+    labelOf,
+    MEASURES,
+    monthUrl,
+    shifted,
+    TOPICS,
+    VERDICTS,
+    written,
+  } from './month';
   import type { BodyMonth, Figure } from './month';
 
   let { shown }: { shown: BodyMonth } = $props();
   const { id, month, counts, earlier } = $derived(shown);
   const before = $derived(earlier.find((one) => one.month === shifted(month, -1)));
+  let comparing = $state(false);
+  const trend = resource(() => (comparing ? get(`${monthUrl(id, month)}/earlier`) : null), {
+    clear: true,
+  });
   const measured = $derived(counts.sessions > counts.unmeasured);
   const petitions = $derived(Object.values(counts.petitions).reduce((sum, n) => sum + n, 0));
 
@@ -72,8 +88,9 @@
       </details>
     {/if}
     {#if earlier.length}
-      <details>
+      <details bind:open={comparing}>
         <summary>{t('earlier')}</summary>
+        <ErrorText text={trend.error} />
         <table>
           <thead>
             <tr>
@@ -82,7 +99,7 @@
             </tr>
           </thead>
           <tbody>
-            {#each [{ ...counts, month }, ...earlier] as one (one.month)}
+            {#each [{ ...counts, month }, ...(trend.value?.months ?? earlier)] as one (one.month)}
               <tr>
                 <th scope="row">
                   <a href={bodyPage(id, one.month)}>{written(one.month)}</a>

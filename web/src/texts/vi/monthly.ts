@@ -17,6 +17,7 @@ export const t = texts({
   of: '{part}/{whole}',
   more: 'Xem thêm',
   find: 'Tìm theo tên',
+  'bodies.all': 'Xem cả {n} cấp ủy',
   'find.none': 'Không có tên nào như vậy.',
 
   'figure.cells': 'Các chi bộ',
