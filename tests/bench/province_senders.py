@@ -25,9 +25,10 @@ from server.documents.reports.bundle import (
     pack_report,
 )
 from server.federation.cell.progress import build_live_status, event_payloads, header_of
-from server.federation.cell.witness import SEND_INTERVAL
+from server.federation.cell.witness import MIN_REQUESTS, SEND_INTERVAL
 from server.federation.outbox import backoff_delay
 from server.federation.protocol.client import (
+    KEEP_ALIVE_SECONDS,
     REQUEST_TIMEOUT,
     M,
     PeerBusy,
@@ -109,10 +110,13 @@ class Sender:
     def __init__(self, keys: Keyring, address: str, receiver: str, original: Original) -> None:
         self.keys, self.receiver, self.original = keys, receiver, original
         self.http = aiohttp.ClientSession(
-            connector=aiohttp.TCPConnector(local_addr=(address, 0)),
+            connector=aiohttp.TCPConnector(
+                local_addr=(address, 0), keepalive_timeout=KEEP_ALIVE_SECONDS
+            ),
             timeout=aiohttp.ClientTimeout(REQUEST_TIMEOUT),
         )
         self.sessions: list[Session] = []
+        self.slots = asyncio.Semaphore(MIN_REQUESTS)
         self.random = random.Random(keys.installation_id)
 
     def add_session(self, session_id: str, folder: Path) -> None:
@@ -128,7 +132,10 @@ class Sender:
             session.written += NEW_ENTRIES
             wait = interval
             try:
-                await self.send_headers(line, session)
+                async with self.slots:
+                    if time.monotonic() >= until:
+                        return
+                    await self.send_headers(line, session)
             except PeerUnavailable as error:
                 wait = self._delay(error, 0)
             else:

@@ -39,7 +39,9 @@ from voting.signing import PublicKey, from_base64url
 SEND_INTERVAL = timedelta(seconds=10)
 FIRST_RETRY_DELAY = timedelta(seconds=1)  # after a failure; twice as long after each further one
 ENDED_LATELY = timedelta(days=7)  # the end of an older session is no longer sent
-MAX_REQUESTS, MIN_REQUESTS = 100, 4  # under way at once: shared by all committees, and for each
+# Few requests at once to a committee, over connections that stay open: an overloaded server accepts
+# new ones slowly, and cannot tell those that wait to slow down.
+MIN_REQUESTS, MAX_REQUESTS, SESSIONS_PER_REQUEST = 3, 100, 10
 log = structlog.get_logger()
 
 
@@ -104,8 +106,8 @@ class WitnessProgress:
 
 def _to_witness(
     conn: Connection, committee_id: str | None, now: datetime
-) -> tuple[dict[str, PeerRow], list[str], int]:
-    """Sessions with their committees, those that have ended, and the number of committees."""
+) -> tuple[dict[str, PeerRow], list[str]]:
+    """Sessions with their committees, and those of them that have ended."""
     running = report_store.running(conn, committee_id)
     ended = report_store.unwitnessed(conn, now - ENDED_LATELY, committee_id)
     ids = {*running, *ended} - restores.not_to_witness(conn, [*running, *ended])
@@ -115,7 +117,7 @@ def _to_witness(
         for one in (*running, *ended)
         if one in found and committee_id in (None, found[one].id)
     }
-    return sessions, [one for one in ended if one in sessions], len(routing.committee_ids(conn))
+    return sessions, [one for one in ended if one in sessions]
 
 
 class LogHeadSender:
@@ -132,13 +134,14 @@ class LogHeadSender:
         Returns when the next is due.
         """
         database, now = self.services.database, self.services.clock()
-        sessions, ended, committees = await database.read(_to_witness, committee_id, now)
+        sessions, ended = await database.read(_to_witness, committee_id, now)
         for session_id, one in list(self.followers.items()):
             if committee_id in (None, one.committee) and session_id not in sessions:
                 del self.followers[session_id]
         for session_id in ended:
             await self.expedite_recording_end(session_id)
-        slots = asyncio.Semaphore(max(MIN_REQUESTS, MAX_REQUESTS // max(committees, 1)))
+        needed = len(sessions) // SESSIONS_PER_REQUEST
+        slots = asyncio.Semaphore(min(max(needed, MIN_REQUESTS), MAX_REQUESTS))
 
         async def send(session_id: str) -> None:
             async with slots:

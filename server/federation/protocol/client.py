@@ -21,8 +21,11 @@ from server.http.peer_signatures import signed_headers
 
 REQUEST_TIMEOUT, CONNECT_TIMEOUT = 30.0, 5.0
 TIMEOUT = httpx.Timeout(REQUEST_TIMEOUT, connect=CONNECT_TIMEOUT)
+KEEP_ALIVE_SECONDS = 30.0  # longer than the interval of witnessing, also when it is slowed down
 # Enough that requests which hang at some peers leave connections for the others.
-LIMITS = httpx.Limits(max_connections=500, max_keepalive_connections=20)
+LIMITS = httpx.Limits(
+    max_connections=500, max_keepalive_connections=20, keepalive_expiry=KEEP_ALIVE_SECONDS
+)
 MAX_RESPONSE_BYTES = 64 * 1024 * 1024  # of an answer; a day's recording is listed in a fifth of it
 MAX_RESPONSE_SECONDS = 120.0  # from its first byte to its last
 MIN_UPLOAD_RATE = 4096  # bytes a second at which a file may still be on its way when all is written
