@@ -98,7 +98,6 @@ async def _witness(line: Line, senders: Sequence[Sender], pids: Sequence[int]) -
         "failed": line.tally.failed,
         "median ms": round(1000 * percentile(taken, 0.5)),
         "p99 ms": round(1000 * percentile(taken, 0.99)),
-        "longest wait s": round(line.tally.longest_wait),
         "processor ms": {
             name: round(1000 * (after[name] - before[name]) / len(taken), 1) for name in after
         },
@@ -175,13 +174,13 @@ def measure(sessions: int = SESSIONS) -> dict[str, Any]:
 
 def as_table(found: Mapping[str, Any]) -> str:
     head = ["application processes", "countersignatures a second", "slowed down, %", "failed"]
-    head += ["answer, ms: median, 99th percentile", "longest wait of a session, s"]
+    head += ["answer, ms: median, 99th percentile", "mean interval of a session, s"]
     head += ["processor ms each: application, senders, the rest", "memory of the application, MB"]
     rows = [
         [
             *(str(row[name]) for name in ("processes", "per second", "slowed percent", "failed")),
             f"{row['median ms']}, {row['p99 ms']}",
-            str(row["longest wait s"]),
+            str(round(found["sessions"] / row["per second"])),
             ", ".join(map(str, row["processor ms"].values())),
             str(row["memory MB"]),
         ]

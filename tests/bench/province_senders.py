@@ -101,7 +101,6 @@ class Tally:
     answered: list[tuple[float, float]] = field(default_factory=list)  # when, after how long
     slowed: list[float] = field(default_factory=list)
     failed: int = 0
-    longest_wait: float = 0  # from one countersignature of a session to its next
 
 
 class Sender:
@@ -126,7 +125,7 @@ class Sender:
 
     async def witness(self, line: "Line", session: Session, until: float) -> None:
         """Sends the session's new headers at the worker's interval."""
-        interval, last = SEND_INTERVAL.total_seconds(), None
+        interval = SEND_INTERVAL.total_seconds()
         await asyncio.sleep(self.random.random() * interval)
         while time.monotonic() < until:
             session.written += NEW_ENTRIES
@@ -138,10 +137,6 @@ class Sender:
                     await self.send_headers(line, session)
             except PeerUnavailable as error:
                 wait = self._delay(error, 0)
-            else:
-                now = time.monotonic()
-                line.tally.longest_wait = max(line.tally.longest_wait, now - (last or now))
-                last = now
             await asyncio.sleep(min(wait, until - time.monotonic()))
 
     async def send_headers(self, line: "Line", session: Session) -> None:
