@@ -10,7 +10,7 @@ from starlette.requests import HTTPConnection
 from starlette.types import ASGIApp, Receive, Scope, Send
 
 from server.base.errors import TooMany
-from server.http.authorise import authenticate
+from server.http.authenticate import authenticate
 from server.http.problems import problem_response
 from server.http.rate_limits import ADDRESS_RATE
 from server.http.services import Services

@@ -22,7 +22,8 @@ from server.base.errors import BadInput, Refused, TooLarge, TooSlow
 from server.base.model import Model
 from server.base.texts import UnknownText, say
 from server.base.threads import in_thread_pool
-from server.http.authorise import authenticate, authorise
+from server.http.authenticate import authenticate
+from server.http.authorise import authorise
 from server.http.call import Call
 from server.http.client_addresses import client_address
 from server.http.origin import SAFE, check_origin

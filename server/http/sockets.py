@@ -7,7 +7,8 @@ from collections.abc import Callable
 from starlette.websockets import WebSocket, WebSocketDisconnect
 
 from server.base.errors import Refused, Unavailable
-from server.http.authorise import authenticate, authorise
+from server.http.authenticate import authenticate
+from server.http.authorise import authorise
 from server.http.call import Call
 from server.store.caller import Principal
 

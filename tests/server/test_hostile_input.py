@@ -19,7 +19,7 @@ from websockets.asyncio.client import connect
 
 from server.base.keys import Keyring
 from server.config import Config
-from server.http.authorise import worker_key
+from server.http.authenticate import worker_key
 from server.http.openapi import document
 from server.http.peer_signatures import signed_headers
 from server.http.routing import PEERS, Route, Who

@@ -15,7 +15,7 @@ from structlog.testing import capture_logs
 import server.app
 from server.base.errors import Refused
 from server.base.keys import Keyring
-from server.http.authorise import worker_key
+from server.http.authenticate import worker_key
 from server.http.call import Call
 from server.http.dispatch import validate_body
 from server.http.peer_signatures import signed_headers

@@ -12,7 +12,7 @@ from server.accounts.identity.sign_in import factor_choices
 from server.base.errors import NotSignedIn
 from server.base.model import Model
 from server.base.times import vietnam_day
-from server.http.authorise import cookie_name
+from server.http.authenticate import cookie_name
 from server.http.call import Call
 from server.http.origin import csrf_token
 from server.http.services import Services

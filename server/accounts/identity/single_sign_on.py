@@ -25,7 +25,8 @@ from server.base.errors import Conflict, Forbidden, NotFound, NotSignedIn, Unava
 from server.base.keys import KeysUnusable, new_id, token_hash
 from server.base.model import Done, Model
 from server.base.oidc import flow
-from server.http.authorise import cookie, cookie_name, require_step_up
+from server.http.authenticate import cookie, cookie_name
+from server.http.authorise import require_step_up
 from server.http.call import Call
 from server.store.accounts import accounts, outside_identities, people, sign_ins
 from server.store.database import Connection

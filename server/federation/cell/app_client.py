@@ -8,7 +8,7 @@ import httpx
 from server.base.keys import Keyring
 from server.config import Config
 from server.federation.protocol.models import WorkerNote
-from server.http.authorise import worker_key
+from server.http.authenticate import worker_key
 from server.session.log.events import Event, to_data
 from signaling.client.localhost import tls_context
 

@@ -1,0 +1,78 @@
+"""Authentication of requests: whose cookie or bearer key they carry."""
+
+import hmac
+from datetime import datetime, timedelta
+
+from starlette.requests import HTTPConnection
+
+from server.base.keys import Keyring, token_hash
+from server.config import Config
+from server.store.accounts import permissions, sign_ins
+from server.store.caller import Principal
+from server.store.core import CoreServices
+from server.store.database import Connection
+
+SEEN_EVERY = timedelta(minutes=5)  # how often "last seen" is written
+ANONYMOUS = Principal("anonymous")
+
+
+def cookie_name(config: Config) -> str:
+    """Under TLS the browser itself guarantees host-only, secure and path / by the prefix."""
+    return "__Host-chibo" if config.tls else "chibo"
+
+
+def cookie(request: HTTPConnection, name: str) -> str:
+    """Reads a cookie without unquoting it.
+
+    Ours are never quoted, and before Python 3.11.10 unquoting a crafted one takes seconds
+    (CVE-2024-7592).
+    """
+    pairs = (part.strip().partition("=") for part in request.headers.get("cookie", "").split(";"))
+    return next((value for key, _, value in pairs if key == name), "")
+
+
+def worker_key(keys: Keyring) -> str:
+    """The bearer key of the worker, which shares the installation's key files."""
+    return keys.worker_token
+
+
+async def authenticate(services: CoreServices, request: HTTPConnection, now: datetime) -> Principal:
+    """Whoever the request's cookie or bearer key shows; peers are recognised by their signature."""
+    config = services.config
+    scheme, _, bearer = request.headers.get("authorization", "").partition(" ")
+    if scheme.lower() == "bearer":
+        given, recorder_key = bearer.encode(), config.recorder_service_key.value.encode()
+        if recorder_key and hmac.compare_digest(given, recorder_key):
+            return Principal("recorder")
+        if hmac.compare_digest(given, worker_key(services.keys).encode()):
+            return Principal("worker")
+        return ANONYMOUS
+    token = cookie(request, cookie_name(config))
+    if not token or len(token) > 100:
+        return ANONYMOUS
+    principal, last_seen = await services.database.read_queued(_account, token_hash(token), now)
+    if principal.sign_in_id and principal.complete and now - last_seen > SEEN_EVERY:
+        await services.database.write(sign_ins.touch, principal.sign_in_id, now)
+    return principal
+
+
+def _account(conn: Connection, hashed: str, now: datetime) -> tuple[Principal, datetime]:
+    row = permissions.sign_in_by_token(conn, hashed, now)
+    if row is None:
+        return ANONYMOUS, now
+    homes = permissions.memberships(conn, row.account_id)
+    member_id, cell_id = homes[0] if homes else (None, None)
+    principal = Principal(
+        kind="account",
+        account_id=row.account_id,
+        member_id=member_id,
+        cell_id=cell_id,
+        roles=permissions.roles_held(conn, row.account_id),
+        sign_in_id=row.id,
+        complete=row.factor_at is not None,
+        factor_at=row.factor_at,
+        stepped_up_at=row.stepped_up_at,
+        sso_issuer=row.sso_issuer,
+        provider_factor=row.provider_factor,
+    )
+    return principal, row.last_seen_at
