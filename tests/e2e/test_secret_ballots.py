@@ -35,7 +35,7 @@ from tests.e2e.screens import DESKTOP, PHONE, Screen
 from tests.e2e.stack import ROOT
 from tests.faults.proof import audited_at_committee
 
-pytestmark = [pytest.mark.browser, pytest.mark.timeout(900)]
+pytestmark = [pytest.mark.browser, pytest.mark.long, pytest.mark.timeout(900)]
 
 AT_SCREENS = (CHAIR, SEN, LOI)
 OTHERS = [one.name for one in PEOPLE[:16] if one.name not in AT_SCREENS]  # of twenty; 11 decide
@@ -307,13 +307,7 @@ def chibo(*arguments: object) -> str:
     return done.stdout
 
 
-@pytest.mark.parametrize(
-    "agenda",
-    [
-        pytest.param(AGENDA[:1], id="an election"),
-        pytest.param(AGENDA, id="all four slips", marks=pytest.mark.long),
-    ],
-)
+@pytest.mark.parametrize("agenda", [AGENDA[:1], AGENDA], ids=["an election", "all four slips"])
 async def test_secret_votes_from_afar(tmp_path: Path, agenda: Sequence[Item]) -> None:
     async with months_from(tmp_path, "2026-12-03T19:27") as months:
         await convene(months, agenda)
