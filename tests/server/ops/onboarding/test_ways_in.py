@@ -43,6 +43,7 @@ async def test_a_cell_cannot_have_anothers_invitation_sent_to_its_own_address(
     province: Province, office: PostOffice, whose: str
 ) -> None:
     await province.imported(LIST)
+    province.clock.forward(seconds=1)  # the earlier of two memberships manages the account
     person = {"name": NAMES[GIANG], "phone": GIANG}
     if whose == "an officer":
         person = {"name": "Điêu Chính Quyết", "phone": "0900000141"}
