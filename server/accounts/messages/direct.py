@@ -3,7 +3,7 @@
 from datetime import datetime
 from typing import Literal
 
-from server.accounts.messages.mail import Mail
+from server.accounts.messages.mail import Mail, plain_mail
 from server.accounts.messages.timing import LINK_LIFETIME, defer_past_quiet_hours
 from server.accounts.messages.wording import without_diacritics
 from server.base.keys import Keyring
@@ -62,14 +62,8 @@ def skip_or_postpone(message: MessageRow, now: datetime) -> dict[str, object] | 
 
 
 def mail(services: CoreServices, message: MessageRow) -> Mail:
-    assert services.config.mail is not None
-    return Mail(
-        to=message.recipient,
-        subject=_say("subject", services, message),
-        text=_say("letter", services, message),
-        message_id=f"<{message.id}@{services.config.mail.domain}>",
-        calendar=None,
-    )
+    subject, text = _say("subject", services, message), _say("letter", services, message)
+    return plain_mail(services.config, message.id, message.recipient, subject, text)
 
 
 def sms_text(services: CoreServices, message: MessageRow) -> str:

@@ -7,7 +7,7 @@ from dataclasses import asdict, dataclass
 from datetime import datetime, timedelta
 
 from server.accounts.messages import direct
-from server.accounts.messages.mail import Mail
+from server.accounts.messages.mail import Mail, plain_mail
 from server.accounts.messages.queue import CHANNELS
 from server.accounts.messages.timing import INVITATION_LASTS, defer_past_quiet_hours
 from server.accounts.messages.wording import without_diacritics
@@ -67,14 +67,8 @@ def skip_or_postpone(
 
 
 def mail(services: CoreServices, message: InvitationMessage) -> Mail:
-    assert services.config.mail is not None
-    return Mail(
-        to=message.recipient,
-        subject=_say("subject", services, message),
-        text=_say("letter", services, message),
-        message_id=f"<{message.id}@{services.config.mail.domain}>",
-        calendar=None,
-    )
+    subject, text = _say("subject", services, message), _say("letter", services, message)
+    return plain_mail(services.config, message.id, message.recipient, subject, text)
 
 
 def sms_text(services: CoreServices, message: InvitationMessage) -> str:

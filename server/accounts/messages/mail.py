@@ -18,6 +18,7 @@ from typing import Self
 
 from server.accounts.messages.failures import NotSent, Unconfirmed
 from server.base.settings.messages import MailServer
+from server.config import Config
 
 ANSWER = 20.0  # seconds that one answer may take
 EACH = 20  # messages on one connection; servers end longer ones
@@ -59,6 +60,13 @@ class Mail:
     text: str
     message_id: str = ""
     calendar: Calendar | None = None
+
+
+def plain_mail(config: Config, message_id: str, to: str, subject: str, text: str) -> Mail:
+    """The mail of a queued message that has no calendar entry."""
+    assert config.mail is not None
+    header = f"<{message_id}@{config.mail.domain}>"
+    return Mail(to=to, subject=subject, text=text, message_id=header, calendar=None)
 
 
 def send(

@@ -2,7 +2,7 @@
 
 from datetime import datetime
 
-from server.accounts.messages.mail import Mail
+from server.accounts.messages.mail import Mail, plain_mail
 from server.accounts.messages.push import PAGES
 from server.accounts.messages.timing import NEWS_LIFETIME, defer_past_quiet_hours
 from server.accounts.messages.wording import without_diacritics
@@ -26,14 +26,8 @@ def skip_or_postpone(message: NewsMessage, to: str, now: datetime) -> dict[str, 
 
 
 def mail(config: Config, message: NewsMessage) -> Mail:
-    assert config.mail is not None
-    return Mail(
-        to=message.email,
-        subject=say(f"outgoing.news.{message.kind}"),
-        text=_say("letter", config, message),
-        message_id=f"<{message.id}@{config.mail.domain}>",
-        calendar=None,
-    )
+    subject, text = say(f"outgoing.news.{message.kind}"), _say("letter", config, message)
+    return plain_mail(config, message.id, message.email, subject, text)
 
 
 def sms_text(config: Config, message: NewsMessage) -> str:
