@@ -45,6 +45,13 @@ class Sink(Protocol):
     def leave(self) -> bool: ...
 
 
+class Tap(Protocol):
+    """Reads a layer in Python: each packet that subscribers get, and the sender's reports."""
+
+    def receive(self, packet: Packet, now: float) -> None: ...
+    def on_sender_report(self, report: rtcp.SenderReport, now: float) -> None: ...
+
+
 @dataclass(frozen=True, slots=True)
 class SenderClock:
     """A publisher's sender report: at NTP time `ntp` (64 bit) the media clock showed `rtp`."""
@@ -71,6 +78,7 @@ class Layer:
         self._state = self.fanout.state
         self._sinks: list[Sink] = []
         self._paced: list[Sink] = []
+        self._taps: list[Tap] = []
         self._waiting: list[Sink] = []
         self._standby_sinks: list[Sink] = []
         self._needs_keyframe = False
@@ -118,7 +126,7 @@ class Layer:
     def _update_intercept(self) -> None:
         """Native code leaves the packets to us while one of them may change something."""
         waited = bool(self._waiting or self._standby_sinks) or self._needs_keyframe
-        whole = bool(self._paced) or (waited and self.track.codec != "vp8")
+        whole = bool(self._paced or self._taps) or (waited and self.track.codec != "vp8")
         self._state.intercept = EVERYTHING if whole else KEYFRAMES if waited else 0
 
     def reroute(self, sink: Sink) -> None:
@@ -208,6 +216,8 @@ class Layer:
         self.fanout.forward(packet, seq, vp8, now)
         for sink in self._paced:
             sink.forward(packet, seq, vp8, now)
+        for tap in self._taps:
+            tap.receive(packet, now)
 
     def recover(self, packet: Packet, now: float) -> None:
         """Takes a lost packet that another one repeated. For the sender's reports it stays lost."""
@@ -236,6 +246,8 @@ class Layer:
         self.clock = SenderClock(report.ntp, report.rtp, now)
         for sink in self._sinks:
             sink.report(report.ntp, report.rtp)
+        for tap in self._taps:
+            tap.on_sender_report(report, now)
 
     def report_block(self, now: float) -> bytes | None:
         """The reception report about this stream, None if it has not begun."""
@@ -275,6 +287,14 @@ class Layer:
             return False
         self._last_request = now
         return True
+
+    def tap(self, tap: Tap) -> None:
+        self._taps.append(tap)
+        self._update_intercept()
+
+    def untap(self, tap: Tap) -> None:
+        self._taps.remove(tap)
+        self._update_intercept()
 
     def attach(self, sink: Sink) -> None:
         self._waiting.append(sink)
