@@ -40,6 +40,8 @@ type Participant struct {
 	Dynacast  bool   `json:"dynacast"` // sends only the layers asked for, as our web client
 	Subscribe bool   `json:"subscribe"`
 	Whole     bool   `json:"whole"` // decrypts, repairs and measures delay; others only count
+
+	IgnoresRequests bool `json:"ignores_requests"` // its layers send keyframes every 6, 7 and 8 s only
 }
 
 // Report is one line of output. Delays are those of packets that carry their time of sending;

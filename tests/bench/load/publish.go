@@ -232,6 +232,9 @@ func (c *client) pumpLayer(track *webrtc.TrackLocalStaticRTP, one layer, sender 
 	if one.pictures != nil {
 		next = played(one.pictures)
 	}
+	if c.who.IgnoresRequests {
+		next = periodic(next, (6+int(one.quality))*one.rate)
+	}
 	paused := false
 	c.every(time.Second/time.Duration(one.rate), func() {
 		packet.Timestamp += uint32(90000 / one.rate)
@@ -295,6 +298,15 @@ func madeUp(one layer) pictures {
 			payloads = append(payloads, payload)
 		}
 		return
+	}
+}
+
+// periodic has a keyframe once in so many pictures, whether or not one is asked for.
+func periodic(next pictures, period int) pictures {
+	count := -1
+	return func(number uint16, _ bool) [][]byte {
+		count++
+		return next(number, count%period == 0)
 	}
 }
 
