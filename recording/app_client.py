@@ -109,6 +109,7 @@ class AppClient:
 
 
 def _spec(job: Mapping[str, Any]) -> JobSpec:
+    large = job.get("large_cameras")
     return JobSpec(
         job["session_id"],
         job["room"],
@@ -119,6 +120,7 @@ def _spec(job: Mapping[str, Any]) -> JobSpec:
         str(job.get("checkpoint_nonce") or ""),
         str(job.get("recipient") or ""),
         bool(job.get("captions")),
+        None if large is None else frozenset(large),
     )
 
 

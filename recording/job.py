@@ -11,6 +11,7 @@ from dataclasses import dataclass, field
 from pathlib import Path
 from typing import Any, ParamSpec, TypeVar
 
+from recording.cameras import CameraChoice
 from recording.disk import SessionDisk
 from recording.errors import RecordingError
 from recording.speech import Speech, SpeechLog
@@ -56,6 +57,7 @@ class JobSpec:
     checkpoint_nonce: str = ""
     recipient: str = ""
     captions: bool = False  # live captions are on: speech is flushed at every poll
+    large_cameras: frozenset[str] | None = None  # of these people and of speakers; None: all
 
 
 @dataclass(slots=True)
@@ -107,6 +109,7 @@ class RecordingJob:
         self._speeches: list[Speech] = []
         self._unacked_gaps: list[GapStatus] = []
         self._speech = SpeechLog()
+        self._cameras = CameraChoice()
         self._outage: _Outage | None = None
         self._problem = "not joined yet"
         self._disk_problem = ""
@@ -131,7 +134,13 @@ class RecordingJob:
         return self._client.unread
 
     def take_layer(self, layer: int) -> None:
-        self._client.take_layer(layer)
+        """Records video in `layer`, and listeners in the smallest if the application asks for
+        that. Call several times a second."""
+        now = self._clock()
+        for identity in self._speech.speaking:
+            self._cameras.speaks(identity, now)
+        tracks = (recorder.track for recorder in self._recorders.values())
+        self._client.take_layer(layer, self._cameras.small(tracks, self.spec.large_cameras, now))
 
     async def stop(self, *, final: bool) -> dict[str, Any]:
         """Closes all segments; `final` ends the recording, otherwise it is to be continued.
@@ -373,6 +382,9 @@ class RecordingJob:
     def on_track_muted(self, track_sid: str, muted: bool) -> None:
         recorder = self._recorders.get(track_sid)
         if recorder is not None:
+            if recorder.muted and not muted and recorder.track.source == "microphone":
+                # So that the camera is large by the first word.
+                self._cameras.speaks(recorder.track.participant_identity, self._clock())
             self._take(track_sid, recorder.set_muted(muted, self._clock()))
 
     def on_track_ended(self, track: RemoteTrack) -> None:

@@ -30,6 +30,10 @@ class SpeechLog:
     def __init__(self) -> None:
         self._speaking: dict[str, _Speaking] = {}
 
+    @property
+    def speaking(self) -> list[str]:
+        return list(self._speaking)
+
     def level(self, participant: str, dbov: int, now_ns: int) -> None:
         """The loudest level of the second before `now_ns`."""
         if dbov < HEARD_DBOV:

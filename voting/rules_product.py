@@ -27,7 +27,7 @@ ONCE_FIXED: tuple[Rule, ...] = (
     ),
 )
 
-# By these committees and administrators work, and no session: no log misses them.
+# These govern administration and storage, not what a session may do. A log may lack them.
 OUTSIDE_SESSIONS: tuple[Rule, ...] = (
     *ARCHIVE,
     _choice(
@@ -35,6 +35,12 @@ OUTSIDE_SESSIONS: tuple[Rule, ...] = (
         False,
         "Máy chủ của cấp trên có nhận về toàn bộ hình của bản ghi không? Nếu không thì chỉ nhận "
         "tiếng, màn hình trình chiếu, và hình của người chủ trì, người phát biểu trong lúc đó.",
+    ),
+    _choice(
+        "recording.listeners_small",
+        False,
+        "Có ghi hình người đang nghe ở cỡ nhỏ để đỡ tốn chỗ lưu không? Người chủ trì, người đang "
+        "nói, phòng họp, màn hình trình chiếu và mọi người lúc biểu quyết vẫn được ghi cỡ lớn.",
     ),
     _choice(
         "recording.kept_months",

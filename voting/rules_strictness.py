@@ -41,7 +41,7 @@ _LESS = (
     "online.secret_ballot_allowed",
     "opening.early_minutes",
     *("reading.grant_days", "reading.many_dossiers"),
-    "recording.watching_minutes",
+    *("recording.listeners_small", "recording.watching_minutes"),
     "session.last_regular_day",
     *("signature.remind_hours", "signature.server_key"),
 )

@@ -15,6 +15,7 @@ from server.meeting.live.media import recorder_token
 from server.meeting.live.service import session_service
 from server.recordings import assignment
 from server.recordings import models as m
+from server.recordings.cameras import large_cameras
 from server.recordings.cell.integrity import verify_stored_session
 from server.recordings.playback.cell import build_recording, open_recording_file
 from server.recordings.statements import SignedBody, enrolled_key, require_fresh, require_signature
@@ -72,6 +73,7 @@ async def list_jobs(call: Call) -> m.RecorderJobs:
                 started_at=state.waiting_at or state.time,
                 checkpoint_nonce=state.recorder.nonce,
                 captions=session_id in captioned,
+                large_cameras=large_cameras(state),
                 recipient=await services.recipients.recipient_of(services, session_id, recorder),
             )
         )

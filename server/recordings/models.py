@@ -20,6 +20,7 @@ class RecorderJob(Model):
     checkpoint_nonce: str
     recipient: str  # age public key to which finished segments are encrypted; empty for none
     captions: bool = False  # somebody reads them: speech is to reach the disk at once
+    large_cameras: list[str] | None = None  # of these people and of speakers; None: all
 
 
 class RecorderJobs(Model):

@@ -68,10 +68,11 @@ class HeadlessClient:
         subscriber = self._connection.subscriber if self._connection else None
         return subscriber.unread if subscriber else 0.0
 
-    def take_layer(self, layer: int) -> None:
-        """Selects the simulcast layer of all video, 0 (small) to 2; connections begin with 2."""
+    def take_layer(self, layer: int, small: frozenset[str] = frozenset()) -> None:
+        """Selects the simulcast layer of all video, 0 (small) to 2; connections begin with 2.
+        The tracks in `small` get layer 0."""
         if self._connection and self._connection.subscriber:
-            self._connection.subscriber.take_layer(layer)
+            self._connection.subscriber.take_layer(layer, small)
 
     def request_keyframe(self, track_sid: str) -> None:
         if self._connection and self._connection.subscriber:

@@ -50,6 +50,7 @@ class Subscriber:
         self._ufrag = ""
         self._version = 1
         self._quality = VideoQuality.HIGH
+        self._small = frozenset[str]()
         self._offered: dict[str, tuple[int, int]] = {}  # track sid: ssrc, level extension id
         self._streams: dict[int, _Stream] = {}
         self._early: list[Address] = []
@@ -106,7 +107,7 @@ class Subscriber:
             )
             self._streams[ssrc] = _Stream(track, StreamReceiver(ssrc, CLOCK_RATES[kind]))
             if kind == "video":
-                self._ask_for([sid])
+                self._ask_for(sid)
             self._handler.on_track(track)
             self.request_keyframe(sid)
 
@@ -114,13 +115,17 @@ class Subscriber:
     def unread(self) -> float:
         return self._transport.unread if self._transport else 0.0
 
-    def take_layer(self, layer: int) -> None:
+    def take_layer(self, layer: int, small: frozenset[str]) -> None:
+        changed = set(small ^ self._small)
         if QUALITIES[layer] != self._quality:
-            self._quality = QUALITIES[layer]
-            self._ask_for([s.track.sid for s in self._streams.values() if s.track.kind == "video"])
+            changed |= {s.track.sid for s in self._streams.values() if s.track.kind == "video"}
+        self._quality, self._small = QUALITIES[layer], small
+        for sid in changed & self._offered.keys():
+            self._ask_for(sid)
 
-    def _ask_for(self, sids: list[str]) -> None:
-        settings = UpdateTrackSettings(track_sids=sids, quality=self._quality)
+    def _ask_for(self, sid: str) -> None:
+        quality = VideoQuality.LOW if sid in self._small else self._quality
+        settings = UpdateTrackSettings(track_sids=[sid], quality=quality)
         self._send(SignalRequest(track_setting=settings))
 
     def request_keyframe(self, track_sid: str) -> None:

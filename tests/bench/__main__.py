@@ -26,6 +26,7 @@ from tests.bench import (
     receipt,
     screens,
     soak,
+    storage,
     words,
 )
 from tests.bench.document import write_document
@@ -53,6 +54,7 @@ PARTS: dict[str, Callable[[argparse.Namespace], dict[str, Any]]] = {
         options.cells or day03.SIZES, options.burst, options.browser
     ),
     soak.NAME: lambda options: soak.measure(options.minutes, options.seed),
+    storage.NAME: lambda options: storage.measure(options.engine or list(ENGINES)),
     words.NAME: lambda options: words.measure(options.speech),
 }
 

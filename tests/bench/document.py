@@ -20,6 +20,7 @@ from tests.bench import (
     receipt,
     screens,
     soak,
+    storage,
     words,
 )
 from tests.bench.results import RESULTS, ROOT, describe_circumstances, kept
@@ -38,6 +39,7 @@ TABLES: dict[str, Callable[[Mapping[str, Any]], str]] = {
     committee.NAME: committee.as_table,
     fanout.NAME: fanout.as_table,
     soak.NAME: soak.as_table,
+    storage.NAME: storage.as_table,
     words.NAME: words.as_table,
     hundred.NAME: hundred.as_table,
     hundred.WITH_SCRIBE: hundred.as_table,

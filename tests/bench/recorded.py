@@ -34,6 +34,9 @@ class Record:
                 return
             assert time.monotonic() < deadline, f"no fresh evidence: {answer}"
 
+    def keep_large(self, people: list[str] | None) -> None:
+        self._told.jobs[0]["large_cameras"] = people
+
     def end(self) -> dict[str, Any]:
         """Ends the recorder politely and checks everything it wrote."""
         self._process.terminate()

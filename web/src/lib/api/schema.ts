@@ -15347,6 +15347,11 @@ export interface components {
              * @default false
              */
             captions: boolean;
+            /**
+             * Large Cameras
+             * @default null
+             */
+            large_cameras: string[] | null;
         };
         /** RecorderJobs */
         RecorderJobs: {
