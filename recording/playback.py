@@ -75,8 +75,8 @@ def timeline(directory: Path) -> Timeline:
     return timeline_of(manifest.read(directory)[0])
 
 
-def timeline_of(records: Iterable[Record]) -> Timeline:
-    """The timeline that a manifest's records tell. Pure."""
+def timeline_of(records: Iterable[Record], late: Iterable[Record] = ()) -> Timeline:
+    """The timeline that a manifest's records tell, with the segments of a supplement. Pure."""
     segments: dict[str, list[Record]] = {}
     gaps: list[PlaybackGap] = []
     speech: list[PlaybackSpeech] = []
@@ -105,6 +105,10 @@ def timeline_of(records: Iterable[Record]) -> Timeline:
                 continue
             case other:
                 raise AssertionError(f"unknown record {other}")
+    for found in segments.values():
+        found.sort(key=lambda r: r["index"])
+    for record in sorted(late, key=lambda r: r["start_utc_ms"]):  # numbered as they arrived
+        segments.setdefault(record["track"], []).append(record)
     tracks = tuple(_track(track, found) for track, found in segments.items())
     spans = [s for track in tracks for s in track.segments]
     return Timeline(
@@ -130,7 +134,6 @@ def segment_path(directory: Path, track: str, index: int) -> Path | None:
 
 
 def _track(track: str, records: list[Record]) -> PlaybackTrack:
-    records.sort(key=lambda r: r["index"])
     first = records[0]
     return PlaybackTrack(
         track,

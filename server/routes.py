@@ -166,6 +166,9 @@ from server.recordings import retention_models as k
 from server.recordings.films import api as films
 from server.recordings.retention import api as retention
 from server.recordings.storage.committee_copies import MAX_FILE_BYTES
+from server.recordings.supplement.api import receive_late_piece, show_late_speech
+from server.recordings.supplement.committee import MAX_SUPPLEMENT_BYTES, receive_supplement
+from server.recordings.supplement.models import MAX_PIECE_BODY, LatePiece, LateSpeech
 from server.recordings.transcription import api as transcription
 from server.recordings.transcription import captions
 from server.recordings.transcription import jobs as recogniser
@@ -388,6 +391,8 @@ ROUTES: list[Route] = [
     Route("POST", "/api/recorder/finished", r.RecordingFinished, Done, Who.RECORDER, recordings.finish_recording),
     Route("GET", "/api/sessions/{session_id}/recording", None, r.Recording, Who.SESSION_LEADER_STEPPED_UP, recordings.show_recording, rate=HEAVY_RATE),
     Route("GET", "/api/sessions/{session_id}/recording/{file}", None, None, Who.SESSION_LEADER_WATCHING, recordings.read_file, rate=PLAYBACK_RATE),
+    Route("GET", "/api/sessions/{session_id}/late-speech", None, LateSpeech, Who.PARTICIPANT, show_late_speech, rate=HEAVY_RATE),
+    Route("POST", "/api/sessions/{session_id}/late-speech", LatePiece, Done, Who.PARTICIPANT, receive_late_piece, max_body=MAX_PIECE_BODY, rate=HEAVY_RATE),
     Route("GET", "/api/sessions/{session_id}/access", None, r.SessionAccess, Who.PARTICIPANT, peers.show_access, rate=HEAVY_RATE),
     Route("GET", "/api/sessions/{session_id}/verdict", None, r.Verdict, Who.SESSION_LEADER, recordings.show_verdict, rate=HEAVY_RATE),
     Route("GET", "/api/sessions/{session_id}/answers", None, leaders.LeadersAnswers, Who.SESSION_LEADER, leaders.show_answers, rate=HEAVY_RATE),
@@ -498,6 +503,7 @@ ROUTES: list[Route] = [
     Route("GET", "/api/peer/recordings", None, f.RecordingsWanted, Who.PEER, portal.list_requested_recordings, rate=PEER_RATE),
     Route("POST", "/api/peer/recordings/{session_id}", None, f.WantedFiles, Who.PEER, portal.receive_recording_offer, rate=PEER_RATE),
     Route("POST", "/api/peer/recordings/{session_id}/{file}", None, Done, Who.PEER, portal.receive_recording_file, max_body=MAX_FILE_BYTES, rate=PEER_RATE),
+    Route("POST", "/api/peer/supplements/{session_id}", None, Done, Who.PEER, receive_supplement, max_body=MAX_SUPPLEMENT_BYTES, rate=PEER_RATE),
     Route("GET", "/api/peer/sessions/{session_id}/recording", None, r.PeerRecording, Who.WITNESS, peers.peer_recording, rate=PEER_RATE),
     Route("GET", "/api/peer/sessions/{session_id}/recording/{file}", None, None, Who.WITNESS, peers.peer_recording_file, rate=PEER_RATE),
     Route("GET", "/api/peer/sessions/{session_id}/evidence/{file}", None, None, Who.WITNESS, peers.peer_evidence, rate=PEER_RATE),

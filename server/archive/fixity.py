@@ -20,6 +20,7 @@ from server.recordings.committee.assessment import segment_basename
 from server.recordings.films.sources import film_file_name
 from server.recordings.playback.reader import RecordingReader, open_recording, verify_and_decrypt
 from server.recordings.storage import committee_copies, derived
+from server.recordings.storage.segments import read_supplement_list
 from server.recordings.transcription import storage as words
 from server.session.log import events as e
 from server.store.archive import disposals
@@ -33,10 +34,12 @@ from server.store.federation import attachments, peer_keys, peers, restores
 from server.store.federation.rows import ReceivedReport
 from server.store.meeting import events, sessions
 from server.store.recordings import films, received_files, retention, transcripts
+from server.verify import supplement
 from server.verify.chain import VerifiedEntry, read_log
 from server.verify.destruction import certificate_fault
 from server.verify.enclosed import attachments_of, payloads_of, sealed_reports
 from server.verify.findings import Findings
+from server.verify.recordings import read_supplement
 from voting.signing import PublicKey
 
 log = structlog.get_logger()
@@ -187,7 +190,11 @@ class SessionFixityCheck:
         ):
             return None
         reader = await open_recording(self.services, self.session)
-        self._found(len(reader.records) == ends[-1]["segments"], f"{self.session}/manifest.jsonl")
+        live = sum(not supplement.is_late(one) for one in reader.records.values())
+        self._found(live == ends[-1]["segments"], f"{self.session}/manifest.jsonl")
+        if late := await read_supplement_list(self.services, self.session):
+            found = await in_long_task_pool(read_supplement, late)
+            self._found(not found.broken_line, f"{self.session}/{supplement.NAME}")
         for record in reader.records.values():
             try:
                 sound = await _opens(record, await reader.as_recorded(record), reader)

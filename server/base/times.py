@@ -40,3 +40,7 @@ def hour_vi(time: datetime) -> str:
 
 def vietnam_day(time: datetime) -> date:
     return time.astimezone(VIETNAM).date()
+
+
+def epoch_ms(time: datetime) -> int:
+    return round(time.timestamp() * 1000)

@@ -5,6 +5,7 @@ from datetime import UTC, datetime, timedelta
 
 from recording.playback import PlaybackTrack, Timeline
 from server.base.texts import say
+from server.base.times import epoch_ms
 from server.meeting.live.context import person_of
 from server.recordings.models import (
     PaperShowing,
@@ -17,9 +18,12 @@ from server.session.law.checkpoint import RecordingGap
 from server.session.log.outage_reasons import reason_text
 from server.session.log.state import Interval, Item, Member, Motion, MotionStage, State
 from server.session.view.agenda_models import ShownPlace
+from server.verify.session_times import Span, clip_spans, merge_spans
+from server.verify.supplement import TRACK_PREFIX
 
 THUMBNAIL = "thumbnail.jpg"
 MAX_SPEECH_GAP_MS = 3000
+MAX_PIECE_GAP_MS = 300
 
 
 def recording_of(state: State, timeline: Timeline, base: str) -> Recording:
@@ -35,7 +39,11 @@ def recording_of(state: State, timeline: Timeline, base: str) -> Recording:
         tracks=[_track(track, state, clock, base) for track in timeline.tracks if track.segments],
         showings=tuple(showings(state, clock)),
         marks=sorted(
-            (*marks(state, clock), *speech_marks(timeline, state, clock)),
+            (
+                *marks(state, clock),
+                *speech_marks(timeline, state, clock),
+                *late_marks(timeline, state),
+            ),
             key=lambda mark: (mark.at_ms, mark.kind),
         ),
         gaps=[
@@ -147,6 +155,41 @@ def speech_marks(timeline: Timeline, state: State, clock: RecordingClock) -> Ite
                 detail="",
                 person=member.line.id if member else None,
             )
+
+
+def late_marks(timeline: Timeline, state: State) -> Iterable[TimelineMark]:
+    """Yield a marker for each stretch of speech that its speaker sent later."""
+    for track in filter(is_late_track, timeline.tracks):
+        person = person_of(track.participant)
+        spans = ((one.start_ms, one.start_ms + one.duration_ms) for one in track.segments)
+        for begin, end in merge_spans(spans, MAX_PIECE_GAP_MS):
+            yield TimelineMark(
+                at_ms=round(begin) - timeline.start_ms,
+                end_ms=round(end) - timeline.start_ms,
+                kind="late",
+                label=say("recordings.late.mark", name=state.name(person)),
+                detail=late_reason(state, begin, end),
+                person=person,
+            )
+
+
+def is_late_track(track: PlaybackTrack) -> bool:
+    return track.track.startswith(TRACK_PREFIX)
+
+
+def late_reason(state: State, from_ms: float, to_ms: float) -> str:
+    """While the recorder was down, nobody knows whether the cell heard the speaker."""
+    down = sum(b - a for a, b in clip_spans(recorder_gaps(state), from_ms, to_ms))
+    mostly = 2 * down > to_ms - from_ms
+    return say("recordings.late.unrecorded" if mostly else "recordings.late.unheard")
+
+
+def recorder_gaps(state: State) -> list[Span]:
+    """In epoch milliseconds."""
+    return merge_spans(
+        (epoch_ms(gap.start), epoch_ms(gap.end) if gap.end else float("inf"))
+        for gap in state.recorder.gaps
+    )
 
 
 def gap_reason(reason: str) -> str:

@@ -5,8 +5,10 @@ import json
 import time
 from collections.abc import Collection, Mapping, Sequence
 from dataclasses import dataclass
+from itertools import takewhile
 from typing import Any
 
+from server.verify import supplement
 from server.verify.chain import FIRST_PREV, VerifiedEntry
 from server.verify.destruction import abbreviate_list, check_certificate
 from server.verify.findings import Findings
@@ -18,6 +20,7 @@ from voting.signing import PublicKey
 STATEMENTS = "statements.jsonl"
 FOLDER = "recording/"
 MANIFEST = FOLDER + "manifest.jsonl"
+SUPPLEMENT = FOLDER + supplement.NAME
 DESTRUCTION = FOLDER + "destruction.json"
 _NAMED = {"checkpointed": "manifest_head", "recording-finished": "head"}
 _SILENT = ("resume", "pause", "end")  # allowed after the final report: these hold no media
@@ -33,6 +36,16 @@ class Manifest:
     @property
     def segments(self) -> list[dict[str, Any]]:
         return [record for record in self.records if record["type"] == "segment"]
+
+
+@dataclass(frozen=True, slots=True)
+class Supplement:
+    """A supplement's bytes, and its pieces before the first line that is broken, if any."""
+
+    data: bytes
+    pieces: Sequence[supplement.Piece]
+    head: str
+    broken_line: int | None
 
 
 @dataclass(frozen=True, slots=True)
@@ -86,6 +99,17 @@ def read_manifest(lines: Sequence[bytes]) -> Manifest | int:
     return Manifest(records, heads)
 
 
+def read_supplement(data: bytes) -> Supplement:
+    """Its lines are chained like a manifest's."""
+    *lines, torn = data.split(b"\n")
+    chain = read_manifest(lines)
+    while isinstance(chain, int):
+        chain = read_manifest(lines[: chain - 1])
+    pieces = [one for one in takewhile(bool, map(supplement.piece_of, chain.records)) if one]
+    broken_line = len(pieces) + 1 if torn or len(pieces) < len(lines) else None
+    return Supplement(data, pieces, [FIRST_PREV, *chain.heads][len(pieces)], broken_line)
+
+
 def logged_heads(log: Sequence[VerifiedEntry]) -> list[tuple[VerifiedEntry, str]]:
     """The heads of the manifest that the log names, each with its entry. A recorder that could not
     begin has none to report."""
@@ -126,7 +150,8 @@ def check_recording(
         findings.ok(f"Bản kê bản ghi khớp với {len(wanted)} lần máy ghi báo vào nhật ký.")
     vouched = max((manifest.heads[head] for _, head in logged), default=0)
     gone = _destroyed(source, log, manifest, findings, part, home)
-    _files(source, manifest, vouched, findings, part, home, gone)
+    late = _late_pieces(source, log, findings, home)
+    _files(source, [*manifest.segments, *late], vouched, findings, part, home, gone)
     _tail(manifest, vouched, log, findings)
     if home is None:  # a verdict has its own sentence, beside a timeline that shows them
         _gaps(manifest, findings)
@@ -137,10 +162,12 @@ def check_unlisted(source: Source, manifest: Manifest | None, findings: Findings
     """In an export nothing lies beside the recording that its manifest does not list."""
     if manifest is None:
         return  # what is wrong has been named
+    files = [*manifest.segments, *_supplement_in(source).pieces]
     listed = {
         MANIFEST,
+        SUPPLEMENT,
         DESTRUCTION,
-        *(FOLDER + name for one in manifest.segments for name in hashes_by_name(one)),
+        *(FOLDER + name for one in files for name in hashes_by_name(one)),
     }
     for name in source.names():
         if not name.startswith(FOLDER) or name in listed:
@@ -149,6 +176,24 @@ def check_unlisted(source: Source, manifest: Manifest | None, findings: Findings
             findings.note(f"Tệp {name} không thuộc bản xuất nên không được kiểm.")
         else:
             findings.broken(f"Tệp {name} không có trong bản kê của máy ghi.")
+
+
+def _supplement_in(source: Source) -> Supplement:
+    return read_supplement(source.read(SUPPLEMENT) if SUPPLEMENT in source.names() else b"")
+
+
+def _late_pieces(
+    source: Source, log: Sequence[VerifiedEntry], findings: Findings, home: LocalKnowledge | None
+) -> Sequence[supplement.Piece]:
+    """Checks the supplement's list, and returns the pieces whose files are to be checked."""
+    found, there = _supplement_in(source), set(source.names())
+    if found.broken_line:
+        findings.broken(f"Bản kê lời gửi sau bị sửa tại dòng {found.broken_line}.")
+    elif found.pieces:
+        supplement.check_pieces(found.pieces, log, findings)
+    if home is None and any(FOLDER + one["file"] in there for one in found.pieces):
+        findings.unchecked("Có tệp lời gửi sau còn mã hóa nên chưa so được với chữ ký thiết bị.")
+    return found.pieces
 
 
 def _statements(
@@ -241,7 +286,7 @@ def _destroyed(
 
 def _files(
     source: Source,
-    manifest: Manifest,
+    records: Sequence[Mapping[str, Any]],
     vouched: int,
     findings: Findings,
     part: bool,
@@ -253,7 +298,7 @@ def _files(
     seen: set[str] = set()
     missing: list[str] = []
     checked = good = 0
-    for record in manifest.segments:
+    for record in records:
         name = record["file"]
         if name in seen:
             findings.broken(f"Bản kê bản ghi nêu tệp {name} hai lần.")
@@ -272,7 +317,7 @@ def _files(
                 findings.broken(f"Tệp bản ghi {form} bị sửa.")
                 return
         checked += 1
-        good += record["seq"] < vouched
+        good += supplement.is_late(record) or record["seq"] < vouched
     if gone or not missing:
         if good or not seen:
             findings.ok(f"{good} tệp bản ghi nguyên vẹn.")

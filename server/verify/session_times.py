@@ -129,10 +129,13 @@ def _people(found: SessionTimeline, log: Iterable[VerifiedEntry]) -> None:
             found.results.append(at)
 
 
-def slip_pauses(log: Iterable[VerifiedEntry]) -> dict[str, dict[str, list[Span]]]:
+def slip_pauses(
+    log: Iterable[VerifiedEntry], until: float | None = None
+) -> dict[str, dict[str, list[Span]]]:
     """When camera and microphone paused for a secret slip, by motion and person.
 
-    A pause lies within its vote, whatever the log says.
+    A pause lies within its vote, whatever the log says. One that has not ended lasts `until` that
+    time, or is left out.
     """
     found, since = dict[str, dict[str, list[Span]]](), dict[str, float]()
     voting = None
@@ -150,6 +153,9 @@ def slip_pauses(log: Iterable[VerifiedEntry]) -> dict[str, dict[str, list[Span]]
             found.setdefault(str(voting), {}).setdefault(one, []).append((since.pop(one), at))
         if over:
             voting = data["motion"] if entry.type == "vote-opened" and data.get("box") else None
+    if until is not None:
+        for person, at in since.items():
+            found.setdefault(str(voting), {}).setdefault(person, []).append((at, until))
     return found
 
 

@@ -31,7 +31,7 @@ from server.federation.outbox import (
 )
 from server.federation.protocol.client import PeerClient, PeerRefused, PeerUnavailable
 from server.federation.protocol.models import RecordingsWanted, WantedFiles
-from server.recordings.storage.segments import read_raw
+from server.recordings.storage.segments import read_raw, read_supplement_list
 from server.store.core import CoreServices
 from server.store.database import Connection
 from server.store.federation import outbox
@@ -39,9 +39,11 @@ from server.store.meeting import sessions
 from server.store.recordings import handovers as store
 
 PATH = "/api/peer/recordings"
+SUPPLEMENT_PATH = "/api/peer/supplements"
 KIND = "recording"
 POLL_INTERVAL = timedelta(minutes=1)  # between two requests for what officers have asked for
 UNSUPPORTED_RETRY_DELAY = timedelta(days=1)  # for a committee of release 0.1.0
+SUPPLEMENT_RETRY_DELAY = timedelta(hours=1)
 log = structlog.get_logger()
 
 
@@ -69,8 +71,12 @@ class RecordingSender:
     async def _send_batch(self, to: Peer, session_id: str) -> None:
         """Ask which files are wanted next, and send them."""
         database, path = self.services.database, f"{PATH}/{session_id}"
+        late = await read_supplement_list(self.services, session_id)
+        late_refusal = await self._offer_supplement(to, session_id, late)
         with _unless_unsupported():
             wanted = await self.client.post(address(to), path, b"", "application/json", WantedFiles)
+        if late_refusal and not wanted.files:  # the recording itself has not waited for it
+            raise late_refusal
         left = wanted.files_left, wanted.bytes_left
         await database.write(store.record_offer, session_id, *left, self.services.clock())
         for index, name in enumerate(wanted.files):
@@ -85,8 +91,21 @@ class RecordingSender:
                 log.error("recording_file_altered", session=session_id, file=name)
             if index == 0:  # progress starts the backoff again from one second
                 await database.write(outbox.forget_failures, [row_id(to, KIND, session_id)])
-        if not wanted.files:
+        if late != await read_supplement_list(self.services, session_id):
+            await database.write(store.begin, session_id, self.services.clock())
+        elif not wanted.files:
             log.info("recording_handed_over", session=session_id)
+
+    async def _offer_supplement(self, to: Peer, session_id: str, lines: bytes) -> RetryLater | None:
+        """Send the list of late speech, so that its files are wanted too. Returns any refusal."""
+        try:
+            if lines:
+                await self.client.push(address(to), f"{SUPPLEMENT_PATH}/{session_id}", lines)
+        except PeerRefused as refusal:
+            log.warning("supplement_refused", session=session_id, reason=refusal.code)
+            why = "late_old" if refusal.status in (404, 405) else "late_refused"
+            return RetryLater(say(f"submission.handover.{why}"), SUPPLEMENT_RETRY_DELAY)
+        return None
 
 
 def _pending(conn: Connection, to: Peer) -> Sequence[Message[str]]:

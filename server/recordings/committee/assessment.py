@@ -66,6 +66,7 @@ class RecordingEvidence:
     seals: Sequence[PublicKey] = ()  # our keys, which signed those
     restores: Sequence[Restore] = ()  # that the cell declared
     unsealing: Sequence[Finding] = ()  # results of decrypting a sample of our copy
+    late: Sequence[Finding] = ()  # results of checking the supplement
     # The SHA-256 of each file that had come intact and was then found damaged in our own store.
     damaged: Mapping[str, str] = field(default_factory=dict)
     cell_busy: bool = False  # the installation holds another session, so its handover waits
@@ -204,6 +205,7 @@ def check_recording_evidence(
     yield from _coverage(log, manifest, received, times)
     yield from _changes(received, copy, manifest, people)
     yield from _files(manifest, received, people, {one["file"] for one in lost})
+    yield from received.late
     certified = Findings()
     for certificate in received.destroyed:
         check_certificate(certificate, log, manifest.heads, received.seals, certified)

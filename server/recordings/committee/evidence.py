@@ -5,6 +5,7 @@ import hashlib
 import time
 from collections import defaultdict
 from collections.abc import Sequence
+from contextlib import suppress
 from dataclasses import dataclass
 from datetime import datetime, timedelta
 from urllib.parse import quote
@@ -35,6 +36,7 @@ from server.store.meeting.sessions import GOING_ON
 from server.store.recordings import received as store
 from server.store.recordings import received_files, retention
 from server.store.recordings.rows import HandedFileRow, ReceivedFileRow
+from server.verify import supplement
 from server.verify.chain import VerifiedEntry
 from server.verify.recordings import read_manifest
 
@@ -97,6 +99,27 @@ async def store_manifest(services: CoreServices, row: ReceivedReport, data: byte
         await services.blobs.put(_blob(session_id, digest), data)
         await store_file_hashes(services, row, [(MANIFEST, digest)])
     return True
+
+
+async def store_supplement(services: CoreServices, row: ReceivedReport, data: bytes) -> None:
+    """Replaces our copy of the list of late speech by a longer one."""
+    await services.blobs.put(_blob(row.session_id, "supplement"), data)
+    await store_file_hashes(services, row, [(supplement.NAME, committee_copies.digest_of(data))])
+
+
+async def supplement_digests(services: CoreServices, row: ReceivedReport) -> list[str]:
+    """Of every list of late speech that we have accepted."""
+    rows = await services.database.read(store.files, row.peer_id, row.session_id, supplement.NAME)
+    return [one.sha256 for one in rows]
+
+
+async def load_supplement_copy(services: CoreServices, row: ReceivedReport) -> bytes:
+    """Empty if we have none, or ours is damaged."""
+    if digests := await supplement_digests(services, row):
+        with suppress(BlobMissing):
+            data = await services.blobs.get(_blob(row.session_id, "supplement"))
+            return data if committee_copies.digest_of(data) in digests else b""
+    return b""
 
 
 class ManifestCollector:

@@ -22,12 +22,15 @@ from server.recordings.committee.evidence import (
     last_head,
     lines_of,
     load_manifest_copies,
+    load_supplement_copy,
+    supplement_digests,
 )
 from server.recordings.committee.selection import (
     SpeakerInterval,
     select_segments,
     speaker_intervals,
 )
+from server.recordings.storage.late_segments import late_segments
 from server.recordings.timeline import segment_name
 from server.session.log.chain import Entry
 from server.session.log.fold import BrokenLog, apply, initial_state
@@ -37,7 +40,7 @@ from server.store.federation.rows import ReceivedReport
 from server.store.recordings import received as store
 from server.verify.chain import read_log
 from server.verify.findings import Findings
-from server.verify.recordings import read_manifest
+from server.verify.recordings import read_manifest, read_supplement
 from voting.errors import VotingError
 
 CACHE_SIZE = 8  # recordings whose manifest is in memory
@@ -47,7 +50,9 @@ CACHE_SIZE = 8  # recordings whose manifest is in memory
 class RecordingIndex:
     state: State
     timeline: Timeline
-    records: Mapping[str, Record]  # segments by the name under which they are played
+    records: Mapping[
+        str, Record
+    ]  # segments and late pieces, by the name under which they are played
     shown: Sequence[SpeakerInterval]
     whole: bool  # the copy reaches the end that the recorder reported
 
@@ -75,13 +80,15 @@ async def load_recording_index(
     """None while we have no manifest that can be read."""
     rows = await services.database.read(store.files, row.peer_id, row.session_id, MANIFEST)
     end, _ = await last_head(services, row)
-    key = (row.session_id, row.sha256, end, *(one.sha256 for one in rows))
+    late = await supplement_digests(services, row)
+    key = (row.session_id, row.sha256, end, *late, *(one.sha256 for one in rows))
     if key not in _index_cache:
         package = await load_received_package(services, row.blob)
         copies = await load_manifest_copies(services, row.session_id, list(rows))
         received = RecordingEvidence("given", copies, last_head=end)
+        late_lines = await load_supplement_copy(services, row)
         found = await in_thread_pool(
-            _build_index, row.session_id, package.files.get(LOG, b""), received
+            _build_index, row.session_id, package.files.get(LOG, b""), received, late_lines
         )
         if found is None:
             return None
@@ -92,7 +99,7 @@ async def load_recording_index(
 
 
 def _build_index(
-    session_id: str, data: bytes, received: RecordingEvidence
+    session_id: str, data: bytes, received: RecordingEvidence, late_lines: bytes
 ) -> RecordingIndex | None:
     log = read_log(lines_of(data), Findings())
     copy = trusted_manifest(log, received) if log else None
@@ -100,8 +107,9 @@ def _build_index(
     state = _fold_readable_log(session_id, lines_of(data))
     if isinstance(manifest, int) or state is None:
         return None
-    records = {segment_name(one["track"], one["index"]): one for one in manifest.segments}
-    timeline, end = playback.timeline_of(manifest.records), received.last_head
+    late = late_segments(read_supplement(late_lines).pieces, manifest.records)
+    records = {segment_name(one["track"], one["index"]): one for one in late + manifest.segments}
+    timeline, end = playback.timeline_of(manifest.records, late), received.last_head
     whole = end in manifest.heads if end else timeline.ended
     return RecordingIndex(state, timeline, records, speaker_intervals(log), whole)
 

@@ -1,23 +1,25 @@
 """Loads a film's source material: a finished recording and its session's log."""
 
 from collections.abc import Iterable
-from dataclasses import dataclass
+from dataclasses import dataclass, replace
 from datetime import timedelta
 from typing import Any
 
 from recording import manifest
+from recording.playback import Timeline
 from server.base.errors import Conflict, NotFound, Unavailable
 from server.base.threads import in_thread_pool
 from server.recordings.committee.received import load_recording_index
 from server.recordings.films.script import EditList
 from server.recordings.playback.reader import RecordingReader, open_recording
-from server.recordings.timeline import recording_of, segment_name
+from server.recordings.timeline import is_late_track, recording_of, segment_name
 from server.session.log.fold import fold
 from server.session.log.state import State
 from server.store.core import CoreServices
 from server.store.federation import peers
 from server.store.meeting import events
 from server.store.recordings import received_files
+from server.verify.supplement import is_late
 
 MAX_HOURS = 24
 RECORDER_GRACE_PERIOD = timedelta(minutes=10)  # a recorder that has not finished by then never may
@@ -35,7 +37,8 @@ class Footage:
     @property
     def manifest_line(self) -> dict[str, Any]:
         """The last that lists a file: its hash covers the hashes of all."""
-        last = max(self.reader.records.values(), key=lambda record: record["seq"])
+        live = (record for record in self.reader.records.values() if not is_late(record))
+        last = max(live, key=lambda record: record["seq"])
         return {"seq": last["seq"], "hash": manifest.digest(manifest.encode(last))}
 
     async def files(self, names: Iterable[str]) -> dict[str, bytes]:
@@ -76,15 +79,25 @@ async def load_footage(services: CoreServices, session_id: str) -> Footage:
             await in_thread_pool(fold, session_id, (one.logged() for one in entries)),
             set(),
         )
-    if state is None or state.ended_at is None or not reader.records:
+    live = _without_late_speech(reader.timeline)
+    if state is None or state.ended_at is None or not live.tracks:
         raise Conflict("film_too_early")
     if not reader.timeline.ended and services.clock() - state.ended_at < RECORDER_GRACE_PERIOD:
         raise Conflict("film_too_early")
-    script = EditList(await in_thread_pool(recording_of, state, reader.timeline, ""))
+    script = EditList(await in_thread_pool(recording_of, state, live, ""))
     if script.length > MAX_HOURS * 3_600_000:
         raise Conflict("film_too_long", hours=MAX_HOURS)
     names = {segment_name(*key): key for key in reader.records}
     return Footage(script, state, reader, names, elsewhere)
+
+
+def _without_late_speech(timeline: Timeline) -> Timeline:
+    """A film holds what was recorded live, and is the same whenever a supplement arrives."""
+    tracks = tuple(track for track in timeline.tracks if not is_late_track(track))
+    segments = [one for track in tracks for one in track.segments]
+    start = min((one.start_ms for one in segments), default=0)
+    end = max((one.start_ms + one.duration_ms for one in segments), default=0)
+    return replace(timeline, tracks=tracks, start_ms=start, end_ms=end)
 
 
 def film_file_name(kind: str, part: int | None = None) -> str:

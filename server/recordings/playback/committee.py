@@ -25,11 +25,12 @@ from server.recordings.committee.received import RecordingIndex, load_recording_
 from server.recordings.keys import session_keys
 from server.recordings.models import HandedRecording, Recording
 from server.recordings.playback.cell import media_response, thumbnail_of
-from server.recordings.playback.reader import is_encrypted, open_recording, verify_and_decrypt
+from server.recordings.playback.reader import is_encrypted, open_recording, playable_file
 from server.recordings.timeline import THUMBNAIL, recording_of
 from server.store.federation.rows import ReceivedReport
 from server.store.recordings import received_files as store
 from server.store.recordings import retention
+from server.verify.supplement import is_late
 
 PROBE_TIMEOUT = 5.0  # seconds; the longest wait for the cell when our own copy can be played
 # What a player needs of the other side's answer; nothing else of it reaches the officer's browser.
@@ -150,6 +151,8 @@ async def serve_recording_file(call: Call, row: ReceivedReport) -> Response:
             return await _thumbnail(call.services, row)
     elif (data := await _decrypt_locally(call.services, row, record)) is not None:
         return media_response(data, record["kind"])
+    elif is_late(record):  # the cell would give a conversion, which no hash covers
+        raise Conflict("late_unplayable")
     elif "clear_sha256" in record:
         return media_response(
             await segments.fetch_decrypted_segment(call.services, row, record), record["kind"]
@@ -201,7 +204,7 @@ async def _decrypt_locally(services: Services, row: ReceivedReport, record: Reco
     data = await segments.load_verified_segment(services, row, record)
     with suppress(Conflict):
         return await in_thread_pool(
-            verify_and_decrypt,
+            playable_file,
             record,
             data,
             await session_keys.decryption_identities(services, row.session_id),

@@ -14,7 +14,11 @@ from server.base.threads import in_thread_pool
 from server.documents.reports.bundle import LOG
 from server.federation.committee.inbox import load_received_package
 from server.recordings.committee.assessment import Record, segment_basename, trusted_manifest
-from server.recordings.committee.evidence import lines_of, load_recording_evidence
+from server.recordings.committee.evidence import (
+    lines_of,
+    load_recording_evidence,
+    load_supplement_copy,
+)
 from server.recordings.keys import session_keys
 from server.recordings.playback.reader import verify_and_decrypt
 from server.recordings.storage import committee_copies, segments
@@ -24,27 +28,43 @@ from server.store.federation.rows import ReceivedReport
 from server.store.recordings import retention
 from server.verify.chain import read_log
 from server.verify.findings import Findings
-from server.verify.recordings import DESTRUCTION, FOLDER, MANIFEST, decrypted_name, read_manifest
+from server.verify.recordings import (
+    DESTRUCTION,
+    FOLDER,
+    MANIFEST,
+    SUPPLEMENT,
+    decrypted_name,
+    read_manifest,
+    read_supplement,
+)
 from voting.signing import canonical_bytes
 
 
 async def recording_files(
     services: CoreServices, session_id: str, with_segments: bool
 ) -> AsyncIterator[tuple[str, bytes]]:
-    """The manifest, and of the files that it names those that are here. Raises Unavailable."""
+    """Manifest and supplement, and those of their files that are here. Raises Unavailable."""
     read = services.database.read
     row = await _report(services, session_id)
     lines = await manifest_of(services, session_id)
     if not lines:
         return
     yield MANIFEST, lines
+    late = await (
+        load_supplement_copy(services, row)
+        if row
+        else segments.read_supplement_list(services, session_id)
+    )
+    if late:
+        yield SUPPLEMENT, late
     if certificates := await read(retention.certificates, session_id):
         yield DESTRUCTION, canonical_bytes(certificates)
     if not with_segments or await read(retention.destroyed, session_id):
         return
     manifest = await in_thread_pool(read_manifest, lines_of(lines))
     key = await session_keys.segment_key(services, session_id)
-    for record in () if isinstance(manifest, int) else manifest.segments:
+    pieces = (await in_thread_pool(read_supplement, late)).pieces
+    for record in () if isinstance(manifest, int) else (*manifest.segments, *pieces):
         name, data = record["file"], await _segment(services, session_id, row, record)
         if data is None:
             continue

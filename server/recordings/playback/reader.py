@@ -8,6 +8,8 @@ import hashlib
 from collections.abc import Awaitable, Callable, Mapping, Sequence
 from dataclasses import dataclass, field
 
+from recording import late_audio
+from recording.errors import BadSegment
 from recording.playback import Timeline
 from server.base.errors import Conflict, NotFound
 from server.recordings.committee import segments
@@ -19,6 +21,7 @@ from server.recordings.storage.disk import load_manifest_index, recording_direct
 from server.store.core import CoreServices
 from server.store.federation import peers
 from server.verify.recordings import decrypted_name
+from server.verify.supplement import is_late
 
 
 @dataclass(frozen=True, slots=True)
@@ -31,12 +34,12 @@ class RecordingReader:
     identities: Sequence[str] = field(repr=False)
 
     async def read_plaintext(self, track: str, index: int) -> bytes:
-        """The WebM file that the recorder made. Raises NotFound, Conflict or Unavailable."""
+        """The segment as a WebM file. Raises NotFound, Conflict or Unavailable."""
         record = self.records.get((track, index))
         if record is None:
             raise NotFound("no_recording")
         data = await self.as_recorded(record)
-        return await asyncio.to_thread(verify_and_decrypt, record, data, self.identities)
+        return await asyncio.to_thread(playable_file, record, data, self.identities)
 
 
 async def open_recording(services: CoreServices, session_id: str) -> RecordingReader:
@@ -81,3 +84,18 @@ def verify_and_decrypt(record: Record, data: bytes, identities: Sequence[str]) -
     if decrypted_name(record) and hashlib.sha256(clear).hexdigest() != record["clear_sha256"]:
         raise Conflict("recording_altered")
     return clear
+
+
+def playable_file(record: Record, data: bytes, identities: Sequence[str]) -> bytes:
+    """A verified segment as WebM. Raises Conflict.
+
+    A late piece is stored as its device signed it, and is converted here.
+    """
+    clear = verify_and_decrypt(record, data, identities)
+    if not is_late(record):
+        return clear
+    try:
+        sound = late_audio.read_samples(clear, record["statement"]["format"], record["duration_ms"])
+    except BadSegment:
+        raise Conflict("recording_altered") from None
+    return late_audio.to_webm(sound, record["silenced"])

@@ -21,6 +21,7 @@ from server.store.core import CoreServices
 from server.store.federation import peers
 from server.store.federation.rows import ReceivedReport
 from server.store.recordings import received_files, samples
+from server.verify.supplement import is_late
 
 LIMITS = sandbox.Limits(seconds=300)
 SETTLED = timedelta(minutes=5)  # since the last file, while more may come
@@ -67,9 +68,10 @@ async def _examine(services: CoreServices, row: ReceivedReport) -> Results:
         return {}
     files = await services.database.read(received_files.list_files, row.peer_id, row.session_id)
     here = {one.name for one in files if one.kept_at}
+    live = (one for one in index.records.values() if not is_late(one))
     sample = await in_thread_pool(
         choose_sample,
-        [one for one in index.records.values() if segment_basename(one) in here],
+        [one for one in live if segment_basename(one) in here],
         index.shown,
         lambda one: services.keys.mac("presence", one["sha256"].encode()),
     )

@@ -8,8 +8,10 @@ from recording import manifest
 from recording.manifest import Record
 from server.recordings.recogniser.app_client import TranscriberClient
 from server.recordings.recogniser.model_cache import ModelLoader
-from server.recordings.recogniser.transcribing import transcribe_batch
+from server.recordings.recogniser.transcribing import is_complete, transcribe_batch
 from server.recordings.transcription.protocol import START, ScribeJob, TrackPosition, TrackText
+from server.verify import supplement
+from server.verify.recordings import read_supplement
 
 
 class RecordingTranscriber:
@@ -18,6 +20,7 @@ class RecordingTranscriber:
     def __init__(self, directory: Path, application: TranscriberClient, ears: ModelLoader) -> None:
         self._manifest, self._application, self._ears = directory / manifest.NAME, application, ears
         self._read = 0  # bytes
+        self._late_read = 0  # pieces
         self._left: dict[str, list[Record]] = {}  # by track
         self._heard: dict[str, TrackPosition] = {}  # unstored progress through silence
         self._kept: dict[str, TrackPosition] = {}
@@ -29,8 +32,11 @@ class RecordingTranscriber:
         Raises AppRequestFailed, ModelUnavailable or OSError without losing its position.
         """
         self._read_new_records(job)
+        self._read_new_pieces(job)
         ready = [
-            t for t, left in self._left.items() if left and (job.finished or t not in self._waiting)
+            t
+            for t, left in self._left.items()
+            if left and (is_complete(t, job) or t not in self._waiting)
         ]
         if not ready:
             return False
@@ -72,3 +78,13 @@ class RecordingTranscriber:
                     self._left.setdefault(record["track"], []).append(record)
                     self._waiting.discard(record["track"])
                 self._read += len(line)
+
+    def _read_new_pieces(self, job: ScribeJob) -> None:
+        path = self._manifest.with_name(supplement.NAME)
+        pieces = read_supplement(path.read_bytes()).pieces if path.exists() else ()
+        for piece in pieces[self._late_read :]:
+            if piece["statement"]["to_ms"] > job.known_until and not job.finished:
+                return
+            self._left.setdefault(piece["track"], []).append(piece)
+            self._waiting.discard(piece["track"])
+            self._late_read += 1

@@ -117,7 +117,7 @@ class TranscriptionService:
             )
         if job.spans and self._following[key].transcribe_next(job):
             return True
-        if job.finished:
+        if job.finished and not job.expects_late:
             self._application.finish(key)
             self.poll_jobs()
         return False

@@ -19,6 +19,7 @@ from server.recordings.transcription.protocol import (
     Span,
     TrackPosition,
 )
+from server.verify.supplement import TRACK_PREFIX, is_late
 
 BATCH_SIZE = 6  # segments
 JOINS_MS = 500  # segments nearer than this are one sound
@@ -50,7 +51,9 @@ def transcribe_batch(
     run = list(_contiguous_segments(wanted[: BATCH_SIZE + 1]))
     run, more = run[:BATCH_SIZE], len(run) > BATCH_SIZE
     newest = run[-1] is left[-1]
-    goes_on = more or (newest and run[-1]["closed"] == "cut" and not job.finished)
+    goes_on = more or (
+        newest and run[-1]["closed"] == "cut" and not is_complete(run[-1]["track"], job)
+    )
     audio = _Sound(run, load)
     begins = place[1] if run[0]["index"] == place[0] else 0
     cuts = detect_speech(audio.samples[begins * PER_MS :])
@@ -73,6 +76,11 @@ def transcribe_batch(
                 sure = [one.sure for one in recognised if one.sure is not None]
                 made.utterances.append(Recognised(from_ms=start, to_ms=end, text=text, sure=sure))
     return made
+
+
+def is_complete(track: str, job: ScribeJob) -> bool:
+    """Whether no further segment of that track will come."""
+    return job.finished and not (job.expects_late and track.startswith(TRACK_PREFIX))
 
 
 class _Sound:
@@ -101,7 +109,8 @@ class _Sound:
 def _may_contain_speech(segment: Record, spans: Sequence[Span]) -> bool:
     """A silent microphone sends a packet every 400 ms; the shortest word adds ten and more."""
     start, length = segment["start_utc_ms"], segment["duration_ms"]
-    return segment["packets"] > length // 400 + 5 and bool(_within((start, start + length), spans))
+    sounds = is_late(segment) or segment["packets"] > length // 400 + 5
+    return sounds and bool(_within((start, start + length), spans))
 
 
 def _contiguous_segments(segments: Sequence[Record]) -> Iterator[Record]:

@@ -7,6 +7,7 @@ cannot be passed off as destroyed.
 
 import json
 from datetime import UTC, datetime
+from itertools import filterfalse
 
 from server.base.errors import BadInput, Conflict
 from server.base.times import VIETNAM, to_text
@@ -24,6 +25,7 @@ from server.store.database import Connection
 from server.store.federation.rows import ReceivedReport
 from server.store.recordings import received_files, retention
 from server.verify.destruction import Certificate, consent_statement, signed_certificate_fault
+from server.verify.supplement import is_late
 
 SAMPLE_SIZE = 32  # files; were a tenth of all lost, 29 samples of 30 would show it
 EVER = datetime(2000, 1, 1, tzinfo=UTC)
@@ -110,7 +112,7 @@ def _wants_more(
 def _lost_segments(ours: RecordingIndex, received: RecordingEvidence) -> set[int]:
     """Lines of the manifest whose file the cell last gave otherwise, or not at all."""
     lost = set()
-    for record in ours.records.values():
+    for record in filterfalse(is_late, ours.records.values()):
         arrivals = received.files.get(record["file"], {})
         last = max(arrivals, key=arrivals.__getitem__, default=record["sha256"])
         if last != record["sha256"] and not has_replica(received, record):

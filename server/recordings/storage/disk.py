@@ -15,9 +15,13 @@ from recording.manifest import NAME as MANIFEST
 from recording.manifest import Record
 from recording.playback import Timeline
 from server.base.errors import NotFound
+from server.recordings.storage.late_segments import late_segments
 from server.store.core import CoreServices
+from server.verify import supplement
+from server.verify.recordings import Supplement, read_supplement
 
 _SESSION = re.compile(r"[a-z0-9]{1,40}")
+_parse_supplement = lru_cache(maxsize=64)(read_supplement)
 
 
 def recording_directory(services: CoreServices, session_id: str) -> Path:
@@ -29,7 +33,7 @@ def recording_directory(services: CoreServices, session_id: str) -> Path:
 
 @dataclass(frozen=True, slots=True)
 class ManifestIndex:
-    """A manifest's segments by track and number, and by the last part of their names."""
+    """Segments and late pieces by track and number, and by the last part of their names."""
 
     timeline: Timeline
     records: Mapping[tuple[str, int], Record]
@@ -40,12 +44,27 @@ def load_manifest_index(directory: Path) -> ManifestIndex:
     """Raises NotFound while nothing can be played."""
     try:
         found = (directory / MANIFEST).stat()
-        listed = _read_once(directory, found.st_mtime_ns, found.st_size)
+        listed = _read_once(
+            directory, found.st_mtime_ns, found.st_size, supplement_bytes(directory)
+        )
     except (OSError, RecordingError):
         raise NotFound("no_recording") from None
     if not listed.records:
         raise NotFound("no_recording")
     return listed
+
+
+def supplement_bytes(directory: Path) -> bytes:
+    """Empty if nothing was sent late. Raises OSError."""
+    try:
+        return (directory / supplement.NAME).read_bytes()
+    except FileNotFoundError:
+        return b""
+
+
+def load_supplement(directory: Path) -> Supplement:
+    """Raises OSError."""
+    return _parse_supplement(supplement_bytes(directory))
 
 
 def resolve_recording_file(directory: Path, name: str) -> Path:
@@ -64,12 +83,13 @@ def resolve_recording_file(directory: Path, name: str) -> Path:
 
 
 @lru_cache(maxsize=8)
-def _read_once(directory: Path, _changed: int, _size: int) -> ManifestIndex:
+def _read_once(directory: Path, _changed: int, _size: int, late_lines: bytes) -> ManifestIndex:
     """Hundreds of files of one recording are asked for; its manifest is read once."""
     records, _ = manifest.read(directory)
-    segments = [record for record in records if record["type"] == "segment"]
+    late = late_segments(_parse_supplement(late_lines).pieces, records)
+    segments = late + [record for record in records if record["type"] == "segment"]
     return ManifestIndex(
-        playback.timeline_of(records),
+        playback.timeline_of(records, late),
         {(one["track"], one["index"]): one for one in segments},
         {one["file"].rpartition("/")[2]: one for one in segments},
     )

@@ -11,7 +11,11 @@ from recording.manifest import NAME as MANIFEST
 from recording.manifest import Record
 from server.base.errors import NotFound, Unavailable
 from server.recordings.keys.session_keys import require_not_destroyed
-from server.recordings.storage.disk import recording_directory, resolve_recording_file
+from server.recordings.storage.disk import (
+    recording_directory,
+    resolve_recording_file,
+    supplement_bytes,
+)
 from server.store.blobs import NAME, BlobMissing, open_blobs, translate_os_errors
 from server.store.core import Blobs, CoreServices
 from server.store.federation import restores
@@ -43,6 +47,12 @@ async def read_raw(services: CoreServices, session_id: str, name: str) -> bytes:
         resolve_recording_file, recording_directory(services, session_id), name
     )
     return await _read_local_or_remote(services, session_id, path)
+
+
+async def read_supplement_list(services: CoreServices, session_id: str) -> bytes:
+    """Empty if nothing was sent late. Raises Unavailable."""
+    with translate_os_errors():
+        return await asyncio.to_thread(supplement_bytes, recording_directory(services, session_id))
 
 
 async def read_raw_by_path(services: CoreServices, session_id: str, file: str) -> bytes:

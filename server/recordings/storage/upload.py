@@ -28,6 +28,7 @@ from server.store.core import Blobs, CoreServices
 from server.store.database import Connection
 from server.store.recordings import retention
 from server.store.recordings.rows import UnmovedRecording
+from server.verify import supplement
 
 CONCURRENT_UPLOADS = 4  # files on the way
 TIME_SLICE = (
@@ -75,9 +76,10 @@ class SegmentUploader:
             recording_directory(self.services, session_id),
             row.finished_at is not None,
         )
+        late = await segments.read_supplement_list(self.services, session_id)
         try:
             left = await asyncio.to_thread(
-                _local_segments, folder, 0 if ended else row.uploaded or 0
+                _local_segments, folder, None if ended else row.uploaded or 0
             )
         except NotFound:  # nothing yet, or a manifest that the verdict will report on
             return
@@ -86,7 +88,7 @@ class SegmentUploader:
             or time.monotonic() - self._listed_at.get(session_id, -MANIFEST_UPLOAD_INTERVAL)
             >= MANIFEST_UPLOAD_INTERVAL
         ):
-            for name in (session_keys.OWN_KEY_FILE, MANIFEST):
+            for name in (session_keys.OWN_KEY_FILE, MANIFEST, supplement.NAME):
                 await _upload(store, f"{session_id}/{name}", folder / name)
             self._listed_at[session_id] = time.monotonic()
         until = time.monotonic() + TIME_SLICE
@@ -103,15 +105,20 @@ class SegmentUploader:
         if ended:
             self._listed_at.pop(session_id)
             await write(retention.change, session_id, {"moved_at": self.services.clock()})
+            if late != await segments.read_supplement_list(self.services, session_id):
+                await write(retention.change, session_id, {"moved_at": None})
 
 
-def _local_segments(folder: Path, since: int) -> list[tuple[Path, Record]]:
-    """The segments from that line of the manifest on which are still in the folder."""
+def _local_segments(folder: Path, since: int | None) -> list[tuple[Path, Record]]:
+    """The segments from that line of the manifest on which are still in the folder.
+
+    Without a line: all of them, and the late pieces.
+    """
     listed = load_manifest_index(folder).files
     paths = (
         (resolve_recording_file(folder, name), one)
         for name, one in listed.items()
-        if one["seq"] >= since
+        if since is None or (one["seq"] >= since and not supplement.is_late(one))
     )
     return [(path, record) for path, record in paths if path.is_file()]
 

@@ -12,6 +12,7 @@ from starlette.websockets import WebSocket, WebSocketDisconnect
 
 from server.base.errors import Conflict, Forbidden, Refused
 from server.base.model import Done
+from server.base.times import epoch_ms
 from server.http.call import Call
 from server.http.sockets import close, wait_for_revocation
 from server.meeting.live.service import session_service
@@ -137,7 +138,7 @@ def _span(text: str) -> Span:
 def _drops(member: Member) -> list[Span]:
     returns = {one.end for one in member.returns}
     return [
-        (consent.epoch_ms(left.end - DROP_DETECTION_DELAY), consent.epoch_ms(back.start))
+        (epoch_ms(left.end - DROP_DETECTION_DELAY), consent.epoch_ms(back.start))
         for left, back in pairwise(member.intervals)
         if left.end and back.start not in returns
     ]
@@ -148,9 +149,7 @@ def _attended_spans(member: Member, now: datetime) -> list[Span]:
     absence_edges = (edge for one in member.returns for edge in (one.start, one.end))
     last = member.since if member.attendance is Attendance.LEFT else now
     earliest = max(member.came_at or now, now - CATCH_UP_WINDOW)
-    edges = [
-        consent.epoch_ms(max(edge or now, earliest)) for edge in (earliest, *absence_edges, last)
-    ]
+    edges = [epoch_ms(max(edge or now, earliest)) for edge in (earliest, *absence_edges, last)]
     return list(zip(edges[::2], edges[1::2], strict=True))
 
 

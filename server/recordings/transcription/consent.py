@@ -2,7 +2,7 @@
 
 from datetime import datetime
 
-from server.base.times import VIETNAM
+from server.base.times import VIETNAM, epoch_ms
 from server.recordings.transcription.protocol import Span
 from server.session.log.state import State
 from server.store.accounts.rulings import rules_of_cell
@@ -35,7 +35,3 @@ def transcribable_spans(state: State, now: datetime) -> list[Span]:
     return [
         (epoch_ms(first), epoch_ms(last)) for first, last in (*found, (start, end)) if first < last
     ]
-
-
-def epoch_ms(time: datetime) -> int:
-    return round(time.timestamp() * 1000)

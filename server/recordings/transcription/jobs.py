@@ -8,13 +8,16 @@ from starlette.responses import Response
 from server.base.errors import Conflict
 from server.base.model import Done
 from server.base.texts import say
+from server.base.times import epoch_ms
 from server.http.call import Call
 from server.http.services import Services
 from server.meeting.live.long_poll import hold_while_idle
 from server.meeting.live.service import session_service
 from server.recordings.keys import session_keys
-from server.recordings.playback.reader import verify_and_decrypt
+from server.recordings.playback.reader import playable_file
 from server.recordings.storage import segments
+from server.recordings.storage.disk import load_manifest_index, recording_directory
+from server.recordings.supplement.intake import load_coverage
 from server.recordings.transcription import consent
 from server.recordings.transcription import health as transcription_health
 from server.recordings.transcription import storage as transcription_storage
@@ -34,6 +37,7 @@ from server.session.log.state import State
 from server.store.recordings import transcripts as store
 from server.store.recordings.rows import TranscriptProgress, TranscriptRow
 from server.store.rows import Values
+from server.verify.supplement import TRACK_PREFIX
 
 
 async def start_transcription(services: Services, session_id: str, now: datetime) -> None:
@@ -67,10 +71,18 @@ async def list_jobs(call: Call[ScribeTroubles]) -> ScribeJobs:
         if row.stage == "made":
             await _log_transcript(services, row, state, call.now)
         elif await consent.transcription_allowed(services, state, call.now):
-            jobs.append(_job(row, state, state.session in captioned, call.now))
+            job = _job(row, state, state.session in captioned, call.now)
+            expected = job.finished and await _expects_late(services, state, call.now)
+            jobs.append(job.model_copy(update={"expects_late": expected}))
         else:
             await _end(services, row)
     return ScribeJobs(jobs=jobs)
+
+
+async def _expects_late(services: Services, state: State, now: datetime) -> bool:
+    """A transcript cannot grow once its hash is logged, so it waits for the supplement."""
+    coverage = await load_coverage(services, state, now)
+    return await asyncio.to_thread(coverage.expects_more)
 
 
 def _job(row: TranscriptProgress, state: State, captions: bool, now: datetime) -> ScribeJob:
@@ -80,7 +92,7 @@ def _job(row: TranscriptProgress, state: State, captions: bool, now: datetime) -
     return ScribeJob(
         session_id=state.session,
         spans=consent.transcribable_spans(state, now),
-        known_until=consent.epoch_ms(now),
+        known_until=epoch_ms(now),
         finished=state.recording_finished,
         captions=captions and state.stage not in ENDED,
         phrases=[state.convened.cell_name, *titles[:4], *called, *titles[4:], *names],
@@ -94,7 +106,11 @@ async def read_audio_segment(call: Call[SegmentAsked]) -> Response:
     asked = call.body
     data = await segments.read_raw_by_path(services, session_id, asked.file)
     openers = await session_keys.decryption_identities(services, session_id)
-    clear = await asyncio.to_thread(verify_and_decrypt, dict(asked), data, openers)
+    record, name = dict(asked), asked.file.rpartition("/")[2]
+    if name.startswith(TRACK_PREFIX):  # its conversion depends on what was recorded live
+        directory = recording_directory(services, session_id)
+        record = (await asyncio.to_thread(load_manifest_index, directory)).files.get(name, record)
+    clear = await asyncio.to_thread(playable_file, record, data, openers)
     return Response(clear, headers={"Cache-Control": "no-store"}, media_type="audio/webm")
 
 

@@ -91,6 +91,7 @@ class SpokenLine(Model):
     heard: str  # what the machine made of it, where that was changed
     mended_by: str
     likely: Likely | None
+    late: str = ""  # says that the speaker sent it later, and why
 
 
 class SessionWords(Model):

@@ -33,6 +33,7 @@ class ScribeJob(Model):
     captions: bool  # somebody reads them now
     phrases: list[str]  # to be favoured, the most important first
     places: dict[str, TrackPosition]  # by track: the position up to which its text is stored
+    expects_late: bool = False  # after the recorder has finished, a device may yet send speech
 
 
 class ScribeJobs(Model):
@@ -42,7 +43,7 @@ class ScribeJobs(Model):
 class SegmentAsked(Model):
     """As the manifest has it. The recogniser reads that, so the application need not."""
 
-    file: str = Field(pattern=r"^segments/[A-Za-z0-9_-]{1,100}\.webm(\.age)?$")
+    file: str = Field(pattern=r"^segments/[A-Za-z0-9_-]{1,100}\.(webm|ogg|wav)(\.age)?$")
     sha256: Name
 
 

@@ -2,18 +2,23 @@
 
 import hashlib
 from collections.abc import Iterable
+from typing import Any
 
+from server.base.shortening import shorten
 from server.base.texts import say
+from server.base.times import epoch_ms
 from server.meeting.live.context import person_of
-from server.recordings.transcription.consent import epoch_ms
+from server.recordings.timeline import late_reason
 from server.recordings.transcription.cues import classify_utterance
 from server.recordings.transcription.models import SpokenLine, Transcript, Utterance
 from server.recordings.transcription.names import Capitaliser, apply_name_corrections
-from server.recordings.transcription.protocol import TrackText
+from server.recordings.transcription.protocol import Recognised, TrackText
 from server.session.log.state import State
+from server.verify.supplement import TRACK_PREFIX
 from voting.signing import canonical_bytes
 
 LOW_CONFIDENCE = 80  # per cent
+NOTICE_SEPARATOR = " · "
 
 
 def append_utterances(text: Transcript, told: TrackText, state: State) -> Transcript:
@@ -25,7 +30,7 @@ def append_utterances(text: Transcript, told: TrackText, state: State) -> Transc
             id=number,
             track=told.track,
             person=person,
-            name=name,
+            name=_late_name(name, one, state) if told.track.startswith(TRACK_PREFIX) else name,
             item=_item_at(state, (one.from_ms + one.to_ms) // 2),
             mended=apply_name_corrections(one.text, text.names),
         )
@@ -43,6 +48,19 @@ def append_utterances(text: Transcript, told: TrackText, state: State) -> Transc
     return text.model_copy(update=changes)
 
 
+def _late_name(name: str, one: Recognised, state: State) -> str:
+    """The notice is stored in the name, so that search hits and older committees show it too."""
+    notice = say("recordings.late.notice", reason=late_reason(state, one.from_ms, one.to_ms))
+    return f"{shorten(name, 120)}{NOTICE_SEPARATOR}{notice}"
+
+
+def _name_and_notice(one: Utterance) -> dict[str, Any]:
+    if not one.track.startswith(TRACK_PREFIX):
+        return {"name": one.name}
+    name, _, notice = one.name.rpartition(NOTICE_SEPARATOR)
+    return {"name": name, "late": notice}
+
+
 def speaker(state: State, participant: str) -> tuple[str | None, str]:
     member = state.member(person_of(participant))
     return (member.line.id, member.line.name) if member else (None, say("recordings.room"))
@@ -58,7 +76,8 @@ def display_lines(text: Transcript, utterances: Iterable[Utterance]) -> list[Spo
     capitals = Capitaliser(text.roster)
     return [
         SpokenLine(
-            **one.model_dump(exclude={"track", "text", "sure", "mended"}),
+            **one.model_dump(exclude={"track", "text", "sure", "mended", "name"}),
+            **_name_and_notice(one),
             text=one.said if one.mended_by else capitals(one.said),
             doubtful=_doubtful(one),
             heard="" if one.mended is None else one.text,

@@ -36,6 +36,11 @@ def entries_after(conn: Connection, session_id: str, seq: int) -> list[Entry]:
     return [_entry(row) for row in conn.execute(_entries_query(session_id, seq))]
 
 
+def entries_of_types(conn: Connection, session_id: str, types: Sequence[str]) -> list[Entry]:
+    query = _entries_query(session_id, 0).where(event.c.type.in_(types))
+    return [_entry(row) for row in conn.execute(query)]
+
+
 def _entries_query(session_id: str, seq: int) -> Any:
     joined = event.outerjoin(
         event_payload,

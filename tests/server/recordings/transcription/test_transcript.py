@@ -15,7 +15,7 @@ import pytest
 
 from recording.audio import RATE, decoded
 from server.base.probe_state import ProbeState
-from server.base.times import VIETNAM
+from server.base.times import VIETNAM, epoch_ms
 from server.ops.condition import evaluate_alarms
 from server.ops.monitoring.health_checks import check_health
 from server.recordings.recogniser.app_client import AppRequestFailed
@@ -178,7 +178,7 @@ async def test_a_ruling_ends_it_and_who_was_not_told_is_not_recognised(sitting: 
     await sitting.site.hold(sitting.meeting.give("p01", "recess").wait(60).give("p01", "resume"))
     (job,) = await asyncio.to_thread(sitting.scribe.jobs)
     (opened, paused), (resumed, _) = job.spans
-    assert opened == consent.epoch_ms(state.opened_at)
+    assert opened == epoch_ms(state.opened_at)
     assert resumed - paused >= 60_000
     assert {"Đảng viên 04", "Kết quả tháng 11"} <= set(job.phrases)
     offered = ok(await sitting.ask("p04", "recognition"))

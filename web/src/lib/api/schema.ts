@@ -4067,6 +4067,24 @@ export interface paths {
         patch?: never;
         trace?: never;
     };
+    "/api/sessions/{session_id}/late-speech": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        /** show late speech */
+        get: operations["get_sessions_session_id_late_speech"];
+        put?: never;
+        /** receive late piece */
+        post: operations["post_sessions_session_id_late_speech"];
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
     "/api/sessions/{session_id}/access": {
         parameters: {
             query?: never;
@@ -5588,6 +5606,23 @@ export interface paths {
         put?: never;
         /** receive recording file */
         post: operations["post_peer_recordings_session_id_file"];
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/api/peer/supplements/{session_id}": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        get?: never;
+        put?: never;
+        /** receive supplement */
+        post: operations["post_peer_supplements_session_id"];
         delete?: never;
         options?: never;
         head?: never;
@@ -12497,6 +12532,41 @@ export interface components {
             /** Words */
             words: string;
         };
+        /** LatePiece */
+        LatePiece: {
+            /** From Ms */
+            from_ms: number;
+            /** To Ms */
+            to_ms: number;
+            /**
+             * Format
+             * @enum {string}
+             */
+            format: "ogg" | "wav";
+            /** Audio */
+            audio: string;
+            /** Device */
+            device: string;
+            /** Signature */
+            signature: string;
+        };
+        /** LateSpeech */
+        LateSpeech: {
+            /** Now Ms */
+            now_ms: number;
+            /** Missing */
+            missing: components["schemas"]["SpeechSpan"][];
+            /** Received */
+            received: components["schemas"]["SpeechSpan"][];
+            /** Settled Ms */
+            settled_ms: number;
+            /** Deadline Ms */
+            deadline_ms: number | null;
+            /** Recorder Gaps */
+            recorder_gaps: components["schemas"]["SpeechSpan"][];
+            /** Unheard */
+            unheard: components["schemas"]["UnheardSpeech"][];
+        };
         /** LaterText */
         LaterText: {
             /** Label */
@@ -16668,6 +16738,11 @@ export interface components {
                     number
                 ];
             };
+            /**
+             * Expects Late
+             * @default false
+             */
+            expects_late: boolean;
         };
         /** ScribeJobs */
         ScribeJobs: {
@@ -17619,6 +17694,13 @@ export interface components {
             /** Skip */
             skip?: number;
         };
+        /** SpeechSpan */
+        SpeechSpan: {
+            /** From Ms */
+            from_ms: number;
+            /** To Ms */
+            to_ms: number;
+        };
         /**
          * SplitBody
          * @description A new body beside this one takes these cells and lower bodies. This one keeps the rest.
@@ -17669,6 +17751,11 @@ export interface components {
             mended_by: string;
             /** Likely */
             likely: ("opinion" | "task" | "petition") | null;
+            /**
+             * Late
+             * @default
+             */
+            late: string;
         };
         /** SpokenPassages */
         SpokenPassages: {
@@ -18476,6 +18563,20 @@ export interface components {
             name: string;
             /** Count */
             count: number;
+        };
+        /**
+         * UnheardSpeech
+         * @description A speaker's open microphone did not reach the room.
+         */
+        UnheardSpeech: {
+            /** From Ms */
+            from_ms: number;
+            /** To Ms */
+            to_ms: number;
+            /** Person */
+            person: string;
+            /** Sent */
+            sent: boolean;
         };
         /** UnmatchedBodies */
         UnmatchedBodies: {
@@ -27527,6 +27628,72 @@ export interface operations {
             };
         };
     };
+    get_sessions_session_id_late_speech: {
+        parameters: {
+            query?: never;
+            header?: never;
+            path: {
+                session_id: string;
+            };
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            /** @description OK */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["LateSpeech"];
+                };
+            };
+            /** @description Refused */
+            default: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["Problem"];
+                };
+            };
+        };
+    };
+    post_sessions_session_id_late_speech: {
+        parameters: {
+            query?: never;
+            header?: never;
+            path: {
+                session_id: string;
+            };
+            cookie?: never;
+        };
+        requestBody: {
+            content: {
+                "application/json": components["schemas"]["LatePiece"];
+            };
+        };
+        responses: {
+            /** @description OK */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["Done"];
+                };
+            };
+            /** @description Refused */
+            default: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["Problem"];
+                };
+            };
+        };
+    };
     get_sessions_session_id_access: {
         parameters: {
             query?: never;
@@ -30784,6 +30951,37 @@ export interface operations {
             path: {
                 session_id: string;
                 file: string;
+            };
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            /** @description OK */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["Done"];
+                };
+            };
+            /** @description Refused */
+            default: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["Problem"];
+                };
+            };
+        };
+    };
+    post_peer_supplements_session_id: {
+        parameters: {
+            query?: never;
+            header?: never;
+            path: {
+                session_id: string;
             };
             cookie?: never;
         };

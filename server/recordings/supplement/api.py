@@ -1,0 +1,57 @@
+"""HTTP handlers with which a member's device learns what the recorder lacks, and sends it."""
+
+from collections.abc import Iterable, Iterator, Sequence
+
+from server.base.model import Done
+from server.base.threads import in_thread_pool
+from server.http.call import Call
+from server.recordings.supplement.coverage import SHORTEST_DROP_MS, Coverage
+from server.recordings.supplement.intake import accept_piece, load_coverage
+from server.recordings.supplement.models import LatePiece, LateSpeech, SpeechSpan, UnheardSpeech
+from server.recordings.timeline import recorder_gaps
+from server.session.log.state import State
+from server.verify.session_times import Span, clip_spans, subtract_spans
+from server.verify.supplement import supplied_times
+
+
+async def show_late_speech(call: Call) -> LateSpeech:
+    """The times of the caller's turns that the recording lacks, and who was not heard."""
+    state = await call.services.session.state(call.path["session_id"])
+    person = await call.services.session.person(state.session, call.principal)
+    coverage = await load_coverage(call.services, state, call.now)
+    return await in_thread_pool(_late_speech, coverage, state, person)
+
+
+async def receive_late_piece(call: Call[LatePiece]) -> Done:
+    """Adds a signed piece of the caller's speech to the recording's supplement. Idempotent."""
+    state = await call.services.session.state(call.path["session_id"])
+    person = await call.services.session.person(state.session, call.principal)
+    await accept_piece(call.services, state, person, call.body, call.now)
+    return Done()
+
+
+def _late_speech(coverage: Coverage, state: State, person: str) -> LateSpeech:
+    gaps = clip_spans(recorder_gaps(state), 0, coverage.now_ms)
+    speakers = coverage.rule.allowed if person in (state.chair, state.secretary) else [person]
+    unheard = (one for speaker in speakers for one in _unheard(coverage, speaker, gaps))
+    return LateSpeech(
+        now_ms=coverage.now_ms,
+        missing=_listed(coverage.missing(person)),
+        received=_listed(supplied_times(coverage.pieces, person)),
+        settled_ms=coverage.settled_ms(person),
+        deadline_ms=coverage.rule.deadline_ms,
+        recorder_gaps=_listed(gaps),
+        unheard=sorted(unheard, key=lambda one: one.from_ms),
+    )
+
+
+def _unheard(coverage: Coverage, person: str, gaps: Sequence[Span]) -> Iterator[UnheardSpeech]:
+    supplied = supplied_times(coverage.pieces, person)
+    for begin, end in subtract_spans(coverage.drops(person), gaps):
+        if end - begin >= SHORTEST_DROP_MS:
+            sent = any(a < end and begin < b for a, b in supplied)
+            yield UnheardSpeech(person=person, from_ms=round(begin), to_ms=round(end), sent=sent)
+
+
+def _listed(spans: Iterable[Span]) -> list[SpeechSpan]:
+    return [SpeechSpan(from_ms=round(begin), to_ms=round(end)) for begin, end in spans]

@@ -1,0 +1,106 @@
+"""Receives a recording's supplement at the committee, and checks it for the verdict.
+
+The list comes by its own route. Its files are then requested like any segment.
+"""
+
+from collections import Counter
+from collections.abc import Sequence
+
+from starlette.requests import Request
+
+from server.base.errors import BadInput, Conflict
+from server.base.model import Done
+from server.base.texts import say
+from server.base.threads import in_thread_pool
+from server.base.times import stamp_vi
+from server.documents.reports.bundle import LOG
+from server.federation.committee.inbox import load_received_package
+from server.http.call import Call
+from server.recordings.committee import evidence
+from server.recordings.committee.assessment import RecordingEvidence, segment_basename
+from server.recordings.committee.handover import require_reported
+from server.recordings.keys import session_keys
+from server.recordings.playback.reader import verify_and_decrypt
+from server.recordings.storage import committee_copies
+from server.store.core import CoreServices
+from server.store.federation.rows import ReceivedReport
+from server.store.recordings import received_files, retention
+from server.store.recordings.received_files import File
+from server.verify.chain import VerifiedEntry, read_log
+from server.verify.findings import Finding, Findings, Level
+from server.verify.recordings import read_supplement
+from server.verify.supplement import MAX_PIECES, NAME, Piece, PieceRule, check_pieces
+
+MAX_SUPPLEMENT_BYTES = MAX_PIECES * 1024
+
+
+async def receive_supplement(call: Call) -> Done:
+    """Takes the list of a recording's late speech, which may only grow. Idempotent."""
+    assert isinstance(call.request, Request)
+    services, key = call.services, (call.principal.peer_id or "", call.path["session_id"])
+    row, data = await require_reported(services, *key), await call.request.body()
+    if await services.database.read(retention.certificates, row.session_id):
+        return Done()
+    known = await evidence.load_supplement_copy(services, row)
+    if known.startswith(data):  # a repeat, or the cell was restored from a backup
+        return Done()
+    if not data.startswith(known):
+        raise Conflict("supplement_changed")
+    package = await load_received_package(services, row.blob)
+    pieces = await in_thread_pool(_valid_pieces, data, package.files[LOG])
+    files = [File(segment_basename(one), one["sha256"], one["bytes"]) for one in pieces]
+    await services.database.write(received_files.mark_wanted, *key, files)
+    await evidence.store_supplement(services, row, data)
+    return Done()
+
+
+def _valid_pieces(data: bytes, log: bytes) -> Sequence[Piece]:
+    found = read_supplement(data)
+    rule = PieceRule(read_log(evidence.lines_of(log), Findings()))
+    if found.broken_line or rule.first_fault(found.pieces):
+        raise BadInput("supplement_unusable")
+    return found.pieces
+
+
+async def check_supplement(
+    services: CoreServices,
+    row: ReceivedReport,
+    log: Sequence[VerifiedEntry],
+    received: RecordingEvidence,
+) -> list[Finding]:
+    """Checks each statement against the log, and each decrypted file against its statement."""
+    if NAME not in received.files:
+        return []
+    data, findings = await evidence.load_supplement_copy(services, row), Findings()
+    pieces = (await in_thread_pool(read_supplement, data)).pieces
+    if not pieces:
+        return [Finding("unchecked", say("recordings.late.list_damaged"))]
+    await in_thread_pool(check_pieces, pieces, log, findings)
+    identities = await session_keys.decryption_identities(services, row.session_id)
+    levels = [await _check_file(services, row, one, received, identities) for one in pieces]
+    at = stamp_vi(max(received.files[NAME].values()))
+    return findings.found + [
+        Finding(level, say(f"recordings.late.files.{level}", count=count, at=at))
+        for level, count in Counter(levels).items()
+        if level != "unchecked" or not received.destroyed
+    ]
+
+
+async def _check_file(
+    services: CoreServices,
+    row: ReceivedReport,
+    piece: Piece,
+    received: RecordingEvidence,
+    identities: Sequence[str],
+) -> Level:
+    if received.files.get(piece["file"], {}).keys() - {"", piece["sha256"]}:
+        return "broken"
+    name = segment_basename(piece)
+    data = await committee_copies.read_replica(services, row, name, piece["sha256"])
+    if data is None:
+        return "unchecked"
+    try:
+        await in_thread_pool(verify_and_decrypt, piece, data, identities)
+    except Conflict as refusal:
+        return "broken" if refusal.code == "recording_altered" else "unchecked"
+    return "ok"

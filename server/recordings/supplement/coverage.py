@@ -1,0 +1,73 @@
+"""Which speech a recording lacks: the log's turns less what was recorded. Pure.
+
+Times are epoch milliseconds.
+"""
+
+from collections.abc import Mapping, Sequence
+from dataclasses import dataclass
+
+from recording.manifest import Record
+from server.verify.session_times import Span, clip_spans, merge_spans, subtract_spans
+from server.verify.speaking_times import recorded_times, segment_times
+from server.verify.supplement import Piece, PieceRule, supplied_times
+
+SHORTEST_HOLE_MS = 300  # less than a word
+SHORTEST_DROP_MS = 1500  # two packets lost in suppressed silence make a hole of 1.2 s
+GAP_DELAY_MS = 1500  # the recorder writes a gap just after the second of media that follows it
+MAX_OVERLAP_MS = 200  # a segment's time is corrected when it is finished
+
+
+@dataclass(frozen=True, slots=True)
+class Coverage:
+    rule: PieceRule
+    records: Mapping[str, Sequence[Record]]  # microphones' segments and gaps, by person
+    pieces: Sequence[Piece]
+    written_ms: int  # the recorder has written all that it received until then
+    now_ms: int
+
+    def settled_ms(self, person: str) -> int:
+        """Until when it is known what the recorder has of that person."""
+        newest = max((end for _, end in self._recorded(person)), default=0)
+        return min(self.now_ms, max(self.written_ms, round(newest) - GAP_DELAY_MS))
+
+    def missing(self, person: str) -> list[Span]:
+        """What that person may still send. It includes times when they had muted themselves."""
+        if self.rule.is_closed(self.now_ms):
+            return []
+        return self._not_supplied(person, self._holes(person))
+
+    def drops(self, person: str) -> list[Span]:
+        """The holes that began while the microphone was open."""
+        recorded = self._recorded(person)
+        begins, ends = {begin for begin, _ in recorded}, {end for _, end in recorded}
+        segments = (one for one in self.records.get(person, ()) if one["type"] == "segment")
+        closed = {segment_times(one)[1]: one["closed"] for one in segments}
+        return [
+            (begin, end)
+            for begin, end in self._holes(person)
+            if end - begin >= SHORTEST_DROP_MS
+            and begin in ends
+            and closed.get(begin) != "muted"
+            and (closed.get(begin) != "ended" or end in begins)  # they joined again
+        ]
+
+    def expects_more(self) -> bool:
+        """Whether a device may yet send speech that was lost in a drop."""
+        return not self.rule.is_closed(self.now_ms) and any(
+            self._not_supplied(person, self.drops(person)) for person in self.rule.allowed
+        )
+
+    def was_recorded(self, person: str, from_ms: int, to_ms: int) -> bool:
+        overlap = sum(b - a for a, b in clip_spans(self._recorded(person), from_ms, to_ms))
+        return overlap > min(MAX_OVERLAP_MS, (to_ms - from_ms) / 2)
+
+    def _recorded(self, person: str) -> list[Span]:
+        return recorded_times(self.records.get(person, ()), person)
+
+    def _holes(self, person: str) -> list[Span]:
+        allowed = clip_spans(self.rule.allowed.get(person, ()), 0, self.settled_ms(person))
+        return subtract_spans(merge_spans(allowed), self._recorded(person))
+
+    def _not_supplied(self, person: str, holes: Sequence[Span]) -> list[Span]:
+        left = subtract_spans(holes, supplied_times(self.pieces, person))
+        return [(begin, end) for begin, end in left if end - begin >= SHORTEST_HOLE_MS]

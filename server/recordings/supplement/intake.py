@@ -1,0 +1,165 @@
+"""Takes late speech into the supplement, in the recording's folder at the cell."""
+
+import asyncio
+import fcntl
+import hashlib
+import json
+from collections import defaultdict
+from collections.abc import AsyncIterator, Sequence
+from contextlib import asynccontextmanager
+from datetime import datetime
+from pathlib import Path
+
+from recording import late_audio, manifest
+from recording.encryption import encryptor
+from recording.errors import BadSegment
+from recording.manifest import Record
+from server.base.errors import BadInput, Conflict, Forbidden, TooMany
+from server.base.threads import in_thread_pool
+from server.base.times import epoch_ms, from_text
+from server.recordings.keys import session_keys
+from server.recordings.storage.disk import load_supplement, recording_directory
+from server.recordings.supplement.coverage import Coverage
+from server.recordings.supplement.microphones import microphone_records
+from server.recordings.supplement.models import LatePiece
+from server.session.log.chain import Entry
+from server.session.log.state import State
+from server.store.blobs import LocalBlobs, translate_os_errors
+from server.store.core import CoreServices
+from server.store.database import Connection
+from server.store.meeting import events, sessions
+from server.store.recordings import handovers, retention, status
+from server.verify import supplement
+from server.verify.chain import VerifiedEntry
+from server.verify.recordings import person_of
+from voting.errors import MalformedStatement
+from voting.signing import from_base64url
+
+LOCK_FILE = "supplement.lock"
+LOCK_ATTEMPTS, LOCK_PAUSE = 40, 0.05  # seconds
+WRITE_DELAY_MS = 4000  # the recorder waits for lost packets, and writes once a second
+RECORDER_DEAD_MS = 30_000  # without a checkpoint for so long, it holds nothing unwritten
+
+
+async def load_coverage(services: CoreServices, state: State, now: datetime) -> Coverage:
+    """A session that is not recorded allows nothing. Raises Unavailable."""
+    read, now_ms = services.database.read, epoch_ms(now)
+    checkpoint = await read(sessions.last_checkpoint, state.session)
+    confirmed = epoch_ms(checkpoint.received_at) - WRITE_DELAY_MS if checkpoint else 0
+    written = now_ms if state.recording_finished else max(confirmed, now_ms - RECORDER_DEAD_MS)
+    entries = await read(events.entries_of_types, state.session, supplement.ENTRY_TYPES)
+    directory = recording_directory(services, state.session)
+    with translate_os_errors():
+        return await in_thread_pool(_coverage, directory, entries, written, now_ms)
+
+
+def _coverage(directory: Path, entries: Sequence[Entry], written_ms: int, now_ms: int) -> Coverage:
+    records, by_person = microphone_records(directory), defaultdict[str, list[Record]](list)
+    for record in records or ():
+        by_person[person_of(record)].append(record)
+    rule = supplement.PieceRule([_parsed(one) for one in entries])
+    if records is None:
+        rule.allowed.clear()
+    return Coverage(rule, by_person, load_supplement(directory).pieces, written_ms, now_ms)
+
+
+def _parsed(one: Entry) -> VerifiedEntry:
+    data = json.loads(one.body)["data"] if one.body else None
+    time = from_text(one.time)
+    return VerifiedEntry(one.seq, one.type, time, one.actor, one.hash, one.session, data)
+
+
+async def accept_piece(
+    services: CoreServices, state: State, person: str, piece: LatePiece, now: datetime
+) -> None:
+    """Stores the piece durably. Idempotent. Raises Refused, and then changes nothing."""
+    audio = _audio_of(piece)
+    statement = {
+        "purpose": supplement.PURPOSE,
+        "session": state.session,
+        "person": person,
+        "sha256": hashlib.sha256(audio).hexdigest(),
+        **piece.model_dump(exclude={"audio", "signature"}),
+    }
+    line = {"statement": statement, "signature": piece.signature, "time_ms": epoch_ms(now)}
+    await session_keys.require_not_destroyed(services, state.session)
+    async with _locked(recording_directory(services, state.session)):
+        coverage = await load_coverage(services, state, now)
+        if all(one["statement"] != statement for one in coverage.pieces):
+            await in_thread_pool(_require_acceptable, coverage, line, audio)
+            more = any(a < piece.to_ms < b for a, b in coverage.missing(person))
+            line["closed"] = "cut" if more else "ended"
+            await _append(services, state.session, line, audio)
+    await services.database.write(_pass_on, state.session, now)
+
+
+def _audio_of(piece: LatePiece) -> bytes:
+    if not supplement.SHORTEST_MS <= piece.to_ms - piece.from_ms <= supplement.LONGEST_MS:
+        raise BadInput("late_audio")
+    try:
+        return from_base64url(piece.audio)
+    except MalformedStatement:
+        raise BadInput("late_audio") from None
+
+
+def _require_acceptable(coverage: Coverage, line: Record, audio: bytes) -> None:
+    said = line["statement"]
+    match coverage.rule.fault(line, coverage.pieces):
+        case "late_signature":
+            raise Forbidden("late_signature")
+        case str(fault):
+            raise Conflict(fault)
+    if said["to_ms"] > coverage.settled_ms(said["person"]):
+        raise Conflict("late_unsettled")
+    if coverage.was_recorded(said["person"], said["from_ms"], said["to_ms"]):
+        raise Conflict("late_recorded")
+    if len(coverage.pieces) >= supplement.MAX_PIECES:
+        raise Conflict("late_too_many", most=supplement.MAX_PIECES)
+    try:
+        late_audio.read_samples(audio, said["format"], said["to_ms"] - said["from_ms"])
+    except BadSegment:
+        raise BadInput("late_audio") from None
+
+
+async def _append(services: CoreServices, session_id: str, line: Record, audio: bytes) -> None:
+    """Writes the file before its line. One that a crash leaves unlisted is never read."""
+    with translate_os_errors():
+        before = await in_thread_pool(load_supplement, recording_directory(services, session_id))
+        folder = LocalBlobs(services.config.recording_dir)
+    if before.broken_line:
+        raise Conflict("late_damaged")
+    encrypted = encryptor(await session_keys.recipient_for(services, session_id))(audio)
+    stored = {"sha256": hashlib.sha256(encrypted).hexdigest(), "bytes": len(encrypted)}
+    chain = manifest.Chain(len(before.pieces), before.head)
+    added, _ = chain.line({"type": supplement.TYPE, **line, **stored})
+    name = supplement.file_name(chain.seq, line["statement"]["format"])
+    await folder.put(f"{session_id}/{name}", encrypted)
+    await folder.put(f"{session_id}/{supplement.NAME}", before.data + added)
+
+
+def _pass_on(conn: Connection, session_id: str, now: datetime) -> None:
+    """A finished recording goes to the store and to the committee once more."""
+    recording = status.by_session(conn, session_id)
+    if recording and recording.finished_at:
+        retention.change(conn, session_id, {"moved_at": None})
+        handovers.begin(conn, session_id, now)
+
+
+@asynccontextmanager
+async def _locked(directory: Path) -> AsyncIterator[None]:
+    """One writer for a supplement, among all application processes. A crash frees the lock."""
+    with translate_os_errors():
+        try:
+            file = await asyncio.to_thread((directory / LOCK_FILE).open, "ab")
+        except FileNotFoundError:
+            raise Conflict("late_not_allowed") from None
+    with file:
+        for _ in range(LOCK_ATTEMPTS):
+            try:
+                fcntl.flock(file, fcntl.LOCK_EX | fcntl.LOCK_NB)
+            except BlockingIOError:
+                await asyncio.sleep(LOCK_PAUSE)
+            else:
+                yield
+                return
+    raise TooMany("too_fast", retry_after=1)

@@ -1,0 +1,100 @@
+"""When a member was entitled to speak, by the log, and when they were recorded. Pure.
+
+Times are milliseconds since 1970.
+"""
+
+from collections import defaultdict
+from collections.abc import Iterable, Iterator, Mapping, Sequence
+from itertools import pairwise
+from typing import Any
+
+from server.verify.chain import VerifiedEntry
+from server.verify.session import ENDS
+from server.verify.session_times import Span, merge_spans, slip_pauses, subtract_spans
+
+_DEPARTURES = ("left", "removed", "check-in-struck", "standing-noted")
+# All that `speaking_times` reads of a log.
+ENTRY_TYPES = (
+    *("opened", "recess-begun", "resumed", "chair-taken", "chair-handed", "checked-in"),
+    *("floor-given", "floor-ended", "muted", *_DEPARTURES, *ENDS),
+    *("vote-opened", "vote-closed", "vote-voided", "slip-shown", "slip-hidden"),
+)
+LONGEST_FILLED_MS = 2000  # the recorder fills a hole with silence, or else ends the segment
+PACKET_MS = 20  # a gap is dated from the start of the last packet that arrived
+
+
+def entry_ms(entry: VerifiedEntry) -> int:
+    return round(entry.time.timestamp() * 1000)
+
+
+def speaking_times(log: Sequence[VerifiedEntry]) -> dict[str, list[Span]]:
+    """By person: when they had the floor, which is the chair's while nobody else has it.
+
+    A lost connection ends no turn. The log does not say when a microphone is opened again, so a
+    mute lasts to the end of the turn. In a running session the last span has no end.
+    """
+    turns = defaultdict[str, list[Span]](list)
+    changes = [*_speakers(log), (float("inf"), "")]
+    for (begin, person), (end, _) in pairwise(changes):
+        if person:
+            turns[person].append((begin, end))
+    found = {person: merge_spans(spans) for person, spans in turns.items()}
+    for by_person in slip_pauses(log, until=float("inf")).values():
+        for person in by_person.keys() & found.keys():
+            paused = ((round(a * 1000, 0), round(b * 1000, 0)) for a, b in by_person[person])
+            found[person] = subtract_spans(found[person], merge_spans(paused))
+    return found
+
+
+def _speakers(log: Iterable[VerifiedEntry]) -> Iterator[tuple[float, str]]:
+    """Who may speak after each entry; empty for nobody."""
+    chair = floor = muted = ""
+    sitting, gone = False, set[str]()
+    for entry in log:
+        data = entry.data or {}
+        person = str(data.get("person", ""))
+        match entry.type:
+            case "opened":
+                chair, sitting = entry.actor, True
+            case "chair-taken" | "chair-handed":
+                chair = person
+            case "floor-given":
+                floor, muted = person, ""
+            case "floor-ended":
+                floor = ""
+            case "muted" if data.get("source") == "microphone" and person == (floor or chair):
+                muted = person
+            case "checked-in":
+                gone.discard(person)
+            case kind if kind in _DEPARTURES:
+                gone.add(person)
+                floor = "" if floor == person else floor
+            case kind if kind in ("recess-begun", "resumed", *ENDS):
+                sitting = kind == "resumed"
+        speaker = floor or chair
+        yield entry_ms(entry), speaker if sitting and speaker not in (muted, *gone) else ""
+
+
+def recorded_times(records: Iterable[Mapping[str, Any]], person: str) -> list[Span]:
+    """When the recorder has sound from any microphone of that person, by a manifest's records.
+
+    Suppressed silence counts as recorded. Packets that were lost inside a segment do not.
+    """
+    segments, lost = defaultdict[str, list[Span]](list), defaultdict[str, list[Span]](list)
+    for one in records:
+        if str(one.get("participant")).partition(".")[0] != person:
+            continue
+        if one["type"] == "segment" and one["source"] == "microphone":
+            segments[one["track"]].append(segment_times(one))
+        elif one["type"] == "gap" and one["reason"] == "loss":
+            begin, end = one["from_ms"] + PACKET_MS, one["to_ms"]
+            lost[one["track"]] += [(begin, end)] if end - begin <= LONGEST_FILLED_MS else []
+    return merge_spans(
+        span
+        for track, spans in segments.items()
+        for span in subtract_spans(merge_spans(spans), merge_spans(lost[track]))
+    )
+
+
+def segment_times(segment: Mapping[str, Any]) -> Span:
+    return segment["start_utc_ms"], segment["start_utc_ms"] + segment["duration_ms"]

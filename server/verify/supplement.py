@@ -1,0 +1,167 @@
+"""The supplement of a recording: speech that a device sent after a lost connection. Pure.
+
+The cell, the committee and `chibo verify` judge a piece by the same rule, `PieceRule`.
+docs/reference/recording-format.md describes the format. Times are milliseconds since 1970.
+"""
+
+import re
+from collections.abc import Mapping, Sequence
+from contextlib import suppress
+from typing import Any, Literal
+
+from server.verify import speaking_times as times
+from server.verify.amendments import names_of
+from server.verify.chain import VerifiedEntry
+from server.verify.destruction import abbreviate_list
+from server.verify.findings import Findings
+from server.verify.schema import Shape, shape_mismatch
+from server.verify.session import ENDS
+from server.verify.session_times import Span, format_clock, merge_spans, subtract_spans
+from voting.errors import VotingError
+from voting.signing import PublicKey
+
+NAME = "supplement.jsonl"
+PURPOSE = "late-speech"
+TYPE = "late"
+TRACK_PREFIX = "late-"
+ENTRY_TYPES = (*times.ENTRY_TYPES, "device-certified", "device-key-revoked")
+AFTER_CLOSE_MS = 15 * 60_000
+SHORTEST_MS, LONGEST_MS = 100, 20_000
+MAX_PIECES = 2000
+MAX_AUDIO_BYTES = 96 * 1024
+
+Piece = dict[str, Any]  # a line of the supplement, with the fields of a segment
+Fault = Literal["late_signature", "late_closed", "late_not_allowed", "late_recorded"]
+
+_LINE: Shape = {
+    **dict.fromkeys(("seq", "time_ms", "bytes"), int),
+    **dict.fromkeys(("signature", "sha256", "closed"), str),
+    "statement": {
+        **dict.fromkeys(("purpose", "session", "person", "device", "format", "sha256"), str),
+        **dict.fromkeys(("from_ms", "to_ms"), int),
+    },
+}
+_SENTENCES: Mapping[Fault, str] = {
+    "late_signature": "không có chữ ký đúng của thiết bị người nói",
+    "late_closed": "được nhận khi đã hết hạn gửi",
+    "late_not_allowed": "thuộc lúc mà theo nhật ký người gửi không được nói",
+    "late_recorded": "trùng thời gian với một đoạn khác",
+}
+
+
+def piece_of(line: Mapping[str, Any]) -> Piece | None:
+    """None for a malformed line. Speaker, time and content come from the signed statement."""
+    if line["type"] != TYPE or shape_mismatch(line, _LINE) is not None:
+        return None
+    said = line["statement"]
+    duration = said["to_ms"] - said["from_ms"]
+    if not (
+        line["seq"] < MAX_PIECES
+        and SHORTEST_MS <= duration <= LONGEST_MS
+        and 0 < said["from_ms"] < 10**13
+        and 0 < line["bytes"] <= 2 * MAX_AUDIO_BYTES
+        and said["format"] in ("ogg", "wav")
+        and re.fullmatch("[0-9a-f]{64}", line["sha256"])
+    ):
+        return None
+    return {
+        **line,
+        "file": file_name(line["seq"], said["format"]),
+        "clear_sha256": said["sha256"],
+        "track": TRACK_PREFIX + said["person"],
+        "index": line["seq"],
+        "participant": f"{said['person']}.{said['device']}",
+        "kind": "audio",
+        "source": "microphone",
+        "start_utc_ms": said["from_ms"],
+        "duration_ms": duration,
+        "width": 0,
+        "height": 0,
+    }
+
+
+def file_name(seq: int, form: str) -> str:
+    return f"segments/{TRACK_PREFIX}{seq:05}.{form}.age"
+
+
+def is_late(record: Mapping[str, Any]) -> bool:
+    return record.get("type") == TYPE
+
+
+def supplied_times(pieces: Sequence[Piece], person: str) -> list[Span]:
+    return merge_spans(
+        times.segment_times(one) for one in pieces if one["statement"]["person"] == person
+    )
+
+
+class PieceRule:
+    """What a log allows. Only its entries of `ENTRY_TYPES` are needed."""
+
+    def __init__(self, log: Sequence[VerifiedEntry]) -> None:
+        self.allowed = times.speaking_times(log)
+        self.deadline_ms: int | None = None
+        self._keys: dict[tuple[str, str, str], str] = {}  # by session, person and key id
+        self._revoked: dict[tuple[str, str, str], int] = {}
+        for entry in log:
+            data = entry.data or {}
+            device = entry.session, str(data.get("person")), str(data.get("key_id"))
+            if entry.type in ENDS:
+                self.deadline_ms = times.entry_ms(entry) + AFTER_CLOSE_MS
+                break  # the committee's copy of the log may end here
+            if entry.type == "device-certified":
+                self._keys[device] = str(data.get("spki"))
+            elif entry.type == "device-key-revoked":
+                self._revoked.setdefault(device, times.entry_ms(entry))
+
+    def is_closed(self, now_ms: int) -> bool:
+        return self.deadline_ms is not None and now_ms > self.deadline_ms
+
+    def fault(self, line: Mapping[str, Any], earlier: Sequence[Piece]) -> Fault | None:
+        """Judges a line's `statement`, `signature` and `time_ms`."""
+        said = line["statement"]
+        begin, end = said["from_ms"], said["to_ms"]
+        if not self._is_signed(line):
+            return "late_signature"
+        if self.is_closed(line["time_ms"]):
+            return "late_closed"
+        outside = subtract_spans([(begin, end)], self.allowed.get(said["person"], ()))
+        if outside or end > line["time_ms"]:
+            return "late_not_allowed"
+        if any(a < end and begin < b for a, b in map(times.segment_times, earlier)):
+            return "late_recorded"
+        return None
+
+    def first_fault(self, pieces: Sequence[Piece]) -> str | None:
+        """As a sentence."""
+        for number, piece in enumerate(pieces):
+            if fault := self.fault(piece, pieces[:number]):
+                return f"Đoạn lời gửi sau thứ {number + 1} {_SENTENCES[fault]}."
+        return None
+
+    def _is_signed(self, line: Mapping[str, Any]) -> bool:
+        said = line["statement"]
+        device = said["session"], said["person"], said["device"]
+        revoked = self._revoked.get(device, float("inf")) < line["time_ms"]
+        if said["purpose"] == PURPOSE and device in self._keys and not revoked:
+            with suppress(VotingError):
+                return PublicKey.from_text(self._keys[device]).verify(said, line["signature"])
+        return False
+
+
+def check_pieces(pieces: Sequence[Piece], log: Sequence[VerifiedEntry], findings: Findings) -> None:
+    """Checks signatures and times against the log, and names what was sent late."""
+    if fault := PieceRule(log).first_fault(pieces):
+        if any(entry.data is None and entry.type in ENTRY_TYPES for entry in log):
+            findings.erased("Nhật ký có nội dung đã hủy nên không kiểm lại được lời gửi sau.")
+        else:
+            findings.broken(fault)
+        return
+    names = names_of(log)
+    spans = [
+        f"đồng chí {names.get(person, person)} từ {format_clock(a / 1000)} "
+        f"đến {format_clock(b / 1000)}"
+        for person in dict.fromkeys(one["statement"]["person"] for one in pieces)
+        for a, b in supplied_times(pieces, person)
+    ]
+    findings.ok(f"{len(pieces)} đoạn lời gửi sau có chữ ký của thiết bị và đúng lượt nói.")
+    findings.note(f"Lời do người nói gửi sau, không do máy ghi thu: {abbreviate_list(spans)}.")

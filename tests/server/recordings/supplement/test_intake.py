@@ -1,0 +1,113 @@
+"""What a device is told of its lost speech, and which pieces the cell takes."""
+
+import asyncio
+from datetime import timedelta
+
+import numpy as np
+import pytest
+
+from server.base.errors import Conflict
+from server.recordings.supplement.intake import accept_piece, load_coverage
+from server.recordings.supplement.models import LatePiece
+from server.verify import supplement
+from tests.server.federation.installations import ok
+from tests.server.recordings.supplement.conftest import SPEAKER, Turn, counting, encoded
+from tests.server.recordings.transcription.speaking import silence
+
+
+async def test_the_device_learns_exactly_what_the_recorder_lacks(turn: Turn) -> None:
+    with_pause = np.concatenate([counting(0, 6), silence(8), counting(14, 15)])
+    turn.live(0, with_pause, lost=(1, 2.6), end="ended")  # filled inside a segment
+    turn.live(18, counting(18, 31), lost=(20, 28), end="muted")  # joined again, then stalled
+    turn.live(35, counting(35, 42), lost=(36, 37))  # still open, as a dead recorder leaves it too
+    await turn.over(162)
+    assert await turn.told("missing") == [
+        (1, 2.6),
+        (15, 18),
+        (20, 28),
+        (31, 35),
+        (36, 37),
+        (42, 162),
+    ]
+    drops = [(1, 2.6), (15, 18), (20, 28), (42, 162)]
+    assert await turn.told("unheard") == await turn.told("unheard", "p01") == drops
+    assert await turn.told("unheard", "p05") == await turn.told("missing", "p05") == []
+
+    first, second = turn.piece(20, 22), turn.piece(22, 25, "wav")
+    for answer in await asyncio.gather(*map(turn.send, (first, second, first))):
+        ok(answer)
+    assert await turn.told("received") == [(20, 25)]
+    assert (await turn.told("missing"))[2] == (25, 28)
+    assert len(list(turn.sitting.disk.directory.glob("segments/late-*"))) == 2
+
+
+async def test_a_stopped_recorder_is_not_reported_as_an_unheard_speaker(turn: Turn) -> None:
+    turn.live(0, counting(0, 1))
+    turn.sitting.meeting.recorder_stops().recorder_returns()
+    await turn.over(1)
+    assert (await turn.told("missing"), await turn.told("unheard")) == ([(1, 32)], [])
+    ok(await turn.send(turn.piece(1, 3)))
+    marks = ok(await turn.sitting.ask("p01", "recording"))["marks"]
+    assert [one["detail"] for one in marks if one["kind"] == "late"] == [
+        "Lúc đó máy ghi gián đoạn."
+    ]
+
+
+async def test_a_wrong_piece_is_refused_and_changes_nothing(
+    turn: Turn, monkeypatch: pytest.MonkeyPatch
+) -> None:
+    turn.live(0, counting(0, 2))
+    turn.sitting.meeting.wait(29).give("p01", "mute", person=SPEAKER, source="microphone")
+    await turn.over(10)
+    ok(await turn.send(turn.piece(2, 4)))
+    folder, good = turn.sitting.disk.directory, turn.piece(4, 6)
+    before = {path: path.read_bytes() for path in folder.rglob("*.*")}
+    wrong = {
+        "late_signature": [
+            good | {"audio": turn.piece(6, 8)["audio"]},
+            good | {"from_ms": turn.ms(6), "to_ms": turn.ms(8)},
+            turn.piece(4, 6, session="other"),
+            turn.piece(4, 6, person="p05"),
+        ],
+        "late_not_allowed": [turn.piece(-2, 0), turn.piece(29, 31), turn.piece(41, 42)],
+        "late_recorded": [turn.piece(1, 2), turn.piece(3, 5), turn.piece(2, 4, "wav")],
+        "late_audio": [
+            turn.piece(4, 6, audio=encoded(counting(4, 7))),
+            turn.piece(4, 6, audio=encoded(counting(4, 5))),
+            turn.piece(4, 6, audio=b"OggS and no more"),
+            turn.piece(4, 6, "wav", encoded(counting(4, 6), "wav", "pcm_s16le")),
+            turn.piece(4, 25, "wav"),
+            good | {"audio": "not base64"},
+        ],
+    }
+    for code, pieces in wrong.items():
+        assert {(await turn.send(one)).json().get("code") for one in pieces} == {code}
+    assert (await turn.send(good, "p05")).json()["code"] == "late_signature"
+    listener = await turn.send(turn.piece(4, 6, person="p05"), "p05")
+    assert listener.json()["code"] == "late_not_allowed"
+    with monkeypatch.context() as patched:
+        patched.setattr(supplement, "MAX_PIECES", 1)
+        assert (await turn.send(good)).json()["code"] == "late_too_many"
+    assert {path: path.read_bytes() for path in folder.rglob("*.*")} == before
+    ok(await turn.send(good))
+
+
+async def test_a_piece_is_taken_once_the_recorder_has_written_and_until_the_deadline(
+    turn: Turn,
+) -> None:
+    meeting, services = turn.sitting.meeting, turn.sitting.site.services
+    turn.live(0, counting(0, 2), end="stalled")
+    await turn.over(6)
+    first, second = LatePiece(**turn.piece(2, 4)), LatePiece(**turn.piece(4, 6))
+    with pytest.raises(Conflict) as early:
+        await accept_piece(services, meeting.state, SPEAKER, first, meeting.now)
+    await turn.sitting.close()
+    state = meeting.state
+    last, after = (state.ended_at + timedelta(minutes=15, seconds=n) for n in (0, 1))
+    await accept_piece(services, state, SPEAKER, first, last)
+    await accept_piece(services, state, SPEAKER, first, after)  # its answer was lost
+    with pytest.raises(Conflict) as late:
+        await accept_piece(services, state, SPEAKER, second, after)
+    assert (early.value.code, late.value.code) == ("late_unsettled", "late_closed")
+    assert (await load_coverage(services, state, last)).expects_more()
+    assert not (await load_coverage(services, state, after)).expects_more()

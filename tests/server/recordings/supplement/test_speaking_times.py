@@ -1,0 +1,56 @@
+"""The times for which the log allows late speech."""
+
+from datetime import UTC, datetime
+from typing import Any
+
+import pytest
+
+from server.verify.chain import VerifiedEntry
+from server.verify.speaking_times import ENTRY_TYPES, speaking_times
+from server.verify.supplement import PieceRule
+from voting.signing import PrivateKey, to_base64url
+
+OPEN = float("inf")
+
+
+def log_of(types: str, **data: Any) -> list[VerifiedEntry]:
+    """One entry a second, all about p04, after p01 has opened."""
+    data = {"person": "p04", "source": "microphone", "motion": "m1", "box": "b1"} | data
+    return [
+        VerifiedEntry(n, kind, datetime.fromtimestamp(n, UTC), "p01", "", "s1", data)
+        for n, kind in enumerate(["opened", *types.split()])
+    ]
+
+
+@pytest.mark.parametrize(
+    ("types", "member", "chair"),
+    [
+        ("floor-given disconnected connected floor-ended closed", [(1, 4)], [(0, 1), (4, 5)]),
+        ("floor-given muted floor-ended floor-given", [(1, 2), (4, OPEN)], [(0, 1), (3, 4)]),
+        ("muted floor-given abandoned", [(2, 3)], [(0, 2)]),
+        ("floor-given removed", [(1, 2)], [(0, 1), (2, OPEN)]),
+        ("floor-given recess-begun resumed", [(1, 2), (3, OPEN)], [(0, 1)]),
+        ("chair-handed left checked-in", [(1, 2), (3, OPEN)], [(0, 1)]),
+        ("chair-taken vote-opened slip-shown slip-hidden", [(1, 3), (4, OPEN)], [(0, 1)]),
+        ("chair-taken vote-opened slip-shown", [(1, 3)], [(0, 1)]),
+    ],
+)
+def test_only_whoever_has_the_floor_may_send(types: str, member: list, chair: list) -> None:
+    found = speaking_times(log_of(types))
+    seconds = {who: [(a / 1000, b / 1000) for a, b in spans] for who, spans in found.items()}
+    assert seconds == {"p04": member, "p01": chair}
+    assert speaking_times([one for one in log_of(types) if one.type in ENTRY_TYPES]) == found
+
+
+def test_a_camera_that_is_switched_off_ends_no_turn() -> None:
+    assert speaking_times(log_of("floor-given muted", source="camera"))["p04"] == [(1000, OPEN)]
+
+
+def test_a_revoked_key_signs_nothing_more() -> None:
+    key, types = PrivateKey.generate(), "device-certified floor-given device-key-revoked"
+    rule = PieceRule(log_of(types, key_id=key.key_id, spki=to_base64url(key.public.spki)))
+    said = {"purpose": "late-speech", "session": "s1", "person": "p04", "device": key.key_id}
+    said |= {"from_ms": 2000, "to_ms": 2500}
+    line = {"statement": said, "signature": key.sign(said)}
+    assert rule.fault(line | {"time_ms": 2900}, []) is None
+    assert rule.fault(line | {"time_ms": 3100}, []) == "late_signature"
