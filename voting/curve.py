@@ -4,6 +4,8 @@ The dossier verifier page supplies `normal_spki` and `verifies` from another lib
 (web/src/verifier).
 """
 
+from functools import lru_cache
+
 from cryptography.exceptions import InvalidSignature, UnsupportedAlgorithm
 from cryptography.hazmat.primitives import hashes, serialization
 from cryptography.hazmat.primitives.asymmetric import ec
@@ -46,11 +48,16 @@ def spki_of(key: ec.EllipticCurvePublicKey) -> bytes:
     )
 
 
-def verifies(spki: bytes, data: bytes, r: int, s: int) -> bool:
+@lru_cache(maxsize=4096)  # a device signs many times, and parsing costs half as much as verifying
+def _parsed(spki: bytes) -> ec.EllipticCurvePublicKey:
     key = serialization.load_der_public_key(spki)
     assert isinstance(key, ec.EllipticCurvePublicKey)
+    return key
+
+
+def verifies(spki: bytes, data: bytes, r: int, s: int) -> bool:
     try:
-        key.verify(encode_dss_signature(r, s), data, ec.ECDSA(hashes.SHA256()))
+        _parsed(spki).verify(encode_dss_signature(r, s), data, ec.ECDSA(hashes.SHA256()))
     except InvalidSignature:
         return False
     return True

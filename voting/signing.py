@@ -8,7 +8,7 @@ import binascii
 import hashlib
 import json
 from collections.abc import Mapping
-from dataclasses import dataclass
+from dataclasses import dataclass, field
 from typing import Any, Self
 
 import rfc8785
@@ -138,6 +138,11 @@ class PrivateKey:
     """A P-256 private key: the installation's, or a headless member's. Its repr shows no secret."""
 
     _key: curve.Secret
+    _public: PublicKey = field(init=False, repr=False, compare=False)
+
+    def __post_init__(self) -> None:
+        # Derived once: it costs as much as a signature, and each signature names its key.
+        object.__setattr__(self, "_public", PublicKey(curve.spki_of(self._key.public_key())))
 
     @classmethod
     def generate(cls) -> Self:
@@ -154,7 +159,7 @@ class PrivateKey:
 
     @property
     def public(self) -> PublicKey:
-        return PublicKey(curve.spki_of(self._key.public_key()))
+        return self._public
 
     @property
     def key_id(self) -> str:
