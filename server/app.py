@@ -96,7 +96,7 @@ def create_app(config: Config, clock: Callable[[], datetime] = utc_now) -> Starl
         return await bundle.respond(request)
 
     app = Starlette(
-        routes=[*build_routes(ROUTES, services), Route("/{path:path}", page)],
+        routes=[build_routes(ROUTES, services), Route("/{path:path}", page)],
         middleware=[
             Middleware(RequestLog, metrics=services.metrics),
             Middleware(SecurityHeaders, config=config),

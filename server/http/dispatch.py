@@ -31,6 +31,7 @@ from server.http.peer_overload import require_capacity
 from server.http.peer_signatures import authenticate_peer, require_signed_body
 from server.http.problems import problem_response
 from server.http.rate_limits import ANONYMOUS_RATE
+from server.http.route_index import RouteIndex
 from server.http.routing import PEERS, Route, Who
 from server.http.services import Services
 from server.store.caller import Principal
@@ -43,14 +44,14 @@ COMPRESS_IN_THREAD_FROM = 256 * 1024  # bytes, some five milliseconds of work
 COMPRESS_FROM = 1400  # bytes: about one packet; below this gzip saves nothing
 
 
-def build_routes(routes: Iterable[Route], services: Services) -> list[BaseRoute]:
+def build_routes(routes: Iterable[Route], services: Services) -> BaseRoute:
     """Starlette's router for the table."""
-    return [
+    return RouteIndex(
         WebSocketRoute(route.path, SocketEndpoint(route, services))
         if route.method == "WS"
         else HttpRoute(route.path, HttpEndpoint(route, services), methods=[route.method])
         for route in routes
-    ]
+    )
 
 
 class HttpEndpoint:
