@@ -182,6 +182,7 @@ class Sitting:
             if code == "start_roll_call":
                 await self._check_in()
             if code == "open_vote":
+                await self._gate.arrive(f"ballots {votes}", self.id)
                 await self._vote()
 
     async def _press(self, code: str) -> None:
@@ -218,9 +219,14 @@ class Sitting:
             *(
                 seat.vote(head, motion, CHOICES[n % len(CHOICES)])
                 for n, seat in enumerate(self.seats)
-            )
+            ),
+            self._chairs_vote(),
         )
+
+    async def _chairs_vote(self) -> float:
+        begun = time.monotonic()
         await self.chair.vote("approve")
+        return time.monotonic() - begun
 
     async def leave(self) -> None:
         for seat in self.seats:
