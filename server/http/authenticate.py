@@ -8,6 +8,7 @@ from starlette.requests import HTTPConnection
 from server.base.keys import Keyring, token_hash
 from server.config import Config
 from server.store.accounts import permissions, sign_ins
+from server.store.accounts.rows import ActiveSignIn
 from server.store.caller import Principal
 from server.store.core import CoreServices
 from server.store.database import Connection
@@ -50,24 +51,38 @@ async def authenticate(services: CoreServices, request: HTTPConnection, now: dat
     token = cookie(request, cookie_name(config))
     if not token or len(token) > 100:
         return ANONYMOUS
-    principal, last_seen = await services.database.read_queued(_account, token_hash(token), now)
+    principal, last_seen = await services.database.read_batched(_accounts, (token_hash(token), now))
     if principal.sign_in_id and principal.complete and now - last_seen > SEEN_EVERY:
-        await services.database.write(sign_ins.touch, principal.sign_in_id, now)
+        await services.database.write_batched(sign_ins.touch, principal.sign_in_id, now)
     return principal
 
 
-def _account(conn: Connection, hashed: str, now: datetime) -> tuple[Principal, datetime]:
-    row = permissions.sign_in_by_token(conn, hashed, now)
-    if row is None:
-        return ANONYMOUS, now
-    homes = permissions.memberships(conn, row.account_id)
+def _accounts(
+    conn: Connection, asked: list[tuple[str, datetime]]
+) -> list[tuple[Principal, datetime]]:
+    """For each (token's hash, time of the request): who it is, and when they were last seen."""
+    now = max(at for _, at in asked)
+    rows = permissions.sign_ins_by_token(conn, [hashed for hashed, _ in asked], now)
+    accounts = {row.account_id for row in rows.values()}
+    homes = permissions.memberships_by_account(conn, accounts)
+    roles = permissions.roles_by_account(conn, accounts)
+    found = {
+        hashed: (_principal(row, homes[row.account_id], roles[row.account_id]), row.last_seen_at)
+        for hashed, row in rows.items()
+    }
+    return [found.get(hashed, (ANONYMOUS, now)) for hashed, _ in asked]
+
+
+def _principal(
+    row: ActiveSignIn, homes: list[tuple[str, str]], roles: permissions.Roles
+) -> Principal:
     member_id, cell_id = homes[0] if homes else (None, None)
-    principal = Principal(
+    return Principal(
         kind="account",
         account_id=row.account_id,
         member_id=member_id,
         cell_id=cell_id,
-        roles=permissions.roles_held(conn, row.account_id),
+        roles=roles,
         sign_in_id=row.id,
         complete=row.factor_at is not None,
         factor_at=row.factor_at,
@@ -75,4 +90,3 @@ def _account(conn: Connection, hashed: str, now: datetime) -> tuple[Principal, d
         sso_issuer=row.sso_issuer,
         provider_factor=row.provider_factor,
     )
-    return principal, row.last_seen_at

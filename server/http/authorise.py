@@ -383,8 +383,8 @@ async def _session_access(
 ) -> tuple[Principal, permissions.SessionRelation]:
     principal = await signed_in(s, path, principal, now)
     assert principal.account_id is not None
-    found = await s.database.read(
-        permissions.session_relation, path["session_id"], principal.account_id
+    found = await s.database.read_batched(
+        permissions.session_relations, (path["session_id"], principal.account_id)
     )
     if found is None:
         raise NotFound

@@ -2,6 +2,7 @@
 
 import asyncio
 import contextlib
+import time
 from collections.abc import Callable
 
 from starlette.websockets import WebSocket, WebSocketDisconnect
@@ -15,6 +16,7 @@ from server.store.caller import Principal
 RECHECK_INTERVAL = (
     30.0  # seconds: also where nothing changed; being here keeps a sign-in from idling
 )
+RECHECK_STEP = 3.0  # seconds; sockets that are due within one step are checked in one batch
 AGAIN = 1.0  # seconds until an unavailable database is retried
 CLOSING = 2.0  # seconds allowed for sending the close frame on a stalled connection
 
@@ -31,7 +33,8 @@ async def wait_for_revocation(
     with services.revocations.watch(call.principal.sign_in_id or "") as changed:
         while True:
             with contextlib.suppress(TimeoutError):
-                await asyncio.wait_for(changed.wait(), RECHECK_INTERVAL)
+                async with asyncio.timeout(RECHECK_INTERVAL - time.monotonic() % RECHECK_STEP):
+                    await changed.wait()
             changed.clear()
             now = services.clock()
             try:

@@ -88,14 +88,14 @@ async def receive_checkpoint(call: Call[Checkpoint]) -> Done:
     """
     posted = await _verified_body(call)
     services, statement, now = call.services, call.body, call.now
-    last = await services.database.read(sessions.last_checkpoint, statement.session_id)
+    last = await services.database.read_batched(sessions.last_checkpoints, statement.session_id)
     if last is not None and last.body.encode() == posted.body:
         return Done()
     require_fresh(statement.time_ms, None if last is None else last.body, now)
     await session_service(services).record_checkpoint(
         statement.session_id, statement, posted.key_id, now, posted.body, posted.signature
     )
-    await services.database.write(store.begin, statement.session_id, now)
+    await services.database.write_batched(store.begin, statement.session_id, now)
     await words.start_transcription(services, statement.session_id, now)
     return Done()
 
@@ -142,7 +142,7 @@ async def _verified_body(call: Call[Checkpoint | m.RecordingFinished]) -> Signed
     )
     key = await asyncio.to_thread(enrolled_key, call.services.config.recorder_spki_file)
     require_signature(key, posted)
-    stage = await call.services.database.read(sessions.stage, call.body.session_id)
+    stage = await call.services.database.read_batched(sessions.stages, call.body.session_id)
     if stage in (None, "draft"):
         raise Conflict("not_being_recorded")
     return posted

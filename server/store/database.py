@@ -5,7 +5,7 @@ Transactions are short and synchronous, and run in threads off the event loop.
 
 import asyncio
 import sqlite3
-from collections.abc import Callable, Iterator
+from collections.abc import Callable, Iterator, Sequence
 from concurrent.futures import ThreadPoolExecutor
 from contextlib import closing, contextmanager
 from contextvars import copy_context
@@ -22,13 +22,14 @@ from sqlalchemy.exc import TimeoutError as PoolTimeout
 
 from server.base.errors import BadInput, Unavailable
 from server.store import changes
+from server.store.batching import Batcher
 
 AWAY, FULL = "database_away", "disk_full"  # codes of refusals
 READ_ONLY = "25006"  # PostgreSQL's SQLSTATE for a write to a read-only server
-MAX_QUEUED_READS = 32  # readings of a crowd that wait for a thread at once
 JOURNAL_WAIT = 0.25  # seconds
 log = structlog.get_logger()
 P = ParamSpec("P")
+K = TypeVar("K")
 T = TypeVar("T")
 
 
@@ -48,7 +49,10 @@ class Database:
         changes.track_statements(self._writing)
         self._writers = ThreadPoolExecutor(1 if self.sqlite else 8, "db-write")
         self._readers = ThreadPoolExecutor(4 if self.sqlite else 8, "db-read")
-        self._turns = asyncio.Semaphore(MAX_QUEUED_READS)
+        self._read_batches: dict[object, Batcher[Any, Any]] = {}  # by store function
+        self._write_batches = Batcher[Callable[[Connection], Any], Any](
+            lambda writes: self.write(lambda conn: [write(conn) for write in writes])
+        )
         self.trouble = ""  # "", or why the last attempt failed: database_away, disk_full
         self.backlog = 0  # transactions of `read` and `write` that wait or run
 
@@ -70,19 +74,21 @@ class Database:
 
         return await self._run(self._readers, run)
 
-    async def read_queued(
-        self, f: Callable[Concatenate[Connection, P], T], *args: P.args, **kwargs: P.kwargs
-    ) -> T:
-        """Like `read`, with limited concurrency, for reads that hundreds start at once.
+    async def read_batched(self, f: Callable[[Connection, list[K]], Sequence[T]], key: K) -> T:
+        """Reads for one key, in one call of `f` with the keys of all concurrent callers.
 
-        They queue here, so that work in progress and the recorder's statements do not wait
-        behind all of them at every step.
+        `f` is a module-level function that returns one result for each key, in order. Nothing is
+        cached: the transaction begins after this call.
         """
-        async with self._turns:
-            return await self.read(f, *args, **kwargs)
+        if f not in self._read_batches:
+            self._read_batches[f] = Batcher(lambda keys: self.read(f, keys))
+        result: T = await self._read_batches[f].submit(key)
+        return result
 
-    def is_congested(self) -> bool:
-        return self._turns.locked()
+    @property
+    def batched_readers(self) -> int:
+        """How many calls of `read_batched` are waiting."""
+        return sum(batcher.waiting for batcher in self._read_batches.values())
 
     async def write(
         self, f: Callable[Concatenate[Connection, P], T], *args: P.args, **kwargs: P.kwargs
@@ -93,6 +99,19 @@ class Database:
             return self.write_blocking(f, *args, **kwargs)
 
         return await self._run(self._writers, partial(copy_context().run, run))
+
+    async def write_batched(
+        self, f: Callable[Concatenate[Connection, P], T], *args: P.args, **kwargs: P.kwargs
+    ) -> T:
+        """Like `write`, but concurrent calls share a transaction and its sync (group commit).
+
+        `f` must change nothing outside the database: it runs again if another call fails.
+        PostgreSQL groups commits itself, and a shared transaction would only hold locks longer.
+        """
+        if not self.sqlite:
+            return await self.write(f, *args, **kwargs)
+        result: T = await self._write_batches.submit(lambda conn: f(conn, *args, **kwargs))
+        return result
 
     def write_blocking(
         self, f: Callable[Concatenate[Connection, P], T], *args: P.args, **kwargs: P.kwargs

@@ -4,16 +4,18 @@ Each area defines its rows in a `rows` module, as frozen dataclasses. A class na
 has exactly the columns of that table; every other class is the shape of one query.
 """
 
-from collections.abc import Callable, Mapping
+from collections import defaultdict
+from collections.abc import Callable, Iterable, Mapping
 from dataclasses import fields
 from functools import cache
 from operator import itemgetter
 from typing import Any, TypeVar
 
-from sqlalchemy import Connection, Executable
+from sqlalchemy import BindParameter, Connection, Executable, bindparam
 
 R = TypeVar("R")
 Values = Mapping[str, object]  # by name: the columns to write, or the parameters of a query
+KEYS: BindParameter[Any] = bindparam("keys", expanding=True)  # for `column.in_(KEYS)`
 
 
 def fetch_all(
@@ -38,6 +40,17 @@ def fetch_one(conn: Connection, row_type: type[R], query: Executable) -> R:
     """Raises ValueError unless there is exactly one row."""
     (row,) = fetch_all(conn, row_type, query)
     return row
+
+
+def fetch_grouped(
+    conn: Connection, query: Executable, keys: Iterable[str], **parameters: object
+) -> defaultdict[str, list[Any]]:
+    """Runs a query with `KEYS`. Returns tuples of its other columns, grouped by the first."""
+    found = defaultdict[str, list[Any]](list)
+    if distinct := list(set(keys)):
+        for row in conn.execute(query, {"keys": distinct, **parameters}).all():
+            found[row[0]].append(row[1:])
+    return found
 
 
 @cache

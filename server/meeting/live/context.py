@@ -4,13 +4,13 @@ The data comes from the database and from this process.
 """
 
 import json
-from collections.abc import Iterable
 from datetime import datetime, timedelta
 
 from server.base.keys import Keyring
 from server.meeting.convening.amendments import preparation_of
 from server.meeting.convening.preparation import changes_blocking_opening
 from server.session.law.case import RecorderFacts, TrackFact
+from server.session.log.stages import ENDED
 from server.session.log.state import State
 from server.session.view.context import (
     ConnectionQuality,
@@ -28,22 +28,31 @@ from server.store.meeting import sessions as store
 ROOM_CODE_STEP = 30  # seconds that one code of the meeting room holds
 WITNESS_FRESH = timedelta(seconds=75)  # the log takes a countersignature about every 30 s
 _BEST: tuple[ConnectionQuality, ...] = ("good", "fair", "poor", "none")
+_NOT_CONNECTED = PersonConnection(0, "none", False, False)
 
 
-def load_view_context(conn: Connection, session_id: str, ended: bool) -> ViewContext:
-    """The part of the view context that comes from the database."""
-    devices = presence.devices(conn, [session_id])
-    delivery = _delivery(conn, session_id) if ended else DeliveryFacts()
-    return ViewContext(
-        people=_people(devices),
-        recorder=last_recorder_facts(conn, session_id),
-        documents=_documents(conn, session_id),
-        delivery=delivery,
-        certified=store.certified_sign_ins(conn, session_id),
-        reminded={} if ended else presence.last_reminders(conn, session_id),
-        excuses={} if ended else store.excuses(conn, session_id),
-        without_part=frozenset() if ended else cell_boxes.without_part(conn, session_id),
-    )
+def load_view_contexts(conn: Connection, states: list[State]) -> list[ViewContext]:
+    """The part of each view context that comes from the database, in one query for each table."""
+    ids = [state.session for state in states]
+    people, documents = connected_people(conn, ids), _documents(conn, ids)
+    certified, reminded = store.certified_sign_ins(conn, ids), presence.last_reminders(conn, ids)
+    excuses, without_part = store.excuses(conn, ids), cell_boxes.without_part(conn, ids)
+    found = []
+    for state, last in zip(states, store.last_checkpoints(conn, ids), strict=True):
+        one, ended = state.session, state.stage in ENDED
+        found.append(
+            ViewContext(
+                people=people[one],
+                recorder=recorder_facts(last.body, last.received_at) if last else None,
+                documents=tuple(documents[one]),
+                delivery=_delivery(conn, one) if ended else DeliveryFacts(),
+                certified=frozenset(certified[one]),
+                reminded={} if ended else reminded[one],
+                excuses={} if ended else excuses[one],
+                without_part=frozenset() if ended else without_part[one],
+            )
+        )
+    return found
 
 
 def changes_since_convening(conn: Connection, state: State) -> tuple[tuple[str, ...], bool]:
@@ -76,10 +85,14 @@ def person_of(identity: str) -> str:
     return identity.partition(".")[0]
 
 
-def _people(devices: Iterable[presence.Device]) -> dict[str, PersonConnection]:
-    people: dict[str, PersonConnection] = {}
-    for device in devices:
-        seen = people.get(device.person, PersonConnection(0, "none", False, False))
+def connected_people(
+    conn: Connection, session_ids: list[str]
+) -> dict[str, dict[str, PersonConnection]]:
+    """By session and person."""
+    found: dict[str, dict[str, PersonConnection]] = {one: {} for one in session_ids}
+    for device in presence.devices(conn, found):
+        people = found[device.session]
+        seen = people.get(device.person, _NOT_CONNECTED)
         lines = {seen.line, device.line}
         people[device.person] = PersonConnection(
             seen.devices + 1,
@@ -87,27 +100,29 @@ def _people(devices: Iterable[presence.Device]) -> dict[str, PersonConnection]:
             seen.microphone or device.microphone,
             seen.camera or device.camera,
         )
-    return people
+    return found
 
 
-def _documents(conn: Connection, session_id: str) -> tuple[DocumentShown, ...]:
+def _documents(conn: Connection, session_ids: list[str]) -> dict[str, list[DocumentShown]]:
     pages: dict[str, dict[str, int]] = {}
-    for mark in store.read_marks(conn, session_id):
+    for mark in store.read_marks(conn, session_ids):
         pages.setdefault(mark.document_id, {})[mark.member_id] = mark.last_page
-    return tuple(
-        DocumentShown(
-            id=row.id,
-            item_id=row.item_id,
-            name=row.name,
-            pages=row.pages,
-            size=row.size,
-            sha256=row.sha256,
-            uploaded_at=row.uploaded_at,
-            late_reason=row.late_reason,
-            last_pages=pages.get(row.id, {}),
+    found: dict[str, list[DocumentShown]] = {one: [] for one in session_ids}
+    for row in store.documents(conn, session_ids):
+        found[row.session_id].append(
+            DocumentShown(
+                id=row.id,
+                item_id=row.item_id,
+                name=row.name,
+                pages=row.pages,
+                size=row.size,
+                sha256=row.sha256,
+                uploaded_at=row.uploaded_at,
+                late_reason=row.late_reason,
+                last_pages=pages.get(row.id, {}),
+            )
         )
-        for row in store.documents(conn, session_id)
-    )
+    return found
 
 
 def _delivery(conn: Connection, session_id: str) -> DeliveryFacts:

@@ -10,6 +10,7 @@ import time
 from collections.abc import Awaitable, Callable, Iterator
 from dataclasses import dataclass, field, replace
 from datetime import datetime, timedelta
+from functools import partial
 
 import structlog
 
@@ -17,7 +18,8 @@ from server.base.errors import Unavailable
 from server.base.keys import Keyring
 from server.meeting.live.context import (
     changes_since_convening,
-    load_view_context,
+    connected_people,
+    load_view_contexts,
     recently_witnessed,
     room_code,
 )
@@ -41,6 +43,7 @@ CONTEXT_EVERY_TICKS = 2  # turns
 LEASES_EVERY_TICKS = 5  # turns
 LEASES_OVERDUE = 3.5  # seconds after which leases are renewed out of schedule
 ROSTER_EVERY = 4.0  # seconds, until the opening: leaders change it by hand
+ROSTERS_PER_SECOND = 2  # of sessions that nothing blocks; the opening always compares afresh
 POLL_HEADS_EVERY_TICKS = (
     10  # turns between polls for other processes' events while notifications work
 )
@@ -195,7 +198,7 @@ class SessionHub:
         state = await self.log.state(session_id)
         if state.stage in ENDED:
             return
-        decide = await self._database.read(_signs, session_id)
+        decide = await self._database.read_batched(_signs, session_id)
         if decide(state, self._clock()):
             await self.log.append(session_id, SYSTEM, None, self._clock(), decide)
         state = self.log.cached(session_id) or state
@@ -279,7 +282,7 @@ class SessionHub:
     async def _look_at_all(self, session_ids: list[str]) -> None:
         """Checks all sessions in one read; any that needs an event is read again."""
         states = await self.log.states(session_ids)
-        signs = await self._database.read(lambda conn: [_signs(conn, one) for one in session_ids])
+        signs = await self._database.read(_signs, session_ids)
         now = self._clock()
         for state, decide in zip(states, signs, strict=True):
             if decide(state, now) or leaderless_timeout_events(state, self.serving_since, now):
@@ -322,17 +325,13 @@ class SessionHub:
                     )
                 )
         if leases:
-            await self._database.write(presence.renew, self._instance, leases)
+            await self._database.write_batched(presence.renew, self._instance, leases)
 
     async def _gather_all(self, session_ids: list[str]) -> None:
         """Loads all contexts in one read; separate reads would each queue behind ballots."""
         states = [self.log.cached(one) or await self.log.state(one) for one in session_ids]
         known = dict(self._seen)
-        found = await self._database.read(
-            lambda conn: [
-                load_view_context(conn, state.session, state.stage in ENDED) for state in states
-            ]
-        )
+        found = await self._database.read(load_view_contexts, states)
         for state, around in zip(states, found, strict=True):
             before = known.get(state.session)
             if self._seen.get(state.session) is before:  # else something newer is there by now
@@ -342,7 +341,7 @@ class SessionHub:
 
     async def _gather(self, session_id: str) -> _ObservedContext:
         state = self.log.cached(session_id) or await self.log.state(session_id)
-        found = await self._database.read(load_view_context, session_id, state.stage in ENDED)
+        found = await self._database.read_batched(load_view_contexts, state)
         return await self._note(state, found)
 
     async def _note(self, state: State, found: ViewContext) -> _ObservedContext:
@@ -368,9 +367,12 @@ class SessionHub:
         if state.stage not in GATHERING:
             return ((), False), 0.0
         last, now = self._seen.get(state.session), time.monotonic()
-        if last is not None and now - last.roster_at < ROSTER_EVERY:
-            return (last.around.changed, last.around.permit_revoked), last.roster_at
-        return await self._database.read(changes_since_convening, state), now
+        if last is not None:
+            known = last.around.changed, last.around.permit_revoked
+            spread = 0 if any(known) else len(self._watches) / ROSTERS_PER_SECOND
+            if now - last.roster_at < max(ROSTER_EVERY, spread):
+                return known, last.roster_at
+        return await self._database.read_batched(_roster_changes, state), now
 
     def _room_code(self, state: State, now: datetime) -> str | None:
         if not state.convened.has_room or state.stage in ENDED | GATHERING:
@@ -403,21 +405,28 @@ async def _no_op(_session_id: str) -> None:
     pass
 
 
-def _signs(conn: Connection, session_id: str) -> Callable[[State, datetime], list[system.Event]]:
-    """A function that derives log events from the current leases and the last checkpoint."""
-    alive = frozenset(device.person for device in presence.devices(conn, [session_id]))
-    polling = waiting_guests.polling(conn)
-    last = store.last_checkpoint(conn, session_id)
-    last_checkpoint_at = last.received_at if last else None
+def _roster_changes(conn: Connection, states: list[State]) -> list[tuple[tuple[str, ...], bool]]:
+    """Compares each session once, however many of its members arrive together."""
+    newest = {state.session: state for state in states}
+    found = {one: changes_since_convening(conn, state) for one, state in newest.items()}
+    return [found[state.session] for state in states]
 
-    def decide(state: State, now: datetime) -> list[system.Event]:
+
+def _signs(
+    conn: Connection, session_ids: list[str]
+) -> list[Callable[[State, datetime], list[system.Event]]]:
+    """For each session, a function that derives log events from its leases and last checkpoint."""
+    people, polling = connected_people(conn, session_ids), waiting_guests.polling(conn)
+
+    def decide(checkpoint_at: datetime | None, state: State, now: datetime) -> list[system.Event]:
         return [
-            *system.presence_events(state, alive, now),
+            *system.presence_events(state, frozenset(people[state.session]), now),
             *guests.timeout_events(state, polling, now),
-            *system.silence(state, last_checkpoint_at, now),
+            *system.silence(state, checkpoint_at, now),
         ]
 
-    return decide
+    checkpoints = store.last_checkpoints(conn, session_ids)
+    return [partial(decide, last.received_at if last else None) for last in checkpoints]
 
 
 def _active_sessions(conn: Connection) -> set[str]:

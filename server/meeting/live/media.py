@@ -20,8 +20,9 @@ from server.config import Config
 from server.meeting.live.context import person_of
 from server.meeting.live.writer import SessionLog
 from server.session.law import guests
-from server.session.law.case import ROOM, Events
+from server.session.law.case import ROOM
 from server.session.log import events as e
+from server.session.log.chain import Entry
 from server.session.log.stages import ENDED
 from server.session.log.state import State
 from server.store.database import Connection, Database
@@ -35,6 +36,7 @@ ENGINE_TIMEOUT = 10.0  # seconds after which an engine counts as hung
 ENGINE_RETRY_INTERVAL = (
     0.5  # seconds between probes of an engine that is down: it restarts without participants
 )
+ROOMS_AT_ONCE = 10  # they share their queries; more would keep the engine from forwarding
 LISTING_TTL = timedelta(seconds=6)  # older listings say nothing about who publishes
 RECORDER = "recorder"  # identity of the hidden subscriber
 RECORDER_GRACE_PERIOD = timedelta(
@@ -105,12 +107,20 @@ class AuthorisedDevices:
     rooms: Mapping[str, str | None]  # paired devices of the meeting room, and who paired them
 
 
-def load_authorised_devices(conn: Connection, session_id: str, now: datetime) -> AuthorisedDevices:
-    active = sessions.active_sign_ins(conn, session_id, now)
-    return AuthorisedDevices(
-        frozenset(f"{person}.{device_id_of(sign_in_id)}" for person, sign_in_id in active),
-        {row.id: row.person for row in sessions.paired_rooms(conn, session_id)},
-    )
+def load_authorised_devices(
+    conn: Connection, asked: list[tuple[str, datetime]]
+) -> list[AuthorisedDevices]:
+    """For each (session, time)."""
+    ids = [session_id for session_id, _ in asked]
+    active = sessions.active_sign_ins(conn, ids, max(now for _, now in asked))
+    rooms = sessions.paired_rooms(conn, *ids)
+    return [
+        AuthorisedDevices(
+            frozenset(f"{person}.{device_id_of(sign_in_id)}" for person, sign_in_id in active[one]),
+            {row.id: row.person for row in rooms if row.session_id == one},
+        )
+        for one in ids
+    ]
 
 
 def may_join_media_room(state: State, identity: str, known: AuthorisedDevices) -> bool:
@@ -153,6 +163,7 @@ _FOR_THE_ENGINE = (
     e.Adjourned,
     e.Abandoned,
 )
+_ENGINE_TYPES = frozenset(event.TYPE for event in _FOR_THE_ENGINE)
 
 
 class MediaReconciler:
@@ -208,13 +219,12 @@ class MediaReconciler:
         fresh = at is not None and self._clock() - at <= LISTING_TTL
         return found if fresh else frozenset()
 
-    def apply_events(self, session_id: str, events: Events) -> None:
-        """Triggers a reconciliation at once if these events affect the media room."""
-        for event in events:
+    def apply_entries(self, session_id: str, entries: Iterable[Entry]) -> None:
+        """Triggers a reconciliation at once if these log entries affect the media room."""
+        for event in (one.logged().event for one in entries if one.type in _ENGINE_TYPES):
             if isinstance(event, e.Muted | e.AllMuted):
                 self._orders.append((session_id, event))
-            if isinstance(event, _FOR_THE_ENGINE):
-                self._now.set()
+            self._now.set()
 
     async def _run(self) -> None:
         while True:
@@ -252,24 +262,36 @@ class MediaReconciler:
         names = {room.name for room in rooms.rooms}
         self._has_rooms = bool(names)
         self._published = {s: v for s, v in self._published.items() if s in names}
-        refused = set()
-        for name in sorted(names):
+        self._refused &= names
+        ordered = sorted(names)
+        for start in range(0, len(ordered), ROOMS_AT_ONCE):
+            looks = (
+                self._look_at(self._api, one) for one in ordered[start : start + ROOMS_AT_ONCE]
+            )
+            for error in await asyncio.gather(*looks, return_exceptions=True):
+                if error is not None:
+                    raise error
+
+    async def _look_at(self, engine: api.LiveKitAPI, room: str) -> None:
+        try:
             with contextlib.suppress(NotFound):  # rooms of other applications are left alone
-                try:
-                    await self._keep(self._api, name, await self._log.state(name))
-                except api.ServerError as error:
-                    # The engine answers, so the other rooms can still be reconciled.
-                    refused.add(name)
-                    if name not in self._refused:
-                        log.warning("media_room", room=name, reason=error.code)
-        self._refused = refused
+                await self._keep(engine, room, await self._log.state(room))
+        except api.ServerError as error:
+            # The engine answers, so the other rooms can still be reconciled.
+            if room not in self._refused:
+                log.warning("media_room", room=room, reason=error.code)
+            self._refused.add(room)
+        else:
+            self._refused.discard(room)
 
     async def _keep(self, engine: api.LiveKitAPI, session_id: str, state: State) -> None:
         if state.stage in ENDED and self._recorder_done(state):
             await engine.room.delete_room(api.DeleteRoomRequest(room=session_id))
             return
         listed = await engine.room.list_participants(api.ListParticipantsRequest(room=session_id))
-        known = await self._database.read(load_authorised_devices, session_id, self._clock())
+        known = await self._database.read_batched(
+            load_authorised_devices, (session_id, self._clock())
+        )
         for person in listed.participants:
             if not may_join_media_room(state, person.identity, known):
                 who = api.RoomParticipantIdentity(

@@ -57,6 +57,7 @@ from voting.signing import PublicKey, statement_hash, to_base64url
 
 # Absent members are notified of these commands too.
 ENDING_COMMANDS = ("adjourn", "abandon", "end-leaderless")
+CROWD = 16  # requests under way, from which views wait for them
 
 
 class SessionService:
@@ -78,7 +79,7 @@ class SessionService:
         self.media = MediaReconciler(
             config, database, self.log, clock, self.hub.notify_one_or_all, self.hub.wait_while_idle
         )
-        self.screens = ViewThrottle(self.hub.version, self._edition, database.is_congested)
+        self.screens = ViewThrottle(self.hub.version, self._edition, self._crowded)
         self.hub.unwatched = self._unwatched
         self.hub.lapsed = self._end_leaderless
         self._database = database
@@ -94,6 +95,9 @@ class SessionService:
     async def stop(self) -> None:
         await self.media.stop()
         await self.hub.stop()
+
+    def _crowded(self) -> bool:
+        return self._database.batched_readers + self.log.appending >= CROWD
 
     def _unwatched(self, session_id: str) -> None:
         self.screens.forget(session_id)
@@ -179,7 +183,7 @@ class SessionService:
 
         beside = tell if command in ENDING_COMMANDS else None  # a hook prevents batching
         done = await self.log.append(session_id, actor, body.command_id, now, decided, beside)
-        self.media.apply_events(session_id, [entry.logged().event for entry in done.lines])
+        self.media.apply_entries(session_id, done.lines)
         if isinstance(body, cm.RemovePerson | cm.NoteStanding):
             await self.hub.drop_leases(session_id, body.person)
         seq = done.state.commands.get(key) or _standing_seq(done.state, actor, body)
@@ -276,7 +280,7 @@ class SessionService:
             "label": body.label,
             "certified_at": certificate.at,
         }
-        await self._database.write(store.add_device_key, values)
+        await self._database.write_batched(store.add_device_key, values)
         await self.hub.gather_now(session_id)
         return sign_device_certificate(self.keys, done.state, person, certificate)
 
@@ -294,7 +298,7 @@ class SessionService:
                 notify_session_ending(conn, Actor(None, now, self._new_id), state)
 
         done = await self.log.append(session_id, e.SYSTEM, None, now, decided, tell)
-        self.media.apply_events(session_id, [entry.logged().event for entry in done.lines])
+        self.media.apply_entries(session_id, done.lines)
 
     async def revoke_keys(
         self,
@@ -353,7 +357,7 @@ class SessionService:
         done = await self.log.append(
             session_id, actor, None, now, lambda state, _: decided(state, actor), beside
         )
-        self.media.apply_events(session_id, [entry.logged().event for entry in done.lines])
+        self.media.apply_entries(session_id, done.lines)
         await self.hub.gather_now(session_id)
         return done.state
 
@@ -382,7 +386,7 @@ class SessionService:
         }
         facts = recorder_facts(posted.decode(), now)
         self._said[session_id] = facts
-        await self._database.write(store.add_checkpoint, values)
+        await self._database.write_batched(store.add_checkpoint, values)
         point, gaps = checkpoint_events(checkpoint, hashlib.sha256(posted).hexdigest(), key_id)
 
         def decided(state: State, _now: datetime) -> Events:
@@ -433,9 +437,10 @@ def _external_facts(conn: Connection, asks: frozenset[Lookup], state: State) -> 
         changed, revoked = changes_since_convening(conn, state)
         facts = replace(facts, changed=changed, permit_revoked=revoked)
     if Lookup.EXCUSES in asks:
-        facts = replace(facts, excuses=store.excuses(conn, state.session))
+        facts = replace(facts, excuses=store.excuses(conn, [state.session])[state.session])
     if Lookup.KEY_PARTS in asks:
-        facts = replace(facts, without_part=cell_boxes.without_part(conn, state.session))
+        lacking = cell_boxes.without_part(conn, [state.session])[state.session]
+        facts = replace(facts, without_part=lacking)
     return facts
 
 

@@ -81,10 +81,13 @@ class SessionLog:
         self._database = database
         self._changed = changed  # called with the session id after each append
         self._hot: dict[str, CachedLog] = {}
+        self.appending = 0  # calls of `append` that are waiting
 
     async def state(self, session_id: str) -> State:
         """The newest fold. Raises NotFound for a session without a log."""
         hot = self._find(session_id)
+        if hot.writing is None and (state := await self._if_current(hot)):
+            return state  # without the lock, so that concurrent readers share a query
         async with hot.lock:
             return await self._catch_up(hot)
 
@@ -130,7 +133,11 @@ class SessionLog:
         if hot.writing is None:
             # Not in the caller's task: others' commands must not end when this caller is cancelled.
             hot.writing = asyncio.create_task(self._write_waiting(hot))
-        return await answer
+        self.appending += 1
+        try:
+            return await answer
+        finally:
+            self.appending -= 1
 
     async def _write_waiting(self, hot: CachedLog) -> None:
         while hot.waiting:
@@ -155,8 +162,10 @@ class SessionLog:
                     state = outcome.state
                     lines += outcome.lines
             if lines:
+                hook = wishes[0].beside
+                write = self._database.write if hook else self._database.write_batched
                 try:
-                    await self._database.write(_append, state, lines, wishes[0].beside)
+                    await write(_append, state, lines, hook)
                 except store.HeadMoved:
                     continue
                 self._grown(hot, lines, state)
@@ -203,9 +212,9 @@ class SessionLog:
     async def refresh_stale(self, session_ids: list[str]) -> None:
         """Catches up on those cached sessions that another process has appended to."""
         heads = await self._database.read(store.heads, session_ids)
-        for session_id, seq in heads.items():
-            hot = self._hot.get(session_id)
-            if hot is not None and hot.state is not None and hot.state.seq < seq:
+        for session_id, head in zip(session_ids, heads, strict=True):
+            if head and self.is_behind(session_id, head[0]):
+                hot = self._hot[session_id]
                 async with hot.lock:
                     await self._catch_up(hot)
 
@@ -218,7 +227,16 @@ class SessionLog:
                 del self._hot[oldest.session]
         return hot
 
+    async def _if_current(self, hot: CachedLog) -> State | None:
+        """The cached fold, if it ends at the database's head."""
+        if hot.state is None:
+            return None
+        head = await self._database.read_batched(store.heads, hot.session)
+        return hot.state if head == (hot.state.seq, hot.state.head) else None
+
     async def _catch_up(self, hot: CachedLog) -> State:
+        if current := await self._if_current(hot):
+            return current
         lines = await self._database.read(_new_entries, hot.session, hot.state)
         if lines and lines[0].seq == 1:
             hot.state, hot.entries = None, []

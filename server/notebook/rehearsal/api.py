@@ -77,8 +77,8 @@ def _create(conn: Connection, call: Call) -> str:
 async def end_rehearsal(call: Call) -> LatestRehearsal:
     if session_id := await _latest(call):
         session = session_service(call.services)
-        events = await lifetime.end(session.log, session_id, "leader", call.now)
-        session.media.apply_events(session_id, events)
+        entries = await lifetime.end(session.log, session_id, "leader", call.now)
+        session.media.apply_entries(session_id, entries)
     return await show_rehearsal(call)
 
 

@@ -10,6 +10,7 @@ from server.session.law.agenda import end_turn
 from server.session.law.case import Events
 from server.session.law.closing import void_pending_vote
 from server.session.log import events as e
+from server.session.log.chain import Entry
 from server.session.log.stages import ENDED
 from server.session.log.state import State
 from server.store.core import CoreServices
@@ -40,8 +41,8 @@ def running(rehearsals: Sequence[store.ListedRehearsal]) -> list[store.ListedReh
     return [one for one in rehearsals if one.ended is None]
 
 
-async def end(log: SessionLog, session_id: str, why: str, now: datetime) -> Events:
-    """Ends it at any stage, unless it has ended, and returns the events."""
+async def end(log: SessionLog, session_id: str, why: str, now: datetime) -> tuple[Entry, ...]:
+    """Ends it at any stage, unless it has ended, and returns the new log entries."""
     reason = say(f"rehearsal.ended.{why}")
 
     def decided(state: State, _now: datetime) -> Events:
@@ -50,7 +51,7 @@ async def end(log: SessionLog, session_id: str, why: str, now: datetime) -> Even
         return [*void_pending_vote(state, reason), *end_turn(state), e.Abandoned(reason)]
 
     done = await log.append(session_id, e.SYSTEM, None, now, decided)
-    return [entry.logged().event for entry in done.lines]
+    return done.lines
 
 
 async def end_and_remove_rehearsals(services: CoreServices) -> datetime | None:

@@ -1,7 +1,7 @@
 """Queries for authorisation: a caller's sign-in, roles and relation to a resource."""
 
 import json
-from collections.abc import Iterable
+from collections.abc import Collection, Iterable, Sequence
 from dataclasses import dataclass
 from datetime import datetime
 from typing import Any
@@ -9,12 +9,13 @@ from typing import Any
 from sqlalchemy import Connection, and_, bindparam, select
 
 from server.store.accounts.rows import ActiveSignIn
-from server.store.rows import fetch_first
+from server.store.rows import KEYS, fetch_all, fetch_grouped
 from server.store.tables.main import account, cell, event, event_payload, member, role, summons
 from server.store.tables.main import session as session_table
 from server.store.tables.main import sign_in as sign_in_table
 
 LEADERS = ("secretary", "deputy")
+Roles = frozenset[tuple[str, str | None]]  # (role, cell or None)
 # The events that exclude a person from a session; of the second kind, the latest counts.
 REMOVED, STANDING = "removed", "standing-noted"
 
@@ -24,42 +25,40 @@ MAY_SIGN = _STAYS | and_(
     member.c.left_reason == "transferred", ~member.c.suspended, ~member.c.detained
 )
 # Asked for every ballot, and dearer to build than to run.
-_SIGN_IN = (
+_SIGN_INS = (
     select(*sign_in_table.c["id", "account_id", "last_seen_at", "factor_at", "stepped_up_at"])
-    .add_columns(*sign_in_table.c["sso_issuer", "provider_factor"])
+    .add_columns(*sign_in_table.c["sso_issuer", "provider_factor", "token_hash"])
     .join(account, account.c.id == sign_in_table.c.account_id)
     .where(
-        sign_in_table.c.token_hash == bindparam("token"),
+        sign_in_table.c.token_hash.in_(KEYS),
         sign_in_table.c.revoked_at.is_(None),
         sign_in_table.c.expires_at > bindparam("now"),
         account.c.disabled.is_(False),
     )
 )
-_ROLES = select(role.c.role, role.c.cell_id).where(
-    role.c.account_id == bindparam("account"), role.c.ended_at.is_(None)
+_ROLES = select(*role.c["account_id", "role", "cell_id"]).where(
+    role.c.account_id.in_(KEYS), role.c.ended_at.is_(None)
 )
 _MEMBERSHIPS = (
-    select(member.c.id, member.c.cell_id, member.c.temporary)
-    .where(member.c.account_id == bindparam("account"), _STAYS)
+    select(*member.c["account_id", "id", "cell_id", "temporary"])
+    .where(member.c.account_id.in_(KEYS), _STAYS)
     .order_by(member.c.created_at, member.c.id)
 )
-_SESSION = select(session_table.c.cell_id, session_table.c.stage).where(
-    session_table.c.id == bindparam("session")
-)
+_SESSIONS = select(*session_table.c["id", "cell_id", "stage"]).where(session_table.c.id.in_(KEYS))
 _SUMMONED = (
-    select(member.c.id, summons.c.person)
+    select(member.c.account_id, summons.c.session_id, member.c.id, summons.c.person)
     .join(summons, summons.c.member_id == member.c.id)
-    .where(summons.c.session_id == bindparam("session"))
-    .where(member.c.account_id == bindparam("account"), _STAYS)
+    .where(summons.c.session_id.in_(bindparam("sessions", expanding=True)))
+    .where(member.c.account_id.in_(KEYS), _STAYS)
 )
+# Sorted by the caller: with ORDER BY, SQLite would scan whole logs instead of the index of types.
 _EVENTS = (
-    select(event.c.type, event_payload.c.body)
+    select(*event.c["session_id", "seq", "type"], event_payload.c.body)
     .join(
-        event,
+        event_payload,
         and_(event.c.session_id == event_payload.c.session_id, event.c.seq == event_payload.c.seq),
     )
-    .where(event.c.session_id == bindparam("session"))
-    .order_by(event.c.seq)
+    .where(event.c.session_id.in_(KEYS))
 )
 _EXCLUSION_EVENTS = _EVENTS.where((event.c.type == REMOVED) | (event.c.type == STANDING))
 _BOX_REQUESTS = _EVENTS.where(event.c.type == "box-requested")
@@ -76,26 +75,43 @@ class SessionRelation:
     shut_out: str  # the error code; empty if the person may join
 
 
-def sign_in_by_token(conn: Connection, token_hash: str, now: datetime) -> ActiveSignIn | None:
-    """The active sign-in, or None: unknown, expired, revoked or disabled."""
-    return fetch_first(conn, ActiveSignIn, _SIGN_IN, {"token": token_hash, "now": now})
+def sign_ins_by_token(
+    conn: Connection, token_hashes: list[str], now: datetime
+) -> dict[str, ActiveSignIn]:
+    """Leaves out those that are unknown, expired, revoked or disabled."""
+    rows = fetch_all(conn, ActiveSignIn, _SIGN_INS, {"keys": token_hashes, "now": now})
+    return {row.token_hash: row for row in rows}
 
 
-def roles_held(conn: Connection, account_id: str) -> frozenset[tuple[str, str | None]]:
-    """(role, cell or None) pairs. A leader who left the cell leads it no more."""
-    held = conn.execute(_ROLES, {"account": account_id}).all()
-    if not held:  # as with most members
-        return frozenset()
-    here = {cell_id for _, cell_id in memberships(conn, account_id)}
-    return frozenset(
-        (r.role, r.cell_id) for r in held if r.role not in LEADERS or r.cell_id in here
-    )
+def roles_by_account(conn: Connection, account_ids: Collection[str]) -> dict[str, Roles]:
+    """A leader who left the cell leads it no more."""
+    found = dict.fromkeys(account_ids, Roles())
+    held = fetch_grouped(conn, _ROLES, account_ids)
+    for account_id, homes in memberships_by_account(conn, held).items():
+        here = {cell_id for _, cell_id in homes}
+        found[account_id] = frozenset(
+            (name, of) for name, of in held[account_id] if name not in LEADERS or of in here
+        )
+    return found
+
+
+def roles_held(conn: Connection, account_id: str) -> Roles:
+    return roles_by_account(conn, [account_id])[account_id]
+
+
+def memberships_by_account(
+    conn: Connection, account_ids: Collection[str]
+) -> dict[str, list[tuple[str, str]]]:
+    """(member, cell) pairs that each account has today, the home cell first."""
+    rows = fetch_grouped(conn, _MEMBERSHIPS, account_ids)
+    return {
+        one: [(m, c) for m, c, _ in sorted(rows[one], key=lambda row: row[2] == "here")]
+        for one in account_ids
+    }
 
 
 def memberships(conn: Connection, account_id: str) -> list[tuple[str, str]]:
-    """(member, cell) pairs the account has today, the home cell first."""
-    rows = conn.execute(_MEMBERSHIPS, {"account": account_id}).all()
-    return [(m, c) for m, c, _ in sorted(rows, key=lambda row: row[2] == "here")]
+    return memberships_by_account(conn, [account_id])[account_id]
 
 
 def member_in(conn: Connection, account_id: str, cell_id: str) -> str | None:
@@ -143,25 +159,40 @@ def may_manage_account(conn: Connection, giver: str, account_id: str) -> bool:
     )
 
 
+def session_relations(
+    conn: Connection, asked: Sequence[tuple[str, str]]
+) -> list[SessionRelation | None]:
+    """For each (session, account); None when there is no such session."""
+    sessions = fetch_grouped(conn, _SESSIONS, (session_id for session_id, _ in asked))
+    accounts = {account_id for _, account_id in asked}
+    summoned = fetch_grouped(conn, _SUMMONED, accounts, sessions=list(sessions))
+    exclusions = fetch_grouped(conn, _EXCLUSION_EVENTS, sessions)
+    roles = roles_by_account(conn, accounts)
+
+    def relation(session_id: str, account_id: str) -> SessionRelation | None:
+        if session_id not in sessions:
+            return None
+        [(cell_id, stage)] = sessions[session_id]
+        leads = any((name, cell_id) in roles[account_id] for name in LEADERS)
+        for summoned_to, member_id, person in summoned[account_id]:
+            if summoned_to == session_id:
+                out = _exclusion(exclusions[session_id], person)
+                return SessionRelation(cell_id, stage, member_id, leads, out)
+        mine = member_in(conn, account_id, cell_id) if leads else None
+        return SessionRelation(cell_id, stage, mine, leads, "")
+
+    return [relation(*one) for one in asked]
+
+
 def session_relation(conn: Connection, session_id: str, account_id: str) -> SessionRelation | None:
-    """None when there is no such session."""
-    found = conn.execute(_SESSION, {"session": session_id}).first()
-    if found is None:
-        return None
-    cell_id, stage = found
-    on_roster = conn.execute(_SUMMONED, {"session": session_id, "account": account_id}).first()
-    held = roles_held(conn, account_id)
-    leads = any((name, cell_id) in held for name in LEADERS)
-    mine = on_roster.id if on_roster else member_in(conn, account_id, cell_id) if leads else None
-    out = exclusion_reason(conn, session_id, on_roster.person) if on_roster else ""
-    return SessionRelation(cell_id, stage, mine, leads, out)
+    return session_relations(conn, [(session_id, account_id)])[0]
 
 
 def is_on_board(conn: Connection, session_id: str, box: str, account_id: str) -> bool | None:
     """Whether the account holds a part of that box's key. None when the log has no such box."""
-    for _, body in conn.execute(_BOX_REQUESTS, {"session": session_id}).all():
+    for _, _, body in sorted(fetch_grouped(conn, _BOX_REQUESTS, [session_id])[session_id]):
         if box in body and (request := json.loads(body)["data"])["box"] == box:
-            summoned = conn.execute(_SUMMONED, {"session": session_id, "account": account_id})
+            summoned = conn.execute(_SUMMONED, {"sessions": [session_id], "keys": [account_id]})
             return any(one.person in request["board"] for one in summoned.all())
     return None
 
@@ -192,8 +223,11 @@ def removed_from(conn: Connection, session_ids: Iterable[str], account_id: str) 
 
 def exclusion_reason(conn: Connection, session_id: str, person: str) -> str:
     """The refusal code if the person was removed (final) or is barred, else ""."""
-    exclusions = conn.execute(_EXCLUSION_EVENTS, {"session": session_id})
-    about = {kind: body for kind, body in exclusions if f'"person":"{person}"' in body}
+    return _exclusion(fetch_grouped(conn, _EXCLUSION_EVENTS, [session_id])[session_id], person)
+
+
+def _exclusion(events: Iterable[tuple[int, str, str]], person: str) -> str:
+    about = {kind: body for _, kind, body in sorted(events) if f'"person":"{person}"' in body}
     if REMOVED in about:
         return "removed_from_session"
     barred = STANDING in about and '"standing":"as_convened"' not in about[STANDING]

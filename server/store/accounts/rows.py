@@ -153,6 +153,7 @@ class ActiveSignIn:
     """The columns of a sign-in that authentication reads on every request."""
 
     id: str
+    token_hash: str
     account_id: str
     last_seen_at: dt.datetime
     factor_at: dt.datetime | None

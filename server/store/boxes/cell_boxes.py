@@ -5,7 +5,7 @@ from dataclasses import dataclass
 from sqlalchemy import Connection, delete, select, update
 
 from server.store.inserting import insert_if_absent
-from server.store.rows import fetch_all
+from server.store.rows import KEYS, fetch_all, fetch_grouped
 from server.store.tables.boxes import cell_box
 
 
@@ -41,10 +41,14 @@ def note_part(conn: Connection, box: str, person: str, held: bool) -> None:
     conn.execute(update(cell_box).where(row).values(without_part=" ".join(sorted(people))))
 
 
-def without_part(conn: Connection, session_id: str) -> frozenset[tuple[str, str]]:
-    """Pairs of box and board member."""
-    query = select(cell_box.c.id, cell_box.c.without_part).filter_by(session_id=session_id)
-    return frozenset((box, one) for box, people in conn.execute(query) for one in people.split())
+def without_part(conn: Connection, session_ids: list[str]) -> dict[str, frozenset[tuple[str, str]]]:
+    """Pairs of box and board member, by session."""
+    query = select(*cell_box.c["session_id", "id", "without_part"])
+    found = fetch_grouped(conn, query.where(cell_box.c.session_id.in_(KEYS)), session_ids)
+    return {
+        one: frozenset((box, person) for box, people in found[one] for person in people.split())
+        for one in session_ids
+    }
 
 
 def remove(conn: Connection, box: str) -> None:

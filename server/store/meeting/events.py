@@ -1,6 +1,6 @@
 """The event store: each session's append-only log and its head."""
 
-from collections.abc import Iterable, Mapping, Sequence
+from collections.abc import Mapping, Sequence
 from datetime import datetime
 from typing import Any
 
@@ -9,9 +9,13 @@ from sqlalchemy.exc import IntegrityError, OperationalError
 
 from server.session.log.chain import GENESIS, Entry
 from server.store import notifications
+from server.store.rows import KEYS, fetch_grouped
 from server.store.tables.main import event, event_payload, session
 
 _HEAD = select(session.c.head_seq, session.c.head_hash).where(session.c.id == bindparam("session"))
+_HEADS = select(*session.c["id", "head_seq", "head_hash"]).where(session.c.id.in_(KEYS))
+_ADD_HEADERS, _ADD_PAYLOADS = insert(event), insert(event_payload)
+_MOVE_HEAD = update(session).where(session.c.id == bindparam("session"))
 
 
 class HeadMoved(Exception):
@@ -24,11 +28,10 @@ def head(conn: Connection, session_id: str) -> tuple[int, str] | None:
     return None if row is None else (row.head_seq, row.head_hash)
 
 
-def heads(conn: Connection, session_ids: Iterable[str]) -> dict[str, int]:
-    rows = conn.execute(
-        select(session.c.id, session.c.head_seq).where(session.c.id.in_(list(session_ids)))
-    )
-    return {row.id: row.head_seq for row in rows}
+def heads(conn: Connection, session_ids: Sequence[str]) -> list[tuple[int, str] | None]:
+    """The `head` of each."""
+    found = fetch_grouped(conn, _HEADS, session_ids)
+    return [next(iter(found[one]), None) for one in session_ids]
 
 
 def entries_after(conn: Connection, session_id: str, seq: int) -> list[Entry]:
@@ -89,20 +92,17 @@ def append(
     if head(conn, session_id) != before:
         raise HeadMoved
     try:
-        conn.execute(insert(event), [_header_row(entry) for entry in lines])
-        conn.execute(insert(event_payload), [_payload_row(entry) for entry in lines])
-        conn.execute(
-            update(session)
-            .where(session.c.id == session_id)
-            .values(
-                head_seq=lines[-1].seq,
-                head_hash=lines[-1].hash,
-                stage=stage,
-                opened_at=opened_at,
-                closed_at=closed_at,
-                **(appointed or {}),
-            )
-        )
+        conn.execute(_ADD_HEADERS, [_header_row(entry) for entry in lines])
+        conn.execute(_ADD_PAYLOADS, [_payload_row(entry) for entry in lines])
+        columns = {
+            "head_seq": lines[-1].seq,
+            "head_hash": lines[-1].hash,
+            "stage": stage,
+            "opened_at": opened_at,
+            "closed_at": closed_at,
+            **(appointed or {}),
+        }
+        conn.execute(_MOVE_HEAD, {"session": session_id, **columns})
         notifications.notify_appended(conn, session_id, lines[-1].seq)
     except IntegrityError:
         raise HeadMoved from None

@@ -13,6 +13,7 @@ from sqlalchemy import Connection, bindparam, delete, select, text
 from sqlalchemy.dialects import postgresql, sqlite
 
 from server.store.meeting import rehearsals
+from server.store.rows import KEYS, fetch_grouped
 from server.store.tables.main import presence, reminder
 
 LEASE = timedelta(seconds=15)
@@ -27,12 +28,14 @@ _UPSERT = {
         ("postgresql", postgresql.insert(presence)),
     )
 }
-# Prebuilt: it runs every second per session, and costs more to build than to run.
+# Prebuilt: it runs every second, and costs more to build than to run.
 _DEVICES = select(*(presence.c[name] for name in (*_KEY, "line", "microphone", "camera"))).where(
     presence.c.session_id.in_(bindparam("sessions", expanding=True)),
     presence.c.expires_at > bindparam("now"),
 )
-_REMINDED = select(reminder).where(reminder.c.session_id == bindparam("session"))
+_REMINDED = select(*reminder.c["session_id", "person", "reminded_at"]).where(
+    reminder.c.session_id.in_(KEYS)
+)
 
 
 @dataclass(frozen=True, slots=True)
@@ -135,7 +138,7 @@ def remind(conn: Connection, session_id: str, person: str, at: datetime) -> None
     conn.execute(reminder.insert().values(session_id=session_id, person=person, reminded_at=at))
 
 
-def last_reminders(conn: Connection, session_id: str) -> dict[str, datetime]:
-    """When each person was last reminded."""
-    rows = conn.execute(_REMINDED, {"session": session_id})
-    return {row.person: row.reminded_at for row in rows}
+def last_reminders(conn: Connection, session_ids: list[str]) -> dict[str, dict[str, datetime]]:
+    """When each person was last reminded, by session."""
+    found = fetch_grouped(conn, _REMINDED, session_ids)
+    return {one: dict(found[one]) for one in session_ids}

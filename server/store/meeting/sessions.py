@@ -1,10 +1,10 @@
 """Queries for running sessions besides the log: device keys, pairing, checkpoints."""
 
-from collections.abc import Sequence
+from collections.abc import Mapping, Sequence
 from datetime import datetime
 from typing import Any
 
-from sqlalchemy import Connection, and_, bindparam, insert, select, update
+from sqlalchemy import Connection, and_, func, insert, select, update
 
 from server.session.log.stages import ENDED, RUNNING, Stage
 from server.store.meeting.rows import (
@@ -15,7 +15,7 @@ from server.store.meeting.rows import (
     ReportDelivery,
     RoomDeviceRow,
 )
-from server.store.rows import fetch_all, fetch_first
+from server.store.rows import KEYS, fetch_all, fetch_first, fetch_grouped
 from server.store.tables.federation import outbox
 from server.store.tables.main import (
     account,
@@ -35,29 +35,28 @@ from voting.kinds import ONE_ROOM
 GOING_ON = tuple(str(stage) for stage in (*RUNNING, Stage.WAITING))
 NOT_ENDED = tuple(str(stage) for stage in Stage if stage not in ENDED)
 
-# Prebuilt: it runs every second per session, and costs more to build than to run.
-_LAST_CHECKPOINT = (
-    select(checkpoint)
-    .where(checkpoint.c.session_id == bindparam("session"))
-    .order_by(checkpoint.c.n.desc())
-    .limit(1)
+# Prebuilt: they run every second or so, and cost more to build than to run.
+_EARLIER = checkpoint.alias()
+_LAST_NUMBER = select(func.max(_EARLIER.c.n)).where(_EARLIER.c.session_id == session.c.id)
+_LAST_CHECKPOINTS = select(checkpoint).where(
+    checkpoint.c.n.in_(select(_LAST_NUMBER.scalar_subquery()).where(session.c.id.in_(KEYS)))
 )
-_CERTIFIED = select(device_key.c.sign_in_id, device_key.c.key_id).where(
-    device_key.c.session_id == bindparam("session")
+_ADD_CHECKPOINT = insert(checkpoint)
+_STAGES = select(session.c.id, session.c.stage).where(session.c.id.in_(KEYS))
+_CERTIFIED = select(*device_key.c["session_id", "sign_in_id", "key_id"]).where(
+    device_key.c.session_id.in_(KEYS)
 )
-_EXCUSES = select(summons.c.person, summons.c.reason).where(
-    summons.c.session_id == bindparam("session"),
-    summons.c.reply == "absent",
-    summons.c.answer != "refused",
+_EXCUSES = select(*summons.c["session_id", "person", "reason"]).where(
+    summons.c.session_id.in_(KEYS), summons.c.reply == "absent", summons.c.answer != "refused"
 )
 _READ_MARKS = (
     select(read_mark.c.document_id, read_mark.c.member_id, read_mark.c.last_page)
     .join(document, document.c.id == read_mark.c.document_id)
-    .where(document.c.session_id == bindparam("session"))
+    .where(document.c.session_id.in_(KEYS))
 )
 _DOCUMENTS = (
     select(document)
-    .where(document.c.session_id == bindparam("session"))
+    .where(document.c.session_id.in_(KEYS))
     .order_by(document.c.uploaded_at, document.c.id)
 )
 
@@ -86,9 +85,10 @@ def due(conn: Connection, now: datetime) -> list[str]:
     return list(conn.execute(query.order_by(session.c.starts_at)).scalars())
 
 
-def excuses(conn: Connection, session_id: str) -> dict[str, str]:
-    """By person: the reasons of those who asked to be absent and were not refused."""
-    return {row.person: row.reason for row in conn.execute(_EXCUSES, {"session": session_id})}
+def excuses(conn: Connection, session_ids: Sequence[str]) -> dict[str, dict[str, str]]:
+    """By session and person: the reasons of those who asked to be absent and were not refused."""
+    found = fetch_grouped(conn, _EXCUSES, session_ids)
+    return {one: dict(found[one]) for one in session_ids}
 
 
 def held_since(conn: Connection, when: datetime) -> list[str]:
@@ -97,13 +97,13 @@ def held_since(conn: Connection, when: datetime) -> list[str]:
     return list(conn.execute(query.order_by(session.c.opened_at)).scalars())
 
 
-def documents(conn: Connection, session_id: str) -> list[DocumentRow]:
-    return fetch_all(conn, DocumentRow, _DOCUMENTS, {"session": session_id})
+def documents(conn: Connection, session_ids: Sequence[str]) -> list[DocumentRow]:
+    return fetch_all(conn, DocumentRow, _DOCUMENTS, {"keys": session_ids})
 
 
-def read_marks(conn: Connection, session_id: str) -> list[ReadMark]:
+def read_marks(conn: Connection, session_ids: Sequence[str]) -> list[ReadMark]:
     """One for each member and document that the member has opened."""
-    return fetch_all(conn, ReadMark, _READ_MARKS, {"session": session_id})
+    return fetch_all(conn, ReadMark, _READ_MARKS, {"keys": session_ids})
 
 
 def report_delivery(conn: Connection, session_id: str) -> ReportDelivery | None:
@@ -134,11 +134,11 @@ def add_device_key(conn: Connection, values: dict[str, Any]) -> None:
         conn.execute(insert(device_key).values(**values))
 
 
-def certified_sign_ins(conn: Connection, session_id: str) -> frozenset[tuple[str, str]]:
+def certified_sign_ins(
+    conn: Connection, session_ids: Sequence[str]
+) -> Mapping[str, list[tuple[str, str]]]:
     """Sign-ins and the keys certified by them; whether a key still counts is for the log to say."""
-    return frozenset(
-        (sign_in, key_id) for sign_in, key_id in conn.execute(_CERTIFIED, {"session": session_id})
-    )
+    return fetch_grouped(conn, _CERTIFIED, session_ids)
 
 
 def device_keys_of(
@@ -172,11 +172,17 @@ def device_keys_of(
 
 
 def add_checkpoint(conn: Connection, values: dict[str, Any]) -> None:
-    conn.execute(insert(checkpoint).values(**values))
+    conn.execute(_ADD_CHECKPOINT, values)
+
+
+def last_checkpoints(conn: Connection, session_ids: Sequence[str]) -> list[CheckpointRow | None]:
+    rows = fetch_all(conn, CheckpointRow, _LAST_CHECKPOINTS, {"keys": session_ids})
+    found = {row.session_id: row for row in rows}
+    return [found.get(one) for one in session_ids]
 
 
 def last_checkpoint(conn: Connection, session_id: str) -> CheckpointRow | None:
-    return fetch_first(conn, CheckpointRow, _LAST_CHECKPOINT, {"session": session_id})
+    return last_checkpoints(conn, [session_id])[0]
 
 
 def checkpoints(conn: Connection, session_id: str) -> list[CheckpointRow]:
@@ -214,15 +220,17 @@ def use_pairing(conn: Connection, code_hash: str, now: datetime) -> RoomDeviceRo
     return row if used.rowcount == 1 else None
 
 
-def active_sign_ins(conn: Connection, session_id: str, now: datetime) -> list[tuple[str, str]]:
+def active_sign_ins(
+    conn: Connection, session_ids: Sequence[str], now: datetime
+) -> Mapping[str, list[tuple[str, str]]]:
     """(person, sign-in) of everybody summoned who is still of the cell and signed in."""
     query = (
-        select(summons.c.person, sign_in.c.id)
+        select(summons.c.session_id, summons.c.person, sign_in.c.id)
         .join(member, member.c.id == summons.c.member_id)
         .join(account, account.c.id == member.c.account_id)
         .join(sign_in, sign_in.c.account_id == account.c.id)
         .where(
-            summons.c.session_id == session_id,
+            summons.c.session_id.in_(KEYS),
             member.c.left_at.is_(None),
             account.c.disabled.is_(False),
             sign_in.c.factor_at.is_not(None),
@@ -230,13 +238,13 @@ def active_sign_ins(conn: Connection, session_id: str, now: datetime) -> list[tu
             sign_in.c.expires_at > now,
         )
     )
-    return [(person, sign_in_id) for person, sign_in_id in conn.execute(query)]
+    return fetch_grouped(conn, query, session_ids)
 
 
-def paired_rooms(conn: Connection, session_id: str) -> Sequence[RoomDeviceRow]:
-    """The meeting room's devices that are paired to this session, the oldest first."""
+def paired_rooms(conn: Connection, *session_ids: str) -> Sequence[RoomDeviceRow]:
+    """The meeting room's devices that are paired to these sessions, the oldest first."""
     query = select(room_device).where(
-        room_device.c.session_id == session_id, room_device.c.paired_at.is_not(None), _holds()
+        room_device.c.session_id.in_(session_ids), room_device.c.paired_at.is_not(None), _holds()
     )
     return fetch_all(conn, RoomDeviceRow, query.order_by(room_device.c.paired_at))
 
@@ -263,5 +271,10 @@ def _holds() -> Any:
     return room_device.c.ended_at.is_(None)
 
 
+def stages(conn: Connection, session_ids: Sequence[str]) -> list[str | None]:
+    found = {row.id: row.stage for row in conn.execute(_STAGES, {"keys": session_ids})}
+    return [found.get(one) for one in session_ids]
+
+
 def stage(conn: Connection, session_id: str) -> str | None:
-    return conn.execute(select(session.c.stage).where(session.c.id == session_id)).scalar()
+    return stages(conn, [session_id])[0]

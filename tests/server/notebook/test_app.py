@@ -194,7 +194,7 @@ async def test_signing_in_again_keeps_the_choice_only_for_its_owner(
     await cell.desk("POST", "/api/me/app", {"key": KEY, "push": None, "offline": True})
     new = NewSignIn(new_id(), cell.members[n].account_id, "new", "")
     await database.write(begin, new, earlier, NOW)
-    assert await database.read(permissions.sign_in_by_token, earlier, NOW) is None
+    assert await database.read(permissions.sign_ins_by_token, [earlier], NOW) == {}
     assert (await check(cell)).known is stays
 
 

@@ -7,7 +7,8 @@ from types import SimpleNamespace
 from typing import Any
 
 from server.meeting.live.screens import ViewThrottle
-from server.store.database import MAX_QUEUED_READS, Database
+from server.store.batching import MAX_BATCH
+from server.store.database import Database
 
 COST = 0.05  # seconds of making and sending one edition
 
@@ -30,20 +31,22 @@ async def test_a_crowd_is_served_before_screens_and_keeps_nothing_else_waiting(t
     database, done, gate = Database(f"sqlite:///{tmp_path}/db"), [], threading.Event()
     version = 0
 
-    def read(_conn: Any, name: str) -> None:
-        gate.wait(10)
-        done.append(name)
+    def read(_conn: Any, names: list[str]) -> list[str]:
+        if "ballot" in names:
+            gate.wait(10)
+        done.extend(names)
+        return names
 
     async def made(_session: str, number: int) -> Any:
         done.append(f"screen {number}")
         return SimpleNamespace(number=number, cost=0.0)
 
-    screens = ViewThrottle(lambda _session: version, made, database.is_congested)
+    screens = ViewThrottle(lambda _session: version, made, lambda: database.batched_readers > 0)
     await screens.newest("a")
     version = 1
     asyncio.get_running_loop().call_later(0.3, gate.set)
-    ballots = [database.read_queued(read, "ballot") for _ in range(10 * MAX_QUEUED_READS)]
-    await asyncio.gather(*ballots, database.read(read, "statement"), screens.newest("a"))
+    ballots = [database.read_batched(read, "ballot") for _ in range(10 * MAX_BATCH)]
+    await asyncio.gather(*ballots, database.read(read, ["statement"]), screens.newest("a"))
     database.close()
-    assert done.index("statement") < 5 * MAX_QUEUED_READS
-    assert done.index("screen 1") > 8 * MAX_QUEUED_READS
+    assert done.index("statement") < 5 * MAX_BATCH
+    assert done.index("screen 1") > 8 * MAX_BATCH

@@ -9,7 +9,7 @@ from sqlalchemy.exc import StatementError
 from server.base.errors import BadInput
 from server.store.accounts.factors import passkeys
 from server.store.accounts.people import create_account
-from server.store.accounts.permissions import sign_in_by_token
+from server.store.accounts.permissions import sign_ins_by_token
 from server.store.database import Connection, Database
 from server.store.schema import SchemaBehind, current, head, require_current, upgrade
 from server.store.tables.columns import UtcDateTime
@@ -88,7 +88,7 @@ async def test_who_was_signed_in_stays_so_when_passkeys_come(bare_database: Data
 
     await database.write(sign_in_as_before)
     assert upgrade(database)
-    assert await database.read(sign_in_by_token, "hash", now)
+    assert await database.read(sign_ins_by_token, ["hash"], now)
     assert await database.read(passkeys, "a") == []
 
 

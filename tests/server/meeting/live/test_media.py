@@ -263,7 +263,7 @@ async def test_a_room_that_the_engine_cannot_close_leaves_the_others_kept() -> N
 
 
 class Nobody:
-    async def read(self, *_: Any) -> AuthorisedDevices:
+    async def read_batched(self, *_: Any) -> AuthorisedDevices:
         return AuthorisedDevices(frozenset(), frozenset())
 
 

@@ -1,0 +1,57 @@
+"""Combines concurrent calls into batches, so that a burst costs a few transactions."""
+
+import asyncio
+from collections.abc import Awaitable, Callable, Sequence
+from typing import Generic, TypeVar
+
+from server.base.errors import Unavailable
+
+MAX_BATCH = 500  # items; far below both databases' limits on the parameters of a statement
+K = TypeVar("K")
+T = TypeVar("T")
+
+
+class Batcher(Generic[K, T]):
+    """Runs one batch at a time. `run` returns one result for each item, in order.
+
+    An item never joins a batch that has begun, so its result is as fresh as if it had run alone.
+    No timer is involved: an item waits only for the batches before it.
+    """
+
+    def __init__(self, run: Callable[[list[K]], Awaitable[Sequence[T]]]) -> None:
+        self._run = run
+        self._queue: list[tuple[K, asyncio.Future[T]]] = []
+        self._task: asyncio.Task[None] | None = None
+        self.waiting = 0  # callers
+
+    async def submit(self, item: K) -> T:
+        answer: asyncio.Future[T] = asyncio.get_running_loop().create_future()
+        self._queue.append((item, answer))
+        if self._task is None or self._task.done():
+            # Not in the caller's task, whose cancellation must not affect the others.
+            self._task = asyncio.create_task(self._drain())
+        self.waiting += 1
+        try:
+            return await answer
+        finally:
+            self.waiting -= 1
+
+    async def _drain(self) -> None:
+        while self._queue:
+            batch, self._queue = self._queue[:MAX_BATCH], self._queue[MAX_BATCH:]
+            await self._answer(batch)
+
+    async def _answer(self, batch: list[tuple[K, asyncio.Future[T]]]) -> None:
+        """Halves a batch that fails, until only the item at fault gets the error."""
+        try:
+            results = await self._run([item for item, _ in batch])
+            for (_, answer), result in zip(batch, results, strict=True):
+                if not answer.done():
+                    answer.set_result(result)
+        except Exception as error:
+            if len(batch) > 1 and not isinstance(error, Unavailable):
+                await self._answer(batch[: len(batch) // 2])
+                await self._answer(batch[len(batch) // 2 :])
+            for _, answer in batch:
+                if not answer.done():
+                    answer.set_exception(error)

@@ -1,0 +1,65 @@
+"""Requests that share their queries still get each their own answer."""
+
+import asyncio
+from pathlib import Path
+
+from sqlalchemy import update
+from starlette.requests import HTTPConnection
+
+from server.app import build_services
+from server.base.errors import Refused
+from server.config import Config
+from server.http.authenticate import authenticate
+from server.http.authorise import participant
+from server.meeting.live.context import load_view_contexts
+from server.meeting.live.service import session_service
+from server.session.log.events import Removed
+from server.store.database import Connection
+from server.store.meeting.presence import remind
+from server.store.tables.main import sign_in
+from tests.server.meeting.live.town import enter, settings, settle
+from tests.server.session.meeting import convened
+
+
+def sign_out(conn: Connection, sign_in_id: str) -> None:
+    conn.execute(update(sign_in).filter_by(id=sign_in_id).values(revoked_at=sign_in.c.created_at))
+
+
+async def test_people_of_two_cells_ask_at_once(tmp_path: Path, database_url: str) -> None:
+    config = Config.load(settings(tmp_path, database_url))
+    ours = await settle(config)
+    theirs = {person: f"token-of-{person}" for person in ours}
+    services = build_services(config)
+    database, now, log = services.database, services.clock(), session_service(services).log
+    await database.write(enter, theirs, now, 2, 101)
+    await log.begin("session2", convened(), "p01", now)
+    await log.append("session1", "p01", None, now, lambda *_: [Removed("p04", "Gây rối")])
+    await database.write(sign_out, "signin5")
+    await database.write(remind, "session2", "p03", now)
+
+    async def answer(token: str, session_id: str) -> object:
+        cookie = b"cookie", f"chibo={token}".encode()
+        request = HTTPConnection({"type": "http", "headers": [cookie]})
+        try:
+            caller = await authenticate(services, request, now)
+            caller = await participant(services, {"session_id": session_id}, caller, now)
+        except Refused as refused:
+            return refused.status
+        return caller.member_id, *caller.roles
+
+    expected = {
+        (ours["p01"], "session1"): ("member1", ("secretary", "cell1")),
+        (ours["p01"], "session2"): 404,
+        (ours["p03"], "session1"): ("member3",),
+        (ours["p03"], "session2"): 404,
+        (ours["p03"], "no\0such"): 404 if database.sqlite else 400,
+        (ours["p04"], "session1"): 403,
+        (theirs["p04"], "session2"): ("member104",),
+        (ours["p05"], "session1"): 401,
+        ("unknown", "session1"): 401,
+    }
+    answers = await asyncio.gather(*(answer(*asked) for asked in expected))
+    contexts = await database.read(load_view_contexts, await log.states(["session1", "session2"]))
+    database.close()
+    assert answers == list(expected.values())
+    assert [list(one.reminded) for one in contexts] == [[], ["p03"]]

@@ -1,0 +1,65 @@
+"""Concurrent reads and writes share transactions, and each behaves as if it ran alone."""
+
+import asyncio
+import threading
+
+from sqlalchemy import event, insert, select
+
+from server.store.database import Connection, Database
+from server.store.tables.main import cell
+from tests.server.conftest import NOW
+
+
+def add(conn: Connection, name: str) -> str:
+    conn.execute(insert(cell).values(id=name, name=name, created_at=NOW))
+    if name == "bad":
+        raise ValueError(name)
+    return name
+
+
+def exist(conn: Connection, names: list[str]) -> list[bool]:
+    found = set(conn.scalars(select(cell.c.id)))
+    return [name in found for name in names]
+
+
+async def test_a_burst_of_writes_is_one_commit_on_sqlite(database: Database) -> None:
+    names, commits = [f"c{n}" for n in range(30)], list[Connection]()
+    event.listen(database.engine, "commit", commits.append)
+    assert await asyncio.gather(*(database.write_batched(add, one) for one in names)) == names
+    assert len(commits) == (1 if database.sqlite else 30)
+    assert all(await database.read(exist, names))
+
+
+async def test_a_failing_write_is_undone_and_the_others_are_kept(database: Database) -> None:
+    names = ["a", "b", "bad", "c"]
+    writes = (database.write_batched(add, one) for one in names)
+    outcomes = await asyncio.gather(*writes, return_exceptions=True)
+    assert [type(one) for one in outcomes] == [str, str, ValueError, str]
+    found = await asyncio.gather(*(database.read_batched(exist, one) for one in names))
+    assert found == [True, True, False, True]
+
+
+async def test_a_read_sees_what_was_committed_while_an_earlier_batch_ran(
+    database: Database,
+) -> None:
+    has_read, go_on = threading.Event(), threading.Event()
+
+    def slowly(conn: Connection, names: list[str]) -> list[bool]:
+        found = exist(conn, names)
+        has_read.set()
+        go_on.wait(10)
+        return found
+
+    early = asyncio.create_task(database.read_batched(slowly, "a"))
+    await asyncio.to_thread(has_read.wait, 10)
+    await database.write(add, "a")
+    asyncio.get_running_loop().call_soon(go_on.set)
+    assert await database.read_batched(slowly, "a")
+    assert not await early
+
+
+async def test_a_caller_who_gives_up_does_not_affect_the_others(database: Database) -> None:
+    first, second = (asyncio.create_task(database.write_batched(add, one)) for one in "ab")
+    await asyncio.sleep(0)
+    first.cancel()
+    assert await second == "b"
