@@ -13,6 +13,7 @@ from signaling.config import SOCKET_BUFFER
 from signaling.sfu import media_path, stun
 from signaling.sfu.addresses import HOST_UDP
 from signaling.sfu.ice import MAX_ADDRESSES, IceLite, Path
+from signaling.sfu.ingress_filter import IngressFilter
 from signaling.sfu.native import NativePort, address_of, sockaddr
 from signaling.sfu.polling import MAX_LATENCY, PollScheduler
 
@@ -59,6 +60,7 @@ class Mux:
         self._due = 0.0  # when the current poll was due
         self._emptied = clock()
         self._full = False  # the last read filled a whole batch
+        self._filter = IngressFilter()
         self._admitted: frozenset[str] | None = None
         media = media_path.media()
         self._native = NativePort(media) if media is not None else None
@@ -185,6 +187,8 @@ class Mux:
                 lambda data, address: self._on_datagram(sock, data, address_of(address), now),
             )
         self._full = count == BATCH
+        if self._full or self._filter.active:
+            self._filter.update(sock)
         if not self._full:
             self._emptied = now
         return count

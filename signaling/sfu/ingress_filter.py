@@ -1,0 +1,54 @@
+"""Keeps the last part of a filling socket buffer for audio.
+
+A full buffer drops whatever arrives. Before that, a socket filter has the kernel drop video and
+receivers' feedback, which then cost neither room nor time. Linux only; elsewhere nothing is done.
+"""
+
+from __future__ import annotations
+
+import array
+import contextlib
+import socket
+import struct
+import sys
+
+SO_ATTACH_FILTER, SO_DETACH_FILTER, SO_MEMINFO = 26, 27, 55
+START, STOP = 0.7, 0.5  # parts of the buffer
+# Each client numbers its payload types, so video is told by size. A redundant packet of speech has
+# under 350 bytes.
+MAX_AUDIO = 500
+UDP_HEADER = 8
+RECEIVER_REPORT, TRANSPORT_FEEDBACK = 201, 205
+
+# Classic BPF: operation, instructions to skip if true, and if false, operand.
+_BYTE, _LENGTH, _EQUAL, _GREATER, _RETURN = 0x30, 0x80, 0x15, 0x25, 0x06
+_PROGRAM = (
+    (_BYTE, 0, 0, UDP_HEADER),
+    (_GREATER, 0, 5, 127),  # STUN and DTLS begin with a smaller byte
+    (_BYTE, 0, 0, UDP_HEADER + 1),
+    (_EQUAL, 4, 0, RECEIVER_REPORT),
+    (_EQUAL, 3, 0, TRANSPORT_FEEDBACK),
+    (_LENGTH, 0, 0, 0),
+    (_GREATER, 1, 0, UDP_HEADER + MAX_AUDIO),
+    (_RETURN, 0, 0, 0xFFFF),  # keep
+    (_RETURN, 0, 0, 0),  # drop
+)
+_CODE = array.array("B", b"".join(struct.pack("HBBI", *line) for line in _PROGRAM))
+
+
+class IngressFilter:
+    def __init__(self) -> None:
+        self.active = False
+
+    def update(self, sock: socket.socket) -> None:
+        """Call after a read that left datagrams waiting, and after every read while `active`."""
+        if sys.platform != "linux":
+            return
+        with contextlib.suppress(OSError):
+            used, size = struct.unpack("II", sock.getsockopt(socket.SOL_SOCKET, SO_MEMINFO, 8))
+            wanted = used > size * (STOP if self.active else START)
+            if wanted != self.active:
+                program = struct.pack("HP", len(_PROGRAM), _CODE.buffer_info()[0])
+                option = SO_ATTACH_FILTER if wanted else SO_DETACH_FILTER
+                sock.setsockopt(socket.SOL_SOCKET, option, program)
+                self.active = wanted
