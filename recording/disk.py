@@ -28,6 +28,7 @@ from recording.webm import RATES, decodes, last_unit_ticks, mux
 
 log = logging.getLogger(__name__)
 
+DECODE_EVERY = 6  # segments: about a minute
 _SAFE = re.compile(r"[A-Za-z0-9_-]{1,80}")
 
 
@@ -95,7 +96,7 @@ class SessionDisk:
         self._chain = Chain()
         self._totals = _Totals()
         self._journals: dict[tuple[str, int], BinaryIO] = {}
-        self._undecodable: set[str] = set()
+        self._decoded: dict[str, SegmentHead] = {}  # by track, unless its last check failed
         self._lock: BinaryIO | None = None
 
     @property
@@ -167,7 +168,7 @@ class SessionDisk:
                 case Append(head, data, until_ns):
                     self._journals[_key(head)].write(data)
                     touched.add(_key(head))
-                    if head.track not in self._undecodable:
+                    if head.kind == "audio" or head.track in self._decoded:
                         until[head.track] = until_ns
                 case Close(head):
                     touched.discard(_key(head))
@@ -243,11 +244,21 @@ class SessionDisk:
         self._journals[_key(head)] = path.open("xb")
         self._journals[_key(head)].write(journal.head_bytes(head))
         _sync_directory(path.parent)
-        if head.kind == "video" and not decodes(head, first):
-            log.warning("the picture of %s does not decode", head.track)
-            self._undecodable.add(head.track)
+        if head.kind == "video":
+            self._check_picture(head, first)
+
+    def _check_picture(self, head: SegmentHead, keyframe: bytes) -> None:
+        """Decoding costs as much as all other work on a segment, so a track that has decoded at
+        this size is checked again only after some segments."""
+        good = self._decoded.get(head.track)
+        same_size = good is not None and (good.width, good.height) == (head.width, head.height)
+        if good is not None and same_size and head.index - good.index < DECODE_EVERY:
+            return
+        if decodes(head, keyframe):
+            self._decoded[head.track] = head
         else:
-            self._undecodable.discard(head.track)
+            log.warning("the picture of %s does not decode", head.track)
+            self._decoded.pop(head.track, None)
 
     def _close(self, closing: Close) -> None:
         path = self._journal(closing.head)
@@ -275,7 +286,7 @@ class SessionDisk:
         self._finish(
             path,
             entry,
-            start_ms=_start_ns(entry) // 1_000_000,
+            start_ms=start_ns(entry) // 1_000_000,
             last_ticks=last_unit_ticks(entry.head, entry.units),
             packets=len(entry.units),
             lost=0,
@@ -343,7 +354,7 @@ def _key(head: SegmentHead) -> tuple[str, int]:
     return head.track, head.index
 
 
-def _start_ns(entry: Journal) -> int:
+def start_ns(entry: Journal) -> int:
     rate, first = RATES[entry.head.kind], entry.units[0].ticks
     if entry.clock is not None:
         ticks, utc_ns = entry.clock

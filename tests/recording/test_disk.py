@@ -300,3 +300,14 @@ def test_a_timeline_orders_tracks_gaps_and_speech_by_time(
     assert [gap.reason for gap in line.gaps] == ["disconnected", "loss"]
     assert not line.ended
     assert segment_path(disk.directory, "TR_video", 7) is None
+
+
+def test_a_picture_that_turns_to_junk_stops_counting_within_a_minute(
+    flash_and_beep: tuple[Path, Path], tmp_path: Path
+) -> None:
+    disk, vouched = opened(tmp_path), []
+    for index in range(9):
+        begin, *rest = segment(flash_and_beep[0], index=index, seconds=1)
+        first = begin.first if index in (0, 8) else begin.first[:11]
+        vouched.append(bool(disk.apply([Begin(begin.head, first), *rest])))
+    assert vouched[6:] == [False, False, True]

@@ -8,7 +8,7 @@ from functools import lru_cache
 from pathlib import Path
 
 from recording import journal, manifest
-from recording.disk import _start_ns
+from recording.disk import start_ns
 from recording.manifest import Record
 from recording.webm import RATES, last_unit_ticks
 
@@ -41,7 +41,7 @@ def _open_segment(path: Path) -> list[Record]:
         return []
     ticks = whole.units[-1].ticks - whole.units[0].ticks + last_unit_ticks(whole.head, whole.units)
     times = {
-        "start_utc_ms": _start_ns(whole) // 1_000_000,
+        "start_utc_ms": start_ns(whole) // 1_000_000,
         "duration_ms": ticks * 1000 // RATES["audio"],
     }
     return [{"type": "segment", "closed": "", **asdict(whole.head), **times}]
