@@ -97,7 +97,7 @@ class RecordingJob:
         self._disk = SessionDisk(root, spec.session_id, spec.room, spec.recipient)
         self._thread = ThreadPoolExecutor(1, f"disk-{spec.session_id}")
         self._client = HeadlessClient(
-            livekit_url or spec.livekit_url, lambda: self.spec.token, self
+            livekit_url or spec.livekit_url, lambda: self.spec.token, self, on_batch=self.on_batch
         )
         self._recorders: dict[str, TrackRecorder] = {}
         self._indexes: dict[str, int] = {}
@@ -235,8 +235,9 @@ class RecordingJob:
         while True:
             await self._until_tick()
             now = self._clock()
+            read_until = now - int(self.behind * 1e9)  # what waits unread is not missing
             for sid, recorder in self._recorders.items():
-                self._take(sid, recorder.tick(now))
+                self._take(sid, recorder.tick(read_until))
                 self._speech.level(recorder.track.participant_identity, recorder.take_level(), now)
             self._speeches += self._speech.tick(now)
             await self.flush()
@@ -344,9 +345,6 @@ class RecordingJob:
             return True
         return False
 
-    async def _token(self) -> str:
-        return self.spec.token  # the application renews it with every poll
-
     def _end(self, sid: str, why: str) -> None:
         recorder = self._recorders.get(sid)
         if recorder is not None:
@@ -373,6 +371,12 @@ class RecordingJob:
             effects = recorder.packet(packet, arrival_ns)
             if effects:
                 self._take(track.sid, effects)
+
+    def on_batch(self, track: RemoteTrack, packets: Sequence[tuple[bytes, int]]) -> None:
+        recorder = self._recorders.get(track.sid)
+        if recorder is not None:
+            self._last_heard_ns = max(self._last_heard_ns, packets[-1][1])
+            self._take(track.sid, recorder.packets_at_once(packets))
 
     def on_sender_report(self, track: RemoteTrack, ntp: int, rtp: int, arrival_ns: int) -> None:
         recorder = self._recorders.get(track.sid)

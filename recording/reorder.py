@@ -25,6 +25,17 @@ class ReorderBuffer:
         self._held: dict[int, rtp.Packet] = {}
         self._since_ns = 0  # when the present hole was first seen
 
+    @property
+    def expected(self) -> int | None:
+        """The next sequence number, unless packets are held or none has come."""
+        return None if self._held else self._next
+
+    def skip(self, count: int) -> None:
+        """Notes that the caller has handled so many packets from `expected` on."""
+        assert self._next is not None
+        self._next += count
+        self._unwrap.widen(self._next - 1 & 0xFFFF)
+
     def push(self, packet: rtp.Packet, now_ns: int) -> list[rtp.Packet | Lost]:
         number = self._unwrap.widen(packet.seq)
         if self._next is None:

@@ -6,7 +6,7 @@ Pure: packets, reports and the time go in, effects for the disk and for the clie
 from collections.abc import Iterable
 from dataclasses import dataclass, replace
 
-from recording import journal, opus
+from recording import journal, opus, runs
 from recording.journal import SegmentHead, Unit
 from recording.reorder import Lost, ReorderBuffer
 from recording.timing import MinOffset, TrackClock
@@ -152,17 +152,60 @@ class TrackRecorder:
         return self._index
 
     def packet(self, data: bytes, arrival_ns: int) -> list[Effect]:
-        parsed = rtp.parse(data)
-        if parsed is None:
-            return []
-        self._heard_ns = parsed.arrival_ns = arrival_ns
-        level = rtp.audio_level(parsed, self.track.level_id) if parsed.extensions else None
-        if level is not None and level < self._loudest:
-            self._loudest = level
+        parsed = self._parse(data, arrival_ns)
+        return [] if parsed is None else self._push(parsed)
+
+    def packets_at_once(self, batch: Iterable[tuple[bytes, int]]) -> list[Effect]:
+        """Records the same as `packet` for each, at a fraction of the cost."""
+        packets = [parsed for data, at_ns in batch if (parsed := self._parse(data, at_ns))]
         effects: list[Effect] = []
-        for item in self._reorder.push(parsed, arrival_ns):
+        at = 0
+        while at < len(packets):
+            if (bounds := self._bounds()) is not None:
+                units, end = runs.find(self.track.kind, packets, at, bounds)
+                if units:
+                    effects.append(self._extend(units, end - at))
+                    at = end
+            if at < len(packets):
+                effects += self._push(packets[at])
+                at += 1
+        return effects
+
+    def _parse(self, data: bytes, arrival_ns: int) -> rtp.Packet | None:
+        parsed = rtp.parse(data)
+        if parsed is not None:
+            self._heard_ns = parsed.arrival_ns = arrival_ns
+            level = rtp.audio_level(parsed, self.track.level_id) if parsed.extensions else None
+            if level is not None and level < self._loudest:
+                self._loudest = level
+        return parsed
+
+    def _push(self, packet: rtp.Packet) -> list[Effect]:
+        effects: list[Effect] = []
+        for item in self._reorder.push(packet, packet.arrival_ns):
             effects += self._in_order(item)
         return effects
+
+    def _bounds(self) -> runs.Bounds | None:
+        """What a run must continue; None while anything about the track is unsettled."""
+        segment, seq = self._open, self._reorder.expected
+        unsettled = self._hole or self._stall or self._returned or self._unheard
+        if segment is None or seq is None or unsettled or self.track.source == "screen_share":
+            return None
+        if self.track.kind == "video" and not self._pictures.between_frames:
+            return None
+        step, length = (span * self._rate // 1_000_000_000 for span in (JUMP_NS, SEGMENT_NS))
+        return runs.Bounds(seq, segment.last.ticks, step, segment.first.ticks + length)
+
+    def _extend(self, units: list[Unit], packets: int) -> Append:
+        self._reorder.skip(packets)
+        self._ticks.widen(units[-1].ticks & 0xFFFFFFFF)
+        self.packets += packets
+        self._new_packets += packets
+        rate = self._rate
+        fastest = min(units, key=lambda unit: unit.arrival_ns - unit.ticks * 1_000_000_000 // rate)
+        self._clock.arrived(fastest.ticks, fastest.arrival_ns)
+        return self._append(units, self._clock.utc_ns(units[-1].ticks))
 
     def sender_report(self, ntp: int, rtp_time: int) -> None:
         self._clock.report(rtcp.ns_from_ntp(ntp), self._ticks.widen(rtp_time))
@@ -291,22 +334,27 @@ class TrackRecorder:
             if not unit.key:  # only after a stall: the next keyframe begins the segment
                 return [*effects, WantKeyframe()]
             effects += self._begin(unit, size)
-        assert self._open is not None
-        self._open.packets += self._new_packets
-        self._new_packets = 0
         utc = self._clock.utc_ns(unit.ticks)
         if self._hole or self._stall:
             effects += self._gap(self._hole_until(unit, utc) or self._stood_still(unit, utc))
-        if unit is not self._open.first:
-            self._open.previous, self._open.last = self._open.last, unit
+        effects.append(self._append([unit], utc))
+        return effects
+
+    def _append(self, units: list[Unit], utc: int) -> Append:
+        """Adds units to the open segment; `utc` is the time of the last one."""
+        segment, last = self._open, units[-1]
+        assert segment is not None
+        segment.packets += self._new_packets
+        self._new_packets = 0
+        if last is not segment.first:
+            segment.previous, segment.last = units[-2] if len(units) > 1 else segment.last, last
         if not self.muted:
             self.state = "recording"
-        self._covered_ns, self._newest = utc, unit
-        data = journal.unit_bytes(unit)
-        if unit.key and self._clock.by_report:
-            data += journal.clock_bytes(unit.ticks, utc)
-        effects.append(Append(self._open.head, data, utc))
-        return effects
+        self._covered_ns, self._newest = utc, last
+        data = b"".join(map(journal.unit_bytes, units))
+        if last.key and self._clock.by_report:
+            data += journal.clock_bytes(last.ticks, utc)
+        return Append(segment.head, data, utc)
 
     def _paused(self, unit: Unit) -> bool:
         """Whether an open camera sent nothing before this, for too short a time to be a stall."""

@@ -42,6 +42,7 @@ from signaling.rate_limit import RateLimiter
 from signaling.room import Room
 from signaling.send_queue import SendQueue
 from signaling.sfu.downlink import Downlink
+from signaling.sfu.feed import MAX_QUEUED_BATCHES, Feed
 from signaling.sfu.mux import Mux
 from signaling.sfu.peer import Peer
 from signaling.sfu.preferences import VideoPreference
@@ -92,8 +93,10 @@ class Connection:
         mux: Mux,
         candidates: tuple[str, ...],
         now: float,
+        feed: Feed | None = None,
     ) -> None:
         self.room = room
+        self.feed = feed
         self.participant = participant
         self.single = single
         self.subscriber_primary = not single and participant.grants.permission.can_subscribe
@@ -116,7 +119,8 @@ class Connection:
         self.publisher = self._new_peer(mux)
         self.subscriber = self.publisher if single else self._new_peer(mux)
         self._uplink = Uplink(self.publisher.ssrc, self.publisher.send_rtcp, self.publisher.native)
-        self.downlink = Downlink(self.subscriber.send_rtp, self.subscriber.send_rtcp)
+        way_down = feed or self.subscriber
+        self.downlink = Downlink(way_down.send_rtp, way_down.send_rtcp)
         self.downlink.on_paused = self._on_paused
         self.downlink.unlimited = participant.permission.recorder
         if self.subscriber.native is not None:
@@ -160,7 +164,16 @@ class Connection:
 
     def send(self, message: SignalResponse) -> None:
         if self.send_queue is not None:
+            self.flush_feed()  # a track's last packets must precede the news of its end
             self.send_queue.send(message)
+
+    def flush_feed(self) -> None:
+        """Sends what the feed has collected, unless the recorder is far behind with reading."""
+        socket = self.send_queue
+        if self.feed is None or socket is None or socket.queue.qsize() >= MAX_QUEUED_BATCHES:
+            return
+        if (batch := self.feed.take()) is not None:
+            socket.send_bytes(batch)
 
     def dismiss(
         self,

@@ -35,6 +35,7 @@ from signaling.room_snapshot import RoomSnapshot
 from signaling.runtime import RoomRuntime
 from signaling.send_queue import SendQueue
 from signaling.sfu import addresses
+from signaling.sfu.feed import Feed
 from signaling.sfu.mux import Mux
 from signaling.sfu.tcp import TcpServer
 from signaling.shared.overload import OverloadTracker
@@ -296,8 +297,9 @@ class Engine:
             info.metadata = parameters.request.metadata or info.metadata
             info.attributes.update(dict(parameters.request.participant_attributes))
         participant = Participant(info, grants, parameters.auto_subscribe)
+        feed = Feed() if parameters.feed and participant.permission.recorder else None
         connection = Connection(
-            runtime, participant, parameters.single, self._mux, self._candidates, now
+            runtime, participant, parameters.single, self._mux, self._candidates, now, feed
         )
         connection.publisher.only_gcm = parameters.knows_gcm
         effects = runtime.state.join(participant)

@@ -23,6 +23,7 @@ from livekit.protocol.rtc import (
 )
 
 from signaling.errors import MalformedMessage
+from signaling.wire import feed
 
 MAX_JOIN_PARAMETER = 65_536  # characters in the URL
 MAX_JOIN_REQUEST = 512_000  # bytes once inflated
@@ -44,6 +45,7 @@ class JoinParameters:
     offer: SessionDescription | None = None
     request: JoinRequest | None = None
     agent: str = ""  # the User-Agent header
+    feed: bool = False  # asks for the direct feed, which only a recorder gets
 
     @property
     def knows_gcm(self) -> bool:
@@ -66,6 +68,7 @@ def join_parameters(query: Mapping[str, str], single: bool) -> JoinParameters:
         auto_subscribe=query.get("auto_subscribe", "1") not in ("0", "false"),
         reconnect=query.get("reconnect", "0") in ("1", "true"),
         participant_sid=query.get("sid", ""),
+        feed=query.get(feed.PARAMETER) == feed.VERSION,
     )
 
 

@@ -35,6 +35,8 @@ from signaling.effects import (
 )
 from signaling.load_shedding import LoadState
 from signaling.room import Room
+from signaling.sfu.feed import FEED_INTERVAL
+from signaling.sfu.polling import next_aligned
 from signaling.sfu.speakers import Speaker, Speakers
 from signaling.work_queue import WorkQueue
 
@@ -73,7 +75,7 @@ class RoomRuntime:
         self._departure_timeout = departure_timeout
         self._refresh_token = refresh_token
         self._departed = departed
-        self._next_quality = self._next_connection = 0.0
+        self._next_quality = self._next_connection = self._next_feed = 0.0
         self._dynacast = Dynacast()
         self._qualities: dict[str, ConnectionQuality] = {}
 
@@ -177,6 +179,11 @@ class RoomRuntime:
             if reason is not None:
                 log.info("connection ended", extra={"reason": DisconnectReason.Name(reason)})
                 self.remove(connection, reason, LeaveRequest.RECONNECT)
+        if now >= self._next_feed:
+            self._next_feed = next_aligned(now, FEED_INTERVAL)
+            for connection in self.connections.values():
+                if connection.feed is not None:
+                    connection.flush_feed()
         changed = self.speakers.changes(now)
         if changed:
             await self._announce_speakers(changed)

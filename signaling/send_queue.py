@@ -17,12 +17,15 @@ class SendQueue:
         self.closed = False
 
     def send(self, message: SignalResponse) -> None:
+        self.send_bytes(message.SerializeToString())
+
+    def send_bytes(self, data: bytes) -> None:
         if self.closed:
             return
         if self.queue.qsize() > MAX_QUEUE:
             self.close()
             return
-        self.queue.put_nowait(message.SerializeToString())
+        self.queue.put_nowait(data)
 
     def close(self) -> None:
         if not self.closed:

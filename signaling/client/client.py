@@ -4,11 +4,13 @@ import asyncio
 import contextlib
 import logging
 from collections.abc import Awaitable, Callable
+from urllib.parse import urlsplit
 
 from signaling.client.assets import Asset
 from signaling.client.connection import Connection
 from signaling.client.errors import ConnectionLost, Expelled
-from signaling.client.interface import ClientHandler
+from signaling.client.interface import BatchSink, ClientHandler
+from signaling.client.localhost import is_local
 from signaling.client.publication import Publication
 from signaling.client.transport import now_ns
 
@@ -24,7 +26,10 @@ Token = str | Callable[[], str | Awaitable[str]]
 class HeadlessClient:
     """`token` is a JWT, or a function (a coroutine function too) asked for a fresh one at each
     join, since tokens are short-lived; if it raises, the client tries again. All methods belong
-    to the loop that called `start`."""
+    to the loop that called `start`.
+
+    With `on_batch`, a recorder asks an engine on this machine for the direct feed. If the engine
+    has one, packets go to `on_batch`; otherwise to the handler's `on_rtp`."""
 
     def __init__(
         self,
@@ -33,9 +38,10 @@ class HeadlessClient:
         handler: ClientHandler,
         *,
         auto_subscribe: bool = True,
+        on_batch: BatchSink | None = None,
     ) -> None:
         self._url, self._token, self._handler = url, token, handler
-        self._auto_subscribe = auto_subscribe
+        self._auto_subscribe, self._on_batch = auto_subscribe, on_batch
         self._epoch_ns = now_ns()
         self._publications: list[Publication] = []
         self._connection: Connection | None = None
@@ -111,6 +117,7 @@ class HeadlessClient:
                 self._publications,
                 self._epoch_ns,
                 auto_subscribe=self._auto_subscribe,
+                on_batch=self._on_batch if is_local(urlsplit(self._url).hostname or "") else None,
             )
             try:
                 await connection.run(self._url, await self._fresh_token())

@@ -23,13 +23,14 @@ from websockets.asyncio.client import ClientConnection, connect
 from websockets.exceptions import InvalidHandshake, WebSocketException
 
 from signaling.client.errors import ConnectionLost, Expelled
-from signaling.client.interface import ClientHandler
+from signaling.client.interface import BatchSink, ClientHandler
 from signaling.client.localhost import tls_context
 from signaling.client.negotiation import udp_address
 from signaling.client.publication import Publication
 from signaling.client.publisher import Publisher
 from signaling.client.roster import Roster
 from signaling.client.subscriber import Subscriber
+from signaling.wire import feed
 
 JOIN_WITHIN = 5.0
 PING_EVERY = 3
@@ -48,8 +49,9 @@ class Connection:
         epoch_ns: int,
         *,
         auto_subscribe: bool,
+        on_batch: BatchSink | None = None,
     ) -> None:
-        self._handler = handler
+        self._handler, self._on_batch = handler, on_batch
         self._publications = publications
         self._epoch_ns = epoch_ns
         self._auto_subscribe = auto_subscribe
@@ -69,7 +71,8 @@ class Connection:
                 ssl=tls_context(address) if address.startswith("wss") else None,
                 additional_headers={"Authorization": f"Bearer {token}"},
                 ping_interval=None,
-                max_size=4 << 20,
+                max_size=8 << 20,
+                compression=None if self._on_batch else "deflate",
                 open_timeout=JOIN_WITHIN,
                 close_timeout=1,
                 proxy=None,
@@ -87,12 +90,13 @@ class Connection:
         scheme = {"http": "ws", "https": "wss"}.get(parts.scheme, parts.scheme)
         query = urlencode(
             {"auto_subscribe": int(self._auto_subscribe), "protocol": 16, "adaptive_stream": 0}
+            | ({feed.PARAMETER: feed.VERSION} if self._on_batch else {})
         )
         return urlunsplit((scheme, parts.netloc, parts.path.rstrip("/") + "/rtc", query, ""))
 
     async def _serve(self, socket: ClientConnection) -> None:
         async with asyncio.timeout(JOIN_WITHIN):
-            first = await self._next(socket)
+            first = SignalResponse.FromString(await self._next(socket))
         if first.WhichOneof("message") == "leave":
             self._leave(first.leave)
         if first.WhichOneof("message") != "join":
@@ -145,14 +149,19 @@ class Connection:
         for publication in self._publications:
             self.publisher.publish(publication)
 
-    async def _next(self, socket: ClientConnection) -> SignalResponse:
+    async def _next(self, socket: ClientConnection) -> bytes:
         data = await socket.recv(decode=False)
         self._heard = asyncio.get_running_loop().time()
-        return SignalResponse.FromString(data)
+        return data
 
     async def _read(self, socket: ClientConnection) -> None:
+        assert self.subscriber is not None
         while True:
-            self._dispatch(await self._next(socket))
+            data = await self._next(socket)
+            if self._on_batch and feed.is_batch(data):
+                self.subscriber.take_batch(data, self._on_batch)
+            else:
+                self._dispatch(SignalResponse.FromString(data))
 
     async def _write(self, socket: ClientConnection) -> None:
         while True:

@@ -1,13 +1,14 @@
 """The public types of the headless client: tracks, participants, the handler protocol, and the RTP
 and RTCP parsers for the packets that a handler receives."""
 
-from collections.abc import Sequence
+from collections.abc import Callable, Sequence
 from dataclasses import dataclass
 from typing import Literal, Protocol
 
 from signaling.wire import rtcp, rtp
 
 __all__ = [
+    "BatchSink",
     "ClientHandler",
     "Kind",
     "Participant",
@@ -34,6 +35,10 @@ class RemoteTrack:
     ssrc: int
     muted: bool
     level_id: int = 0
+
+
+# Takes several RTP packets of one track, each with its arrival.
+BatchSink = Callable[[RemoteTrack, Sequence[tuple[bytes, int]]], None]
 
 
 @dataclass(frozen=True, slots=True)

@@ -10,12 +10,13 @@ from livekit.protocol.rtc import SessionDescription, SignalRequest, UpdateTrackS
 
 from signaling.client import negotiation
 from signaling.client.errors import ConnectionLost
+from signaling.client.feed_clock import FeedClock
 from signaling.client.ice import Address
-from signaling.client.interface import ClientHandler, RemoteTrack
+from signaling.client.interface import BatchSink, ClientHandler, RemoteTrack
 from signaling.client.receiver import NACK_AGAIN_NS, StreamReceiver
 from signaling.client.roster import Roster, source_name, track_kind
 from signaling.client.transport import MediaTransport, now_ns
-from signaling.wire import rtcp, rtp, sdp
+from signaling.wire import feed, rtcp, rtp, sdp
 
 CLOCK_RATES = {"audio": 48000, "video": 90000}
 MIMES = {"audio": "audio/opus", "video": "video/vp8"}
@@ -53,6 +54,7 @@ class Subscriber:
         self._small = frozenset[str]()
         self._offered: dict[str, tuple[int, int]] = {}  # track sid: ssrc, level extension id
         self._streams: dict[int, _Stream] = {}
+        self._feed: FeedClock | None = None  # once a batch has come
         self._early: list[Address] = []
         self._nack_timer: asyncio.TimerHandle | None = None
         self._connecting: asyncio.Task[None] | None = None
@@ -111,8 +113,22 @@ class Subscriber:
             self._handler.on_track(track)
             self.request_keyframe(sid)
 
+    def take_batch(self, message: bytes, sink: BatchSink) -> None:
+        """A message of the direct feed. It loses nothing, so there are no NACKs and reports."""
+        now = now_ns()
+        self._feed = self._feed or FeedClock()
+        batch = feed.parse(message, self._feed.offset_ns(feed.sent_ns(message), now))
+        for ssrc, packets in batch.streams.items():
+            if (stream := self._streams.get(ssrc)) is not None:
+                sink(stream.track, packets)
+        self._rtcp(batch.rtcp, now)
+        if self._transport is not None:
+            self._transport.note_media()
+
     @property
     def unread(self) -> float:
+        if self._feed is not None:
+            return self._feed.lag(now_ns())
         return self._transport.unread if self._transport else 0.0
 
     def take_layer(self, layer: int, small: frozenset[str]) -> None:
@@ -136,7 +152,7 @@ class Subscriber:
 
     def report(self) -> None:
         """Receiver reports on all streams; call once a second."""
-        if self._transport is None or not self._streams:
+        if self._transport is None or self._feed is not None or not self._streams:
             return
         now = now_ns()
         blocks = [s.receiver.report_block(now) for s in self._streams.values()]

@@ -118,6 +118,10 @@ class MediaTransport:
         """For how many seconds packets should have been read, and not all were."""
         return max(self._late, self._loop.time() - self._due)
 
+    def note_media(self) -> None:
+        """Media has come from the server by another way, which shows that the server is alive."""
+        self._heard = True
+
     def send_rtp(self, packet: bytes) -> None:
         if self.connected and self._srtp is not None:
             self._send(self._srtp.protect(packet))

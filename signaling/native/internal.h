@@ -85,6 +85,7 @@ int vp8_parse(vp8_t *found, const uint8_t *payload, int size);
 /* Room for one outgoing packet; `slot_send` protects and queues what was written there. */
 uint8_t *slot_next(media_t *media);
 void slot_send(media_t *media, transport_t *to, int head, int size, uint32_t rollover);
+int feed_append(transport_t *to, const uint8_t *packet, int size);
 int srtp_encrypt(const cipher_t *cipher, uint8_t *packet, int head, int size, uint32_t rollover);
 
 /* Temporal layers and picture numbers, in vp8.c. */

@@ -68,7 +68,9 @@ typedef struct {
     uint8_t address[28];
     uint32_t round; /* of the newest packet queued for it, which is in slot `tail` */
     int tail;
+    uint8_t *feed; /* if set, packets are collected here unencrypted, and not sent */
     uint64_t sent_bytes, rejected;
+    int feed_size, feed_room;
     int transport_cc, level;
     stable_t *stable; /* NULL while Python wants to see all feedback */
     stream_t *streams;

@@ -94,6 +94,10 @@ void slot_send(media_t *media, transport_t *to, int head, int size, uint32_t rol
     slot_t *slot = &media->slots[media->slot_count];
     if (!to->open)
         return;
+    if (to->feed) {
+        media->dropped += !feed_append(to, slot->data, size);
+        return;
+    }
     if (to->plain) {
         hand_over(media, to, slot->data, size);
         return;

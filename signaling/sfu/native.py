@@ -147,6 +147,7 @@ class NativeTransport:
         self.waited = 0.0  # seconds that the packet given to `on_rtp` lay in the kernel
         self.feedback: object = None  # what `state.stable` points into
         self._cipher: object = None  # what `state.cipher` points into
+        self._feed: Any = None  # what `state.feed` points into
         self._streams: Any = None
         self._expected: list[KnownStream] = []  # what `_streams` points into
 
@@ -165,6 +166,17 @@ class NativeTransport:
         cast = self.media.ffi.cast
         self.state.tx, self.state.rx = cast("void *", tx), cast("void *", rx)
         self.state.open = 1
+
+    def open_feed(self, room: int) -> None:
+        """Begins to collect a recorder's packets for `take_feed`, up to `room` bytes."""
+        untouched = self.media.ffi.new_allocator(should_clear_after_alloc=False)
+        self.state.feed = self._feed = untouched("uint8_t[]", room)
+        self.state.feed_room = room
+        self.state.open = self.state.records = 1
+
+    def take_feed(self) -> bytes:
+        size, self.state.feed_size = self.state.feed_size, 0
+        return bytes(self.media.ffi.buffer(self._feed, size))
 
     def close(self) -> None:
         self.state.open = 0

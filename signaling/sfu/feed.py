@@ -1,0 +1,41 @@
+"""The engine's end of the direct feed: collects a recorder's packets into batches."""
+
+from __future__ import annotations
+
+import time
+from collections.abc import Callable
+
+from signaling.sfu import media_path
+from signaling.sfu.native import NativeTransport
+from signaling.wire import feed
+
+FEED_INTERVAL = 0.2  # seconds between batches
+MAX_QUEUED_BATCHES = 16  # behind so many unsent messages, the next batch keeps growing
+MAX_BATCH = 6 << 20  # bytes: a second of a hundred cameras. More is dropped, and recorded as loss
+
+
+class Feed:
+    """`send_rtp` and `send_rtcp` stand in for those of a `Peer`."""
+
+    def __init__(self) -> None:
+        self._rtcp, self._records = bytearray(), bytearray()
+        self._native: NativeTransport | None = None
+        self.send_rtp: Callable[[bytes], None] = self._add
+        if (media := media_path.media()) is not None:
+            self.send_rtp = self._native = NativeTransport(media, self._add, self._add)
+            self._native.open_feed(MAX_BATCH)
+
+    def _add(self, packet: bytes) -> None:
+        if len(self._records) < MAX_BATCH:
+            self._records += feed.record(packet, time.monotonic_ns())
+
+    def send_rtcp(self, packet: bytes) -> None:
+        self._rtcp += packet
+
+    def take(self) -> bytes | None:
+        """The message with everything since the last call; None if there is nothing."""
+        records = (self._native.take_feed() if self._native else b"") + self._records
+        rtcp = bytes(self._rtcp)
+        self._records.clear()
+        self._rtcp.clear()
+        return feed.build(rtcp, records, time.monotonic_ns()) if records or rtcp else None
