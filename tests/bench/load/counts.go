@@ -19,6 +19,7 @@ const (
 type counts struct {
 	joined, errors  atomic.Int64
 	packets, octets atomic.Uint64
+	frames          atomic.Uint64
 	sent, lost      atomic.Uint64
 	timed, late     atomic.Uint64 // packets whose delay is known; those over lateAfter
 	gap, freezes    atomic.Int64  // nanoseconds, this second's longest; how many since the start
@@ -38,6 +39,14 @@ type stream struct {
 func newCounts() *counts { return &counts{streams: map[*stream]struct{}{}} }
 
 func (c *counts) failed() { c.errors.Add(1) }
+
+// frame counts one of which so many packets were sent, of so many.
+func (c *counts) frame(sent, packets int) {
+	c.sent.Add(uint64(sent))
+	if sent == packets {
+		c.frames.Add(1)
+	}
+}
 
 // opened begins a stream with its first packet.
 func (c *counts) opened() *stream {
@@ -127,6 +136,7 @@ func (c *counts) print() {
 		gap, flowing, moving := c.takeGap()
 		_ = out.Encode(Report{
 			Joined: int(c.joined.Load()), Flowing: flowing, Moving: moving,
+			At: time.Since(began).Seconds(), Frames: c.frames.Load(),
 			Gap: gap, Freezes: c.freezes.Load(),
 			Packets: c.packets.Load(), Octets: c.octets.Load(), Lost: c.lost.Load(),
 			Sent: c.sent.Load(), Timed: c.timed.Load(), Late: c.late.Load(),

@@ -8,11 +8,12 @@ import (
 
 const (
 	levelURI = "urn:ietf:params:rtp-hdrext:ssrc-audio-level"
+	wideURI  = "http://www.ietf.org/id/draft-holmer-rmcat-transport-wide-cc-extensions-01"
 	speech   = 0x80 | 25 // voice, 25 dB below the loudest (RFC 6464)
 )
 
-// extensionNumbers are those negotiated for simulcast and loudness, 0 if not.
-type extensionNumbers struct{ mid, rid, level uint8 }
+// extensionNumbers are those negotiated for simulcast, loudness and feedback, 0 if not.
+type extensionNumbers struct{ mid, rid, level, wide uint8 }
 
 func extensionIDs(sender *webrtc.RTPSender) (ids extensionNumbers) {
 	for _, one := range sender.GetParameters().HeaderExtensions {
@@ -21,6 +22,8 @@ func extensionIDs(sender *webrtc.RTPSender) (ids extensionNumbers) {
 			ids.mid = uint8(one.ID)
 		case "urn:ietf:params:rtp-hdrext:sdes:rtp-stream-id":
 			ids.rid = uint8(one.ID)
+		case wideURI:
+			ids.wide = uint8(one.ID)
 		case levelURI:
 			ids.level = uint8(one.ID)
 		}
@@ -28,12 +31,12 @@ func extensionIDs(sender *webrtc.RTPSender) (ids extensionNumbers) {
 	return
 }
 
-func (ids extensionNumbers) stamp(packet *rtp.Packet, mid, rid string) {
+func (ids extensionNumbers) stamp(header *rtp.Header, mid, rid string) {
 	if ids.mid != 0 {
-		_ = packet.SetExtension(ids.mid, []byte(mid))
+		_ = header.SetExtension(ids.mid, []byte(mid))
 	}
 	if ids.rid != 0 {
-		_ = packet.SetExtension(ids.rid, []byte(rid))
+		_ = header.SetExtension(ids.rid, []byte(rid))
 	}
 }
 

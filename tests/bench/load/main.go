@@ -22,7 +22,7 @@ type Plan struct {
 	Quality  int      `json:"quality"`  // the simulcast layer subscribers ask for: 0, 1, 2
 	Pictures []string `json:"pictures"` // files of VP8, small to large; without, made-up packets
 	Sound    string   `json:"sound"`    // a file of Opus; without, made-up packets
-	Thrifty  bool     `json:"thrifty"`  // subscribers that only count have a mailbox
+	Thrifty  bool     `json:"thrifty"`  // sockets are polled, and media bypass pion
 
 	scenery scenery
 }
@@ -47,6 +47,8 @@ type Participant struct {
 // Report is one line of output. Delays are those of packets that carry their time of sending;
 // delays and the gap are of the last second.
 type Report struct {
+	At         float64 `json:"at"`     // seconds since the start
+	Frames     uint64  `json:"frames"` // sent whole, or left out at the server's request
 	Joined     int     `json:"joined"`
 	Flowing    int     `json:"flowing"`
 	Moving     int     `json:"moving"` // of the flowing, those not silent for a second
@@ -77,6 +79,7 @@ func main() {
 	}
 	if plan.Thrifty {
 		reserve()
+		go pollSockets()
 	}
 	counts := newCounts()
 	go counts.print()
@@ -98,7 +101,7 @@ func main() {
 // reserve has the kernel hand out now the memory that garbage will fill: page by page during a run
 // it is an eighth of the load's work.
 func reserve() {
-	memory := make([]byte, 4<<30)
+	memory := make([]byte, 2<<30)
 	for at := 0; at < len(memory); at += os.Getpagesize() {
 		memory[at] = 1
 	}

@@ -1,8 +1,11 @@
 package main
 
 import (
-	"encoding/binary"
 	"math/rand"
+	"net"
+	"strings"
+	"sync"
+	"sync/atomic"
 	"time"
 
 	"github.com/livekit/protocol/livekit"
@@ -45,12 +48,6 @@ var redundant = webrtc.RTPCodecParameters{PayloadType: 63,
 	RTPCodecCapability: webrtc.RTPCodecCapability{MimeType: "audio/red", ClockRate: 48000,
 		Channels: 2, SDPFmtpLine: "111/111"}}
 
-// repeating puts the sound of 20 ms before in front of the new, RFC 2198.
-func repeating(before, sound []byte) []byte {
-	payload := binary.BigEndian.AppendUint32(nil, 1<<31|111<<24|960<<10|uint32(len(before)))
-	return append(append(append(payload, 111), before...), sound...)
-}
-
 func (c *client) publish() error {
 	sound := webrtc.RTPCodecCapability{MimeType: webrtc.MimeTypeOpus}
 	var more []webrtc.RTPCodecParameters
@@ -58,7 +55,15 @@ func (c *client) publish() error {
 		sound, more = redundant.RTPCodecCapability, append(more, redundant)
 	}
 	// Not through the sink: two connections to one address cannot share a socket.
-	api, err := newAPI(nil, false, more...)
+	var socket net.PacketConn
+	if c.plan.Thrifty && (c.who.Audio || c.who.Video) {
+		up, err := newUplink()
+		if err != nil {
+			return err
+		}
+		c.uplink, socket = up, up
+	}
+	api, err := newAPI(socket, c.plan.Thrifty, false, more...)
 	if err != nil {
 		return err
 	}
@@ -105,11 +110,16 @@ func (c *client) publish() error {
 		waiting = append(waiting, c.announce(request))
 		start = append(start, func() { c.pumpCamera(tracks, sender) })
 	}
-	pc.OnConnectionStateChange(func(state webrtc.PeerConnectionState) {
-		if state == webrtc.PeerConnectionStateConnected {
-			for _, one := range start {
-				go one()
+	whenConnected(pc, func() {
+		if c.uplink != nil {
+			if err := c.uplink.open(pc, pc.RemoteDescription(), false); err != nil {
+				c.failed(err)
+				return
 			}
+			go c.every(time.Second, c.uplink.report)
+		}
+		for _, one := range start {
+			go one()
 		}
 	})
 	go func() {
@@ -125,6 +135,15 @@ func (c *client) publish() error {
 		}
 	}()
 	return nil
+}
+
+func whenConnected(pc *webrtc.PeerConnection, call func()) {
+	var once sync.Once
+	pc.OnConnectionStateChange(func(state webrtc.PeerConnectionState) {
+		if state == webrtc.PeerConnectionStateConnected {
+			once.Do(call)
+		}
+	})
 }
 
 func (c *client) announce(request *livekit.AddTrackRequest) chan struct{} {
@@ -170,64 +189,92 @@ func (c *client) offer() error {
 	return nil
 }
 
-func (c *client) pumpAudio(track *webrtc.TrackLocalStaticRTP, sender *webrtc.RTPSender) {
-	packet := &rtp.Packet{Header: rtp.Header{Version: 2, PayloadType: 111,
-		SequenceNumber: uint16(rand.Int()), Timestamp: rand.Uint32()}, Payload: make([]byte, 110)}
-	packet.Payload[0] = 0xf8
-	if id := extensionIDs(sender).level; id != 0 && c.who.Speaks {
-		_ = packet.SetExtension(id, []byte{speech})
+// frameWriter sends payloads under the header's next numbers, and with `marks` marks the last one.
+// Returns how many were sent.
+type frameWriter func(header *rtp.Header, payloads []payload, marks bool) int
+
+// writer is the way out for one stream. Audio has no `wantKeyframe`.
+func (c *client) writer(track *webrtc.TrackLocalStaticRTP, sender *webrtc.RTPSender, wantKeyframe func()) frameWriter {
+	if c.uplink != nil {
+		stream := &outgoing{wide: extensionIDs(sender).wide, wantKeyframe: wantKeyframe}
+		for _, encoding := range sender.GetParameters().Encodings {
+			if encoding.RID == track.RID() {
+				stream.ssrc = uint32(encoding.SSRC)
+			}
+		}
+		for _, codec := range sender.GetParameters().Codecs {
+			if strings.EqualFold(codec.MimeType, track.Codec().MimeType) {
+				stream.payloadType, stream.clock = uint8(codec.PayloadType), float64(codec.ClockRate)
+			}
+		}
+		c.uplink.add(stream)
+		return stream.write
 	}
-	sound := c.plan.scenery.sound
-	n := 0
+	if wantKeyframe != nil {
+		go listen(sender, track.RID(), wantKeyframe)
+	}
+	return func(header *rtp.Header, payloads []payload, marks bool) (sent int) {
+		for n, one := range payloads {
+			header.SequenceNumber++
+			header.Marker = marks && n == len(payloads)-1
+			if track.WriteRTP(&rtp.Packet{Header: *header, Payload: one.appendTo(nil)}) == nil {
+				sent++
+			}
+		}
+		return sent
+	}
+}
+
+func (c *client) pumpAudio(track *webrtc.TrackLocalStaticRTP, sender *webrtc.RTPSender) {
+	header := &rtp.Header{Version: 2, SequenceNumber: uint16(rand.Int()), Timestamp: rand.Uint32()}
+	if id := extensionIDs(sender).level; id != 0 && c.who.Speaks {
+		_ = header.SetExtension(id, []byte{speech})
+	}
+	write, sound := c.writer(track, sender, nil), c.plan.scenery.sound
+	n, data, payloads := 0, make([]byte, 110), make([]payload, 1)
+	data[0] = 0xf8
 	var before []byte
 	c.every(20*time.Millisecond, func() {
-		packet.SequenceNumber++
-		packet.Timestamp += 960
+		header.Timestamp += 960
 		if sound != nil { // Opus has no room for the time of sending
-			packet.Payload = sound.frames[n%len(sound.frames)].data
+			data = sound.frames[n%len(sound.frames)].data
 			n++
 		} else {
-			putTime(packet.Payload)
+			putTime(data)
 		}
-		sent := *packet
+		payloads[0] = payload{body: data}
 		if c.who.Repeats {
-			sent.Payload, before = repeating(before, packet.Payload), packet.Payload
+			payloads[0], before = repeating(before, data), data
 		}
-		c.write(track, &sent)
+		c.counts.frame(write(header, payloads, false), 1)
 	})
 }
 
 // pumpCamera sends all layers until their publisher is told to stop, a keyframe when asked for.
 func (c *client) pumpCamera(tracks []*webrtc.TrackLocalStaticRTP, sender *webrtc.RTPSender) {
 	for i, one := range c.plan.layers() {
-		wanted := make(chan struct{}, 1)
-		go c.listen(sender, one.rid, wanted)
-		go c.pumpLayer(tracks[i], one, sender, wanted)
+		go c.pumpLayer(tracks[i], one, sender)
 	}
 }
 
-func (c *client) listen(sender *webrtc.RTPSender, rid string, wanted chan struct{}) {
+func listen(sender *webrtc.RTPSender, rid string, wantKeyframe func()) {
 	for {
 		packets, _, err := sender.ReadSimulcastRTCP(rid)
 		if err != nil {
 			return
 		}
 		if asksKeyframe(packets) {
-			select {
-			case wanted <- struct{}{}:
-			default:
-			}
+			wantKeyframe()
 		}
 	}
 }
 
-func (c *client) pumpLayer(track *webrtc.TrackLocalStaticRTP, one layer, sender *webrtc.RTPSender,
-	wanted chan struct{}) {
-	packet := &rtp.Packet{Header: rtp.Header{Version: 2, PayloadType: 96,
-		SequenceNumber: uint16(rand.Int()), Timestamp: rand.Uint32()}}
+func (c *client) pumpLayer(track *webrtc.TrackLocalStaticRTP, one layer, sender *webrtc.RTPSender) {
+	header := &rtp.Header{Version: 2, SequenceNumber: uint16(rand.Int()), Timestamp: rand.Uint32()}
+	extensionIDs(sender).stamp(header, c.midOf(sender), one.rid)
 	picture := uint16(rand.Int()) & 0x7fff
-	ids := extensionIDs(sender)
-	mid := c.midOf(sender)
+	var wanted atomic.Bool
+	write := c.writer(track, sender, func() { wanted.Store(true) })
 	next := madeUp(one)
 	if one.pictures != nil {
 		next = played(one.pictures)
@@ -237,25 +284,15 @@ func (c *client) pumpLayer(track *webrtc.TrackLocalStaticRTP, one layer, sender 
 	}
 	paused := false
 	c.every(time.Second/time.Duration(one.rate), func() {
-		packet.Timestamp += uint32(90000 / one.rate)
-		key := paused
+		header.Timestamp += uint32(90000 / one.rate)
+		resumes := paused
 		if paused = c.unwanted[one.quality].Load(); paused {
+			c.counts.frame(0, 0)
 			return
 		}
-		select {
-		case <-wanted:
-			key = true
-		default:
-		}
 		picture = (picture + 1) & 0x7fff
-		payloads := next(picture, key)
-		for n, payload := range payloads {
-			packet.SequenceNumber++
-			packet.Marker = n == len(payloads)-1
-			packet.Payload = payload
-			ids.stamp(packet, mid, one.rid)
-			c.write(track, packet)
-		}
+		payloads := next(picture, wanted.Swap(false) || resumes)
+		c.counts.frame(write(header, payloads, true), len(payloads))
 	})
 }
 
@@ -266,89 +303,4 @@ func (c *client) midOf(sender *webrtc.RTPSender) string {
 		}
 	}
 	return ""
-}
-
-func (c *client) write(track *webrtc.TrackLocalStaticRTP, packet *rtp.Packet) {
-	if track.WriteRTP(packet) == nil {
-		c.counts.sent.Add(1)
-	}
-}
-
-// putTime writes the time of sending over the end of a payload.
-func putTime(payload []byte) {
-	end := payload[len(payload)-timeSize:]
-	binary.BigEndian.PutUint32(end, stamp)
-	binary.BigEndian.PutUint64(end[4:], uint64(time.Now().UnixNano()))
-}
-
-// pictures gives the payloads of the next picture.
-type pictures func(number uint16, key bool) [][]byte
-
-// madeUp is of the right size and no more; every packet carries its time.
-func madeUp(one layer) pictures {
-	left := 0 // pictures until the next keyframe
-	return func(number uint16, key bool) (payloads [][]byte) {
-		key = key || left == 0
-		if left--; key {
-			left = int(keyframeEvery.Seconds())*one.rate - 1
-		}
-		for n := 0; n < one.packets; n++ {
-			payload := vp8(number, n == 0, key, one)
-			putTime(payload)
-			payloads = append(payloads, payload)
-		}
-		return
-	}
-}
-
-// periodic has a keyframe once in so many pictures, whether or not one is asked for.
-func periodic(next pictures, period int) pictures {
-	count := -1
-	return func(number uint16, _ bool) [][]byte {
-		count++
-		return next(number, count%period == 0)
-	}
-}
-
-// played gives an asset's pictures over and over, skipping to a keyframe when one is asked for.
-// The time of sending follows the picture's end, where no decoder looks.
-func played(pictures *asset) pictures {
-	index := 0
-	return func(number uint16, key bool) (payloads [][]byte) {
-		if key {
-			index = pictures.after(index)
-		}
-		data := append(append([]byte(nil), pictures.frames[index].data...), make([]byte, timeSize)...)
-		index = (index + 1) % len(pictures.frames)
-		putTime(data)
-		// All but equal parts, so that the time is never torn.
-		for parts := (len(data) + maxPart - 1) / maxPart; parts > 0; parts-- {
-			size := (len(data) + parts - 1) / parts
-			head := []byte{0x80, 0x80, byte(number>>8) | 0x80, byte(number)}
-			if len(payloads) == 0 {
-				head[0] |= 0x10
-			}
-			payloads = append(payloads, append(head, data[:size]...))
-			data = data[size:]
-		}
-		return
-	}
-}
-
-// vp8 makes a payload with a 15-bit picture number, RFC 7741 §4.2 and §4.3.
-func vp8(picture uint16, first, key bool, one layer) []byte {
-	payload := make([]byte, one.octets)
-	payload[0], payload[1] = 0x80, 0x80
-	binary.BigEndian.PutUint16(payload[2:], picture|0x8000)
-	if !first {
-		return payload
-	}
-	payload[0] |= 0x10
-	payload[4] = 0x11 // an inter frame, shown
-	if key {
-		payload[4] = 0x10
-		copy(payload[7:], []byte{0x9d, 0x01, 0x2a, byte(one.width), byte(one.width >> 8),
-			byte(one.height), byte(one.height >> 8)})
-	}
-	return payload
 }

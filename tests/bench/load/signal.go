@@ -4,6 +4,7 @@ import (
 	"encoding/json"
 	"errors"
 	"fmt"
+	"net"
 	"net/http"
 	"os"
 	"sync"
@@ -24,7 +25,8 @@ type client struct {
 	socket *websocket.Conn
 	writes sync.Mutex
 	api    *webrtc.API
-	sink   *sink // for the cheap kind of subscriber
+	sink   *sink   // for the cheap kind of subscriber
+	uplink *uplink // of a thrifty publisher
 
 	unwanted [3]atomic.Bool // layers of its camera, by quality
 
@@ -51,12 +53,14 @@ func join(plan Plan, who Participant, counts *counts) (*client, error) {
 	})
 	c := &client{plan: plan, who: who, counts: counts, socket: socket,
 		awaited: map[string]chan struct{}{}, left: make(chan struct{})}
+	var sinkSocket net.PacketConn
 	if who.Subscribe && !who.Whole {
 		if c.sink, err = newSink(counts, plan.Thrifty); err != nil {
 			return nil, err
 		}
+		sinkSocket = c.sink
 	}
-	if c.api, err = newAPI(c.sink, who.Whole || !plan.Thrifty); err != nil {
+	if c.api, err = newAPI(sinkSocket, plan.Thrifty && !who.Whole, true); err != nil {
 		return nil, err
 	}
 	go c.read()
@@ -80,6 +84,9 @@ func (c *client) end() {
 	if c.sink != nil {
 		c.sink.end()
 	}
+	if c.uplink != nil {
+		_ = c.uplink.Close()
+	}
 	_ = c.socket.Close()
 }
 
@@ -92,7 +99,8 @@ func (c *client) gone() bool {
 	}
 }
 
-func newAPI(sink *sink, takes bool, more ...webrtc.RTPCodecParameters) (*webrtc.API, error) {
+// newAPI makes connections on `socket`, if there is one. Media do not pass through a `bypassed` one.
+func newAPI(socket net.PacketConn, bypassed, takes bool, more ...webrtc.RTPCodecParameters) (*webrtc.API, error) {
 	engine := &webrtc.MediaEngine{}
 	feedback := []webrtc.RTCPFeedback{{Type: "nack"}, {Type: "nack", Parameter: "pli"}}
 	err := engine.RegisterCodec(webrtc.RTPCodecParameters{
@@ -116,15 +124,15 @@ func newAPI(sink *sink, takes bool, more ...webrtc.RTPCodecParameters) (*webrtc.
 			return nil, err
 		}
 	}
-	registry, err := interceptors(engine, takes)
+	registry, err := interceptors(engine, bypassed, takes)
 	if err != nil {
 		return nil, err
 	}
 	settings := webrtc.SettingEngine{}
 	settings.SetIncludeLoopbackCandidate(true)
 	settings.SetNetworkTypes([]webrtc.NetworkType{webrtc.NetworkTypeUDP4})
-	if sink != nil {
-		settings.SetICEUDPMux(webrtc.NewICEUDPMux(nil, sink))
+	if socket != nil {
+		settings.SetICEUDPMux(webrtc.NewICEUDPMux(nil, socket))
 	}
 	settings.SetICETimeouts(10*time.Second, 30*time.Second, 2*time.Second)
 	return webrtc.NewAPI(webrtc.WithMediaEngine(engine), webrtc.WithSettingEngine(settings),

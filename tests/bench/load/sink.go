@@ -20,6 +20,7 @@ import (
 type sink struct {
 	net.PacketConn
 	counts *counts
+	link   *link // of a thrifty one
 
 	mutex   sync.Mutex
 	number  uint8 // of the transport-wide extension, 0 until negotiated
@@ -40,7 +41,8 @@ type flow struct {
 func newSink(counts *counts, thrifty bool) (s *sink, err error) {
 	s = &sink{counts: counts, streams: map[uint32]*flow{}, twcc: twcc.NewRecorder(1), begun: time.Now()}
 	if thrifty {
-		s.PacketConn, err = newMailbox()
+		s.link, err = newLink(s.count, s.noteReports)
+		s.PacketConn = s.link
 		return s, err
 	}
 	conn, err := net.ListenUDP("udp4", &net.UDPAddr{IP: net.IPv4(127, 0, 0, 1)})
@@ -55,11 +57,7 @@ func newSink(counts *counts, thrifty bool) (s *sink, err error) {
 // ReadFrom returns what is not RTP.
 func (s *sink) ReadFrom(buffer []byte) (size int, address net.Addr, err error) {
 	for {
-		if box, is := s.PacketConn.(*mailbox); is {
-			size, address, err = box.read(buffer, s.count)
-		} else {
-			size, address, err = s.PacketConn.ReadFrom(buffer)
-		}
+		size, address, err = s.PacketConn.ReadFrom(buffer)
 		if errors.Is(err, net.ErrClosed) {
 			err = io.EOF // the stack above says nothing about that one
 		}
@@ -147,17 +145,18 @@ func (s *sink) listen(receiver *webrtc.RTPReceiver) {
 		if err != nil {
 			return
 		}
-		s.mutex.Lock()
-		for _, one := range packets {
-			report, is := one.(*rtcp.SenderReport)
-			if !is {
-				continue
-			}
-			if stream := s.streams[report.SSRC]; stream != nil {
-				stream.reported, stream.reportedAt = uint32(report.NTPTime>>16), time.Now()
-			}
+		s.noteReports(packets)
+	}
+}
+
+func (s *sink) noteReports(packets []rtcp.Packet) {
+	s.mutex.Lock()
+	defer s.mutex.Unlock()
+	for _, one := range packets {
+		if report, is := one.(*rtcp.SenderReport); is && s.streams[report.SSRC] != nil {
+			stream := s.streams[report.SSRC]
+			stream.reported, stream.reportedAt = uint32(report.NTPTime>>16), time.Now()
 		}
-		s.mutex.Unlock()
 	}
 }
 
@@ -180,6 +179,10 @@ func (s *sink) reporter(pc *webrtc.PeerConnection) func() {
 		}
 		s.mutex.Unlock()
 		round++
+		if s.link != nil {
+			s.link.sendRTCP(said...)
+			return
+		}
 		for _, packets := range said {
 			if len(packets) > 0 {
 				_ = pc.WriteRTCP(packets)

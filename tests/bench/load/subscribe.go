@@ -18,8 +18,8 @@ const (
 )
 
 // interceptors of an ordinary client: reports, retransmission requests, transport-wide feedback.
-// Those for what comes in are left out where it `takes` nothing, or a sink does their work.
-func interceptors(engine *webrtc.MediaEngine, takes bool) (*interceptor.Registry, error) {
+// Those for what comes in are left out where it `takes` nothing.
+func interceptors(engine *webrtc.MediaEngine, bypassed, takes bool) (*interceptor.Registry, error) {
 	registry := &interceptor.Registry{}
 	if err := webrtc.ConfigureSimulcastExtensionHeaders(engine); err != nil {
 		return nil, err
@@ -30,11 +30,13 @@ func interceptors(engine *webrtc.MediaEngine, takes bool) (*interceptor.Registry
 	}
 	for _, kind := range []webrtc.RTPCodecType{webrtc.RTPCodecTypeVideo, webrtc.RTPCodecTypeAudio} {
 		engine.RegisterFeedback(webrtc.RTCPFeedback{Type: webrtc.TypeRTCPFBTransportCC}, kind)
-		err := engine.RegisterHeaderExtension(webrtc.RTPHeaderExtensionCapability{
-			URI: "http://www.ietf.org/id/draft-holmer-rmcat-transport-wide-cc-extensions-01"}, kind)
+		err := engine.RegisterHeaderExtension(webrtc.RTPHeaderExtensionCapability{URI: wideURI}, kind)
 		if err != nil {
 			return nil, err
 		}
+	}
+	if bypassed {
+		return registry, nil
 	}
 	feedback, err := twcc.NewSenderInterceptor()
 	if err != nil {
@@ -82,6 +84,13 @@ func (c *client) answer(offer *livekit.SessionDescription) error {
 		if c.sink != nil {
 			go c.every(100*time.Millisecond, c.sink.reporter(pc))
 		}
+		if c.sink != nil && c.sink.link != nil {
+			whenConnected(pc, func() {
+				if err := c.sink.link.open(pc, pc.CurrentLocalDescription(), true); err != nil {
+					c.failed(err)
+				}
+			})
+		}
 		pc.OnTrack(func(track *webrtc.TrackRemote, _ *webrtc.RTPReceiver) { c.drain(track) })
 	}
 	if c.sink != nil {
@@ -107,7 +116,7 @@ func (c *client) answer(offer *livekit.SessionDescription) error {
 	}
 	c.send(&livekit.SignalRequest{Message: &livekit.SignalRequest_Answer{
 		Answer: &livekit.SessionDescription{Type: "answer", Sdp: answer.SDP, Id: offer.Id}}})
-	if c.sink != nil {
+	if c.sink != nil && c.sink.link == nil {
 		for _, receiver := range c.subscriber.GetReceivers()[c.heard:] {
 			c.heard++
 			go c.sink.listen(receiver)
