@@ -41,6 +41,7 @@ class LoadState(NamedTuple):
     shed_level: ShedLevel = ShedLevel.NONE
     late: bool = False
     overrun: bool = False
+    crowded: bool = False  # links without trouble get less upkeep
 
 
 class LoadShedder:
@@ -49,7 +50,7 @@ class LoadShedder:
     def __init__(self) -> None:
         self.shed_level = ShedLevel.NONE
         self.behind = self._last = 0.0
-        self.overrun = False
+        self.overrun = self.crowded = False
         self._stepped = float("-inf")
         self._relieved_since: float | None = None
         self._backoff = dict.fromkeys(ShedLevel, FIRST_BACKOFF)  # before each level is left
@@ -59,7 +60,7 @@ class LoadShedder:
     def for_room(self, room: int, rooms: int) -> LoadState:
         """For one of so many rooms, counted from 0."""
         waits = room * SPREAD > self._grown * rooms
-        return LoadState(ShedLevel(self.shed_level + waits), self.late, self.overrun)
+        return LoadState(ShedLevel(self.shed_level + waits), self.late, self.overrun, self.crowded)
 
     @property
     def late(self) -> bool:

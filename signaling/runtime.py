@@ -33,7 +33,7 @@ from signaling.effects import (
     Subscribe,
     Unsubscribe,
 )
-from signaling.load_shedding import LoadState
+from signaling.load_shedding import LoadState, ShedLevel
 from signaling.room import Room
 from signaling.sfu.feed import FEED_INTERVAL
 from signaling.sfu.polling import next_aligned
@@ -43,6 +43,7 @@ from signaling.work_queue import WorkQueue
 log = logging.getLogger(__name__)
 
 QUALITY_INTERVAL = 0.5  # seconds between checks of which layers are wanted
+CROWDED_QUALITY_INTERVAL = 2.0  # a new subscription or preference is still checked at once
 CONNECTION_INTERVAL = 5.0
 GOOD_LOSS, POOR_LOSS = 0.02, 0.08
 NO_LOAD = LoadState()
@@ -102,6 +103,8 @@ class RoomRuntime:
                     publisher = self.connections.get(effect.publisher)
                     if publisher is not None:
                         connection.subscribe(publisher, effect.track_sid)
+                        if self._load_state.crowded:
+                            self.plan_quality()
                 case Unsubscribe():
                     connection.unsubscribe(effect.track_sid)
                 case StopTrack():
@@ -162,7 +165,7 @@ class RoomRuntime:
         """Yields the connections in batches; a hundred at once would hold media up for many ms.
         There are no pauses while load is being shed: shedding would take effect only after as many
         long iterations of the event loop."""
-        shed_level, late, _ = self._load_state
+        shed_level, late, *_ = self._load_state
         for number, connection in enumerate(those):
             if number and number % BATCH == 0 and not (shed_level and late):
                 await asyncio.sleep(0)
@@ -188,7 +191,10 @@ class RoomRuntime:
         if changed:
             await self._announce_speakers(changed)
         if now >= self._next_quality or load_state.shed_level != known.shed_level:
-            self._next_quality = now + QUALITY_INTERVAL
+            calm_crowd = load_state.crowded and load_state.shed_level < ShedLevel.NO_HIGH_LAYER
+            self._next_quality = now + (
+                CROWDED_QUALITY_INTERVAL if calm_crowd else QUALITY_INTERVAL
+            )
             self._announce_wanted(now)
         if now >= self._next_connection:
             self._next_connection = now + CONNECTION_INTERVAL

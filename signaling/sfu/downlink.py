@@ -26,7 +26,7 @@ from signaling.wire import rtcp
 
 CHOOSE_INTERVAL = 0.1  # seconds between checks of liveness and bandwidth
 IDLE = 0.5  # seconds without upkeep on an unlimited link on which nothing changes
-LONG_IDLE = 1.5  # the same while load is being shed
+LONG_IDLE = 1.5  # the same while load is being shed, or for a stable link among many
 REALLOCATE_INTERVAL = 0.5  # seconds after which measured frame rates and bitrates are used anew
 REPORT_INTERVAL = 0.2  # seconds over which sender reports are batched
 REPORTS = 40  # sender reports in one packet
@@ -78,6 +78,7 @@ class Downlink:
         self.idle_until = 0.0  # before which `tick` has nothing to do
         self.unlimited = False
         self.ready = False
+        self.crowded = False  # the process has many connections
         self.late = False  # media wait for a processor
         self.on_paused: Callable[[str, bool], None] = lambda track_sid, paused: None
 
@@ -213,8 +214,9 @@ class Downlink:
             self._estimator.on_summary(*gathered)
 
     def _go_idle(self, now: float) -> None:
-        self.idle_until = now + (LONG_IDLE if self._yields and not self.unlimited else IDLE)
         ceiling = None if self.worst_loss else self._estimator.stable_below(now)
+        seldom = self._yields or (self.crowded and ceiling is not None)
+        self.idle_until = now + (LONG_IDLE if seldom and not self.unlimited else IDLE)
         if self._reader is not None and ceiling is not None:
             self._reader.gather(ceiling, self._estimator.latest)
 

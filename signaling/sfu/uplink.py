@@ -13,7 +13,9 @@ from signaling.wire import rtcp, rtp
 
 REPORT_INTERVAL = 1.0  # seconds between receiver reports
 FEEDBACK_INTERVAL = 0.1  # seconds between reports of arrivals, as browsers send them
+CROWDED_FEEDBACK_INTERVAL = 0.2  # browsers accept up to 0.25
 OVERRUN_KEYFRAME_INTERVAL = 4.0  # seconds between keyframe requests while our socket overflows
+UNUSED_INTERVAL = 10.0  # seconds without upkeep for a client that publishes nothing
 MAX_SSRCS = 256  # per client; the largest page sends a dozen
 
 
@@ -53,6 +55,7 @@ class Uplink:
         self._last_ssrc = 0
         self._next_feedback = self._next_report = 0.0
         self.idle_until = 0.0  # before which `tick` has nothing to do
+        self.crowded = False  # the process has many connections
         self.overrun = False  # our socket buffer overflows: NACKs would only cause more loss
 
     def configure(self, sources: Iterable[Source], extensions: dict[str, int]) -> None:
@@ -209,10 +212,11 @@ class Uplink:
         if now < self.idle_until:
             return
         if now >= self._next_feedback:
-            self._next_feedback = next_aligned(now, FEEDBACK_INTERVAL)
+            interval = CROWDED_FEEDBACK_INTERVAL if self.crowded else FEEDBACK_INTERVAL
+            self._next_feedback = next_aligned(now, interval)
             self._send_feedback(now)
         if not self._sources:
-            self.idle_until = next_aligned(now, REPORT_INTERVAL)
+            self.idle_until = now + UNUSED_INTERVAL
             return
         self.idle_until = self._next_feedback
         for source in self._sources.values():

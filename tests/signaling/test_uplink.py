@@ -4,6 +4,7 @@ from __future__ import annotations
 
 import pytest
 
+from signaling.sfu import twcc
 from signaling.sfu.tracks import UpTrack
 from signaling.sfu.uplink import MAX_SSRCS, Source, Uplink
 from signaling.wire import rtcp, rtp
@@ -113,3 +114,21 @@ def test_the_level_of_each_packet_is_heard_unless_muted() -> None:
     rig.track.set_muted(True, 1.0)
     rig.uplink.on_rtp(rtp.build(packet), 1.0)
     assert levels == [30]
+
+
+@pytest.mark.parametrize(("crowded", "reports"), [(False, 40), (True, 20)])
+def test_a_publisher_among_many_gets_fewer_reports_on_the_same_packets(
+    crowded: bool, reports: int
+) -> None:
+    said = []
+    track, uplink = UpTrack("TR_1", "audio", "opus", "", 48000, []), Uplink(1, said.append)
+    uplink.configure([Source("0", track, 111, None, [7])], {rtp.TRANSPORT_CC: 3})
+    uplink.crowded = crowded
+    for n in range(81):
+        now = n / 20 + 0.001
+        uplink.on_rtp(rtp.build(rtp.Packet(111, 0, n, n, 7, {3: n.to_bytes(2)}, b"sound")), now)
+        uplink.tick(now, 0.05)
+    items = [one for data in said for one in rtcp.parse(data)]
+    told = [twcc.decode(one.body[8:]) for one in items if isinstance(one, rtcp.TransportFeedback)]
+    assert len(told) == 1 + reports
+    assert sum(at is not None for one in told for at in one.arrivals) == 81
