@@ -22,6 +22,7 @@ export const words = (): SessionWords => ({
     from_ms: BEGAN + id * 9000,
     to_ms: BEGAN + id * 9000 + 7000,
     doubtful: id === 1 ? [8, 9] : [],
+    late: '',
   })),
   advice: [
     {

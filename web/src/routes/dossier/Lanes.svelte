@@ -53,6 +53,15 @@
       <i class={['block', { now }]} style:left="{box.left}%" style:width="max({box.width}%, 4px)"
       ></i>
     {/each}
+    {#each row.late as mark, i (i)}
+      {@const box = place(mark.at_ms, mark.end_ms ?? total, total)}
+      <i
+        class="block late"
+        title={mark.label}
+        style:left="{box.left}%"
+        style:width="max({box.width}%, 6px)"
+      ></i>
+    {/each}
   </div>
 {/each}
 
@@ -72,6 +81,10 @@
   }
   .now {
     background: var(--ink);
+  }
+  .late {
+    border: 2px solid var(--warn);
+    background: var(--paper);
   }
   .thin {
     width: 100%;

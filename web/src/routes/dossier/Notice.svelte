@@ -1,4 +1,4 @@
-<!-- The player's notice of missing video or audio, with what can be done. -->
+<!-- The player's notice of missing video or audio and of late speech, with what can be done. -->
 <script lang="ts">
   import RefreshCw from '@lucide/svelte/icons/refresh-cw';
   import { texts } from '$lib/i18n';
@@ -16,7 +16,12 @@
   </div>
 {:else if player.held}
   <div class="notice" role="status">{t('player.held')}</div>
-{:else if player.gap}
+{:else if player.lateSpeech && !player.failed && !player.loading}
+  <div class="notice" role="status">
+    <b>{player.lateSpeech.label}.</b>
+    {player.lateSpeech.detail}
+  </div>
+{:else if player.gap && !player.lateSpeech}
   <div class="notice" role="status">{t('player.gap', { reason: player.gap.reason })}</div>
 {:else if player.loading}
   <div class="notice" role="status">{t('player.loading')}</div>

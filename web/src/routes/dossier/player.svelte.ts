@@ -6,6 +6,7 @@ import type { Recording, TrackListed } from '$lib/api/types';
 import { playable, type TrackPlayer } from './track-player';
 import { nextVote, attachmentsAt, voteAt } from './matter';
 import {
+  covers,
   itemAt,
   mainPerson,
   nameOf,
@@ -90,6 +91,11 @@ export class Player {
   }));
   gap = $derived.by(
     () => this.recording.gaps.find((gap) => gap.from_ms <= this.at && this.at < gap.to_ms) ?? null,
+  );
+  /** The speech of this moment, if its speaker sent it later. */
+  lateSpeech = $derived.by(
+    () =>
+      this.recording.marks.find((mark) => mark.kind === 'late' && covers(mark, this.at)) ?? null,
   );
 
   /** Whose picture is large now. */

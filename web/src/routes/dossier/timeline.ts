@@ -89,6 +89,8 @@ export interface Row {
   person: string | null;
   name: string;
   speaking: TimelineMark[];
+  /** Speech that this person sent later. */
+  late: TimelineMark[];
   /** When this person was gone. */
   away: TimelineMark[];
 }
@@ -114,7 +116,7 @@ export function personRows(recording: Recording): Row[] {
     const key = keyOf({ person }, name);
     const found = rows.get(key);
     if (found) return found;
-    const made: Row = { person, name, speaking: [], away: [] };
+    const made: Row = { person, name, speaking: [], late: [], away: [] };
     rows.set(key, made);
     return made;
   };
@@ -122,6 +124,7 @@ export function personRows(recording: Recording): Row[] {
   for (const track of recording.tracks) row(track.person, track.name);
   for (const mark of recording.marks) {
     if (mark.kind === kind) row(mark.person, mark.label).speaking.push(mark);
+    if (mark.kind === 'late' && mark.person) rows.get(mark.person)?.late.push(mark);
     if (mark.kind === 'presence' && mark.person) rows.get(mark.person)?.away.push(mark);
   }
   // A place has no roll that tells when it was there: its own pictures and sound do.

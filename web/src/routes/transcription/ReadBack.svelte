@@ -25,6 +25,7 @@
     <p class="said">
       {#if line.name !== lines[n - 1]?.name}<b>{line.name}:</b>{/if}
       {line.text}
+      {#if 'late' in line && line.late}<i>({line.late})</i>{/if}
     </p>
   {/each}
   <p class="meta" {@attach place}>{t('machine')}</p>

@@ -58,6 +58,7 @@
     <b>{line.name}</b>
     {#if line.likely}<Chip kind="line">{t(`likely.${line.likely}`)}</Chip>{/if}
   </div>
+  {#if line.late}<p class="meta late">{line.late}</p>{/if}
   {#if edit}
     <div {@attach byKeys}>
       <Field
@@ -120,6 +121,10 @@
   }
   .current {
     box-shadow: inset 4px 0 var(--gold);
+  }
+  .late {
+    font-weight: 600;
+    color: var(--warn);
   }
   .row {
     display: flex;
