@@ -3,6 +3,7 @@
 The list comes by its own route. Its files are then requested like any segment.
 """
 
+import hashlib
 from collections import Counter
 from collections.abc import Sequence
 
@@ -44,7 +45,7 @@ async def receive_supplement(call: Call) -> Done:
     known = await evidence.load_supplement_copy(services, row)
     if known.startswith(data):  # a repeat, or the cell was restored from a backup
         return Done()
-    if not data.startswith(known):
+    if not _continues(data, await evidence.supplement_digests(services, row)):
         raise Conflict("supplement_changed")
     package = await load_received_package(services, row.blob)
     pieces = await in_thread_pool(_valid_pieces, data, package.files[LOG])
@@ -52,6 +53,15 @@ async def receive_supplement(call: Call) -> Done:
     await services.database.write(received_files.mark_wanted, *key, files)
     await evidence.store_supplement(services, row, data)
     return Done()
+
+
+def _continues(data: bytes, digests: Sequence[str]) -> bool:
+    """Whether it begins with every earlier list. By their hashes, as our copy may be damaged."""
+    unmatched, prefix = set(digests), hashlib.sha256()
+    for line in data.split(b"\n", MAX_PIECES)[:-1]:
+        prefix.update(line + b"\n")
+        unmatched.discard(prefix.hexdigest())
+    return not unmatched
 
 
 def _valid_pieces(data: bytes, log: bytes) -> Sequence[Piece]:

@@ -1,0 +1,247 @@
+"""A supplement in the transcript, the store, the committee's copy and exports, and its end."""
+
+import asyncio
+import json
+import zipfile
+from datetime import datetime
+from pathlib import Path
+
+import httpx
+import numpy as np
+import pytest
+
+from recording.audio import RATE, decoded
+from recording.encryption import encryptor
+from recording.manifest import Chain, Record, digest
+from server import app
+from server.archive.fixity import SessionFixityCheck
+from server.base.times import epoch_ms
+from server.federation.protocol.client import PeerAddress, PeerClient, PeerRefused
+from server.recordings.films.sources import load_footage
+from server.recordings.keys.session_keys import recipient_for
+from server.recordings.recogniser.interface import normalise_gain, rms_level, samples_of
+from server.recordings.recogniser.model_cache import ModelLoader
+from server.recordings.recogniser.service import TranscriptionService
+from server.recordings.storage.upload import SegmentUploader
+from server.routes import ROUTES
+from server.store.recordings import status
+from server.verify.command import verify
+from tests.server.federation.installations import SESSION, Installation, introduce, ok, until
+from tests.server.oversight.portal.test_handover import (
+    OFFICER,
+    failures,
+    handed_over,
+    standing,
+    worker_of,
+)
+from tests.server.oversight.portal.test_officer import get_verdict, sentences
+from tests.server.recordings.retention import test_destruction as destruction
+from tests.server.recordings.retention.conftest import LEADER, checked_export, holding, said
+from tests.server.recordings.supplement.conftest import Turn, counting, encoded, pitch
+from tests.server.recordings.transcription.speaking import SAID, clip, silence
+
+UNHEARD = "Lúc đó chi bộ không nghe được."
+
+
+async def finished(turn: Turn) -> None:
+    """Twelve seconds of counting, of which the recorder lacks 3 to 9."""
+    sitting, services = turn.sitting, turn.sitting.site.services
+    turn.live(0, counting(0, 12), lost=(3, 9), end="muted")
+    await turn.over(12)
+    await sitting.close()
+    end = {"head": sitting.disk.head}
+    await services.database.write(status.finish, SESSION, end, services.clock())
+
+
+async def reported(turn: Turn, committee: Installation) -> None:
+    cell = turn.sitting.site
+    await introduce(cell, committee)
+    await finished(turn)
+
+    async def done() -> bool:
+        return (await standing(cell)).state == "done" and bool(await cell.events("report-received"))
+
+    async with cell.worker():
+        await until(done, 120)
+
+
+def leader(turn: Turn) -> httpx.AsyncClient:
+    turn.sitting.http.headers.update(turn.sitting.headers("p01"))
+    return turn.sitting.http
+
+
+async def heard(turn: Turn, client: httpx.AsyncClient, base: str) -> list[tuple[int, bool]]:
+    """Each second that a player sounds, and whether it is marked as late."""
+    recording, found = ok(await client.get(f"{base}/recording")), []
+    assert epoch_ms(datetime.fromisoformat(recording["started_at"])) == turn.start_ms
+    marks = [one for one in recording["marks"] if (one["kind"], one["detail"]) == ("late", UNHEARD)]
+    for track in recording["tracks"]:
+        assert track["segments"] == sorted(track["segments"], key=lambda one: one["start_ms"])
+        for segment in track["segments"]:
+            file = (await client.get(segment["url"])).content
+            rest = await client.get(segment["url"], headers={"range": "bytes=10-"})
+            assert rest.content == file[10:]
+            sound = samples_of(decoded(file))
+            for n in range(round(len(sound) / RATE)):
+                part, second = sound[n * RATE : (n + 1) * RATE], segment["start_ms"] // 1000 + n
+                if np.median(abs(part)) > 1000:
+                    assert abs(np.fft.rfft(part, RATE)).argmax() == pitch(second)
+                    late = any(one["at_ms"] <= 1000 * second < one["end_ms"] for one in marks)
+                    found.append((second, late))
+    return sorted(found)
+
+
+def rewritten(data: bytes, statement: Record, **fields: object) -> bytes:
+    """A list of one line, as a forger would change it."""
+    line = json.loads(data) | fields
+    return Chain().line(line | {"statement": line["statement"] | statement})[0]
+
+
+async def test_the_committee_has_every_second_once_until_the_recording_is_destroyed(
+    turn: Turn, committee: Installation, tmp_path: Path
+) -> None:
+    cell = turn.sitting.site
+    pair = cell, committee
+    object.__setattr__(cell.config, "recording_url", (tmp_path / "store").as_uri())
+    await reported(turn, committee)  # without waiting for late speech
+    for piece in (turn.piece(6, 9, "wav"), turn.piece(3, 6)):
+        ok(await turn.send(piece))
+        await SegmentUploader(cell.services).step()
+        await handed_over(pair)
+    assert not list(turn.sitting.disk.directory.glob("segments/*"))
+    assert (tmp_path / "store" / SESSION / "supplement.jsonl").exists()
+    assert "2 tệp lời gửi sau đúng" in sentences(await get_verdict(committee), "ok")
+
+    async with await committee.officer() as officer:
+        sides = (cell, leader(turn), LEADER), (committee, officer, OFFICER)
+        for side, who, base in sides:
+            assert await heard(turn, who, base) == [(n, 3 <= n < 9) for n in range(12)]
+            assert holding(side, b"OggS") == []
+            found = await checked_export(who, base, tmp_path)
+            assert said(found, "broken") == ""
+            assert "4 tệp bản ghi nguyên vẹn" in said(found, "ok")
+            assert "gửi sau, không do máy ghi thu: đồng chí Đảng viên 04" in said(found, "note")
+            await (fixity := SessionFixityCheck(side.services, SESSION)).run()
+            assert fixity.faults == []
+            film = await load_footage(side.services, SESSION)
+            assert [one.file for one in film.script.part(0).voices] == [
+                "TR_0-0.webm",
+                "TR_0-1.webm",
+            ]
+
+        await destruction.accepted(pair)
+        for side in pair:
+            await destruction.without_term(side)
+        for side, who, base in sides:
+            assert await destruction.do(who, base, "ask") == "asked"
+            await destruction.seconded(side)
+            await destruction.worked(side, who, base)
+            assert holding(side, destruction.SEALED) == []
+            assert said(await checked_export(who, base, tmp_path), "broken") == ""
+    assert not list((tmp_path / "store").rglob("late-*"))
+
+
+async def test_the_committee_does_not_trust_the_cells_server(
+    turn: Turn, committee: Installation
+) -> None:
+    cell, folder = turn.sitting.site, turn.sitting.disk.directory
+    await reported(turn, committee)
+    ok(await turn.send(turn.piece(3, 6)))
+    true = (folder / "supplement.jsonl").read_bytes()
+
+    async def refusal(data: bytes) -> str:
+        to = PeerAddress(committee.services.keys.installation_id, committee.url)
+        async with PeerClient(cell.services.keys, cell.services.clock) as client:
+            with pytest.raises(PeerRefused) as refused:
+                await client.push(to, f"/api/peer/supplements/{SESSION}", data)
+        return refused.value.code
+
+    for change in ({"person": "p01"}, {"to_ms": turn.ms(7)}, {"from_ms": "early"}):
+        assert await refusal(rewritten(true, change)) == "supplement_unusable"
+    other = encryptor(await recipient_for(cell.services, SESSION))(encoded(counting(20, 23)))
+    (folder / "segments/late-00000.ogg.age").write_bytes(other)
+    forged = rewritten(true, {}, sha256=digest(other), bytes=len(other))
+    (folder / "supplement.jsonl").write_bytes(forged)
+    await handed_over((cell, committee))
+    assert "1 tệp lời gửi sau khác" in sentences(await get_verdict(committee), "broken")
+    async with await committee.officer() as officer:
+        played = await officer.get(f"{OFFICER}/recording/late-p04-0.webm")
+    assert played.json()["code"] == "late_unplayable"
+    assert await refusal(true) == "supplement_changed"
+    await committee.services.blobs.delete(f"manifest/{SESSION}-supplement.jsonl")
+    assert await refusal(true) == "supplement_changed"
+
+
+@pytest.mark.long
+async def test_a_supplement_waits_for_an_older_committee(
+    turn: Turn, committee: Installation, monkeypatch: pytest.MonkeyPatch
+) -> None:
+    cell = turn.sitting.site
+    await reported(turn, committee)
+    await committee.stop()
+    with monkeypatch.context() as older:
+        older.setattr(app, "ROUTES", [one for one in ROUTES if "/supplements/" not in one.path])
+        await committee.start()
+    ok(await turn.send(turn.piece(3, 6)))
+    await worker_of(cell).send_due()
+    assert ["phiên bản chưa nhận lời" in one.error for one in await failures(cell)] == [True]
+    await committee.stop()
+    await committee.start()
+    await worker_of(cell, later=2).send_due()
+    assert "1 tệp lời gửi sau đúng" in sentences(await get_verdict(committee), "ok")
+
+
+async def test_an_export_with_an_altered_supplement_fails(turn: Turn, tmp_path: Path) -> None:
+    await finished(turn)
+    ok(await turn.send(turn.piece(3, 6)))
+    assert said(await checked_export(leader(turn), LEADER, tmp_path), "broken") == ""
+    with zipfile.ZipFile(tmp_path / "export.zip") as export:
+        files = {name: export.read(name) for name in export.namelist()}
+    lines, audio = "recording/supplement.jsonl", "recording/segments/late-00000.ogg"
+    for name, data, fault in (
+        (audio, b"other words", "late-00000.ogg bị sửa"),
+        (audio, None, "Thiếu 1 tệp"),
+        (lines, None, "không có trong bản kê"),
+        (lines, files[lines][:-9], "bị sửa tại dòng 1"),
+        (lines, rewritten(files[lines], {"from_ms": turn.ms(4)}), "không có chữ ký đúng"),
+    ):
+        with zipfile.ZipFile(tmp_path / "forged.zip", "w") as forged:
+            for one, content in (files | {name: data}).items():
+                if content is not None:
+                    forged.writestr(one, content)
+        assert fault in said(verify(tmp_path / "forged.zip"), "broken")
+
+
+async def test_live_sound_that_arrives_after_the_piece_is_not_played_twice(turn: Turn) -> None:
+    turn.live(0, counting(0, 1), end="stalled")
+    await turn.over(4)
+    ok(await turn.send(turn.piece(1, 4)))
+    turn.live(3, counting(3, 4), end="muted")
+    assert [second for second, _ in await heard(turn, leader(turn), LEADER)] == [0, 1, 2, 3]
+
+
+async def test_the_transcript_waits_for_late_speech_and_marks_it(
+    turn: Turn, ears: ModelLoader
+) -> None:
+    sitting = turn.sitting
+    turn.live(0, silence(1), end="stalled")
+    await turn.over(9)
+    await sitting.close()
+    scribe = TranscriptionService(sitting.site.config.recording_dir, sitting.scribe, ears, bool)
+
+    async def stage() -> str:
+        await asyncio.to_thread(scribe.poll_jobs)
+        for _ in range(4):
+            await asyncio.to_thread(scribe.transcribe)
+        return ok(await sitting.ask("p01", "words"))["stage"]
+
+    sound = np.concatenate([silence(1), normalise_gain(clip(), rms_level(clip())), silence(8)])
+    for begin, end in ((1, 3), (3, 9)):  # cut in the middle of the sentence
+        assert await stage() == "open"
+        audio = encoded(sound[begin * RATE : end * RATE])
+        ok(await turn.send(turn.piece(begin, end, audio=audio)))
+    assert await stage() == "made"
+    (line,) = await sitting.lines()
+    assert SAID in line["text"]
+    assert (line["name"], line["late"]) == ("Đảng viên 04", f"Gửi sau. {UNHEARD}")
+    assert turn.ms(1) <= line["from_ms"] < turn.ms(3) < line["to_ms"]
