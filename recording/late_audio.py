@@ -24,8 +24,8 @@ def read_samples(file: bytes, form: str, duration_ms: int) -> bytes:
     only = {"codec_whitelist": DECODERS[form]}
     try:
         with av.open(io.BytesIO(file), "r", format=form, container_options=only) as container:
-            codec = container.streams.audio[0].codec_context
-            if len(container.streams) > 1 or not codec or codec.name != DECODERS[form]:
+            codec = container.streams.audio[0].codec_context  # None if no decoder is known
+            if len(container.streams) > 1 or getattr(codec, "name", "") != DECODERS[form]:
                 raise BadSegment(f"not one stream of {DECODERS[form]}")
             if codec.layout.nb_channels != 1 or not 8000 <= codec.sample_rate <= 48_000:
                 raise BadSegment("not mono at 8 to 48 kHz")

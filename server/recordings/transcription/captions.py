@@ -138,7 +138,7 @@ def _span(text: str) -> Span:
 def _drops(member: Member) -> list[Span]:
     returns = {one.end for one in member.returns}
     return [
-        (epoch_ms(left.end - DROP_DETECTION_DELAY), consent.epoch_ms(back.start))
+        (epoch_ms(left.end - DROP_DETECTION_DELAY), epoch_ms(back.start))
         for left, back in pairwise(member.intervals)
         if left.end and back.start not in returns
     ]
