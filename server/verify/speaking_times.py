@@ -10,7 +10,7 @@ from typing import Any
 
 from server.verify.chain import VerifiedEntry
 from server.verify.session import ENDS
-from server.verify.session_times import Span, merge_spans, slip_pauses, subtract_spans
+from server.verify.session_times import Span, clip_spans, merge_spans, slip_pauses, subtract_spans
 
 _DEPARTURES = ("left", "removed", "check-in-struck", "standing-noted")
 # All that `speaking_times` reads of a log.
@@ -20,6 +20,7 @@ ENTRY_TYPES = (
     *("vote-opened", "vote-closed", "vote-voided", "slip-shown", "slip-hidden"),
 )
 LONGEST_FILLED_MS = 2000  # the recorder fills a hole with silence, or else ends the segment
+LONGEST_SLIP_MS = 1800  # a busy device's clock sets segments apart although nothing is lost
 PACKET_MS = 20  # a gap is dated from the start of the last packet that arrived
 
 
@@ -80,20 +81,29 @@ def recorded_times(records: Iterable[Mapping[str, Any]], person: str) -> list[Sp
 
     Suppressed silence counts as recorded. Packets that were lost inside a segment do not.
     """
-    segments, lost = defaultdict[str, list[Span]](list), defaultdict[str, list[Span]](list)
+    tracks = defaultdict[str, list[Mapping[str, Any]]](list)
     for one in records:
-        if str(one.get("participant")).partition(".")[0] != person:
-            continue
-        if one["type"] == "segment" and one["source"] == "microphone":
-            segments[one["track"]].append(segment_times(one))
-        elif one["type"] == "gap" and one["reason"] == "loss":
-            begin, end = one["from_ms"] + PACKET_MS, one["to_ms"]
-            lost[one["track"]] += [(begin, end)] if end - begin <= LONGEST_FILLED_MS else []
-    return merge_spans(
-        span
-        for track, spans in segments.items()
-        for span in subtract_spans(merge_spans(spans), merge_spans(lost[track]))
-    )
+        theirs = str(one.get("participant")).partition(".")[0] == person
+        if theirs and (one["type"], one.get("source")) in (
+            ("segment", "microphone"),
+            ("gap", None),
+        ):
+            tracks[one["track"]].append(one)
+    return merge_spans(span for track in tracks.values() for span in _track_times(track))
+
+
+def _track_times(records: Sequence[Mapping[str, Any]]) -> list[Span]:
+    segments = sorted((one for one in records if one["type"] == "segment"), key=segment_times)
+    losses = (one for one in records if one["type"] == "gap" and one["reason"] == "loss")
+    lost = merge_spans((one["from_ms"] + PACKET_MS, one["to_ms"]) for one in losses)
+    spans = [segment_times(one) for one in segments]
+    for one, following in pairwise(segments):
+        end, begin = segment_times(one)[1], following["start_utc_ms"]
+        slipped = one.get("closed") == "cut" and 0 < begin - end <= LONGEST_SLIP_MS
+        if slipped and not clip_spans(lost, end, begin):
+            spans.append((end, begin))
+    filled = [(begin, end) for begin, end in lost if end - begin <= LONGEST_FILLED_MS]
+    return subtract_spans(merge_spans(spans), filled)
 
 
 def segment_times(segment: Mapping[str, Any]) -> Span:

@@ -6,7 +6,7 @@ from typing import Any
 import pytest
 
 from server.verify.chain import VerifiedEntry
-from server.verify.speaking_times import ENTRY_TYPES, speaking_times
+from server.verify.speaking_times import ENTRY_TYPES, recorded_times, speaking_times
 from server.verify.supplement import PieceRule
 from voting.signing import PrivateKey, to_base64url
 
@@ -54,3 +54,20 @@ def test_a_revoked_key_signs_nothing_more() -> None:
     line = {"statement": said, "signature": key.sign(said)}
     assert rule.fault(line | {"time_ms": 2900}, []) is None
     assert rule.fault(line | {"time_ms": 3100}, []) == "late_signature"
+
+
+def test_a_slipping_clock_makes_no_hole_but_a_loss_does() -> None:
+    track = {"participant": "p04.a", "track": "TR"}
+    cut = track | {
+        "type": "segment",
+        "source": "microphone",
+        "closed": "cut",
+        "duration_ms": 10_000,
+    }
+    records = [cut | {"start_utc_ms": at} for at in (0, 10_900, 23_000, 34_500)]
+    loss = track | {"type": "gap", "reason": "loss", "from_ms": 32_980, "to_ms": 35_100}
+    assert recorded_times([*records, loss], "p04") == [
+        (0, 20_900),
+        (23_000, 33_000),
+        (34_500, 44_500),
+    ]
