@@ -9,7 +9,8 @@ import pytest
 
 ROOT = Path(__file__).parent.parent
 PAGES = sorted([*ROOT.glob("docs/**/*.md"), *ROOT.glob("README*.md"), ROOT / "web/README.md"])
-NOT_IN_REPOSITORY = {"web/dist", "recording/manifest.jsonl"}  # built; in an export
+# Built, or in an export.
+NOT_IN_REPOSITORY = {"web/dist", "recording/manifest.jsonl", "recording/supplement.jsonl"}
 PATH = re.compile(r"`((?:server|signaling|recording|voting|web|tests|bench|docs)/[\w./-]+)`")
 LINK = re.compile(r"\]\((?!https?:|mailto:)([^)#]*)(?:#([^)]*))?\)")
 CODE_BLOCK = re.compile(r"^ *```.*?^ *```", re.M | re.S)
