@@ -76,7 +76,7 @@ def _hits(
     page = f"/ho-so/{session_id}" if row.peer_id else f"/phien/{session_id}/ban-ghi"
     hits = [
         SpeechHit(
-            name=one.name,
+            name=f"{one.name} ({one.late})" if one.late else one.name,
             at_ms=one.from_ms,
             pieces=excerpt(one.text, phrases),
             link=f"{page}?luc={one.from_ms}",

@@ -49,7 +49,7 @@ def append_utterances(text: Transcript, told: TrackText, state: State) -> Transc
 
 
 def _late_name(name: str, one: Recognised, state: State) -> str:
-    """The notice is stored in the name, so that search hits and older committees show it too."""
+    """The notice is stored in the name, so that a committee on an earlier release shows it too."""
     notice = say("recordings.late.notice", reason=late_reason(state, one.from_ms, one.to_ms))
     return f"{shorten(name, 120)}{NOTICE_SEPARATOR}{notice}"
 

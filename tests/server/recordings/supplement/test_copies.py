@@ -245,3 +245,5 @@ async def test_the_transcript_waits_for_late_speech_and_marks_it(
     assert SAID in line["text"]
     assert (line["name"], line["late"]) == ("Đảng viên 04", f"Gửi sau. {UNHEARD}")
     assert turn.ms(1) <= line["from_ms"] < turn.ms(3) < line["to_ms"]
+    (found,) = ok(await sitting.ask("p01", "/api/search/speech", {"text": SAID}))["sessions"]
+    assert UNHEARD in found["hits"][0]["name"]
