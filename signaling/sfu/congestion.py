@@ -181,6 +181,11 @@ class BandwidthEstimator:
             self.limit = self._trial = self._draining = None
             self._emptying = False
 
+    def assume(self, limit: float, now: float) -> None:
+        """Limits a link that has never been limited, until probes show that it carries more."""
+        if self._lowered_at == float("-inf"):
+            self._lower(limit, now)
+
     def _drained(self, now: float) -> None:
         if self._draining is not None:
             self._draining = None

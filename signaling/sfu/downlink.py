@@ -7,17 +7,13 @@ from collections.abc import Callable, Set
 
 from signaling.load_shedding import ShedLevel
 from signaling.sfu import media_path, twcc
-from signaling.sfu.allocator import (
-    LayerState,
-    Option,
-    allocate,
-    rate,
-)
+from signaling.sfu.allocator import LayerState, Option, allocate, rate
+from signaling.sfu.compact_audio import VOICE_RATE, WIDE, CompactAudio
 from signaling.sfu.congestion import BandwidthEstimator
 from signaling.sfu.downtrack import DownTrack
 from signaling.sfu.pacing import Pacer
 from signaling.sfu.preferences import OFF, VideoPreference
-from signaling.sfu.red import RedPolicy
+from signaling.sfu.red import LOSSY, RedPolicy
 from signaling.sfu.remb import RembEstimator
 from signaling.sfu.send_history import SendHistory
 from signaling.sfu.subscription import Subscription
@@ -32,7 +28,7 @@ REPORT_INTERVAL = 0.2  # seconds over which sender reports are batched
 REPORTS = 40  # sender reports in one packet
 OVERSHOOT = 1.3  # times the budget, above which a layer is stopped before the smaller one has come
 LONG_ROUTE = 0.1  # seconds of round trip from which a first picture must not wait for a repair
-SMALL_START = 0.4  # seconds, beyond a round trip, that a picture on a long route stays small
+THINNEST = 40_000  # bit/s, the budget of the thinnest link that is supported
 SPEAKER_HOLD = 5.0  # seconds of others' speech until somebody counts as a listener again
 PAUSE_NOTICE_DELAY = 1.0  # seconds a picture must be paused before the client is told
 
@@ -58,6 +54,7 @@ class Downlink:
         self._remb = RembEstimator()  # for clients without transport-wide feedback
         self._pacer = Pacer()
         self._red_policy = RedPolicy()
+        self._compact = CompactAudio()
         self._speaking: Set[str] = frozenset()
         self._heard: dict[str, float] = {}  # when those who speak were last heard
         self._spoke: Set[str] = frozenset()  # recent speakers, whose video is shed last
@@ -142,7 +139,10 @@ class Downlink:
         if entry is not None:
             entry.preference = preference
             entry.wanted = entry.preference.layer(len(entry.down.source.layers), entry.sizes)
-            self._by_frames = any(entry.preference.frames for entry in self._entries.values())
+            limited = {e.down.source.kind for e in self._entries.values() if e.preference.frames}
+            self._by_frames = "video" in limited
+            if entry.down.source.kind == "audio":
+                self._compact.requested = "audio" in limited and not self.unlimited
             self._invalidate()
             self._next_choice = 0.0
 
@@ -291,9 +291,9 @@ class Downlink:
         if probe is None or probe.finish(log.counter[0], now):
             return
         missing = probe.due(log.octets_since(probe.first), now)
-        for entry in self._entries.values():
-            if missing > 0 and entry.down.bound and entry.down.source.kind == "video":
-                missing -= entry.down.pad(missing, now)
+        for down in sorted(self._by_ssrc.values(), key=lambda down: down.source.kind == "audio"):
+            if missing > 0 and down.bound and (down.source.kind == "video" or down.compact):
+                missing -= down.pad(missing, now)
 
     def budget(self, now: float) -> float | None:
         """bit/s to divide, None if nothing says that the link is narrow."""
@@ -305,12 +305,8 @@ class Downlink:
         """Aims every bound track at the layer it should now have."""
         if not self.ready:
             return
+        self._choose_audio(now)
         budget = self.budget(now)
-        loss = self._estimator.loss if self._estimator.trusted(now) else self.worst_loss
-        if self._red_policy.on != self._red_policy.update(loss, budget, now):
-            self._settled = None
-            for entry in self._entries.values():
-                entry.down.send_red = self._red_policy.on
         self._pacer.rate = budget
         speaking = self._speaking if budget is not None else None
         if self._yields:
@@ -335,6 +331,23 @@ class Downlink:
         self._settled = basis if settled and not growing else None
         self._settled_at = now
 
+    def _choose_audio(self, now: float) -> None:
+        """Decides whether audio is compact, and whether it is redundant."""
+        estimator, compact, red = self._estimator, self._compact, self._red_policy
+        before, trusted = (compact.on, red.on), estimator.trusted(now)
+        loss = estimator.loss if trusted else self.worst_loss
+        if compact.on:
+            loss = max(loss, self.worst_loss)  # the estimator may see too few packets to tell
+            if trusted and loss > LOSSY and self._sending < VOICE_RATE:
+                estimator.assume(THINNEST, now)  # probes must show that there is room for RED
+        # The limit outlasts a silence, in which there is no feedback and so no budget.
+        compact.update(None if self.unlimited else estimator.limit, loss, now)
+        red.update(loss, estimator.limit if compact.thin else self.budget(now), now)
+        if before != (compact.on, red.on):
+            self._settled = None
+            for entry in self._entries.values():
+                entry.down.send_red = red.on
+
     def _note_speakers(self, now: float) -> None:
         """Keeps both sides of a dialogue visible, and the last speaker during a silence."""
         self._heard |= dict.fromkeys(self._speaking, now)
@@ -352,7 +365,7 @@ class Downlink:
                 continue
             heard = track_sid in self._spoke or down.source.screen
             if down.source.kind == "audio":
-                down.set_target(None if entry.preference.disabled else down.audio_layer)
+                down.send_audio(self._compact, not entry.preference.disabled)
             elif entry.wanted == OFF:
                 self._show(track_sid, entry, None, None, now)
             elif self.unlimited:
@@ -375,7 +388,9 @@ class Downlink:
             if entry.short_since is not None or entry.paused:
                 self._note_paused(track_sid, entry, False, now)
             self._show(track_sid, entry, Option(*entry.best(wanted, now), 0.0), None, now)
-            entry.down.standby(wanted)
+            # A camera that is just starting sends a keyframe on every layer anyway.
+            free = wanted == entry.wanted and not (self.unlimited or self._opening(entry, now))
+            entry.down.standby(wanted, free and any(entry.down.source.alive(now)))
 
     def _grows(self, entry: Subscription, now: float) -> bool:
         source = entry.down.source
@@ -383,9 +398,7 @@ class Downlink:
 
     def _opening(self, entry: Subscription, now: float) -> bool:
         """Whether the video is just starting, on a route where retransmission is slow."""
-        began = entry.down.began
-        waits = SMALL_START + self.round_trip
-        return self._long_route and (began is None or now - began < waits)
+        return self._long_route and entry.starting(self.round_trip, now)
 
     def _allocate(self, budget: float, now: float) -> None:
         """Selects the best layers that fit into the budget."""
@@ -395,6 +408,8 @@ class Downlink:
         ]
         audio = sum(entry.audio_rate(now) for entry in self._entries.values())
         self._need = audio + sum(demand.options[-1].cost for demand in demands)
+        if self._compact.thin:
+            self._need = max(self._need, WIDE)  # that compact audio fits must not lift the limit
         chosen = allocate(demands, budget, audio)
         for demand in demands:
             entry = self._entries[demand.track_sid]
@@ -425,6 +440,8 @@ class Downlink:
         down = entry.down
         if option is None and entry.preference.disabled:
             self._note_paused(track_sid, entry, False, now)
+        if entry.shown is None:
+            entry.shown_since = now
         entry.shown = option
         before = down.target
         down.pacer = self._pacer if budget is not None else None

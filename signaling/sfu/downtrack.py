@@ -7,6 +7,7 @@ from collections.abc import Callable
 
 from signaling.sfu import media_path
 from signaling.sfu.codecs import Vp8Descriptor
+from signaling.sfu.compact_audio import CompactAudio, CompactStream
 from signaling.sfu.fanout import HEAD, PADDING
 from signaling.sfu.pacing import Pacer
 from signaling.sfu.preferences import OFF
@@ -20,6 +21,7 @@ SOUND_INTERVAL = 0.02  # seconds of audio in a packet
 # Age in packets, plus one round trip, up to which audio is retransmitted. Older audio would be
 # played before all that follows, which would then be late for seconds.
 MAX_AUDIO_AGE = 10
+MAX_COMPACT_AGE = 5  # the same for the longer packets of compact audio, round trip included
 # Streams begin in the lower half of the numbers. A receiver takes the first that it gets for one
 # before any wrap (RFC 3711 §3.3.1); if those before a wrap are lost, it decrypts nothing more.
 MAX_FIRST = 0x7FFF
@@ -50,7 +52,11 @@ class DownTrack:
         self.current: Layer | None = None
         self.target: Layer | None = None
         self._standby_layers: list[Layer] = []
-        self._overdue: Layer | None = None
+        self._awaited: Layer | None = None
+        self._overdue = False  # the target's keyframe, for a second or more
+        self._wanted = OFF
+        self._any_layer = False
+        self.compact: CompactStream | None = None
         self.loss = 0.0
         self.round_trip = 0.0
         self.resent = 0
@@ -139,10 +145,24 @@ class DownTrack:
 
     @property
     def audio_layer(self) -> Layer:
-        """The form of an audio track that this subscriber should get: RED or plain."""
+        """The form of an audio track that this subscriber should get: compact, RED or plain."""
+        if self.compact is not None:
+            return self.compact.layer
         red = self.source.red
         whole = self._redundant and self.send_red and red is not None
         return red.whole if whole and red is not None else self.source.layers[0]
+
+    def send_audio(self, link: CompactAudio, wanted: bool) -> None:
+        """Sends an audio track in the form that suits the link, or stops it."""
+        compact = wanted and link.on and self.source.codec == "opus"
+        redundant = bool(self._redundant and self.send_red)
+        if self.compact is not None and not (compact and self.compact.redundant == redundant):
+            self.compact.close()
+            self.compact = None
+        if compact and self.compact is None:
+            self.compact = CompactStream(self.source, link, redundant)
+        # The old form would deliver the frames of the first compact packet a second time.
+        self.set_target(self.audio_layer if wanted else None, at_once=compact)
 
     def set_target(self, layer: Layer | None, at_once: bool = False) -> None:
         """Takes `layer` from its next keyframe on; None stops at once.
@@ -155,7 +175,7 @@ class DownTrack:
             return
         if self.target is not None and self.target is not self.current:
             self.target.detach(self)
-        self.target = layer
+        self.target, self._overdue = layer, False
         if layer is None:
             self.standby(OFF)
             self._stop()
@@ -165,21 +185,34 @@ class DownTrack:
                 layer.detach(self)
             layer.attach(self)
 
-    def standby(self, wanted: int) -> None:
+    def standby(self, wanted: int, any_layer: bool = False) -> None:
         """Stands by for layers above the target, up to `wanted`, and switches at their first
-        keyframe. A layer that dynacast is just starting would otherwise be waited for twice."""
-        above = self.target.index + 1 if self.target is not None else 0
-        self._set_standby(self.source.layers[above : wanted + 1])
+        keyframe. A layer that dynacast is just starting would otherwise be waited for twice.
+
+        Not every publisher answers keyframe requests. With `any_layer`, the first picture is that
+        of whichever layer has a keyframe first, and each step towards the target is taken.
+        """
+        self._wanted, self._any_layer = wanted, any_layer
+        self._update_standby()
 
     def standby_on_lower(self) -> None:
-        """Call each second. Not every publisher answers keyframe requests: once the target is
-        overdue, any layer better than the current one is accepted meanwhile."""
+        """Call each second. Once the target is overdue, any layer between the current one and the
+        target is accepted meanwhile."""
         awaited = self.target if self.target is not self.current else None
-        if awaited is not None and awaited is self._overdue and self._pacer is None:
-            below = self.current.index + 1 if self.current is not None else 0
-            above = [layer for layer in self._standby_layers if layer.index > awaited.index]
-            self._set_standby([*self.source.layers[below : awaited.index], *above])
-        self._overdue = awaited
+        if awaited is not None and awaited is self._awaited:
+            self._overdue = True
+            self._update_standby()
+        self._awaited = awaited
+
+    def _update_standby(self) -> None:
+        target, current, layers = self.target, self.current, self.source.layers
+        if target is None or len(layers) == 1:
+            self._set_standby([])
+            return
+        better = current.index + 1 if current is not None else 0
+        lower = layers[better : target.index] if self._any_layer or self._overdue else []
+        top = len(layers) if self._any_layer and current is None else self._wanted
+        self._set_standby([*lower, *layers[target.index + 1 : top + 1]])
 
     def _set_standby(self, layers: list[Layer]) -> None:
         """The current layer needs no standby: it continues when its packets return."""
@@ -194,16 +227,13 @@ class DownTrack:
 
     def _switched_to(self, layer: Layer) -> None:
         """A keyframe of the target or of a standby layer arrived; better layers stay on standby."""
-        for other in self._standby_layers:
-            if other.index < layer.index:
-                other.detach(self)
-        self._standby_layers = [
-            other for other in self._standby_layers if other.index > layer.index
-        ]
+        if layer in self._standby_layers:
+            self._standby_layers.remove(layer)
         target = self.target
-        if target is not None and target.index < layer.index:
+        if target is not None and target.index < layer.index <= self._wanted:
             target.detach(self)
             self.target = layer
+        self._update_standby()
 
     def _stop(self) -> None:
         self._forget_waiting()
@@ -230,7 +260,6 @@ class DownTrack:
         self, layer: Layer, packet: Packet, seq: int, vp8: Vp8Descriptor | None, now: float
     ) -> None:
         self._forget_waiting()
-        self._switched_to(layer)
         clock = self.current.clock if self.current is not None else self._clock
         if self.current is not None and self.current is not layer:
             self.current.detach(self)
@@ -245,6 +274,7 @@ class DownTrack:
         if self._redundant:
             self._switch_red(layer)
         self.current = layer
+        self._switched_to(layer)
         self._source_ssrc = layer.ssrc
         self.outlet.enter(layer.fanout, packet, seq, offset, vp8)
 
@@ -252,7 +282,8 @@ class DownTrack:
         """Switches between RED and plain audio, which have different payload types."""
         red = self.source.red
         if red is not None:
-            wanted = self._redundant if layer is red.whole else red.inner
+            redundant = self.compact.redundant if self.compact else layer is red.whole
+            wanted = self._redundant if redundant else red.inner
             if wanted != self.payload_type:
                 self.outlet.forget()  # a number is never sent again under another type
                 self._configure(wanted)
@@ -294,6 +325,8 @@ class DownTrack:
         Returns the bytes sent with all headers; zero in the middle of a frame or before the first.
         """
         sent = 0
+        if self.source.kind == "audio":
+            self._state.mid_frame = 0  # its marker bit does not end a frame
         while self._transport_cc and sent < octets and self.outlet.pad(now):
             sent += PADDING + HEAD + OVERHEAD
         return sent
@@ -324,6 +357,8 @@ class DownTrack:
     def on_nack(self, seqs: tuple[int, ...], now: float) -> None:
         sound, newest = self.source.kind == "audio", self._state.last_seq
         useful = min(STALE, MAX_AUDIO_AGE + round(self.round_trip / SOUND_INTERVAL))
+        if self.compact is not None:
+            useful = MAX_COMPACT_AGE
         for seq in seqs:
             if sound and newest - seq & 0xFFFF > useful:
                 continue
@@ -367,9 +402,11 @@ class DownTrack:
             layer.needs_keyframe = True
 
     def close(self) -> None:
-        self.standby(OFF)
+        self._set_standby([])
         if self.target is not None:
             self.target.detach(self)
         if self.current is not None:
             self.current.detach(self)
-        self.current = self.target = self._pending_report = None
+        if self.compact is not None:
+            self.compact.close()
+        self.current = self.target = self.compact = self._pending_report = None

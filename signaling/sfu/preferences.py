@@ -10,7 +10,10 @@ OFF = -1  # no layer
 
 @dataclass(slots=True)
 class VideoPreference:
-    """`quality` 0..2 or the size of the picture in pixels; `frames` a second, 0 for all."""
+    """`quality` 0..2 or the size of the picture in pixels; `frames` a second, 0 for all.
+
+    On an audio track, any limit of `frames` asks for compact audio.
+    """
 
     disabled: bool = False
     quality: int | None = None

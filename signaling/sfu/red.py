@@ -12,6 +12,7 @@ from typing import Generic, Protocol, TypeVar
 from signaling.wire.rtp import Packet, unwrap
 
 MAX_BLOCKS = 8  # redundant blocks in one packet; browsers send one or two
+MAX_AGE, MAX_SIZE = 0x3FFF, 0x3FF  # of a block: 14 and 10 bits
 LOSSY, CLEAN = 0.03, 0.01  # loss from which RED is sent, and below which it stops
 CLEAN_DURATION = 10.0  # seconds that a link must have been clean
 MIN_BANDWIDTH = 150_000  # bit/s below which there is no room for RED
@@ -38,7 +39,7 @@ def unpack(payload: bytes) -> tuple[list[Block], bytes] | None:
         if at + 4 > len(payload) or len(heads) >= MAX_BLOCKS:
             return None
         head = int.from_bytes(payload[at : at + 4], "big")
-        heads.append((head >> 10 & 0x3FFF, head & 0x3FF))
+        heads.append((head >> 10 & MAX_AGE, head & MAX_SIZE))
         at += 4
     blocks = []
     for age, size in heads:
@@ -49,9 +50,13 @@ def unpack(payload: bytes) -> tuple[list[Block], bytes] | None:
     return blocks, payload[at:]
 
 
-def pack(payload_type: int, data: bytes) -> bytes:
-    """A redundant payload that repeats nothing."""
-    return bytes((payload_type & 0x7F,)) + data
+def pack(payload_type: int, data: bytes, block: Block | None = None) -> bytes:
+    """A redundant payload that repeats `block`, if there is one and a header can describe it."""
+    primary = bytes((payload_type & 0x7F,))
+    if block is None or not 0 < block.age <= MAX_AGE or len(block.data) > MAX_SIZE:
+        return primary + data
+    head = (0x80 | payload_type) << 24 | block.age << 10 | len(block.data)
+    return head.to_bytes(4, "big") + primary + block.data + data
 
 
 class RedPolicy:

@@ -12,6 +12,8 @@ from signaling.sfu.temporal import ALL
 
 AUDIO_HEADERS = (20 + OVERHEAD) * 8 * 50  # bit/s of headers at fifty packets a second
 MEASURED = 1000  # packets after which it is surely known what temporal layers a stream has
+SMALL_START = 0.4  # seconds, beyond a round trip, that a picture on a long route stays small
+PROMPT_KEYFRAME = 0.6  # seconds within which a publisher that answers requests sends one
 GUESSED_SHARES = (0.5, 0.7, 1.0)
 
 
@@ -24,6 +26,7 @@ class Subscription:
     paused: bool = False  # as the client was told
     short_since: float | None = None  # since when there has been no bandwidth for it
     shown: Option | None = None
+    shown_since: float = 0.0
 
     def best(self, wanted: int, now: float) -> tuple[int, int]:
         """The layer and temporal layer of the last of the track's options."""
@@ -37,6 +40,14 @@ class Subscription:
         level = temporal.level_for(self.preference.frames)
         return layer, level if level < len(temporal.shares) - 1 else ALL
 
+    def starting(self, round_trip: float, now: float) -> bool:
+        """Whether the video is just starting. Never with a publisher that is slow to send a
+        keyframe: beginning with a small layer would mean waiting for two."""
+        began = self.down.began
+        if self.shown is not None and (began or now) - self.shown_since > PROMPT_KEYFRAME:
+            return False
+        return began is None or now - began < SMALL_START + round_trip
+
     def audio_rate(self, now: float) -> float:
         """bit/s that a track of audio takes on the link; 0 for pictures."""
         down, layer = self.down, self.down.audio_layer
@@ -44,6 +55,8 @@ class Subscription:
             return 0.0
         if down.source.muted or not layer.alive(now):
             return 0.0
+        if down.compact is not None:
+            return down.compact.rate
         # A silent microphone sends few packets, and few headers with them.
         return layer.bitrate + min(AUDIO_HEADERS, layer.bitrate)
 

@@ -13,7 +13,7 @@ from collections.abc import Callable, Iterable
 from dataclasses import dataclass, field
 from typing import Protocol
 
-from signaling.sfu import media_path
+from signaling.sfu import media_path, red
 from signaling.sfu.codecs import parse_vp8
 from signaling.sfu.downlink import Downlink
 from signaling.sfu.nack import NackTracker
@@ -35,6 +35,7 @@ TO_PUBLISHER = 0.06  # seconds from a keyframe request to the keyframe
 IDS = {rtp.TRANSPORT_CC: 3, rtp.AUDIO_LEVEL: 1}
 PLAYOUT = 0.4  # seconds of jitter buffer that sound waits for a packet
 RTX = 97  # the payload type of repeats, where they have a stream of their own
+OPUS_20_MS = b"\x78"
 GIVE_UP = 3.0  # seconds without a decodable picture until browsers ask for a keyframe
 
 
@@ -133,6 +134,7 @@ class Camera:
         self.track = UpTrack(sid, "video", "vp8", "", 90000, ["q", "h", "f"])
         self.track.request_keyframes = self.request_keyframes
         self.silent: set[int] = set()
+        self.periods: tuple[int, ...] = ()  # seconds between keyframes, if it ignores requests
         self._wanted = [True] * 3
         self._picture = [0] * 3
         self._tl0 = [0] * 3
@@ -159,6 +161,8 @@ class Camera:
 
     def _send(self, layer: Layer, index: int) -> None:
         key, self._wanted[index] = self._wanted[index], False
+        if self.periods:
+            key = self._picture[index] % (self.periods[index] * FRAMES) == 0
         if key:
             self._place[index] = 0
         place = self._place[index] % 4
@@ -191,21 +195,33 @@ class Camera:
 
 
 class Microphone:
-    def __init__(self, world: World) -> None:
+    """Its frames of `size` bytes are numbered from `first` on; `level` is in -dBov."""
+
+    def __init__(self, world: World, sid: str = "TR_a", first: int = 0) -> None:
         self.world = world
-        self.track = UpTrack("TR_a", "audio", "opus", "", 48000, [])
+        self.track = UpTrack(sid, "audio", "opus", "", 48000, [])
         self.track.layers[0].reset(9)
+        self.track.extension_ids = IDS
         self.sent: dict[int, float] = {}
-        self._seq = 0
+        self.size = 80
+        self.level = lambda: 25
+        self._seq = first
         world.every(0.02, self._send)
 
     def _send(self) -> None:
         self._seq += 1
         self.sent[self._seq] = self.world.now
-        payload = self._seq.to_bytes(4, "big") + bytes(76)
-        packet = rtp.Packet(111, 0, self._seq & 0xFFFF, self._seq * 960, 9, {}, payload)
+        payload = (OPUS_20_MS + self._seq.to_bytes(4, "big")).ljust(self.size, b"\0")
+        level = {IDS[rtp.AUDIO_LEVEL]: bytes((self.level(),))}
+        packet = rtp.Packet(111, 0, self._seq & 0xFFFF, self._seq * 960, 9, level, payload)
         self.track.layers[0].receive(packet, self.world.now)
         self.track.update(self.world.now)
+
+
+def frame_numbers(payload: bytes) -> list[int]:
+    """Of a Microphone's frames in one Opus packet."""
+    starts = range(payload[1] % 64 + 1, len(payload), payload[2]) if payload[0] & 3 else (1,)
+    return [int.from_bytes(payload[at : at + 4], "big") for at in starts]
 
 
 @dataclass
@@ -346,9 +362,16 @@ class Viewer:
         if not packet.payload:
             return
         if packet.payload_type == 111:
-            self.heard.setdefault(int.from_bytes(packet.payload[:4], "big"), now)
+            self._hear(packet.payload)
+        elif packet.payload_type == 63 and (found := red.unpack(packet.payload)):
+            self._hear(found[1], *(block.data for block in found[0]))
         else:
             self.pictures[packet.ssrc].add(seq, packet)
+
+    def _hear(self, *payloads: bytes) -> None:
+        for payload in payloads:
+            for number in frame_numbers(payload):
+                self.heard.setdefault(number, self.world.now)
 
     def _send_feedback(self) -> None:
         if self.feedback:

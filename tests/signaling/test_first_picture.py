@@ -4,6 +4,7 @@ from __future__ import annotations
 
 import pytest
 
+from signaling.sfu.preferences import VideoPreference
 from tests.signaling.link_simulator import Call
 
 SEEDS = range(20)
@@ -57,3 +58,23 @@ def test_nothing_is_sent_twice_after_the_beginning() -> None:
     assert 0 < doubled < 20
     call.run(5)
     assert down.resent == doubled
+
+
+@pytest.mark.usefixtures("media_path")
+@pytest.mark.parametrize("round_trip", [0.0, 0.3])
+@pytest.mark.parametrize("wanted", [0, 1, 2])
+@pytest.mark.parametrize("periods", [(6, 7, 8), (8, 7, 6), (7, 7, 7)])
+def test_no_keyframe_of_a_camera_that_ignores_requests_is_missed(
+    periods: tuple[int, ...], wanted: int, round_trip: float
+) -> None:
+    call = Call(rtx=True)
+    call.cameras[0].periods = periods
+    call.downlink.ready = False
+    call.set_preference(VideoPreference(quality=wanted))
+    call.run(5)
+    call.downlink.begin(round_trip, call.world.now)
+    call.run(4)
+    assert seconds(call) < min(periods) + 0.1
+    since_first, layer = call.picture().layers[-1]
+    assert layer == wanted
+    assert seconds(call) + since_first < periods[wanted] + 0.1

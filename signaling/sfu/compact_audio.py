@@ -1,0 +1,154 @@
+"""Compact audio, for a subscriber whose link is thin or who saves data: only the loudest voices,
+with several Opus frames in each packet. At 20 ms a packet, headers are half of all bytes."""
+
+from __future__ import annotations
+
+import math
+from collections import deque
+from dataclasses import replace
+
+from signaling.sfu import opus, red
+from signaling.sfu.fanout import HEAD
+from signaling.sfu.loudest import SPEECH, Loudest, Voice
+from signaling.sfu.send_history import OVERHEAD
+from signaling.sfu.tracks import Layer, UpTrack
+from signaling.wire import rtcp, rtp
+from signaling.wire.rtp import Packet
+
+THIN, WIDE = 100_000, 150_000  # bit/s below which audio becomes compact, and from which it stops
+VOICE_RATE = 33_000  # bit/s of one voice of the web client, with headers
+MAX_VOICES = 3
+LONG, SHORT = 0.12, 0.06  # seconds in a packet: the most that Opus allows, and on a lossy link
+LOSS_MEMORY = 30.0  # seconds that packets stay short after loss
+MAX_JOINED = 500  # bytes of frames in a packet, so that two fit into one with RED
+MAX_HELD = 160  # packets of a voice that is not selected
+PATIENCE = 0.1  # seconds that an unfinished packet waits for its next frame
+
+
+class CompactAudio:
+    """The compact streams of one subscriber. `requested`: the client has asked for them."""
+
+    def __init__(self) -> None:
+        self.requested = self.thin = False
+        self.duration = LONG
+        self.loudest = Loudest(MAX_VOICES)
+        self.streams: list[CompactStream] = []
+        self._lost_at = -math.inf
+
+    @property
+    def on(self) -> bool:
+        return self.requested or self.thin
+
+    def update(self, limit: float | None, loss: float, now: float) -> None:
+        """Takes the link's limit in bit/s, None if it has none, and its recent loss."""
+        self.thin = limit is not None and limit < (WIDE if self.thin else THIN)
+        if not self.on:
+            return
+        room = MAX_VOICES if limit is None else int(limit // VOICE_RATE)
+        self.loudest.limit = max(1, min(MAX_VOICES, room))
+        if loss > red.LOSSY:
+            self._lost_at = now
+        self.duration = SHORT if now - self._lost_at < LOSS_MEMORY else LONG
+        for stream in self.streams:
+            stream.tick(now)
+
+
+class CompactStream:
+    """Repacks one Opus track into `layer`, which a down track forwards like any other.
+
+    With `redundant`, the packets are RED and each repeats the one before it.
+    """
+
+    def __init__(self, source: UpTrack, link: CompactAudio, redundant: bool) -> None:
+        self.layer = Layer(source, "", 0)
+        self.redundant = redundant
+        self._source, self._link = source, link
+        self._voice = Voice()
+        self._held: deque[tuple[float, Packet]] = deque(maxlen=MAX_HELD)
+        self._frames: list[Packet] = []
+        self._added_at = 0.0
+        self._previous: Packet | None = None
+        self._seq = 0
+        link.streams.append(self)
+        source.layers[0].tap(self)
+
+    @property
+    def rate(self) -> float:
+        """bit/s on the link while the source is sending."""
+        if self._voice not in self._link.loudest:
+            return 0.0
+        payload = self._source.layers[0].bitrate * (2 if self.redundant else 1)
+        return payload + min(payload, (HEAD + OVERHEAD) * 8 / self._link.duration)
+
+    def receive(self, packet: Packet, now: float) -> None:
+        if packet.ssrc != self.layer.ssrc:
+            self._flush(now)
+            self._held.clear()
+            self._previous = None
+            self.layer.reset(packet.ssrc)
+        self._voice.add(self._level(packet), now)
+        held, oldest = self._held, self._voice.needed_from(now)
+        while held and held[0][0] < oldest:
+            held.popleft()
+        held.append((now, packet))
+        if not self._link.loudest.admits(self._voice, now):
+            self._flush(now)
+            return
+        while held:
+            self._add(held.popleft()[1], now)
+
+    def on_sender_report(self, report: rtcp.SenderReport, now: float) -> None:
+        if self.layer.alive(now):
+            self.layer.on_sender_report(report, now)
+
+    def tick(self, now: float) -> None:
+        if self._frames and now - self._added_at > PATIENCE:
+            self._flush(now)
+
+    def close(self) -> None:
+        self._flush(self._added_at)
+        self._source.layers[0].untap(self)
+        self._link.streams.remove(self)
+        self._link.loudest.remove(self._voice)
+
+    def _level(self, packet: Packet) -> int:
+        """Without a stated level, all but DTX counts as speech."""
+        stated = packet.extensions.get(self._source.extension_ids.get(rtp.AUDIO_LEVEL, 0))
+        if stated:
+            return stated[0] & 0x7F
+        return SPEECH if len(packet.payload) > opus.DTX_SIZE else rtp.SILENT
+
+    def _add(self, packet: Packet, now: float) -> None:
+        if self._frames and not self._continues(packet):
+            self._flush(now)
+        self._frames.append(packet)
+        self._added_at = now
+        with_next = (len(self._frames) + 1) * opus.samples(packet.payload)
+        if not opus.joinable(packet.payload) or with_next > round(self._link.duration * opus.RATE):
+            self._flush(now)
+
+    def _continues(self, packet: Packet) -> bool:
+        last, payload = self._frames[-1], packet.payload
+        return (
+            opus.joinable(payload)
+            and payload[0] == last.payload[0]
+            and packet.timestamp == last.timestamp + opus.samples(payload) & 0xFFFFFFFF
+            and len(payload) + sum(len(frame.payload) for frame in self._frames) <= MAX_JOINED
+        )
+
+    def _flush(self, now: float) -> None:
+        frames, self._frames = self._frames, []
+        if not frames or self._source.muted:
+            return
+        self._seq = self._seq + 1 & 0xFFFF
+        payload = opus.join([frame.payload for frame in frames])
+        packet = replace(frames[0], seq=self._seq, payload=payload)
+        previous, self._previous = self._previous, packet
+        if self.redundant and self._source.red is not None:
+            block = None
+            if previous is not None and len(previous.payload) + len(payload) <= red.MAX_SIZE:
+                block = red.Block(
+                    packet.timestamp - previous.timestamp & 0xFFFFFFFF, previous.payload
+                )
+            packet = replace(packet, payload=red.pack(self._source.red.inner, payload, block))
+        self.layer.receive(packet, now)

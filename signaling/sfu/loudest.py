@@ -1,0 +1,105 @@
+"""Selects the loudest voices for a link that cannot carry all of them. Pure.
+
+The choice is made at each packet. One voice more than the limit may be sent for a moment, so that
+the beginning of a sentence is heard before it is known who goes on speaking.
+"""
+
+from __future__ import annotations
+
+import math
+from dataclasses import dataclass
+
+SPEECH = 50  # -dBov: louder than this may be speech
+PAUSE = 0.4  # seconds without speech after which a new sentence begins
+TRIAL = 1.0  # seconds for which a new voice is sent beyond the limit
+SMOOTHING = 0.3  # seconds over which power is averaged
+ADVANTAGE = 4.0  # times the power, 6 dB, that a voice needs to displace another
+LEAD_IN = 0.12  # seconds sent from before the first loud packet: consonants are quiet
+
+
+@dataclass(slots=True, eq=False)
+class Voice:
+    """The recent levels of one track."""
+
+    began: float = -math.inf  # its latest sentence
+    _spoke: float = -math.inf
+    _power: float = 0.0
+    _at: float = -math.inf
+
+    def add(self, level: int, now: float) -> None:
+        """One packet's level in -dBov (RFC 6464)."""
+        self._power, self._at = self.power(now) + 10 ** (-level / 10), now
+        if level <= SPEECH:
+            if not self.speaks(now):
+                self.began = now
+            self._spoke = now
+
+    def power(self, now: float) -> float:
+        return self._power * math.exp((self._at - now) / SMOOTHING)
+
+    def speaks(self, now: float) -> bool:
+        return now - self._spoke < PAUSE
+
+    def begins(self, now: float) -> bool:
+        """Whether its sentence is young enough to be sent from the start, after another's trial."""
+        return self.speaks(now) and now - self.began < TRIAL + PAUSE
+
+    def needed_from(self, now: float) -> float:
+        """The time of the oldest packet to send if this voice is selected now."""
+        return (self.began if self.begins(now) else now) - LEAD_IN
+
+
+class Loudest:
+    """Up to `limit` voices are sent however quiet they are."""
+
+    def __init__(self, limit: int) -> None:
+        self.limit = limit
+        self._selected: list[Voice] = []
+        self._trial: Voice | None = None
+        self._tried: dict[Voice, float] = {}  # when each one's last trial began
+
+    def __contains__(self, voice: Voice) -> bool:
+        return voice in self._selected or voice is self._trial
+
+    def admits(self, voice: Voice, now: float) -> bool:
+        """Whether to send the packet that was just added to `voice`."""
+        while len(self._selected) > self.limit:
+            self._selected.remove(self._weakest(now))
+        if self._trial is not None:
+            self._judge(self._trial, now)
+        if voice in self:
+            return True
+        if len(self._selected) < self.limit:
+            self._selected.append(voice)
+        elif self._trial is None:
+            new = voice.begins(now) and self._tried.get(voice, -math.inf) < voice.began
+            if new or self._beats(voice, self._weakest(now), now):
+                self._trial, self._tried[voice] = voice, now
+        return voice in self
+
+    def remove(self, voice: Voice) -> None:
+        self._tried.pop(voice, None)
+        if voice in self._selected:
+            self._selected.remove(voice)
+        if voice is self._trial:
+            self._trial = None
+
+    def _judge(self, voice: Voice, now: float) -> None:
+        """Ends the trial when its time is over, or as soon as one of the two is silent."""
+        if len(self._selected) >= self.limit:
+            weakest = self._weakest(now)
+            if weakest.speaks(now) and voice.speaks(now) and now - self._tried[voice] < TRIAL:
+                return
+            if self._beats(voice, weakest, now):
+                self._selected.remove(weakest)
+        if len(self._selected) < self.limit:
+            self._selected.append(voice)
+        self._trial = None
+
+    def _weakest(self, now: float) -> Voice:
+        return min(self._selected, key=lambda voice: (voice.speaks(now), voice.power(now)))
+
+    @staticmethod
+    def _beats(voice: Voice, other: Voice, now: float) -> bool:
+        ours = voice.speaks(now), voice.power(now)
+        return ours > (other.speaks(now), ADVANTAGE * other.power(now))

@@ -1,0 +1,208 @@
+"""What a subscriber hears as compact audio: the real Downlink, in virtual time."""
+
+from __future__ import annotations
+
+import random
+from collections.abc import Callable
+
+import av
+import numpy as np
+import pytest
+
+from signaling.sfu import opus, red
+from signaling.sfu.downlink import Downlink
+from signaling.sfu.preferences import VideoPreference
+from signaling.sfu.tracks import UpTrack
+from signaling.wire import rtp
+from tests.signaling.link_simulator import IDS, Call, Microphone, frame_numbers
+
+pytestmark = pytest.mark.usefixtures("media_path")
+
+SAVING = VideoPreference(frames=10)
+LOUD, NOISE = 25, 70
+
+
+def narrow(call: Call, loss: float = 0.05) -> Call:
+    for link in (call.down, call.up):
+        link.rate, link.delay, link.loss = 48_000, 0.5, loss
+    return call
+
+
+def listener(seed: int = 1, cameras: int = 0, saving: bool = True) -> Call:
+    """The voice has the 24 kbit/s of the web client."""
+    call = Call(seed, cameras)
+    call.microphone.size = 60
+    if saving:
+        call.downlink.set_preference("TR_a", SAVING)
+    return call
+
+
+def add_voice(call: Call, level: Callable[[float], int], number: int) -> Microphone:
+    voice = Microphone(call.world, f"TR_a{number}", first=number * 100_000)
+    voice.size, voice.level = 60, lambda: level(call.time)
+    call.downlink.add(voice.track, ())
+    call.downlink.bind(voice.track.sid, 111, IDS)
+    return voice
+
+
+def heard(call: Call, voice: Microphone, first: float, last: float) -> float:
+    said = [number for number, at in voice.sent.items() if first <= at - call.start < last]
+    return sum(number in call.viewer.heard for number in said) / len(said)
+
+
+def rate(call: Call, seconds: float) -> float:
+    before = call.down.octets
+    call.run(seconds)
+    return (call.down.octets - before) * 8 / seconds
+
+
+def subscriber(track: UpTrack, recorder: bool = False) -> tuple[Downlink, list[rtp.Packet]]:
+    """It asks for compact audio; the list fills with what it is sent."""
+    packets: list[rtp.Packet] = []
+    link = Downlink(lambda data: packets.extend(filter(None, [rtp.parse(data)])), lambda _: None)
+    link.unlimited = recorder
+    link.add(track, ())
+    link.bind(track.sid, 111, {})
+    link.set_preference(track.sid, SAVING)
+    link.begin(0.0, 0.0)
+    return link, packets
+
+
+def repacked(payloads: list[bytes], slots: list[int] | None = None) -> list[rtp.Packet]:
+    """`slots` are the packets' places in time, in steps of 20 ms."""
+    track = UpTrack("TR_a", "audio", "opus", "", 48000, [])
+    link, packets = subscriber(track)
+    for seq, payload in enumerate(payloads):
+        stamp = 960 * (slots[seq] if slots else seq)
+        track.layers[0].receive(rtp.Packet(111, 0, seq, stamp, 9, {}, payload), seq * 0.02)
+    link.tick(1000.0)
+    return packets
+
+
+@pytest.mark.parametrize("bitrate", [10_000, 24_000, 128_000])
+def test_libopus_decodes_joined_frames_to_the_same_samples(bitrate: int) -> None:
+    encoder = av.CodecContext.create("libopus", "w")
+    encoder.sample_rate, encoder.layout, encoder.format = 48000, "mono", "s16"
+    encoder.bit_rate = bitrate
+    noise = np.random.default_rng(1).normal(0, 3000, (1, 48000)).astype(np.int16)
+    frame = av.AudioFrame.from_ndarray(noise, "s16", "mono")
+    frame.sample_rate = 48000
+    payloads = [bytes(packet) for packet in encoder.encode(frame)]
+
+    def decoded(packets: list[bytes]) -> bytes:
+        decoder = av.CodecContext.create("libopus", "r")
+        frames = (frame for data in packets for frame in decoder.decode(av.Packet(data)))
+        return b"".join(frame.to_ndarray().tobytes() for frame in frames)
+
+    assert decoded([packet.payload for packet in repacked(payloads)]) == decoded(payloads)
+    assert decoded([opus.join(payloads[-6:])]) == decoded(payloads[-6:]) != b""
+
+
+def test_a_gap_another_mode_and_silence_each_end_a_packet() -> None:
+    hybrid, celt, silence = b"\x78abc", b"\xf8abc", b"\xf8"
+    packets = repacked([hybrid] * 3 + [celt] * 2 + [silence, celt], [0, 1, 3, 4, 5, 6, 30])
+    assert [packet.timestamp // 960 for packet in packets] == [0, 3, 4, 6, 30]
+    assert packets[3].payload == silence
+
+
+def test_noise_in_place_of_opus_makes_no_oversized_packet() -> None:
+    chance = random.Random(1)
+    sizes = (0, 1, 2, 3, 250, 1200)
+    noise = [bytes((n // 8,)) + chance.randbytes(chance.choice(sizes)) for n in range(2048)]
+    assert max(len(packet.payload) for packet in repacked(noise)) == 1201
+
+
+def test_saving_data_cuts_two_fifths_and_switching_loses_nothing() -> None:
+    call = listener(saving=False)
+    assert rate(call, 5) > 48_000
+    call.downlink.set_preference("TR_a", SAVING)
+    assert rate(call, 5.05) < 30_000
+    call.downlink.set_preference("TR_a", VideoPreference())
+    assert rate(call, 5) > 48_000
+    assert call.sound_lost(0.1, 14) == 0
+    assert not call.microphone.track.layers[0].fanout.state.intercept, "back on the native path"
+
+
+def test_nothing_passes_while_muted() -> None:
+    call = listener()
+    for muted in (False, True, False):
+        call.microphone.track.set_muted(muted, call.world.now)
+        call.run(2)
+    assert heard(call, call.microphone, 2.01, 3.99) == 0
+    assert heard(call, call.microphone, 4.01, 5.5) == 1
+
+
+@pytest.mark.parametrize("seed", [1, 2, 3])
+@pytest.mark.parametrize(("cameras", "saving"), [(0, True), (0, False), (1, False)])
+def test_48_kbit_lose_no_more_than_the_line_does(seed: int, cameras: int, saving: bool) -> None:
+    call = listener(seed, cameras, saving)
+    call.run(2)
+    narrow(call).run(18)
+    assert rate(call, 62) < 36_000, "a quarter is left for papers and votes"
+    assert call.sound_lost(20, 80) < 0.07
+
+
+def test_audio_is_as_before_once_the_line_is_wide() -> None:
+    call = narrow(listener(saving=False), loss=0)
+    call.run(20)
+    assert rate(call, 10) < 36_000
+    call.down.rate = None
+    call.run(30)
+    assert rate(call, 5) > 48_000
+
+
+def test_a_wide_lossy_line_gets_each_compact_packet_twice() -> None:
+    call = listener()
+    call.downlink.remove("TR_a")
+    call.microphone.track.take_red(63, 111)
+    call.downlink.add(call.microphone.track, ())
+    call.downlink.bind("TR_a", 63, IDS, redundant=True)
+    call.downlink.set_preference("TR_a", SAVING)
+    call.down.loss, call.down.delay = 0.1, 0.4
+    call.run(62)
+    assert call.sound_lost(30, 60) < 0.02
+
+
+def test_a_block_too_old_for_its_header_is_left_out() -> None:
+    assert red.unpack(red.pack(111, b"new", red.Block(1 << 14, b"old"))) == ([], b"new")
+
+
+@pytest.mark.parametrize("gap", [1.0, 0.0, -0.5])
+def test_the_next_speaker_is_heard_from_before_the_first_loud_packet(gap: float) -> None:
+    call = narrow(listener(), loss=0)
+    call.microphone.level = lambda: LOUD if call.time < 20 - gap else NOISE
+    others = [add_voice(call, lambda _: NOISE, number) for number in range(1, 5)]
+    second = add_voice(call, lambda at: LOUD + 10 if at >= 20 else NOISE, 5)
+    call.run(27)
+    assert heard(call, call.microphone, 15, 20 - gap) == 1
+    assert heard(call, second, 19.9, 25) == 1
+    assert not any(heard(call, other, 15, 25) for other in others)
+
+
+def test_two_who_interrupt_at_once_are_both_heard_to_begin() -> None:
+    call = listener()
+    talking = [call.microphone, *(add_voice(call, lambda _: LOUD, number) for number in (1, 2))]
+    late = [add_voice(call, lambda at: LOUD if at >= 5 else NOISE, number) for number in (3, 4)]
+    call.run(11)
+    assert [heard(call, voice, 4.9, 5.9) for voice in late] == [1, 1]
+    assert [heard(call, voice, 8, 10) for voice in late] == [0, 0]
+    assert [heard(call, voice, 1, 10) for voice in talking] == [1, 1, 1]
+
+
+def test_a_faint_voice_displaces_fainter_ones() -> None:
+    call = listener()
+    for number in (1, 2):
+        add_voice(call, lambda _: 80, number)
+    faint = add_voice(call, lambda at: 60 if at >= 3 else 80, 3)
+    call.run(6)
+    assert heard(call, faint, 1, 2) == 0
+    assert heard(call, faint, 3, 5) == 1
+
+
+def test_the_recorder_gets_every_voice_unchanged() -> None:
+    call = narrow(listener())
+    voices = [add_voice(call, lambda _: NOISE, number) for number in range(1, 6)]
+    recorded = [subscriber(voice.track, recorder=True) for voice in voices]
+    call.run(5)
+    for voice, (_, packets) in zip(voices, recorded, strict=True):
+        assert [frame_numbers(one.payload) for one in packets] == [[n] for n in voice.sent]
