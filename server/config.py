@@ -102,6 +102,7 @@ class Config:
     voice: VoiceSettings
     seat: str  # of a process under a supervisor: never held by two living ones
     instance: str = field(default_factory=lambda: secrets.token_hex(8))
+    own_engine: bool = False  # the media engine is known to be ours, not a LiveKit server
 
     @property
     def tls(self) -> bool:
@@ -153,6 +154,7 @@ class Config:
             livekit_url=read.text("LIVEKIT_URL") or engine_url,
             livekit_internal_url=read.text("LIVEKIT_INTERNAL_URL")
             or f"http{engine_secure}://{engine}:{media_port}",
+            own_engine=names_own_engine(env),
             livekit_api_key=read.text("LIVEKIT_API_KEY"),
             livekit_api_secret=Secret(read.secret("LIVEKIT_API_SECRET")),
             recorder_service_key=Secret(read.secret("CHIBO_SERVICE_KEY")),
@@ -299,3 +301,13 @@ def _origin(read: SettingsReader, name: str, default: str) -> str:
 def _default_session_capacity() -> int:
     cores = len(os.sched_getaffinity(0))
     return max(SESSIONS_PER_CORE * cores, ON_TWO_CORES if cores > 1 else 0)
+
+
+def names_own_engine(env: Mapping[str, str]) -> bool:
+    """Whether the settings name our own media engine.
+
+    LIVEKIT_URL alone names somebody else's. Beside a host for ours to listen on it is the address
+    at which browsers find it, unless our processes are sent elsewhere by LIVEKIT_INTERNAL_URL.
+    """
+    ours = env.get("CHIBO_MEDIA_HOST") and not env.get("LIVEKIT_INTERNAL_URL")
+    return bool(ours) or not env.get("LIVEKIT_URL")

@@ -28,7 +28,7 @@ from server.base.errors import Unavailable
 from server.base.keys import ensure_secret, write_secret
 from server.base.settings.reader import settings_reader
 from server.base.texts import say
-from server.config import Config, is_here
+from server.config import Config, is_here, names_own_engine
 from server.ops.backup.restored_copy import require_original
 from server.ops.supervisor import (
     CHIBO,
@@ -398,15 +398,8 @@ async def check_storage(config: Config) -> None:
 
 
 def runs_engine(env: Mapping[str, str]) -> bool:
-    """Whether `serve` runs our own media engine.
-
-    LIVEKIT_URL alone names somebody else's. Beside a host for ours to listen on it is the address
-    at which browsers find it, unless our processes are sent elsewhere by LIVEKIT_INTERNAL_URL.
-    """
-    if _kind(env) != "cell":
-        return False
-    ours = env.get("CHIBO_MEDIA_HOST") and not env.get("LIVEKIT_INTERNAL_URL")
-    return bool(ours) or not env.get("LIVEKIT_URL")
+    """Whether `serve` runs our own media engine."""
+    return _kind(env) == "cell" and names_own_engine(env)
 
 
 def _kind(env: Mapping[str, str]) -> str:

@@ -20,6 +20,7 @@ export const installation: Installation = {
   helper_phone: '0900000199',
   sso_label: null,
   demo: false,
+  compact_audio: true,
   web_bundle: 'a'.repeat(64),
   seal: key,
   witness: null,

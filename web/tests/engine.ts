@@ -11,6 +11,7 @@ import {
   SignalResponse,
   TrackInfo,
   TrackPublishedResponse,
+  type UpdateTrackSettings,
 } from '@livekit/protocol';
 import { vi } from 'vitest';
 
@@ -71,6 +72,9 @@ export function engine(...answers: boolean[]) {
     senders: [] as Sender[],
     /** What the engine was told of each track, by the id of its source: whether it is muted. */
     muted: new Map<string, boolean>(),
+    /** The tracks of others that the client does not want, and how it wants the rest. */
+    declined: new Set<string>(),
+    settings: new Map<string, UpdateTrackSettings>(),
     /** Something that the engine says by itself. */
     say: (_: SignalResponse['message']) => {},
   };
@@ -157,6 +161,11 @@ export function engine(...answers: boolean[]) {
       const { message } = SignalRequest.fromBinary(new Uint8Array(bytes));
       if (message.case === 'offer') {
         this.#answer(message.value.id);
+      } else if (message.case === 'subscription') {
+        const { trackSids, subscribe } = message.value;
+        for (const sid of trackSids) seen.declined[subscribe ? 'delete' : 'add'](sid);
+      } else if (message.case === 'trackSetting') {
+        for (const sid of message.value.trackSids) seen.settings.set(sid, message.value);
       } else if (message.case === 'addTrack') {
         const { cid, source, type } = message.value;
         const track = new TrackInfo({ sid: `TR_${cid}`, source, type });

@@ -5,6 +5,8 @@ import {
   ParticipantUpdate,
   TrackInfo,
   TrackSource,
+  TrackType,
+  VideoQuality,
 } from '@livekit/protocol';
 import { setLogLevel } from 'livekit-client';
 import { afterEach, expect, test, vi } from 'vitest';
@@ -352,4 +354,26 @@ test('the chosen microphone is remembered by id or name, and used whenever it is
   expect(devices.chosen('audioinput'), 'plugged in elsewhere it has another id').toBe('u2');
   await vi.waitFor(() => expect(asked.at(-1)).toBe('u2'));
   devices.choose('audioinput', '');
+});
+
+test('saving data asks for compact audio, and for the small camera of the floor alone', async () => {
+  const seen = engine();
+  room = new MediaRoom(token);
+  await room.join({ ...listening, pictures: false, speaker: true });
+  const participants = ['p02', 'p03'].map((person) => {
+    const tracks = [
+      { sid: `voice-${person}`, type: TrackType.AUDIO, source: TrackSource.MICROPHONE },
+      { sid: `camera-${person}`, type: TrackType.VIDEO, source: TrackSource.CAMERA },
+    ];
+    return new ParticipantInfo({ sid: person, identity: `${person}.a`, state: 2, tracks });
+  });
+  seen.say({ case: 'update', value: new ParticipantUpdate({ participants }) });
+  await vi.waitFor(() => expect([...seen.declined]).toEqual(['camera-p02', 'camera-p03']));
+  await vi.waitFor(() => expect(seen.settings.get('voice-p03')?.fps).toBe(10));
+
+  room.follow({ floor: null, chair: 'p02' });
+  await vi.waitFor(() => expect([...seen.declined]).toEqual(['camera-p03']));
+  room.follow({ floor: { person: 'p03' } as never, chair: 'p02' });
+  await vi.waitFor(() => expect([...seen.declined]).toEqual(['camera-p02']));
+  await vi.waitFor(() => expect(seen.settings.get('camera-p03')?.quality).toBe(VideoQuality.LOW));
 });

@@ -118,6 +118,7 @@ def describe_installation(services: Services, witness: Witness) -> models.Instal
         helper_phone=config.helper_phone,
         demo=config.demo,
         sso_label=config.sso.label if config.sso else None,
+        compact_audio=config.own_engine,
         web_bundle=services.web_bundle,
         seal=signing_key,
         witness=witness.key,

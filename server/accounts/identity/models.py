@@ -58,6 +58,7 @@ class Installation(Model):
     helper_phone: str
     demo: bool
     sso_label: str | None = None  # what people call the OpenID provider, if there is one
+    compact_audio: bool = False  # the media engine is ours, on which saving data costs less
     web_bundle: str  # SHA-256 of the web bundle served
     seal: SigningKey  # signs heads and acknowledgements
     witness: SigningKey | None  # the upper committee's, which countersigns heads

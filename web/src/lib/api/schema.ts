@@ -12134,6 +12134,11 @@ export interface components {
              * @default null
              */
             sso_label: string | null;
+            /**
+             * Compact Audio
+             * @default false
+             */
+            compact_audio: boolean;
             /** Web Bundle */
             web_bundle: string;
             seal: components["schemas"]["SigningKey"];

@@ -6,7 +6,10 @@ import type { MediaToken } from '$lib/api/types';
 export interface JoinOptions {
   camera: boolean;
   microphone: boolean;
+  /** False saves data: no cameras of others, and compact audio. */
   pictures: boolean;
+  /** Without `pictures`: the speaker's camera all the same, in its smallest layer. */
+  speaker?: boolean;
   /** In the meeting room, whose own device gives picture and sound: this one joins no media. */
   here?: boolean;
 }

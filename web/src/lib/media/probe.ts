@@ -46,5 +46,8 @@ export const COST_KBPS = {
   good: 670 + 450 + 4 * 60 + 60,
   /** Small pictures only. */
   fair: 220 + 160 + 4 * 60 + 60,
-  listenOnly: 45,
 } as const;
+
+/** Megabytes in an hour of speech, both ways: `make bench ARGS=data`, rounded up. */
+export const savingCosts = (compactAudio = false) =>
+  compactAudio ? { listenOnly: 20, speakerOnly: 50 } : { listenOnly: 45, speakerOnly: 80 };

@@ -31,6 +31,8 @@ import { StatsMeter } from './stats';
 import { shareScreen } from './screen-share';
 import { toMediaParticipant, type MediaParticipant } from './participant';
 import { RemoteAudio } from './remote-audio';
+import type { JoinOptions } from './join-options';
+import { Subscriptions, type Turn } from './subscriptions';
 import { TabLock } from './tab-lock';
 import { screenCaptureErrorOf, captureErrorOf, type CaptureError } from './capture-errors';
 
@@ -93,7 +95,8 @@ export class MediaRoom {
   #room: Room | null = null;
   #camera: Camera | null = null;
   #unwatch = () => {};
-  #wanted = $state({ camera: false, microphone: false, pictures: true });
+  #wanted = $state<JoinOptions>({ camera: false, microphone: false, pictures: true });
+  #subscriptions = new Subscriptions();
   #meter = new StatsMeter();
   #pictures: VideoPause = initialVideoPause;
   #timer = 0;
@@ -136,8 +139,7 @@ export class MediaRoom {
     this.#turn = new TabLock(session, () => void this.here());
   }
 
-  /** `pictures: false` is "listen only": no camera, no pictures from others. */
-  async join(wanted: { camera: boolean; microphone: boolean; pictures: boolean }) {
+  async join(wanted: JoinOptions) {
     this.#wanted = { ...wanted };
     this.#left = false;
     this.#since = Date.now();
@@ -266,6 +268,12 @@ export class MediaRoom {
   async use(kind: Kind, id: string) {
     devices.choose(kind, id);
     await this.#device(() => this.#room?.switchActiveDevice(kind, id || 'default', id !== ''));
+  }
+
+  /** Tells whose turn it is, for a member who sees only the speaker. */
+  follow(turn: Turn) {
+    this.#subscriptions.turn = turn;
+    this.#allow();
   }
 
   /** Must be called from a press. */
@@ -467,6 +475,9 @@ export class MediaRoom {
 
   #listen(room: Room) {
     for (const event of CHANGES) room.on(event, this.#draw);
+    // Before media flows: a second of unwanted pictures would block a thin line for much longer.
+    room.on(RoomEvent.SignalConnected, () => this.#allow());
+    room.on(RoomEvent.TrackSubscribed, (_, one) => this.#subscriptions.subscribed(one));
     room.on(RoomEvent.TrackPublished, () => this.#allow());
     room.on(RoomEvent.TrackSubscribed, (track, _, from) => this.#hear(track, from));
     room.on(RoomEvent.TrackUnsubscribed, (track) => this.#unhear(track));
@@ -541,15 +552,7 @@ export class MediaRoom {
 
   /** Pictures are asked for only when they are wanted and the connection carries them. */
   #allow() {
-    for (const one of this.#room?.remoteParticipants.values() ?? []) {
-      for (const publication of one.videoTrackPublications.values()) {
-        // A shared page is content, not company: who only listens still sees it.
-        const screen = publication.source === Track.Source.ScreenShare;
-        const want = !this.paused && (screen || this.#wanted.pictures);
-        // Not setEnabled: that would also ask for pictures which no tile shows.
-        if (publication.isDesired !== want) publication.setSubscribed(want);
-      }
-    }
+    if (this.#room) this.#subscriptions.update(this.#room, this.#wanted, this.paused);
   }
 
   async #measure() {
@@ -560,6 +563,8 @@ export class MediaRoom {
       this.quality = 'none';
       return;
     }
+    this.#subscriptions.noteSpeaker(room);
+    this.#allow();
     const tracks = [...room.remoteParticipants.values(), room.localParticipant].flatMap((one) =>
       [...one.trackPublications.values()].flatMap((publication) => publication.track ?? []),
     );

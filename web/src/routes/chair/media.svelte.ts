@@ -42,7 +42,7 @@ export function joinMedia(live: LiveSession): { readonly room: MediaRoom | null 
   });
   $effect(() => {
     const [own, seen] = [media, live.view];
-    if (seen) untrack(() => own?.obey(seen));
+    if (seen) untrack(() => (own?.obey(seen), own?.follow(seen)));
   });
   $effect(() => {
     if (media) keepSwitchedOff(session, joining, media);

@@ -1,7 +1,6 @@
 <!-- The test of camera, microphone, speaker and connection before entering the room. -->
 <script lang="ts">
   import { untrack } from 'svelte';
-  import Ear from '@lucide/svelte/icons/ear';
   import Mic from '@lucide/svelte/icons/mic';
   import Play from '@lucide/svelte/icons/play';
   import TriangleAlert from '@lucide/svelte/icons/triangle-alert';
@@ -28,7 +27,7 @@
   import { inApp } from '$lib/media/in-app';
   import { saveJoinOptions } from '$lib/media/join-options';
   import { megabytesPerHour } from '$lib/media/connection-quality';
-  import { COST_KBPS, probe, rateProbe } from '$lib/media/probe';
+  import { COST_KBPS, probe, rateProbe, savingCosts } from '$lib/media/probe';
   import { go, router } from '$lib/router.svelte';
   import { acquireSession } from '$lib/session/connections.svelte';
   import { reactiveNow } from '$lib/clock.svelte';
@@ -68,13 +67,8 @@
   const oneRoom = $derived(view?.mode === 'in_room');
   const here = $derived(view?.people.filter((person) => person.connected).length ?? 0);
   const left = $derived(view ? until(view.starts_at, reactiveNow()) : null);
-  const cost = $derived(
-    number(
-      megabytesPerHour(
-        line === 'poor' ? COST_KBPS.listenOnly : COST_KBPS[line === 'good' ? 'good' : 'fair'],
-      ),
-    ),
-  );
+  const saving = $derived(savingCosts(self.installation?.compact_audio));
+  const cost = $derived(number(megabytesPerHour(COST_KBPS[line === 'good' ? 'good' : 'fair'])));
 
   function play() {
     playing = true;
@@ -99,9 +93,10 @@
     if (oneRoom) untrack(() => join(false));
   });
 
-  function join(pictures: boolean) {
+  function join(pictures: boolean, speaker = false) {
     saveJoinOptions(id, {
       pictures,
+      ...(speaker && { speaker }),
       ...(oneRoom && { here: true }),
       camera: pictures && check.camera && blur.state !== 'failed',
       microphone: chairs && pictures && check.microphone,
@@ -206,10 +201,15 @@
   <div class="foot">
     <div>
       <Button kind="primary" wide onclick={() => join(true)}>{t('ready')}</Button>
-      <Button kind="quiet" wide onclick={() => join(false)}>
-        {#snippet icon()}<Ear size={26} />{/snippet}
-        <span class="two"><b>{t('listenOnly')}</b><span>{t('listenOnlyWhy')}</span></span>
-      </Button>
+      <div class="saving">
+        {#each ['listenOnly', 'speakerOnly'] as const as mode (mode)}
+          <Button kind="quiet" wide onclick={() => join(false, mode === 'speakerOnly')}>
+            <span class="two"><b>{t(mode)}</b><span>{t('hourly', { mb: saving[mode] })}</span></span
+            >
+          </Button>
+        {/each}
+      </div>
+      <p>{t('savingWhy')}</p>
     </div>
   </div>
 {/if}
@@ -302,10 +302,23 @@
       position: static;
     }
   }
+  .saving {
+    display: grid;
+    grid-template-columns: repeat(auto-fit, minmax(8rem, 1fr));
+    gap: 10px;
+  }
+  .saving > :global(.button) {
+    padding-inline: 4px;
+  }
+  .foot p {
+    margin-block: -4px;
+    text-align: center;
+    font-size: 1rem;
+    color: var(--ink-2);
+  }
   .two {
     display: flex;
     flex-direction: column;
-    text-align: left;
     line-height: 1.35;
   }
   .two span {

@@ -104,7 +104,7 @@
   });
   $effect(() => {
     const [own, seen] = [media, live.view];
-    if (seen) untrack(() => own?.obey(seen));
+    if (seen) untrack(() => (own?.obey(seen), own?.follow(seen)));
   });
   $effect(() => {
     if (media && joining) keepSwitchedOff(id, joining, media);
