@@ -9,7 +9,7 @@ import pytest
 
 from server.demo.run import per_installation_setting
 from tests.bench.ballots import databases
-from tests.e2e.stack import Stack
+from tests.e2e.stack import Stack, started
 from tests.interop.minio_rig import Minio
 from tests.recording.recorder_rig import KEY, SECRET, livekit_server, redis_server, running
 
@@ -17,12 +17,8 @@ from tests.recording.recorder_rig import KEY, SECRET, livekit_server, redis_serv
 @pytest.fixture
 def stack(tmp_path: Path) -> Iterator[Stack]:
     """A demo of its own for one test."""
-    made = Stack(tmp_path)
-    try:
-        made.start()
+    with started(tmp_path) as made:
         yield made
-    finally:
-        made.stop()
 
 
 @pytest.fixture(scope="module", params=os.environ.get("CHIBO_TEST_SITES", "scaled").split(","))

@@ -2,12 +2,24 @@
 
 import asyncio
 from collections.abc import Awaitable, Callable
+from contextlib import AsyncExitStack
 from typing import Any
 
 from server.demo.headless import Account, HeadlessMember, ServerRefused
+from tests.e2e.stack import Stack
 
 Hook = Callable[[HeadlessMember], Awaitable[None]]
 PATIENCE = 60.0  # seconds; a guard, not a claim
+
+
+async def join_headless(stack: Stack, name: str, leaving: AsyncExitStack) -> HeadlessMember:
+    """Somebody enters the demo's session without a screen, and stays until `leaving` closes."""
+    account = await stack.account(name)
+    leaving.push_async_callback(account.close)
+    member = HeadlessMember(account, (await account.get("/api/sessions"))["sessions"][0]["id"])
+    leaving.push_async_callback(member.leave)
+    await member.join()
+    return member
 
 
 def step(member: HeadlessMember) -> dict[str, Any]:

@@ -8,8 +8,8 @@ import subprocess
 import sys
 import time
 import urllib.request
-from collections.abc import Callable
-from contextlib import suppress
+from collections.abc import Callable, Iterator
+from contextlib import contextmanager, suppress
 from dataclasses import dataclass
 from pathlib import Path
 from typing import Any
@@ -195,6 +195,16 @@ class Stack:
                 return
             time.sleep(0.1)
         raise TimeoutError(f"not within {seconds} s:\n{self.log.read_text()[-4000:]}")
+
+
+@contextmanager
+def started(data: Path, **env: str) -> Iterator[Stack]:
+    stack = Stack(data, **env)
+    try:
+        stack.start()
+        yield stack
+    finally:
+        stack.stop()
 
 
 def answers(url: str) -> bool:

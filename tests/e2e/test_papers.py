@@ -8,7 +8,7 @@ import pytest
 from playwright.async_api import Locator, expect
 
 from server.demo.headless import HeadlessMember
-from tests.e2e.drive import PATIENCE, everyone, press_next
+from tests.e2e.drive import PATIENCE, everyone, join_headless, press_next
 from tests.e2e.meeting import (
     CALM,
     CHAIR,
@@ -76,19 +76,8 @@ async def reads_alone(sen: Screen) -> None:
 
 async def test_members_follow_the_shown_paper_or_browse_and_return(stack: Stack) -> None:
     async with AsyncExitStack() as leaving:
-
-        async def join(name: str) -> HeadlessMember:
-            account = await stack.account(name)
-            leaving.push_async_callback(account.close)
-            member = HeadlessMember(
-                account, (await account.get("/api/sessions"))["sessions"][0]["id"]
-            )
-            leaving.push_async_callback(member.leave)
-            await member.join()
-            return member
-
         names = (CHAIR, SECRETARY, DEPUTY, LOI, THINH, XUAN, *WITHOUT_SCREEN)
-        members = await asyncio.gather(*map(join, names))
+        members = await asyncio.gather(*(join_headless(stack, name, leaving) for name in names))
         leader, path = members[0], f"/phien/{members[0].session_id}"
         document = await attach_report(leader)
         browser = await leaving.enter_async_context(chromium(CALM))

@@ -1,0 +1,65 @@
+"""A member takes part over 48 kbit/s with a round trip of 1 s and 5 % loss, in both directions."""
+
+import re
+import time
+from collections.abc import Iterator
+from contextlib import contextmanager
+from pathlib import Path
+
+import pytest
+from playwright.async_api import expect
+
+from tests.e2e.drive import PATIENCE, press_next
+from tests.e2e.stack import Stack, started
+from tests.e2e.test_papers import attach_report, marks, paper
+from tests.e2e.thin_line import LISTEN, behind_relay
+
+pytestmark = [pytest.mark.browser, pytest.mark.long, pytest.mark.timeout(600)]
+
+
+@pytest.fixture
+def stack(tmp_path: Path) -> Iterator[Stack]:
+    with started(tmp_path, CHIBO_MEDIA_WORKERS="1") as made:  # and so one UDP port
+        yield made
+
+
+@contextmanager
+def within(seconds: float, what: str) -> Iterator[None]:
+    began = time.monotonic()
+    yield
+    took = time.monotonic() - began
+    print(f"{what}: {took:.1f} s")
+    assert took < seconds, what
+
+
+async def test_a_member_hears_follows_the_paper_and_votes(stack: Stack) -> None:
+    ports = stack.media_port, int(stack.env["CHIBO_MEDIA_UDP_PORT"])
+    async with behind_relay(stack, *ports) as session:
+        sen, leader = session.member, session.members[0]
+        await attach_report(leader)
+        await sen.look("data-modes")
+        for way in (session.line.up, session.line.down):
+            way.rate, way.delay, way.loss = 48_000, 0.5, 0.05
+        with within(60, "first sound"):
+            await sen.press(re.compile(f"^{LISTEN}"))
+            await sen.hears()
+        with within(120, "roll call and paper"):
+            await session.call_roll()
+            await expect(paper(sen)).to_contain_text("BÁO CÁO THÁNG 11")
+        await paper(session.chair).get_by_text("Nước sạch.").click()
+        with within(20, "following the paper"):
+            await marks(sen, "Nước sạch.")
+
+        understood = await session.understood(30)
+        print(f"STOI: {understood:.2f}")
+
+        while (leader.view["motion"] or {}).get("state") != "open":
+            asks = leader.view["next"]["act"]["code"] == "conclude"
+            await press_next(leader, **({"text": "Chi bộ thống nhất."} if asks else {}))
+        with within(45, "vote"):
+            await sen.vote("Tán thành")
+        await leader.until(lambda view: len(view["motion"]["ballots"]) == 1, PATIENCE)
+        await sen.hears()
+        assert understood > 0.75
+        assert await sen.page.evaluate("peers.size") == 1, "the media connection was lost"
+        assert sen.troubles + sen.complaints == []

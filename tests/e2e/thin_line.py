@@ -1,0 +1,111 @@
+"""A session whose chair speaks without a pause, and a member all of whose traffic, media, HTTP and
+WebSockets, passes through one relay."""
+
+import asyncio
+import subprocess
+from collections.abc import AsyncIterator
+from contextlib import AsyncExitStack, asynccontextmanager
+from dataclasses import dataclass
+from pathlib import Path
+
+import numpy as np
+
+from server.demo.headless import HeadlessMember
+from tests.bench import speech
+from tests.e2e.drive import everyone, join_headless, press_next, start_roll_call
+from tests.e2e.meeting import CALM, CHAIR, DEPUTY, LOI, SECRETARY, SEN, THINH, WITHOUT_SCREEN, XUAN
+from tests.e2e.screens import DESKTOP, PHONE, Screen, chromium
+from tests.e2e.stack import Stack
+from tests.relay import Relay, relay
+from tests.slow_tcp import shared_tcp
+
+LISTEN, SPEAKER = "Chỉ nghe", "Xem người nói"
+# The relay is the only candidate of the engine that the browser learns.
+THROUGH_RELAY = r"""port => {
+  const peer = RTCPeerConnection.prototype, { setRemoteDescription } = peer;
+  const relay = `a=candidate:1 1 udp 2130706431 127.0.0.1 ${port} typ host\r\n`;
+  peer.addIceCandidate = async () => {};
+  peer.setRemoteDescription = function ({ type, sdp }) {
+    (window.peers ??= new Set()).add(this);
+    sdp = sdp.replace(/a=candidate:.*\r\n/g, '').replace(/a=mid:.*\r\n/, mid => mid + relay);
+    return setRemoteDescription.call(this, { type, sdp });
+  };
+}"""
+RECORD = """async ([rate, seconds]) => {
+  const context = new AudioContext({ sampleRate: rate }), heard = [];
+  const ear = context.createScriptProcessor(8192, 1, 1);
+  for (const { srcObject } of document.querySelectorAll('audio'))
+    context.createMediaStreamSource(srcObject).connect(ear);
+  ear.connect(context.destination);
+  await new Promise(done => ear.onaudioprocess = ({ inputBuffer }) =>
+    heard.push(...inputBuffer.getChannelData(0)) >= rate * seconds && done());
+  await context.close();
+  return heard;
+}"""
+
+
+@dataclass(frozen=True, slots=True)
+class Session:
+    """`members` have no screen; the first of them is the chair's second device."""
+
+    members: list[HeadlessMember]
+    chair: Screen
+    member: Screen
+    line: Relay
+    spoken: speech.Signal
+
+    async def call_roll(self) -> None:
+        """From the waiting room to the first item."""
+        leader, *others = self.members
+        await start_roll_call(leader, others[0].view["me"])
+        await everyone(others, "check_in")
+        await leader.check_in()
+        await self.member.press("Có mặt")
+        await self.member.sees("Đã ghi nhận: đồng chí có mặt")
+        while not leader.view["current_item"]:
+            await press_next(leader)
+
+    async def understood(self, seconds: float) -> float:
+        """STOI of what the member hears from now on."""
+        heard = await self.member.page.evaluate(RECORD, [speech.RATE, seconds])
+        return await asyncio.to_thread(speech.understood, self.spoken, np.array(heard)) or 0.0
+
+
+def _film(path: Path) -> None:
+    """Enough motion to fill the bitrate of the camera's layers."""
+    source = "testsrc2=size=960x540:rate=12:duration=2,scroll=h=0.01,hue=H=3*t"
+    subprocess.run(["ffmpeg", "-v", "error", "-f", "lavfi", "-i", source, str(path)], check=True)
+
+
+@asynccontextmanager
+async def behind_relay(stack: Stack, signalling: int, media: int) -> AsyncIterator[Session]:
+    """Takes the engine's ports. The member is at the device check, and her line is still good."""
+    voice, film = stack.data / "speech.wav", stack.data / "camera.y4m"
+    spoken = speech.make(voice)
+    _film(film)
+    async with AsyncExitStack() as leaving:
+        enter = leaving.enter_async_context
+        names = (CHAIR, SECRETARY, DEPUTY, LOI, THINH, XUAN, *WITHOUT_SCREEN)
+        members = await asyncio.gather(*(join_headless(stack, name, leaving) for name in names))
+        path = f"/phien/{members[0].session_id}"
+        devices = [
+            f"--use-file-for-fake-{kind}-capture={file}"
+            for kind, file in (("audio", voice), ("video", film))
+        ]
+        chair = await Screen.open(
+            stack, await enter(chromium(*devices)), CHAIR, DESKTOP, f"{path}/chu-tri"
+        )
+        await chair.page.evaluate("localStorage.removeItem('capture')")  # as in real use
+        await chair.sign_in()
+        line = await enter(relay(media))
+        rules = [
+            f"MAP *:{port} 127.0.0.1:{await enter(shared_tcp(port, line.up, line.down))}"
+            for port in (stack.port, signalling)
+        ]
+        browser = await enter(chromium(CALM, f"--host-resolver-rules={','.join(rules)}"))
+        member = await Screen.open(stack, browser, SEN, PHONE, f"{path}/vao")
+        await member.context.add_init_script(f"({THROUGH_RELAY})({line.port})")
+        await member.page.reload()
+        await member.sign_in()
+        await member.sees("Đường truyền:")
+        yield Session(members, chair, member, line, spoken)
