@@ -13,12 +13,14 @@ from tests.bench import (
     ballots,
     boxes,
     committee,
+    data,
     day03,
     fanout,
     flood,
     hundred,
     idle,
     join,
+    keyframes,
     lines,
     media,
     pairs,
@@ -45,8 +47,10 @@ PARTS: dict[str, Callable[[argparse.Namespace], dict[str, Any]]] = {
     fanout.NAME: lambda options: fanout.measure(),
     join.NAME: lambda options: join.measure(options.joins),
     lines.NAME: lambda options: lines.measure(
-        options.line or lines.USUAL, options.engine or list(ENGINES)
+        options.line or lines.USUAL, options.engine or list(ENGINES), options.seed, options.runs
     ),
+    data.NAME: lambda options: data.measure(options.engine or list(ENGINES), options.runs),
+    keyframes.NAME: lambda options: keyframes.measure(options.runs),
     idle.NAME: lambda _options: idle.measure(),
     pairs.NAME: lambda _options: pairs.measure(),
     hundred.NAME: lambda options: hundred.measure(options.minutes, options.scribe),
@@ -83,6 +87,7 @@ def main() -> int:
     parser.add_argument("--speech", type=Path, help="of words: a folder with sound and eval.tsv")
     parser.add_argument("--scribe", action="store_true", help="of hundred: again with recognition")
     parser.add_argument("--seed", type=int, default=1)
+    parser.add_argument("--runs", type=int, default=1, help="of lines, data and keyframes")
     parser.add_argument("--joins", type=int, default=join.TIMES)
     parser.add_argument("--line", action="append", choices=list(lines.SCHEDULES))
     parser.add_argument("--engine", action="append", choices=list(ENGINES))

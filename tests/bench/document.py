@@ -7,12 +7,14 @@ from tests.bench import (
     ballots,
     boxes,
     committee,
+    data,
     day03,
     fanout,
     flood,
     hundred,
     idle,
     join,
+    keyframes,
     lines,
     media,
     pairs,
@@ -47,6 +49,8 @@ TABLES: dict[str, Callable[[Mapping[str, Any]], str]] = {
     idle.NAME: idle.as_table,
     pairs.NAME: pairs.as_table,
     lines.NAME: lines.as_table,
+    data.NAME: data.as_table,
+    keyframes.NAME: keyframes.as_table,
     join.NAME: join.as_table,
 }
 

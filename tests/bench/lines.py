@@ -9,9 +9,10 @@ from __future__ import annotations
 import asyncio
 import statistics
 import tempfile
+from collections import defaultdict
 from collections.abc import Mapping, Sequence
 from contextlib import AsyncExitStack, ExitStack
-from dataclasses import dataclass
+from dataclasses import dataclass, replace
 from itertools import groupby
 from pathlib import Path
 from typing import Any
@@ -20,6 +21,7 @@ from playwright.async_api import async_playwright
 
 from tests.bench import speech
 from tests.bench.engines import ENGINES
+from tests.bench.results import spread
 from tests.bench.watching import SPEAKER, VIEWER, Phase, joined, until_full, watch
 from tests.relay import relay
 
@@ -36,12 +38,14 @@ class Schedule:
 
 
 OPEN = Phase("good", 3)
+THIN = Phase("thin", 12, rate=48_000, delay=0.5, loss=0.05)
 SCHEDULES: Mapping[str, Schedule] = {
     "loss 3 %": Schedule((OPEN, Phase("loss", 8, loss=0.03))),
     "loss 10 %": Schedule((OPEN, Phase("loss", 8, loss=0.1))),
     "loss 30 %": Schedule((OPEN, Phase("loss", 20, loss=0.3))),
     "round trip 300 ms": Schedule((OPEN, Phase("far", 8, delay=0.15))),
-    "round trip 1 s": Schedule((OPEN, Phase("far", 12, delay=0.5))),
+    "round trip 1 s": Schedule((OPEN, Phase("far", 12, delay=0.5), Phase("settled", 6, delay=0.5))),
+    "48 kbit/s": Schedule((OPEN, THIN, replace(THIN, name="settled"))),
     "jitter 100 ms": Schedule((OPEN, Phase("jitter", 8, jitter=0.1))),
     "squeeze to 200 kbit/s": Schedule(
         (OPEN, Phase("squeezed", 12, rate=200_000), Phase("open again", 12, returns=True))
@@ -106,35 +110,46 @@ def _told(run: Mapping[str, Any]) -> str:
 
 
 def measure(
-    names: Sequence[str] = USUAL, engines: Sequence[str] = tuple(ENGINES), seed: int = 1
+    names: Sequence[str] = USUAL,
+    engines: Sequence[str] = tuple(ENGINES),
+    seed: int = 1,
+    times: int = 1,
 ) -> dict[str, Any]:
-    """Each schedule on each engine."""
-    runs = [run for engine in engines for run in asyncio.run(_run(engine, names, seed))]
+    """Each schedule on each engine, so many times, each with the next seed."""
+    runs = [
+        run
+        for turn in range(times)
+        for engine in engines
+        for run in asyncio.run(_run(engine, names, seed + turn))
+    ]
     found = {"seed": seed, "runs": sorted(runs, key=lambda run: names.index(run["line"]))}
     print(as_table(found))
     return found
 
 
 def as_table(found: Mapping[str, Any]) -> str:
-    """One row per phase and engine."""
+    """One row per phase and engine: that of the run with the median STOI."""
     lines = [
         "| link | phase | engine | frames per second, median | minimum | video width | "
         "concealed audio | STOI | full video again after, s |",
         "|---|---|---|---|---|---|---|---|---|",
     ]
+    alike = defaultdict(list)
     for run in found["runs"]:
         for phase in run["phases"]:
-            if phase["phase"] == OPEN.name:
-                continue
-            samples = phase["samples"]
-            frames = [sample["frames"] for sample in samples]
-            lines.append(
-                f"| {run['line']} | {phase['phase']} | {run['engine']} | "
-                f"{statistics.median(frames):.0f} | {min(frames):.0f} | {widths(samples)} | "
-                f"{statistics.mean(s['concealed'] for s in samples):.1%} | "
-                f"{'' if phase['stoi'] is None else format(phase['stoi'], '.2f')} | "
-                f"{_back(run, phase)} |"
-            )
+            if phase["phase"] != OPEN.name:
+                alike[run["line"], run["engine"], phase["phase"]].append((run, phase))
+    for runs in alike.values():
+        run, phase = sorted(runs, key=lambda one: one[1]["stoi"] or 0)[len(runs) // 2]
+        samples = phase["samples"]
+        frames = [sample["frames"] for sample in samples]
+        lines.append(
+            f"| {run['line']} | {phase['phase']} | {run['engine']} | "
+            f"{statistics.median(frames):.0f} | {min(frames):.0f} | {widths(samples)} | "
+            f"{statistics.mean(s['concealed'] for s in samples):.1%} | "
+            f"{spread([one['stoi'] for _, one in runs if one['stoi'] is not None])} | "
+            f"{_back(run, phase)} |"
+        )
     return "\n".join(lines)
 
 

@@ -19,6 +19,11 @@ ROUTE = 0.02  # seconds of delay each way
 LOOK = 0.5  # seconds between samples
 FLUENT = 10  # frames a second from which a picture counts as moving
 SPEAKER, VIEWER = "lan", "minh"
+VOICE = {
+    "audioPreset": {"maxBitrate": 24_000},
+    "dtx": True,
+    "forceStereo": False,
+}  # as our web client
 PLAIN_SOUND = {"echoCancellation": False, "noiseSuppression": False, "autoGainControl": False}
 
 
@@ -57,7 +62,8 @@ async def joined(
     await page.evaluate("([p, t]) => { relayPort = p; keepTcp = t }", [port, tcp])
     size = {"width": WIDE, "height": WIDE * 9 // 16, "fps": 20}
     await page.evaluate(
-        "a => join(...a)", [url, token(name, "lines"), {**size, "sound": PLAIN_SOUND}]
+        "a => join(...a)",
+        [url, token(name, "lines"), {**size, "sound": PLAIN_SOUND, "voice": VOICE}],
     )
     return page
 
@@ -80,7 +86,7 @@ async def watch(
 
     With `spoken`, which is what the speaker says over and over, also how much was understood.
     """
-    found = []
+    found, ends = [], [0]
     if spoken is not None:
         await viewer.evaluate("a => listen(...a)", [SPEAKER, speech.RATE])
     before = await viewer.evaluate("who => noticed(who)", SPEAKER)
@@ -96,10 +102,14 @@ async def watch(
         if phase.returns:
             outcome["returned"] = returned(samples)
         if spoken is not None:
-            heard = speech.from_pcm(bytes.fromhex(await viewer.evaluate("takeHeard()")))
-            understood = speech.understood(spoken, heard)
-            outcome["stoi"] = None if understood is None else round(understood, 3)
+            ends.append(await viewer.evaluate("heard.length"))
         found.append(outcome)
+    if spoken is not None:
+        # Not between phases: the relay runs on this loop, and would stand still meanwhile.
+        heard = speech.from_pcm(bytes.fromhex(await viewer.evaluate("takeHeard()")))
+        for outcome, (begin, end) in zip(found, pairwise(ends), strict=True):
+            understood = await asyncio.to_thread(speech.understood, spoken, heard[begin:end])
+            outcome["stoi"] = None if understood is None else round(understood, 3)
     return found
 
 
