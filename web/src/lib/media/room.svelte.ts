@@ -27,7 +27,7 @@ import {
 import { connect, failureOf, type Disconnection } from './connect';
 import { diagnoseOutage, type Failure, type OutageCause } from './outage';
 import { LocalTracks } from './local-tracks';
-import { StatsMeter } from './stats';
+import { receivedCount, StatsMeter } from './stats';
 import { shareScreen } from './screen-share';
 import { toMediaParticipant, type MediaParticipant } from './participant';
 import { RemoteAudio } from './remote-audio';
@@ -204,7 +204,7 @@ export class MediaRoom {
   #obeyDuringPause(mutes: SessionView['my_mutes']) {
     const known = this.#mutes;
     this.#mutes = mutes;
-    if (!known || !(this.held || this.#holds)) return;
+    if (!known || !(this.held || this.#holds || this.state === 'lost')) return;
     const ordered = (source: string) => (mutes?.[source] ?? 0) > (known[source] ?? 0);
     if (ordered('camera')) void this.setCamera(false);
     if (ordered('screen')) void this.share(false);
@@ -306,6 +306,28 @@ export class MediaRoom {
 
   get wantsMicrophone() {
     return this.#wanted.microphone;
+  }
+
+  /** Switched on, even if the connection is lost and nobody hears it. */
+  get microphoneOpen(): boolean {
+    return this.#speaks && (this.state === 'on' || this.state === 'lost');
+  }
+
+  /** What is published now, if it gives sound. */
+  get microphoneTrack(): MediaStreamTrack | null {
+    const track = this.#sent(Track.Source.Microphone)?.mediaStreamTrack;
+    return track?.enabled && track.readyState === 'live' ? track : null;
+  }
+
+  /** The same microphone while there is no room. The caller ends its track. */
+  openMicrophone(): Promise<MediaStream> {
+    return navigator.mediaDevices.getUserMedia({ audio: roomOptions(false).audioCaptureDefaults });
+  }
+
+  /** A count that rises while the engine answers the microphone's connection; 0 if unknown. */
+  async receivedBySender(): Promise<number> {
+    const report = this.#sent(Track.Source.Microphone)?.getRTCStatsReport();
+    return receivedCount(await report?.catch(() => undefined));
   }
 
   get wantsCamera() {

@@ -34,3 +34,13 @@ export class StatsMeter {
     return { loss: all > 0 ? lost / all : null, rtt };
   }
 }
+
+/** Bytes and answers to connectivity checks that a connection has received. */
+export function receivedCount(report?: RTCStatsReport): number {
+  let count = 0;
+  report?.forEach((entry: RTCIceCandidatePairStats) => {
+    if (entry.type !== 'candidate-pair') return;
+    count += (entry.bytesReceived ?? 0) + (entry.responsesReceived ?? 0);
+  });
+  return count;
+}

@@ -13,7 +13,9 @@ import type { Control } from './controls';
 const t = texts(roomStage);
 
 export function captureControls(media: MediaRoom | null): Control[] {
-  const { microphone = false, camera = false, state = 'off' } = media ?? {};
+  const { camera = false, state = 'off' } = media ?? {};
+  // Without a connection the switch still decides whether the device keeps its owner's speech.
+  const microphone = !!(state === 'lost' ? media?.microphoneOpen : media?.microphone);
   const none = state === 'elsewhere' || state === 'unable';
   const said = (on: boolean) =>
     t(state === 'on' ? (on ? 'on' : 'off') : none ? 'noneState' : 'waitState');
@@ -23,7 +25,7 @@ export function captureControls(media: MediaRoom | null): Control[] {
     {
       id: 'microphone',
       label: t('microphone'),
-      state: said(microphone),
+      state: state === 'lost' ? t(microphone ? 'on' : 'off') : said(microphone),
       icon: microphone ? Mic : MicOff,
       pressed: microphone,
       letter: 'A',
