@@ -14,6 +14,7 @@ export type IssuedDocument = S['IssuedDocument'];
 export type IssuedVersion = S['IssuedVersion'];
 
 export type Installation = S['Installation'];
+export type LateSpeech = S['LateSpeech'];
 export type SigningKey = S['SigningKey'];
 export type KeyAcceptance = S['KeyAcceptance'];
 export type DemoPerson = S['DemoPerson'];

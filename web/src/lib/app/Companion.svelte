@@ -1,11 +1,13 @@
 <!-- Runs beside every page once that has loaded: installation, upgrades, push, offline reading. -->
 <script lang="ts">
   import { untrack } from 'svelte';
+  import { speechSessions } from '$lib/late-speech/sessions.svelte';
   import { self } from '$lib/me.svelte';
   import { router } from '$lib/router.svelte';
   import { eraseAtSignOut, eraseAtVisit } from '$lib/secret/left-behind';
   import Banner from '$lib/ui/Banner.svelte';
   import Button from '$lib/ui/Button.svelte';
+  import Lazy from '$lib/ui/Lazy.svelte';
   import { t } from '$texts/vi/app';
   import { device } from './device.svelte';
   import { installation, startWorker } from './install.svelte';
@@ -26,6 +28,7 @@
     // No download may compete with a session's sound. What fails is repeated at the next contact.
     device.refresh(!!self.me && !openSessions.size).catch(() => {});
     void eraseAtVisit(self.me?.account_id);
+    speechSessions.visit(self.me?.account_id).catch(() => {});
   }
 
   $effect(() => {
@@ -48,6 +51,7 @@
 
   addEventListener('signed-out', () => void device.forget());
   addEventListener('signed-out', eraseAtSignOut);
+  addEventListener('signed-out', () => void speechSessions.eraseAll());
   document.addEventListener('visibilitychange', refresh);
   addEventListener('offline', () => (cutOff = device.offline && !openSessions.size));
   addEventListener('online', () => {
@@ -56,6 +60,11 @@
   });
 </script>
 
+{#each speechSessions.all as kept (kept)}
+  {#if !kept.inRoom}
+    <Lazy of={() => import('$lib/late-speech/Offer.svelte')} given={{ kept }} />
+  {/if}
+{/each}
 {#if cutOff}
   <Banner title={t('cutOff')}>
     {#snippet action()}

@@ -9,8 +9,8 @@ const timeZone = 'Asia/Ho_Chi_Minh';
 /** Hours that Việt Nam is before UTC; there is no summer time. */
 export const OFFSET = 7;
 
-type When = string | Date;
-const date = (when: When) => (typeof when === 'string' ? new Date(when) : when);
+type When = string | number | Date;
+const date = (when: When) => new Date(when);
 
 const made = new Map<string, Intl.DateTimeFormat>();
 function inVietnam(options: Intl.DateTimeFormatOptions): Intl.DateTimeFormat {

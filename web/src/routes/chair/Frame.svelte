@@ -2,6 +2,8 @@
 <script lang="ts">
   import type { Snippet } from 'svelte';
   import { MediaQuery } from 'svelte/reactivity';
+  import OwnSpeech from '$lib/late-speech/OwnSpeech.svelte';
+  import { isRecorded } from '$lib/late-speech/plan';
   import type { MediaRoom } from '$lib/media/room.svelte';
   import KeyChange from '$lib/session/KeyChange.svelte';
   import type { LiveSession } from '$lib/session/live.svelte';
@@ -24,6 +26,7 @@
   import PanelRail from './PanelRail.svelte';
   import SidePanel from './SidePanel.svelte';
   import StepBar from './StepBar.svelte';
+  import Unheard from './Unheard.svelte';
   import Warnings from './Warnings.svelte';
   import Work from './Work.svelte';
   import { workOf } from './work';
@@ -80,6 +83,8 @@
 <div class={['console', { writes: writing }]}>
   <ConsoleHeader {controller} onleave={ended ? undefined : onleave} />
   <Warnings {controller} {live} />
+  {#if hasMedia && isRecorded(view) && view.contributions?.length}<Unheard {controller} />{/if}
+  {#if media}<OwnSpeech {live} {media} />{/if}
   <KeyChange {live} />
   {@render children()}
   <Guests {view} onanswer={(body) => controller.send('answer-guest', body)} />

@@ -1,0 +1,81 @@
+<!-- Speech that the recording lacks: listen, send or discard, and how that went. -->
+<script lang="ts">
+  import { clock } from '$lib/i18n/format';
+  import Button from '$lib/ui/Button.svelte';
+  import { lengthOf, t } from '$texts/vi/late-speech';
+  import type { KeptSpeech } from './kept.svelte';
+  import Notice from './Notice.svelte';
+  import { RATE } from './pcm';
+  import { spansOf } from './plan';
+  import { intersect, total } from './spans';
+  import { plainWav } from './wav';
+
+  interface Props {
+    kept: KeptSpeech;
+    listening?: boolean;
+    /** The microphone was switched off for listening. */
+    muted?: boolean;
+  }
+  let { kept, listening = $bindable(false), muted = false }: Props = $props();
+  let asking = $state(false);
+  const first = $derived(kept.offered[0]);
+  const deadline = $derived(kept.server?.deadline_ms);
+  /** Then the cell may well have heard it. */
+  const recorderDown = $derived(
+    intersect(kept.offered, spansOf(kept.server?.recorder_gaps ?? [])).length > 0,
+  );
+  const player = new Audio();
+  player.onended = () => (listening = false);
+
+  function listen() {
+    // A pause separates the spans, and before the first it gives the microphone time to close.
+    const parts = kept.offered.flatMap((span) => [new Int16Array(RATE / 2), kept.sound(span)]);
+    player.src = URL.createObjectURL(plainWav(parts));
+    listening = true;
+    player.play().catch(() => {
+      if (listening) kept.error = t('cannotPlay');
+      listening = false;
+    });
+  }
+
+  $effect(() => {
+    if (!first) listening = asking = false;
+  });
+  $effect(() => {
+    if (!listening) return;
+    return () => {
+      URL.revokeObjectURL(player.src);
+      player.removeAttribute('src');
+      player.load();
+      listening = false;
+    };
+  });
+</script>
+
+{#if first && asking}
+  <Notice title={t('sure')} text={t('sureWhy')}>
+    <Button small onclick={kept.discard}>{t('discardForGood')}</Button>
+    <Button small kind="quiet" onclick={() => (asking = false)}>{t('keep')}</Button>
+  </Notice>
+{:else if first}
+  {@const lost = { length: lengthOf(total(kept.offered)), time: clock(first.start) }}
+  {@const until = deadline ? t('until', { time: clock(deadline) }) : ''}
+  <Notice
+    title={t(recorderDown ? 'unrecorded' : 'unheard', lost)}
+    text={kept.error || (muted ? t('listening') : until)}
+  >
+    <Button small onclick={kept.approve}>{t('send')}</Button>
+    <Button small kind="quiet" onclick={() => (listening ? (listening = false) : listen())}>
+      {t(listening ? 'stop' : 'listen')}
+    </Button>
+    <Button small kind="quiet" onclick={() => (asking = true)}>{t('discard')}</Button>
+  </Notice>
+{:else if kept.due.length}
+  {@const length = lengthOf(total(kept.due))}
+  <Notice kind="quiet" title={t('sending', { length })} text={t('sendingWhy')} />
+{:else if kept.outcome}
+  {@const sent = kept.outcome === 'sent'}
+  <Notice kind={sent ? 'ok' : 'warn'} title={t(kept.outcome)} text={sent ? '' : t('lapsedWhy')}>
+    <Button small kind="quiet" onclick={() => (kept.outcome = '')}>{t('read')}</Button>
+  </Notice>
+{/if}

@@ -1,0 +1,81 @@
+<!-- In the room and the consoles: that the own speech is kept, is not heard, or can be sent. -->
+<script lang="ts">
+  import { untrack } from 'svelte';
+  import { clock } from '$lib/i18n/format';
+  import type { MediaRoom } from '$lib/media/room.svelte';
+  import type { LiveSession } from '$lib/session/live.svelte';
+  import Button from '$lib/ui/Button.svelte';
+  import { t } from '$texts/vi/late-speech';
+  import { keptSpeech } from './kept.svelte';
+  import Notice from './Notice.svelte';
+  import Offer from './Offer.svelte';
+  import { watchSpeaking } from './speaking.svelte';
+
+  interface Props {
+    live: LiveSession;
+    media: MediaRoom;
+    /** So that the page does not say a second time that the connection is lost. */
+    oncutoff?: (cutOff: boolean) => void;
+  }
+  let props: Props = $props();
+  // Both stay the same for this component's life, and are still needed while it is destroyed.
+  const { live, media, oncutoff } = untrack(() => ({ ...props }));
+  const kept = untrack(() => keptSpeech(live.account, live.session));
+  const speaker = watchSpeaking(live, media, kept);
+  let listening = $state(false);
+  let read = $state<string | null>(null);
+  /** The turn and the orders to mute at the time when the microphone was closed for listening. */
+  let mutedAt = $state('');
+  const moment = () =>
+    [live.view?.floor?.since, live.view?.my_mutes?.microphone, live.view?.all_muted?.seq].join();
+
+  $effect(() => {
+    kept.inRoom = true;
+    return () => (kept.inRoom = false);
+  });
+  $effect(() => {
+    oncutoff?.(speaker.cutOff);
+    if (speaker.cutOff) navigator.vibrate?.(400);
+  });
+
+  function closeMicrophone() {
+    if (!media.wantsMicrophone) return;
+    mutedAt = moment();
+    void media.setMicrophone(false);
+  }
+
+  function reopenMicrophone() {
+    if (mutedAt === moment()) void media.setMicrophone(true);
+    mutedAt = '';
+  }
+
+  $effect(() => untrack(listening ? closeMicrophone : reopenMicrophone));
+  $effect(() => {
+    if (media.wantsMicrophone) listening = false;
+  });
+</script>
+
+{#if speaker.cutOff}
+  <Notice urgent title={t('cutOff')} text={t(speaker.keeping ? 'cutOffKept' : 'cutOffNotKept')} />
+{:else}
+  {#if live.view?.motion?.state !== 'open'}
+    {@const ended = speaker.endedUnnoticed}
+    {#if ended && ended !== read && !kept.offered.length}
+      <Notice title={t('ended', { time: clock(ended) })} text={t('endedWhy')}>
+        <Button small kind="quiet" onclick={() => (read = ended)}>{t('read')}</Button>
+      </Notice>
+    {/if}
+    <Offer {kept} bind:listening muted={!!mutedAt} />
+  {/if}
+  {#if speaker.keeping}<p>{t('keeping')}</p>{/if}
+{/if}
+
+<style>
+  p {
+    padding: 1px 14px;
+    background: var(--sunken);
+    color: var(--ink-2);
+    font-size: min(1rem, 19px);
+    line-height: 1.3;
+  }
+</style>

@@ -1,0 +1,62 @@
+/** Decides when sound is kept, and what of it is offered, sent or erased. Pure. */
+import type { LateSpeech, SessionView } from '$lib/api/types';
+import { audible, type Block } from './pcm';
+import { intersect, merge, overlap, subtract, type Span } from './spans';
+
+/** The server reports no shorter hole, and so none that began this shortly before `settled_ms`. */
+const SHORTEST_MS = 300;
+/** Blocks this close together are one stretch of speech: a busy device skips some sound. */
+const SEAM_MS = 500;
+const DISCUSSING = ['open', 'roll_call', 'agenda', 'items', 'concluding', 'minutes'];
+
+export const isRecorded = (view: SessionView) =>
+  view.mode !== 'in_room' && view.kind !== 'rehearsal' && view.recorder.state !== 'off';
+
+/** The chair has the floor while nobody else does. */
+export const holdsFloor = (view: SessionView) =>
+  !!view.me && view.me === (view.floor?.person ?? view.chair) && DISCUSSING.includes(view.stage);
+
+/** What the member has pressed for. */
+export interface Choices {
+  approved: Span[];
+  discarded: Span[];
+}
+
+export interface Plan {
+  /** Speech that the recording lacks, and about which the member has not decided. */
+  offered: Span[];
+  due: Span[];
+  needless: Block[];
+  /** The server has not yet seen the end of a hole. */
+  growing: boolean;
+}
+
+export const spansOf = (spans: LateSpeech['missing']): Span[] =>
+  spans.map((one) => ({ start: one.from_ms, end: one.to_ms }));
+
+export function plan(
+  blocks: Block[],
+  server: Pick<LateSpeech, 'missing' | 'settled_ms'>,
+  { approved, discarded }: Choices,
+): Plan {
+  const long = (span: Span) => span.end - span.start >= SHORTEST_MS;
+  const missing = spansOf(server.missing);
+  const lacking = subtract(intersect(merge(blocks, SEAM_MS), missing), discarded);
+  const unfinished = (span: Span) => span.end >= server.settled_ms;
+  // One drop is one offer, also if the microphone was off for a part of it.
+  const growing = blocks.some(unfinished) ? intersect(lacking, missing.filter(unfinished)) : [];
+  const due = intersect(lacking, approved).filter(long);
+  const offered = subtract(lacking, [...approved, ...growing]).filter(
+    (span) => long(span) && audible(blocks, span),
+  );
+  const unsettled = { start: server.settled_ms - SHORTEST_MS, end: Infinity };
+  const needed = [...offered, ...due, ...growing, unsettled];
+  const needless = blocks.filter((block) => !needed.some((span) => overlap(block, span)));
+  return { offered, due, needless, growing: growing.length > 0 };
+}
+
+/** The first `ms` of a span, or all of it if the rest would be too short to send. */
+export const firstPiece = ({ start, end }: Span, ms: number): Span => ({
+  start,
+  end: end - start < ms + 2 * SHORTEST_MS ? end : start + ms,
+});

@@ -1,0 +1,35 @@
+/** Signs and sends one piece of speech, and says when the connection is needed for more. */
+import { post } from '$lib/api/client';
+import { openSessions } from '$lib/app/open-sessions';
+import { base64url, sha256 } from '$lib/session/canonical';
+import { certifiedKey, sign } from '$lib/session/keys';
+import { encode } from './encode';
+import type { Samples } from './pcm';
+import type { Span } from './spans';
+
+export interface Speaker {
+  account: string;
+  session: string;
+  person: string;
+}
+
+export async function sendPiece({ account, session, person }: Speaker, span: Span, sound: Samples) {
+  const key = await certifiedKey(session, account);
+  const file = await encode(sound);
+  const bytes = await file.arrayBuffer();
+  const format = file.type === 'audio/ogg' ? 'ogg' : 'wav';
+  const piece = { from_ms: span.start, to_ms: span.end, format, device: key.keyId } as const;
+  const about = { purpose: 'late-speech', session, person, sha256: await sha256(bytes) };
+  const signature = await sign(key, { ...piece, ...about });
+  const audio = base64url(bytes);
+  await post(`/api/sessions/${session}/late-speech`, { ...piece, audio, signature });
+}
+
+/** A command is under way, a ballot may come, or the member speaks over a weak connection. */
+export const mustWait = () =>
+  [...openSessions].some(
+    ({ outbox, view, reported }) =>
+      outbox.pending.length > 0 ||
+      view?.motion?.state === 'open' ||
+      (reported.microphone && reported.line !== 'good'),
+  );

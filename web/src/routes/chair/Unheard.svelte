@@ -1,0 +1,44 @@
+<!-- Tells the console that a speaker is or was not heard, and offers to give the floor again. -->
+<script lang="ts">
+  import { get } from '$lib/api/client';
+  import { clock } from '$lib/i18n/format';
+  import Notice from '$lib/late-speech/Notice.svelte';
+  import { resource } from '$lib/resource.svelte';
+  import Button from '$lib/ui/Button.svelte';
+  import { lengthOf, t } from '$texts/vi/late-speech';
+  import type { ConsoleController } from './controller.svelte';
+  import { lastUnheard } from './unheard';
+
+  let { controller }: { controller: ConsoleController } = $props();
+  const view = $derived(controller.view);
+  const session = $derived(view.id);
+  /** A drop is known some seconds later, and its speech may be sent later still. */
+  const lately = $derived(
+    view.contributions?.some(
+      ({ ended_at }) => !ended_at || controller.now - Date.parse(ended_at) < 20_000,
+    ),
+  );
+  const late = resource(() => get(`/api/sessions/${session}/late-speech`));
+  const read = $state<Record<string, number>>({});
+  const drop = $derived(late.value && lastUnheard(late.value, view, read));
+  late.poll(() => (lately ? 5000 : !!drop && 20_000));
+</script>
+
+{#if drop && view.motion?.state !== 'open'}
+  {@const { person, to, holdsFloor } = drop}
+  {@const name = controller.name(person)}
+  {@const present = controller.person(person)?.attendance === 'present'}
+  {#if drop.lasts}
+    <Notice urgent title={t('chairNow', { name })} text={t('chairNowWhy')} />
+  {:else}
+    <Notice
+      title={t('chairPast', { name, length: lengthOf(drop.ms), time: clock(drop.from) })}
+      text={drop.sent ? t('chairSent') : holdsFloor ? t('chairHolds') : ''}
+    >
+      {#if !holdsFloor && present && controller.may('give-floor')}
+        <Button small onclick={() => controller.do('give-floor', { person })}>{t('again')}</Button>
+      {/if}
+      <Button small kind="quiet" onclick={() => (read[person] = to)}>{t('read')}</Button>
+    </Notice>
+  {/if}
+{/if}

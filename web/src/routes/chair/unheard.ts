@@ -1,0 +1,32 @@
+/** Which speaker the chair is told was not heard. Pure. */
+import type { LateSpeech, SessionView } from '$lib/api/types';
+
+/** After this the discussion has moved on. */
+const RECENT_MS = 10 * 60_000;
+
+/** The last speaker with drops that ended after `read`, unless they have had the floor again. */
+export function lastUnheard(
+  { unheard, settled_ms }: Pick<LateSpeech, 'unheard' | 'settled_ms'>,
+  view: Pick<SessionView, 'me' | 'floor' | 'contributions'>,
+  read: Record<string, number>,
+) {
+  const spokeAgain = (person: string, after: number) =>
+    view.contributions?.some((one) => one.person === person && Date.parse(one.began_at) >= after);
+  const open = unheard
+    .filter(({ person, to_ms }) => to_ms > Math.max(read[person] ?? 0, settled_ms - RECENT_MS))
+    .filter(({ person, to_ms }) => person !== view.me && !spokeAgain(person, to_ms))
+    .sort((a, b) => b.to_ms - a.to_ms);
+  const [last] = open;
+  if (!last) return null;
+  const drops = open.filter((one) => one.person === last.person);
+  const holdsFloor = view.floor?.person === last.person;
+  return {
+    person: last.person,
+    from: Math.min(...drops.map((one) => one.from_ms)),
+    to: last.to_ms,
+    ms: drops.reduce((sum, one) => sum + one.to_ms - one.from_ms, 0),
+    sent: drops.every((one) => one.sent),
+    holdsFloor,
+    lasts: holdsFloor && last.to_ms >= settled_ms,
+  };
+}

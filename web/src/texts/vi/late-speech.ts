@@ -1,0 +1,46 @@
+/** Speech that was lost in a drop: what its speaker and the chair are told. */
+import { texts } from '$lib/i18n';
+
+export const t = texts({
+  keeping: 'Máy đang giữ tạm lời đồng chí nói',
+  cutOff: 'Mất mạng, chi bộ không nghe thấy đồng chí.',
+  cutOffKept: 'Máy vẫn giữ lời đồng chí nói để gửi sau.',
+  cutOffNotKept: 'Xin chờ có mạng rồi nói tiếp.',
+  ended: 'Lượt nói đã kết thúc lúc {time}, khi đồng chí mất mạng.',
+  endedWhy: 'Lời nói sau lúc đó không được ghi. Đồng chí có thể xin phát biểu lại.',
+  unheard: 'Chi bộ chưa nghe được {length} đồng chí nói, từ {time}.',
+  unrecorded: 'Bản ghi âm thiếu {length} đồng chí nói, từ {time}.',
+  until: 'Gửi được đến {time}.',
+  send: 'Gửi vào bản ghi',
+  listen: 'Nghe lại',
+  stop: 'Dừng nghe',
+  listening: 'Micrô tạm tắt trong lúc nghe.',
+  cannotPlay: 'Máy này không phát lại được. Đồng chí vẫn gửi được.',
+  discard: 'Xóa',
+  sure: 'Xóa đoạn này?',
+  sureWhy: 'Xóa rồi thì không gửi được nữa.',
+  discardForGood: 'Xóa hẳn',
+  keep: 'Giữ lại',
+  sending: 'Đang gửi lời nói, còn {length}.',
+  sendingWhy: 'Xin để trang mở.',
+  sent: 'Đã gửi vào bản ghi.',
+  lapsed: 'Đã hết hạn gửi lời nói bị mất.',
+  lapsedWhy: 'Phần chưa gửi đã được xóa khỏi máy này.',
+  read: 'Đã rõ',
+  seconds: '{seconds} giây',
+  minutes: '{minutes} phút',
+  chairNow: 'Đang mất tiếng của đồng chí {name}.',
+  chairNowWhy: 'Nếu kết thúc lượt, lời nói sau đó không gửi bù được.',
+  chairPast: 'Chi bộ chưa nghe được đồng chí {name} trong {length}, từ {time}.',
+  chairSent: 'Đoạn này đã gửi vào bản ghi.',
+  chairHolds: 'Có thể đề nghị nói lại.',
+  again: 'Mời nói lại',
+} as const);
+
+/** "2 phút 5 giây" */
+export function lengthOf(ms: number): string {
+  const all = Math.max(1, Math.round(ms / 1000));
+  const [minutes, seconds] = [Math.floor(all / 60), all % 60];
+  const parts = [minutes && t('minutes', { minutes }), seconds && t('seconds', { seconds })];
+  return parts.filter(Boolean).join(' ');
+}
