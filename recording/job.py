@@ -233,9 +233,11 @@ class RecordingJob:
 
     async def _run(self) -> None:
         while True:
+            due = self._clock() + int(TICK * 1e9)
             await self._until_tick()
             now = self._clock()
-            read_until = now - int(self.behind * 1e9)  # what waits unread is not missing
+            # What waits unread is not missing, nor what came while this process did not run.
+            read_until = min(due, now - int(self.behind * 1e9))
             for sid, recorder in self._recorders.items():
                 self._take(sid, recorder.tick(read_until))
                 self._speech.level(recorder.track.participant_identity, recorder.take_level(), now)

@@ -40,7 +40,7 @@ from signaling.offerer import Offerer
 from signaling.participant import Participant, Publication
 from signaling.rate_limit import RateLimiter
 from signaling.room import Room
-from signaling.send_queue import SendQueue
+from signaling.send_queue import MAX_QUEUE, SendQueue
 from signaling.sfu.downlink import Downlink
 from signaling.sfu.feed import MAX_QUEUED_BATCHES, Feed
 from signaling.sfu.mux import Mux
@@ -56,6 +56,7 @@ log = logging.getLogger(__name__)
 
 RID_ORDER = {"q": 0, "h": 1, "f": 2, "2": 0, "1": 1, "0": 2}
 CHANNELS = ("_reliable", "_lossy")
+ABOUT_TRACKS = ("offer", "update", "leave")  # messages that may end a track
 JOIN_TIMEOUT = 60.0  # seconds from joining to a standing media connection
 LAGGING_NACK_DELAY = 0.5  # seconds added between NACKs while the packet may be queued at our port
 RESUME_TIMEOUT = 5.0  # seconds a client may take to resume after its media connection has failed
@@ -164,13 +165,14 @@ class Connection:
 
     def send(self, message: SignalResponse) -> None:
         if self.send_queue is not None:
-            self.flush_feed()  # a track's last packets must precede the news of its end
+            if self.feed is not None and message.WhichOneof("message") in ABOUT_TRACKS:
+                self.flush_feed(MAX_QUEUE)  # a track's last packets precede the news of its end
             self.send_queue.send(message)
 
-    def flush_feed(self) -> None:
-        """Sends what the feed has collected, unless the recorder is far behind with reading."""
+    def flush_feed(self, max_queued: int = MAX_QUEUED_BATCHES) -> None:
+        """Sends what the feed has collected, unless so many messages are still unsent."""
         socket = self.send_queue
-        if self.feed is None or socket is None or socket.queue.qsize() >= MAX_QUEUED_BATCHES:
+        if self.feed is None or socket is None or socket.queue.qsize() >= max_queued:
             return
         if (batch := self.feed.take()) is not None:
             socket.send_bytes(batch)

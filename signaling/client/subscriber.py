@@ -2,6 +2,7 @@
 PLI."""
 
 import asyncio
+import time
 from collections.abc import Callable, Mapping
 from dataclasses import dataclass
 
@@ -10,7 +11,7 @@ from livekit.protocol.rtc import SessionDescription, SignalRequest, UpdateTrackS
 
 from signaling.client import negotiation
 from signaling.client.errors import ConnectionLost
-from signaling.client.feed_clock import FeedClock
+from signaling.client.feed_lag import FeedLag
 from signaling.client.ice import Address
 from signaling.client.interface import BatchSink, ClientHandler, RemoteTrack
 from signaling.client.receiver import NACK_AGAIN_NS, StreamReceiver
@@ -54,7 +55,7 @@ class Subscriber:
         self._small = frozenset[str]()
         self._offered: dict[str, tuple[int, int]] = {}  # track sid: ssrc, level extension id
         self._streams: dict[int, _Stream] = {}
-        self._feed: FeedClock | None = None  # once a batch has come
+        self._feed: FeedLag | None = None  # once a batch has come
         self._early: list[Address] = []
         self._nack_timer: asyncio.TimerHandle | None = None
         self._connecting: asyncio.Task[None] | None = None
@@ -115,9 +116,9 @@ class Subscriber:
 
     def take_batch(self, message: bytes, sink: BatchSink) -> None:
         """A message of the direct feed. It loses nothing, so there are no NACKs and reports."""
-        now = now_ns()
-        self._feed = self._feed or FeedClock()
-        batch = feed.parse(message, self._feed.offset_ns(feed.sent_ns(message), now))
+        self._feed, sent = self._feed or FeedLag(), feed.sent_ns(message)
+        waited, now = self._feed.note(sent, time.monotonic_ns()), now_ns()
+        batch = feed.parse(message, now - waited - sent)
         for ssrc, packets in batch.streams.items():
             if (stream := self._streams.get(ssrc)) is not None:
                 sink(stream.track, packets)
@@ -128,7 +129,7 @@ class Subscriber:
     @property
     def unread(self) -> float:
         if self._feed is not None:
-            return self._feed.lag(now_ns())
+            return self._feed.seconds(time.monotonic_ns())
         return self._transport.unread if self._transport else 0.0
 
     def take_layer(self, layer: int, small: frozenset[str]) -> None:

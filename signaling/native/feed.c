@@ -7,14 +7,16 @@
 #include "internal.h"
 
 #define RECORD 10
+#define MAX_AUDIO 500 /* as in signaling/sfu/ingress_filter.py */
 
-/* Returns 0 if the buffer is full. */
+/* Returns 0 if the buffer is full. Its last quarter is kept for audio. */
 int feed_append(transport_t *to, const uint8_t *packet, int size)
 {
     uint8_t *at = to->feed + to->feed_size;
     struct timespec now;
     uint64_t nanoseconds;
-    if (to->feed_room - to->feed_size < RECORD + size)
+    int room = size > MAX_AUDIO ? to->feed_room / 4 * 3 : to->feed_room;
+    if (room - to->feed_size < RECORD + size)
         return 0;
     clock_gettime(CLOCK_MONOTONIC, &now);
     nanoseconds = (uint64_t)now.tv_sec * 1000000000 + (uint64_t)now.tv_nsec;

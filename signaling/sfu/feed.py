@@ -6,12 +6,13 @@ import time
 from collections.abc import Callable
 
 from signaling.sfu import media_path
+from signaling.sfu.ingress_filter import MAX_AUDIO
 from signaling.sfu.native import NativeTransport
 from signaling.wire import feed
 
 FEED_INTERVAL = 0.2  # seconds between batches
 MAX_QUEUED_BATCHES = 16  # behind so many unsent messages, the next batch keeps growing
-MAX_BATCH = 6 << 20  # bytes: a second of a hundred cameras. More is dropped, and recorded as loss
+MAX_BATCH = 6 << 20  # bytes: a second of a hundred cameras. The last quarter is kept for audio
 
 
 class Feed:
@@ -26,7 +27,8 @@ class Feed:
             self._native.open_feed(MAX_BATCH)
 
     def _add(self, packet: bytes) -> None:
-        if len(self._records) < MAX_BATCH:
+        room = MAX_BATCH // 4 * 3 if len(packet) > MAX_AUDIO else MAX_BATCH
+        if len(self._records) < room:
             self._records += feed.record(packet, time.monotonic_ns())
 
     def send_rtcp(self, packet: bytes) -> None:

@@ -10,9 +10,14 @@ from recorder_rig import PATIENCE, own_engine, running, token
 
 from signaling.client import assets
 from signaling.client.client import HeadlessClient
-from signaling.client.feed_clock import FeedClock
+from signaling.client.feed_lag import FeedLag
 from signaling.client.interface import QuietHandler, rtp
 from signaling.client.member import SyntheticMember
+from signaling.sfu.downtrack import DownTrack
+from signaling.sfu.feed import Feed
+from signaling.sfu.send_history import SendHistory
+from signaling.sfu.tracks import UpTrack
+from signaling.wire import feed
 
 SECOND = 1_000_000_000
 
@@ -70,19 +75,31 @@ async def test_only_a_recorder_gets_the_feed_and_it_is_complete_to_the_last_pack
     assert abs(times[-1] - time.time_ns()) < PATIENCE * SECOND
 
 
-def test_batches_that_waited_keep_their_times_and_show_the_lag() -> None:
-    clock = FeedClock()
-    assert clock.offset_ns(0, 100 * SECOND) == 100 * SECOND
-    for second in range(1, 9):  # all read at once
-        assert clock.offset_ns(second * SECOND, 108 * SECOND) == 100 * SECOND
-        assert clock.lag(108 * SECOND) == 8 - second
+def test_a_steady_backlog_stays_a_lag() -> None:
+    lag = FeedLag()
+    assert lag.note(0, 100 * SECOND) == 0
+    for second in range(1, 30):
+        lag.note(second * SECOND, (102 + second) * SECOND)
+    assert lag.seconds(131 * SECOND) == pytest.approx(2, abs=0.01)
 
 
-@pytest.mark.parametrize(("slept", "within"), [(20, 4), (3600, 1)])
-def test_a_sleep_of_the_machine_is_no_lasting_lag(slept: int, within: int) -> None:
-    clock = FeedClock()
-    clock.offset_ns(0, 100 * SECOND)
-    for second in range(1, within + 1):
-        now = (100 + slept + second) * SECOND
-        offset = clock.offset_ns(second * SECOND, now)
-    assert (offset, clock.lag(now)) == ((100 + slept) * SECOND, 0)
+def test_clocks_that_drift_apart_are_no_lag() -> None:
+    lag = FeedLag()
+    assert not any(lag.note(n * SECOND, n * (SECOND + 100_000)) for n in range(7200))
+
+
+@pytest.mark.parametrize("native", ["0", "1"], ids=["python", "native"])
+def test_a_feed_that_is_not_read_drops_video_before_audio(
+    native: str, monkeypatch: pytest.MonkeyPatch
+) -> None:
+    monkeypatch.setenv("CHIBO_MEDIA_NATIVE", native)
+    unread, layers, count = Feed(), {}, 7000
+    for size, kind, codec in ((1100, "video", "vp8"), (80, "audio", "opus")):
+        track = UpTrack(kind, kind, codec, "", 90000, [])
+        down = DownTrack(track, size, unread.send_rtp, SendHistory())
+        down.bind(96, {})
+        down.set_target(layers.setdefault(size, track.layers[0]))
+    for n, (size, layer) in itertools.product(range(count), layers.items()):
+        layer.receive(rtp.Packet(96, 0, n, n, 7, {}, b"\x10" + bytes(size)), 0.0)
+    streams = feed.parse(unread.take(), 0).streams
+    assert count / 2 < len(streams[1100]) < len(streams[80]) == count

@@ -129,3 +129,19 @@ async def test_gaps_are_told_until_they_are_acknowledged(room: Room) -> None:
     assert room.job.status().gaps == (gap,)
     room.job.acknowledged(status)
     assert room.job.status().gaps == ()
+
+
+async def test_a_recorder_that_did_not_run_takes_no_track_for_stalled(room: Room) -> None:
+    room.join()
+    await room.speak(2)
+    ticks, flush = asyncio.Queue(), room.job.flush
+
+    async def flush_and_tell() -> None:
+        await flush()
+        ticks.put_nowait(room.job.status().segments)
+
+    room.job.flush = flush_and_tell
+    await ticks.get()
+    room.now += 7 * SECOND
+    assert await ticks.get() == 0, "the segment waits for what has not been read"
+    assert await ticks.get() == 1, "nothing came after all"
