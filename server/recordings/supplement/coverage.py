@@ -24,6 +24,7 @@ class Coverage:
     pieces: Sequence[Piece]
     written_ms: int  # the recorder has written all that it received until then
     now_ms: int
+    disconnected: Mapping[str, Sequence[Span]]  # by person, as the log has it
 
     def settled_ms(self, person: str) -> int:
         """Until when it is known what the recorder has of that person."""
@@ -37,6 +38,14 @@ class Coverage:
         return self._not_supplied(person, self._holes(person))
 
     def drops(self, person: str) -> list[Span]:
+        """The parts of holes that were not just a muted microphone, as far as is known."""
+        holes = self._holes(person)
+        known = (*self.disconnected.get(person, ()), *supplied_times(self.pieces, person))
+        parts = (part for span in known for part in clip_spans(holes, *span))
+        found = merge_spans([*self._cut_off(person), *parts])
+        return [(begin, end) for begin, end in found if end - begin >= SHORTEST_DROP_MS]
+
+    def _cut_off(self, person: str) -> list[Span]:
         """The holes that began while the microphone was open."""
         recorded = self._recorded(person)
         begins, ends = {begin for begin, _ in recorded}, {end for _, end in recorded}
@@ -45,8 +54,7 @@ class Coverage:
         return [
             (begin, end)
             for begin, end in self._holes(person)
-            if end - begin >= SHORTEST_DROP_MS
-            and begin in ends
+            if begin in ends
             and closed.get(begin) != "muted"
             and (closed.get(begin) != "ended" or end in begins)  # they joined again
         ]
@@ -54,12 +62,18 @@ class Coverage:
     def expects_more(self) -> bool:
         """Whether a device may yet send speech that was lost in a drop."""
         return not self.rule.is_closed(self.now_ms) and any(
-            self._not_supplied(person, self.drops(person)) for person in self.rule.allowed
+            self._is_expected(person) for person in self.rule.allowed
         )
 
     def was_recorded(self, person: str, from_ms: int, to_ms: int) -> bool:
         overlap = sum(b - a for a, b in clip_spans(self._recorded(person), from_ms, to_ms))
         return overlap > min(MAX_OVERLAP_MS, (to_ms - from_ms) / 2)
+
+    def _is_expected(self, person: str) -> bool:
+        """The whole hole counts: the log notes a disconnection late, and pieces come one by one."""
+        signs = merge_spans([*self.drops(person), *supplied_times(self.pieces, person)])
+        holes = [hole for hole in self._holes(person) if clip_spans(signs, *hole)]
+        return bool(self._not_supplied(person, holes))
 
     def _recorded(self, person: str) -> list[Span]:
         return recorded_times(self.records.get(person, ()), person)

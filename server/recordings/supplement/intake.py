@@ -32,9 +32,11 @@ from server.store.recordings import handovers, retention, status
 from server.verify import supplement
 from server.verify.chain import VerifiedEntry
 from server.verify.recordings import person_of
+from server.verify.session_times import Span
 from voting.errors import MalformedStatement
 from voting.signing import from_base64url
 
+ENTRY_TYPES = (*supplement.ENTRY_TYPES, "connected", "disconnected")
 LOCK_FILE = "supplement.lock"
 LOCK_ATTEMPTS, LOCK_PAUSE = 40, 0.05  # seconds
 WRITE_DELAY_MS = 4000  # the recorder waits for lost packets, and writes once a second
@@ -47,7 +49,7 @@ async def load_coverage(services: CoreServices, state: State, now: datetime) -> 
     checkpoint = await read(sessions.last_checkpoint, state.session)
     confirmed = epoch_ms(checkpoint.received_at) - WRITE_DELAY_MS if checkpoint else 0
     written = now_ms if state.recording_finished else max(confirmed, now_ms - RECORDER_DEAD_MS)
-    entries = await read(events.entries_of_types, state.session, supplement.ENTRY_TYPES)
+    entries = await read(events.entries_of_types, state.session, ENTRY_TYPES)
     directory = recording_directory(services, state.session)
     with translate_os_errors():
         return await in_thread_pool(_coverage, directory, entries, written, now_ms)
@@ -57,10 +59,25 @@ def _coverage(directory: Path, entries: Sequence[Entry], written_ms: int, now_ms
     records, by_person = microphone_records(directory), defaultdict[str, list[Record]](list)
     for record in records or ():
         by_person[person_of(record)].append(record)
-    rule = supplement.PieceRule([_parsed(one) for one in entries])
+    log = [_parsed(one) for one in entries]
+    rule = supplement.PieceRule(log)
     if records is None:
         rule.allowed.clear()
-    return Coverage(rule, by_person, load_supplement(directory).pieces, written_ms, now_ms)
+    pieces = load_supplement(directory).pieces
+    return Coverage(rule, by_person, pieces, written_ms, now_ms, _disconnections(log, now_ms))
+
+
+def _disconnections(log: Sequence[VerifiedEntry], now_ms: int) -> dict[str, list[Span]]:
+    found, since = defaultdict[str, list[Span]](list), dict[str, int]()
+    for entry in log:
+        person = str((entry.data or {}).get("person"))
+        if entry.type == "disconnected":
+            since.setdefault(person, epoch_ms(entry.time))
+        elif entry.type == "connected" and person in since:
+            found[person].append((since.pop(person), epoch_ms(entry.time)))
+    for person, begin in since.items():
+        found[person].append((begin, now_ms))
+    return found
 
 
 def _parsed(one: Entry) -> VerifiedEntry:

@@ -16,7 +16,7 @@ class SpeechSpan(Model):
 
 
 class UnheardSpeech(SpeechSpan):
-    """A speaker's open microphone did not reach the room."""
+    """A speaker was cut off from the room."""
 
     person: str
     sent: bool  # some of it is in the supplement

@@ -9,6 +9,7 @@ import pytest
 from server.base.errors import Conflict
 from server.recordings.supplement.intake import accept_piece, load_coverage
 from server.recordings.supplement.models import LatePiece
+from server.session.log import events as e
 from server.verify import supplement
 from tests.server.federation.installations import ok
 from tests.server.recordings.supplement.conftest import SPEAKER, Turn, counting, encoded
@@ -111,3 +112,18 @@ async def test_a_piece_is_taken_once_the_recorder_has_written_and_until_the_dead
     assert (early.value.code, late.value.code) == ("late_unsettled", "late_closed")
     assert (await load_coverage(services, state, last)).expects_more()
     assert not (await load_coverage(services, state, after)).expects_more()
+
+
+@pytest.mark.parametrize("logged", [True, False])
+async def test_a_drop_before_the_first_word_is_told_and_waited_for(
+    turn: Turn, logged: bool
+) -> None:
+    meeting, services = turn.sitting.meeting, turn.sitting.site.services
+    for event in (e.Disconnected(SPEAKER), e.Connected(SPEAKER)):
+        meeting.wait(3).append([event] if logged else [], e.SYSTEM)
+    await turn.over(4)
+    if not logged:
+        assert await turn.told("unheard", "p01") == []
+        ok(await turn.send(turn.piece(3, 6)))
+    assert await turn.told("unheard", "p01") == [(3, 6)]
+    assert (await load_coverage(services, meeting.state, services.clock())).expects_more()

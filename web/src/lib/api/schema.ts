@@ -18571,7 +18571,7 @@ export interface components {
         };
         /**
          * UnheardSpeech
-         * @description A speaker's open microphone did not reach the room.
+         * @description A speaker was cut off from the room.
          */
         UnheardSpeech: {
             /** From Ms */
