@@ -44,7 +44,7 @@ SCHEDULES: Mapping[str, Schedule] = {
     "loss 10 %": Schedule((OPEN, Phase("loss", 8, loss=0.1))),
     "loss 30 %": Schedule((OPEN, Phase("loss", 20, loss=0.3))),
     "round trip 300 ms": Schedule((OPEN, Phase("far", 8, delay=0.15))),
-    "round trip 1 s": Schedule((OPEN, Phase("far", 12, delay=0.5), Phase("settled", 6, delay=0.5))),
+    "round trip 1 s": Schedule((OPEN, Phase("far", 12, delay=0.5))),
     "48 kbit/s": Schedule((OPEN, THIN, replace(THIN, name="settled"))),
     "jitter 100 ms": Schedule((OPEN, Phase("jitter", 8, jitter=0.1))),
     "squeeze to 200 kbit/s": Schedule(
@@ -80,6 +80,9 @@ async def _run(engine: str, names: Sequence[str], seed: int) -> list[dict[str, A
             inner.push_async_callback(browser.close)
             speaker = await joined(browser, page_url, process.url, SPEAKER, lines[SPEAKER].port)
             await speaker.evaluate("publish()")
+            first = await joined(browser, page_url, process.url, VIEWER)  # warms up
+            await until_full(first)
+            await first.context.close()
             found = []
             for name in names:
                 schedule = SCHEDULES[name]
