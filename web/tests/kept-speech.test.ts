@@ -15,6 +15,7 @@ const disk = new Map<string, Map<string, Response>>();
 const fresh = () => ({
   received: [] as { from_ms: number; to_ms: number }[],
   deadline_ms: null as number | null,
+  unheard: [],
   reachable: true,
   answer: () => Response.json({}),
 });
@@ -22,7 +23,7 @@ let server = fresh();
 
 async function serve(url: string, { body }: RequestInit) {
   if (!server.reachable) throw new TypeError('offline');
-  if (url.endsWith('/view')) return Response.json({ me: 'p04' });
+  if (url.endsWith('/view')) return Response.json({ me: 'p04', my_keys: [] });
   if (body) {
     const answer = server.answer();
     if (answer.ok) server.received.push(JSON.parse(body as string));
@@ -126,6 +127,12 @@ test.each([
   expect(disk.size).toBe(1);
   await act();
   expect(disk.size).toBe(0);
+});
+
+test("a proxy's error page erases nothing", async () => {
+  vi.stubGlobal('fetch', async () => new Response('Not Found', { status: 404 }));
+  await pass(60);
+  expect([disk.size, kept().offered]).toEqual([1, [HOLE]]);
 });
 
 test('at the deadline it is erased, also offline, and the member is told', async () => {

@@ -14,6 +14,7 @@ const second = (n: number, level = 5000) => blockAt(1000 * n, new Int16Array(RAT
 const seconds = (...all: number[]) => all.map((n) => second(n));
 const lacks = (from_ms: number, to_ms: number, settled_ms = 60_000) => ({
   missing: [{ from_ms, to_ms }],
+  unheard: [{ person: 'sen', from_ms, to_ms, sent: false }],
   settled_ms,
 });
 const undecided = { approved: [], discarded: [] };
@@ -72,6 +73,12 @@ test('muted and silent times are not offered', () => {
   const made = plan([second(0), second(2, 20), second(4)], lacks(0, 9000), undecided);
   expect(made.offered).toEqual([span(0, 1000), span(4000, 5000)]);
   expect(starts(made.needless)).toEqual([2000]);
+});
+
+test('the edges of a muted time are no drop', () => {
+  const muted = { ...lacks(500, 5500), unheard: [] };
+  expect(plan(seconds(0, 5), muted, undecided).offered).toEqual([]);
+  expect(plan(seconds(3, 4, 5), muted, undecided).offered).toEqual([span(3000, 5500)]);
 });
 
 test('a hole that still grows is kept, and not offered yet', () => {

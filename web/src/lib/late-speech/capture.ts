@@ -4,20 +4,24 @@ import { PER_MS, RATE, resample, type Samples } from './pcm';
 
 const BLOCK_MS = 200;
 
+function openGraph() {
+  // At its own rate: Firefox connects a microphone to no other.
+  const context = new AudioContext({ latencyHint: 'playback' });
+  const loaded = context.audioWorklet.addModule(worklet).then(
+    () => true,
+    () => false,
+  );
+  const opened = { context, loaded, loading: true };
+  void loaded.then(() => (opened.loading = false));
+  return opened;
+}
+
 /** One for the page, so that a microphone switched on while offline needs no download. */
-let shared: AudioContext | undefined;
-let loaded: Promise<boolean> | undefined;
+let shared: ReturnType<typeof openGraph> | undefined;
 
 export class Capture {
-  // At its own rate: Firefox connects a microphone to no other.
-  #context = (shared ??= new AudioContext({ latencyHint: 'playback' }));
-  #loaded = (loaded ??= this.#context.audioWorklet.addModule(worklet).then(
-    () => true,
-    () => {
-      shared = loaded = undefined;
-      return false;
-    },
-  ));
+  #graph = (shared ??= openGraph());
+  #track: MediaStreamTrack | undefined;
   #closed = false;
   #stop = () => {};
 
@@ -26,26 +30,37 @@ export class Capture {
 
   /** Changes to that track, and ends the one before. */
   async read(track: MediaStreamTrack) {
+    if (this.#closed) return track.stop();
     this.#stop();
+    this.#track = track;
     this.#stop = () => track.stop();
-    if (this.#closed || !(await this.#loaded)) track.stop();
-    else if (track.readyState === 'live') this.#connect(track);
+    if ((await this.#graph.loaded) && track.readyState === 'live') this.#connect(track);
   }
 
   /** At once: a block that is under way is dropped. */
   close() {
     this.#closed = true;
     this.#stop();
-    void this.#context.suspend();
+    this.#graph.context.suspend().catch(() => {});
   }
 
-  /** Browsers suspend a context before the first press and during a telephone call. */
+  /** Not while a telephone call has interrupted the context: an iPhone would freeze it. */
   resume() {
-    if (this.#context.state !== 'running') this.#context.resume().catch(() => {});
+    const { context } = this.#graph;
+    if (context.state === 'suspended') context.resume().catch(() => {});
+  }
+
+  /** Replaces a context that gives no samples although its track has some. */
+  renew() {
+    const track = this.#track;
+    if (this.#graph.loading || track?.readyState !== 'live' || track.muted) return;
+    this.#graph.context.close().catch(() => {});
+    this.#graph = shared = openGraph();
+    void this.read(track.clone());
   }
 
   #connect(track: MediaStreamTrack) {
-    const context = this.#context;
+    const { context } = this.#graph;
     const source = context.createMediaStreamSource(new MediaStream([track]));
     const lowPass = new BiquadFilterNode(context, { frequency: 0.4 * RATE });
     const node = new AudioWorkletNode(context, 'capture', {

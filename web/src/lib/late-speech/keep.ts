@@ -21,7 +21,8 @@ export function keep(
 ) {
   const unwritten: Block[] = [];
   let last: Block | null = null;
-  let taken = 0;
+  // Counted in checks: after the page has stalled, its samples are still waiting.
+  let waited = 0;
   let source: MediaStreamTrack | 'own' | null = null;
 
   function write() {
@@ -31,8 +32,8 @@ export function keep(
   }
 
   function take(samples: Samples, at: number) {
-    taken = Date.now();
-    const block = dated(samples, at + (kept.clock.offset ?? live.now() - taken), last);
+    waited = 0;
+    const block = dated(samples, at + (kept.clock.offset ?? live.now() - Date.now()), last);
     if (block.start !== last?.end) write();
     unwritten.push((last = block));
     if (total(unwritten) >= WRITE_MS) write();
@@ -43,7 +44,11 @@ export function keep(
 
   function follow() {
     capture.resume();
-    if (Date.now() - taken > STARVED_MS) tell(false);
+    if (++waited * FOLLOW_MS > STARVED_MS) {
+      tell(false);
+      waited = 0;
+      capture.renew();
+    }
     const track = media.microphoneTrack;
     if (track && track !== source) {
       source = track;
@@ -58,7 +63,6 @@ export function keep(
     }
   }
 
-  kept.person = live.view?.me ?? '';
   follow();
   const timer = setInterval(follow, FOLLOW_MS);
   addEventListener('pagehide', write);

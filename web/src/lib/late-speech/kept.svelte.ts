@@ -3,7 +3,8 @@
  * sends what the member has approved, and erases the rest. It outlives the room's page.
  */
 import { ApiError, errorCode, errorMessage, get } from '$lib/api/client';
-import type { LateSpeech } from '$lib/api/types';
+import type { LateSpeech, SessionView } from '$lib/api/types';
+import { openSessions } from '$lib/app/open-sessions';
 import { ArrivalClock } from './arrival-clock';
 import { cut, type Block } from './pcm';
 import { firstPiece, plan, spansOf, type Choices } from './plan';
@@ -34,11 +35,11 @@ export class KeptSpeech {
   error = $state('');
   /** The room shows the offer itself. */
   inRoom = $state(false);
-  person = '';
   readonly clock = new ArrivalClock();
 
   readonly #store: SpeechStore;
   #timer: ReturnType<typeof setTimeout> | undefined;
+  #view: SessionView | null = null;
   #working = false;
   #closed = false;
   #alertUntil = 0;
@@ -107,7 +108,7 @@ export class KeptSpeech {
       await this.#ask();
       if (this.due[0] && !this.#closed && !mustWait()) pause = await this.#send(this.due[0]);
     } catch (error) {
-      if (error instanceof ApiError && [403, 404].includes(error.status)) await this.#lapse();
+      if (isShutOut(error)) await this.#lapse();
     }
     const now = Date.now() + (this.clock.offset ?? 0);
     if (now > (this.server?.deadline_ms ?? Infinity)) await this.#lapse();
@@ -150,8 +151,9 @@ export class KeptSpeech {
     const began = Date.now();
     this.#pieceMs = PIECE_MS.slow;
     try {
-      this.person ||= (await get(`/api/sessions/${this.session}/view`)).me ?? '';
-      await sendPiece(this, piece, sound);
+      const live = [...openSessions].find((one) => one.session === this.session);
+      this.#view = live?.view ?? this.#view ?? (await get(`/api/sessions/${this.session}/view`));
+      await sendPiece(this, this.#view, piece, sound);
     } catch (error) {
       if (!isTemporary(error)) await this.#offerAgain(error);
       return ASK_MS.soon;
@@ -164,6 +166,7 @@ export class KeptSpeech {
 
   async #offerAgain(error: unknown) {
     this.error = errorMessage(error);
+    this.#view = null; // the device's key may have been revoked
     await this.#store.choose({ ...this.#store.choices, approved: [] });
     await this.#apply();
   }
@@ -177,6 +180,10 @@ export class KeptSpeech {
 const isTemporary = (error: unknown) =>
   NOT_YET.includes(errorCode(error)) ||
   (error instanceof ApiError && (error.retryable || error.status === 429));
+
+/** By the application's own word: a proxy's page has no code. */
+const isShutOut = (error: unknown) =>
+  error instanceof ApiError && [403, 404].includes(error.status) && !error.code.startsWith('http_');
 
 const expiredAt = (now: number) => (block: Block) => block.end < now - LIFETIME_MS;
 

@@ -7,6 +7,8 @@ import { intersect, merge, overlap, subtract, type Span } from './spans';
 const SHORTEST_MS = 300;
 /** Blocks this close together are one stretch of speech: a busy device skips some sound. */
 const SEAM_MS = 500;
+/** Device and recorder may disagree by this much on when a microphone was switched. */
+const SWITCHING_MS = 1500;
 const DISCUSSING = ['open', 'roll_call', 'agenda', 'items', 'concluding', 'minutes'];
 
 export const isRecorded = (view: SessionView) =>
@@ -36,7 +38,7 @@ export const spansOf = (spans: LateSpeech['missing']): Span[] =>
 
 export function plan(
   blocks: Block[],
-  server: Pick<LateSpeech, 'missing' | 'settled_ms'>,
+  server: Pick<LateSpeech, 'missing' | 'settled_ms' | 'unheard'>,
   { approved, discarded }: Choices,
 ): Plan {
   const long = (span: Span) => span.end - span.start >= SHORTEST_MS;
@@ -46,7 +48,13 @@ export function plan(
   // One drop is one offer, also if the microphone was off for a part of it.
   const growing = blocks.some(unfinished) ? intersect(lacking, missing.filter(unfinished)) : [];
   const due = intersect(lacking, approved).filter(long);
-  const offered = subtract(lacking, [...approved, ...growing]).filter(
+  const muted = missing.filter(
+    (hole) =>
+      subtract([hole], lacking).length &&
+      !intersect([hole], spansOf(server.unheard)).length &&
+      intersect([hole], lacking).every((span) => span.end - span.start < SWITCHING_MS),
+  );
+  const offered = subtract(lacking, [...approved, ...growing, ...muted]).filter(
     (span) => long(span) && audible(blocks, span),
   );
   const unsettled = { start: server.settled_ms - SHORTEST_MS, end: Infinity };

@@ -1,5 +1,6 @@
 /** Signs and sends one piece of speech, and says when the connection is needed for more. */
 import { post } from '$lib/api/client';
+import type { SessionView } from '$lib/api/types';
 import { openSessions } from '$lib/app/open-sessions';
 import { base64url, sha256 } from '$lib/session/canonical';
 import { certifiedKey, sign } from '$lib/session/keys';
@@ -7,14 +8,13 @@ import { encode } from './encode';
 import type { Samples } from './pcm';
 import type { Span } from './spans';
 
-export interface Speaker {
-  account: string;
-  session: string;
-  person: string;
-}
-
-export async function sendPiece({ account, session, person }: Speaker, span: Span, sound: Samples) {
-  const key = await certifiedKey(session, account);
+export async function sendPiece(
+  { account, session }: { account: string; session: string },
+  { me: person, my_keys }: SessionView,
+  span: Span,
+  sound: Samples,
+) {
+  const key = await certifiedKey(session, account, my_keys);
   const file = await encode(sound);
   const bytes = await file.arrayBuffer();
   const format = file.type === 'audio/ogg' ? 'ogg' : 'wav';
