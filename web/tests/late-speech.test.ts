@@ -14,7 +14,7 @@ const second = (n: number, level = 5000) => blockAt(1000 * n, new Int16Array(RAT
 const seconds = (...all: number[]) => all.map((n) => second(n));
 const lacks = (from_ms: number, to_ms: number, settled_ms = 60_000) => ({
   missing: [{ from_ms, to_ms }],
-  unheard: [{ person: 'sen', from_ms, to_ms, sent: false }],
+  unheard: [{ person: 'sen', from_ms, to_ms, sent: false, ongoing: false }],
   settled_ms,
 });
 const undecided = { approved: [], discarded: [] };
@@ -115,7 +115,13 @@ test('lengths are said in words', () => {
 });
 
 test('the chair is told of drops until they are read or the speaker has had the floor again', () => {
-  const drop = (from_ms: number, to_ms: number) => ({ person: 'sen', from_ms, to_ms, sent: false });
+  const drop = (from_ms: number, to_ms: number) => ({
+    person: 'sen',
+    from_ms,
+    to_ms,
+    sent: false,
+    ongoing: false,
+  });
   const late = { unheard: [drop(1000, 3000), drop(5000, 9000)], settled_ms: 20_000 };
   const turnAt = (ms: number) => {
     const began_at = new Date(ms).toISOString();

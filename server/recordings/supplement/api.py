@@ -50,7 +50,10 @@ def _unheard(coverage: Coverage, person: str, gaps: Sequence[Span]) -> Iterator[
     for begin, end in subtract_spans(coverage.drops(person), gaps):
         if end - begin >= SHORTEST_DROP_MS:
             sent = any(a < end and begin < b for a, b in supplied)
-            yield UnheardSpeech(person=person, from_ms=round(begin), to_ms=round(end), sent=sent)
+            ongoing = end >= coverage.settled_ms(person)
+            yield UnheardSpeech(
+                person=person, from_ms=round(begin), to_ms=round(end), sent=sent, ongoing=ongoing
+            )
 
 
 def _listed(spans: Iterable[Span]) -> list[SpeechSpan]:

@@ -20,6 +20,7 @@ class UnheardSpeech(SpeechSpan):
 
     person: str
     sent: bool  # some of it is in the supplement
+    ongoing: bool  # its end is not known yet
 
 
 class LateSpeech(Model):

@@ -18582,6 +18582,8 @@ export interface components {
             person: string;
             /** Sent */
             sent: boolean;
+            /** Ongoing */
+            ongoing: boolean;
         };
         /** UnmatchedBodies */
         UnmatchedBodies: {

@@ -27,6 +27,6 @@ export function lastUnheard(
     ms: drops.reduce((sum, one) => sum + one.to_ms - one.from_ms, 0),
     sent: drops.every((one) => one.sent),
     holdsFloor,
-    lasts: holdsFloor && last.to_ms >= settled_ms,
+    lasts: holdsFloor && last.ongoing,
   };
 }
