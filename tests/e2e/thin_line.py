@@ -77,6 +77,22 @@ def _film(path: Path) -> None:
     subprocess.run(["ffmpeg", "-v", "error", "-f", "lavfi", "-i", source, str(path)], check=True)
 
 
+async def phone_behind(
+    line: Relay, stack: Stack, signalling: int, leaving: AsyncExitStack, path: str = ""
+) -> Screen:
+    """Sen's phone, not yet signed in, in a browser that has no other way to the server."""
+    enter = leaving.enter_async_context
+    rules = [
+        f"MAP *:{port} 127.0.0.1:{await enter(shared_tcp(port, line.up, line.down))}"
+        for port in (stack.port, signalling)
+    ]
+    browser = await enter(chromium(CALM, f"--host-resolver-rules={','.join(rules)}"))
+    member = await Screen.open(stack, browser, SEN, PHONE, path)
+    await member.context.add_init_script(f"({THROUGH_RELAY})({line.port})")
+    await member.page.reload()
+    return member
+
+
 @asynccontextmanager
 async def behind_relay(stack: Stack, signalling: int, media: int) -> AsyncIterator[Session]:
     """Takes the engine's ports. The member is at the device check, and her line is still good."""
@@ -98,14 +114,7 @@ async def behind_relay(stack: Stack, signalling: int, media: int) -> AsyncIterat
         await chair.page.evaluate("localStorage.removeItem('capture')")  # as in real use
         await chair.sign_in()
         line = await enter(relay(media))
-        rules = [
-            f"MAP *:{port} 127.0.0.1:{await enter(shared_tcp(port, line.up, line.down))}"
-            for port in (stack.port, signalling)
-        ]
-        browser = await enter(chromium(CALM, f"--host-resolver-rules={','.join(rules)}"))
-        member = await Screen.open(stack, browser, SEN, PHONE, f"{path}/vao")
-        await member.context.add_init_script(f"({THROUGH_RELAY})({line.port})")
-        await member.page.reload()
+        member = await phone_behind(line, stack, signalling, leaving, f"{path}/vao")
         await member.sign_in()
         await member.sees("Đường truyền:")
         yield Session(members, chair, member, line, spoken)

@@ -1,0 +1,95 @@
+"""A microphone that says the number of each second as two tones, and a reader of its recordings."""
+
+from collections import defaultdict
+from collections.abc import Iterator
+from dataclasses import dataclass
+from io import BytesIO
+
+import av
+import numpy as np
+
+from server.demo.headless import Account
+
+LENGTH = 0.7  # seconds of a sentence; the rest of its second is silent
+BASE = 20  # each tone is one digit
+LOW, HIGH, STEP = 400, 1600, 50  # Hz
+RATE = 48_000
+WINDOW = 0.04  # seconds
+SAMPLES = round(RATE * WINDOW)
+
+
+def microphone(zero: float) -> str:
+    """A page's script. Sentence n begins n seconds after `zero`."""
+    return f"""(() => {{
+      const real = navigator.mediaDevices.getUserMedia.bind(navigator.mediaDevices);
+      let context, voice, said = 0;
+      function speak() {{
+        const time = Date.now() / 1000 - {zero}, n = Math.ceil(time);
+        if (n === said || context.state !== 'running') return;
+        said = n;
+        const digits = [[{LOW}, n % {BASE}], [{HIGH}, Math.floor(n / {BASE}) % {BASE}]];
+        for (const [lowest, digit] of digits) {{
+          const tone = new OscillatorNode(context, {{frequency: lowest + {STEP} * digit}});
+          tone.connect(voice);
+          tone.start(context.currentTime + n - time);
+          tone.stop(context.currentTime + n - time + {LENGTH});
+        }}
+      }}
+      navigator.mediaDevices.getUserMedia = async (wanted) => {{
+        if (!wanted.audio) return real(wanted);
+        if (!context) {{
+          context = new AudioContext({{latencyHint: 'playback'}});
+          voice = new GainNode(context, {{gain: 0.25}});
+          setInterval(speak, 100);
+        }}
+        const end = new MediaStreamAudioDestinationNode(context, {{channelCount: 1}});
+        voice.connect(end);
+        const camera = wanted.video ? (await real({{video: wanted.video}})).getTracks() : [];
+        return new MediaStream([...end.stream.getTracks(), ...camera]);
+      }};
+    }})()"""
+
+
+def number_in(samples: np.ndarray) -> int | None:
+    """The sentence that one window holds clearly."""
+    levels = np.abs(np.fft.rfft(samples * np.hanning(SAMPLES))) * 4 / SAMPLES
+    digits = []
+    for lowest in (LOW, HIGH):
+        band = levels[[round((lowest + STEP * digit) * WINDOW) for digit in range(BASE)]]
+        if band.max() < max(0.04, 2 * np.sort(band)[-2]):
+            return None
+        digits.append(int(band.argmax()))
+    return digits[0] + BASE * digits[1]
+
+
+def numbers_in(file: bytes) -> Iterator[tuple[float, int]]:
+    """Seconds into an Opus file, and the sentence there."""
+    with av.open(BytesIO(file)) as container:
+        frames = [(max(0.0, each.time), each.to_ndarray()[0]) for each in container.decode(audio=0)]
+    for first in range(len(frames) - 1):
+        at, samples = frames[first]
+        following = np.concatenate([each for _, each in frames[first : first + 6]])
+        for start in range(0, min(len(samples), len(following) - SAMPLES + 1), SAMPLES // 2):
+            if (number := number_in(following[start : start + SAMPLES])) is not None:
+                yield at + start / RATE + WINDOW / 2, number
+
+
+@dataclass(frozen=True, slots=True)
+class Heard:
+    """Half a window of a sentence."""
+
+    at: float  # seconds into the recording
+    late: bool
+
+
+async def sentences_in(account: Account, tracks: list[dict]) -> dict[int, list[Heard]]:
+    """Everything that the player would play of a recording's tracks, by sentence."""
+    found = defaultdict(list)
+    for track in (each for each in tracks if each["kind"] == "audio"):
+        for segment in track["segments"]:
+            file = (await account.http.get(segment["url"])).raise_for_status().content
+            for at, number in numbers_in(file):
+                found[number].append(
+                    Heard(segment["start_ms"] / 1000 + at, track["id"].startswith("late-"))
+                )
+    return found

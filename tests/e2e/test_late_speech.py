@@ -1,0 +1,275 @@
+"""A member speaks numbered sentences through outages, and the committee gets each of them once."""
+
+import asyncio
+import math
+import re
+import statistics
+import time
+from collections.abc import AsyncIterator, Iterator
+from contextlib import AsyncExitStack, asynccontextmanager, contextmanager
+from dataclasses import dataclass, field
+from datetime import datetime
+from pathlib import Path
+from typing import Any
+
+import pytest
+from playwright.async_api import expect
+
+from server.demo.headless import HeadlessMember
+from tests.e2e.drive import give, join_headless, start_roll_call
+from tests.e2e.meeting import CALM, CHAIR, SECRETARY, SEN
+from tests.e2e.playback import seek
+from tests.e2e.screens import DESKTOP, PATIENCE, Screen, chromium
+from tests.e2e.sentences import LENGTH, WINDOW, microphone, sentences_in
+from tests.e2e.stack import Stack
+from tests.e2e.thin_line import phone_behind
+from tests.faults.meeting import until
+from tests.faults.proof import OFFICER, audited_at_committee, check_verified
+from tests.relay import Relay, relay
+
+pytestmark = [pytest.mark.browser, pytest.mark.timeout(1000)]
+
+MICROPHONE = re.compile("^Tiếng")
+KEEPING, CUT_OFF = "Máy đang giữ tạm lời", "chi bộ không nghe thấy đồng chí"
+SEND, SENT = "Gửi vào bản ghi", "Đã gửi vào bản ghi."
+SMALL_PHONE = {"width": 360, "height": 740}
+# When each stored block begins, in seconds.
+STORED = """async () => {
+  const name = (await caches.keys()).find(one => one.startsWith('chibo-speech'));
+  const keys = name ? await (await caches.open(name)).keys() : [];
+  return keys.map(one => one.url.split('/').pop() / 1000).filter(Boolean);
+}"""
+
+
+@dataclass(slots=True)
+class Turn:
+    """Sen's turn at the floor, and what must become of each of her sentences."""
+
+    sen: Screen
+    chair: HeadlessMember
+    line: Relay
+    zero: float
+    presses: int = 0
+    uploads: list[str] = field(default_factory=list)  # the format of each piece
+    spoken: set[int] = field(default_factory=set)
+    late: set[int] = field(default_factory=set)
+    private: set[int] = field(default_factory=set)
+
+    @contextmanager
+    def outage(self) -> Iterator[None]:
+        """Every packet is lost, and neither end is told."""
+        self.line.up.down = self.line.down.down = True
+        yield
+        self.line.up.down = self.line.down.down = False
+
+    @asynccontextmanager
+    async def noting(self, *sets: set[int]) -> AsyncIterator[None]:
+        """Adds the sentences that were said wholly within the block."""
+        first = math.ceil(time.time() - self.zero + 0.2)
+        yield
+        for each in sets:
+            each.update(range(first, math.floor(time.time() - self.zero - 0.2)))
+
+    async def speak(self, seconds: float, *sets: set[int]) -> None:
+        async with self.noting(*sets):
+            await asyncio.sleep(seconds)
+
+    async def stored(self) -> set[int]:
+        return {math.floor(at - self.zero) for at in await self.sen.page.evaluate(STORED)}
+
+    async def erased(self) -> None:
+        async def empty() -> bool:
+            return not await self.stored()
+
+        await until(empty, 60, "the device's copy was not erased")
+
+    async def send(self) -> None:
+        """A busy machine may lose more sound meanwhile, which needs a press of its own."""
+        sent = self.sen.page.get_by_text(SENT)
+        while not await sent.is_visible():
+            await self.sen.press(SEND)
+            self.presses += 1
+            await expect(self.sen.button(SEND)).to_be_hidden()
+            await sent.or_(self.sen.button(SEND)).wait_for(timeout=3 * PATIENCE)
+        await self.sen.press("Đã rõ")
+
+
+@pytest.fixture
+async def turn(stack: Stack) -> AsyncIterator[Turn]:
+    async with AsyncExitStack() as leaving:
+        chair = await join_headless(stack, CHAIR, leaving)
+        secretary = await join_headless(stack, SECRETARY, leaving)
+        line = await leaving.enter_async_context(relay(int(stack.env["CHIBO_MEDIA_UDP_PORT"])))
+        sen = await phone_behind(line, stack, stack.media_port, leaving)
+        turn = Turn(sen, chair, line, time.time())
+        await sen.page.add_init_script(microphone(turn.zero))
+        await sen.page.set_viewport_size(SMALL_PHONE)
+        await sen.page.reload()
+
+        def note(request: Any) -> None:
+            if request.method == "POST" and request.url.endswith("/late-speech"):
+                turn.uploads.append(request.post_data_json["format"])
+
+        sen.page.on("request", note)
+        await sen.sign_in()
+        await sen.enter_as_member()
+        camera = sen.button(re.compile("^Hình"))
+        await expect(camera).to_contain_text("đang bật")
+        await camera.click()  # a busy machine would skip sound for it
+        await sen.press(MICROPHONE)
+        await start_roll_call(chair, secretary.view["me"])
+        await sen.press("Có mặt")
+        await chair.until(lambda view: row_of_sen(view)["checked_in"], 60)
+        await chair.until(lambda view: view["recorder"]["state"] == "recording", 60)
+        await expect(sen.button(MICROPHONE)).to_contain_text("đang bật")
+        await asyncio.sleep(2)
+        assert not await turn.stored(), "an open microphone without the floor"
+        await give(chair, "give-floor", person=row_of_sen(chair.view)["id"])
+        await sen.sees(KEEPING)
+        yield turn
+        assert sen.troubles + sen.complaints == []
+
+
+def row_of_sen(view: dict[str, Any]) -> dict[str, Any]:
+    return next(each for each in view["people"] if each["name"] == SEN)
+
+
+def began(recording: dict[str, Any]) -> float:
+    return datetime.fromisoformat(recording["started_at"]).timestamp()
+
+
+async def check_committees_copy(turn: Turn, stack: Stack, folder: Path) -> dict[str, Any]:
+    """Returns the recording as the committee's player gets it."""
+    session = turn.chair.session_id
+    await turn.chair.until(lambda view: view["delivery"]["state"] == "acknowledged", 120)
+    verdict, export = await audited_at_committee(stack, folder, session)
+    assert verdict["intact"], verdict
+    await check_verified(export)
+    officer, path = await stack.account(OFFICER), f"/api/officer/sessions/{session}"
+    try:
+        await officer.post(f"{path}/purpose", purpose="Kiểm tra lời nói gửi sau")
+        recording = await officer.get(f"{path}/recording")
+        heard = await sentences_in(officer, recording["tracks"])
+    finally:
+        await officer.close()
+
+    shift = began(recording) - turn.zero
+    shares = {n: round(len(heard[n]) * WINDOW / 2 / LENGTH, 2) for n in turn.spoken}
+    assert not {n: share for n, share in shares.items() if not 0.6 < share < 1.3}, "each once"
+    middles = {n: statistics.median(each.at for each in heard[n]) for n in turn.spoken}
+    errors = {n: round(at + shift - n - LENGTH / 2, 2) for n, at in middles.items()}
+    assert not {n: error for n, error in errors.items() if abs(error) > 0.4}, "each at its time"
+    late = {n for n in turn.spoken if all(each.late for each in heard[n])}
+    assert set() < turn.late <= late < turn.spoken
+    marks = [each for each in recording["marks"] if each["kind"] == "late"]
+    for n in late:
+        assert any(each["at_ms"] <= 1000 * middles[n] <= each["end_ms"] for each in marks), n
+    assert turn.private
+    assert not [n for n in turn.private if heard[n]], "muted or discarded"
+    print(
+        f"{len(shares)} sentences, {len(late)} late, {turn.presses} presses; "
+        f"{min(shares.values())} to "
+        f"{max(shares.values())} of each, {min(errors.values())} to {max(errors.values())} s off"
+    )
+    return dict(recording)
+
+
+async def test_speech_from_a_drop_is_sent_by_a_press_after_the_close(
+    turn: Turn, stack: Stack, tmp_path: Path
+) -> None:
+    sen = turn.sen
+    await turn.speak(3, turn.spoken)
+    with turn.outage():
+        async with turn.noting(turn.spoken, turn.late):
+            await sen.sees(CUT_OFF)
+            await asyncio.sleep(1)
+        await sen.press(MICROPHONE)
+        await turn.speak(3, turn.private)
+        assert not await turn.stored() & turn.private
+    await sen.button(SEND).wait_for()
+    await give(turn.chair, "abandon", reason="Chỉ thử đường truyền")
+    await sen.page.reload()
+    await sen.sees("Gửi được đến")
+    await sen.picture("186-after-the-close")
+    assert not turn.uploads
+    await turn.send()
+    assert turn.presses == 1
+    await turn.erased()
+    await check_committees_copy(turn, stack, tmp_path)
+
+
+async def listens_with_a_closed_microphone(turn: Turn) -> None:
+    sen = turn.sen
+    await sen.press("Nghe lại")
+    await expect(sen.button(MICROPHONE)).to_contain_text("đang tắt")
+    await turn.speak(3, turn.private)
+    await sen.picture("183-listening")
+    await sen.press("Dừng nghe")
+    await expect(sen.button(MICROPHONE)).to_contain_text("đang bật")
+    await sen.sees(KEEPING)
+
+
+async def mutes_and_discards_while_the_chair_moves_on(turn: Turn, console: Screen) -> None:
+    sen, sent = turn.sen, len(turn.uploads)
+    muted: set[int] = set()
+    with turn.outage():
+        await turn.speak(25, turn.private)  # until the media room is gone
+        await sen.picture("181-cut-off")
+        await sen.press(MICROPHONE)
+        await turn.speak(4, muted, turn.private)
+        await sen.press(MICROPHONE)
+        await sen.sees("Máy vẫn giữ lời đồng chí nói")
+        assert not await turn.stored() & muted
+        await console.sees(f"Đang mất tiếng của đồng chí {SEN}")
+        await give(turn.chair, "end-floor")
+        await turn.speak(5, turn.private)
+    await sen.button(SEND).wait_for()
+    await sen.look("184-offer")
+    await sen.press("Xóa")
+    await sen.press("Xóa hẳn")
+    await sen.sees("Lời nói sau lúc đó không được ghi.")
+    await turn.erased()
+    assert len(turn.uploads) == sent
+    await console.button("Mời nói lại").wait_for()
+    await console.look("185-not-heard")
+    await console.press("Mời nói lại")
+    await sen.sees("Mời đồng chí phát biểu")
+    assert console.troubles + console.complaints == []
+
+
+@pytest.mark.long
+async def test_every_sentence_arrives_once_through_outages_of_2_30_and_120_seconds(
+    turn: Turn, stack: Stack, tmp_path: Path
+) -> None:
+    sen = turn.sen
+    await sen.picture("180-keeping")
+    for seconds in (2, 30, 120):
+        sent = len(turn.uploads)
+        async with turn.noting(turn.spoken):
+            await turn.speak(4)
+            with turn.outage():
+                await turn.speak(seconds, turn.late if seconds > 2 else set())
+            await sen.button(SEND).wait_for()
+            await turn.speak(2)
+        assert len(turn.uploads) == sent, "nothing goes without the press"
+        if seconds == 30:
+            await sen.picture("182-offer")
+            await listens_with_a_closed_microphone(turn)
+            await sen.page.evaluate("window.encoder = AudioEncoder; delete window.AudioEncoder")
+        await turn.send()
+        await sen.page.evaluate("void (window.AudioEncoder ??= encoder)")
+    assert set(turn.uploads) == {"ogg", "wav"}
+
+    async with chromium(CALM) as browser:
+        console = await Screen.open(stack, browser, CHAIR, DESKTOP)
+        await console.sign_in()
+        await console.enter_as_chair()
+        await mutes_and_discards_while_the_chair_moves_on(turn, console)
+        await give(turn.chair, "abandon", reason="Chỉ thử đường truyền")
+        recording = await check_committees_copy(turn, stack, tmp_path)
+        home = console.person.url.rstrip("/")
+        await console.page.goto(f"{home}/phien/{turn.chair.session_id}/ban-ghi")
+        last = turn.zero + max(turn.late) - began(recording)
+        await seek(console, round(1000 * (last - 5)))
+        await console.sees(f"Lời gửi sau của đồng chí {SEN}. Lúc đó chi bộ không nghe được.")
+        await console.picture("187-player")
