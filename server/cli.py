@@ -204,10 +204,12 @@ def settings(*, at_work: bool = True) -> Config:
 def app(_options: argparse.Namespace) -> int:
     from server.app_process import run_app
     from server.base.logs import configure
+    from server.base.priority import raise_priority
     from server.ops.monitoring.liveness import sending_heartbeats
 
     config = settings()
     configure("app")
+    raise_priority()
     with sending_heartbeats(config, "app"):  # so that no key is changed under it
         run_app(config)
     return 0

@@ -6,7 +6,7 @@ import time
 from pathlib import Path
 
 NICE = 10  # a tenth of what a busy process gets
-HIGH_PRIORITY_NICE = -3  # twice as much: more would starve the application, which takes the ballots
+HIGH_PRIORITY_NICE = -3  # twice as much
 
 
 def lower_priority() -> None:
@@ -22,7 +22,7 @@ def lower_priority() -> None:
 
 
 def raise_priority() -> None:
-    """Raises the priority, for work that is lost if delayed.
+    """Raises the priority, for the work of a running session.
 
     Needs root, or `LimitNICE` as in our systemd unit.
     """
