@@ -35,7 +35,7 @@ from signaling.effects import (
 )
 from signaling.load_shedding import LoadState, ShedLevel
 from signaling.room import Room
-from signaling.sfu.feed import FEED_INTERVAL
+from signaling.sfu.feed import CROWDED_FEED_INTERVAL, FEED_INTERVAL
 from signaling.sfu.polling import next_aligned
 from signaling.sfu.speakers import Speaker, Speakers
 from signaling.work_queue import WorkQueue
@@ -183,7 +183,8 @@ class RoomRuntime:
                 log.info("connection ended", extra={"reason": DisconnectReason.Name(reason)})
                 self.remove(connection, reason, LeaveRequest.RECONNECT)
         if now >= self._next_feed:
-            self._next_feed = next_aligned(now, FEED_INTERVAL)
+            interval = CROWDED_FEED_INTERVAL if load_state.crowded else FEED_INTERVAL
+            self._next_feed = next_aligned(now, interval)
             for connection in self.connections.values():
                 if connection.feed is not None:
                     connection.flush_feed()

@@ -10,7 +10,8 @@ from signaling.sfu.ingress_filter import MAX_AUDIO
 from signaling.sfu.native import NativeTransport
 from signaling.wire import feed
 
-FEED_INTERVAL = 0.2  # seconds between batches
+# Seconds between batches. Longer ones cost less at both ends, and delay captions.
+FEED_INTERVAL, CROWDED_FEED_INTERVAL = 0.2, 0.6
 MAX_QUEUED_BATCHES = 16  # behind so many unsent messages, the next batch keeps growing
 MAX_BATCH = 6 << 20  # bytes: a second of a hundred cameras. The last quarter is kept for audio
 
