@@ -50,6 +50,7 @@ TICK = 0.05  # seconds between rounds of media upkeep
 IDLE_TICK = 5.0  # the same without rooms, while a garbage collection is due
 OVERLOADED_TICK = 0.2  # the same under overload; browsers accept feedback up to 0.25 s apart
 CROWD = 60  # connections, from which those without trouble get less upkeep
+MANY_ROOMS = 5  # of such a crowd, from which large batches matter more than 10 ms of delay
 TOKEN_INTERVAL = 300.0  # seconds between token refreshes, LiveKit's default
 GC_DELAY = 15.0  # seconds from a departure until a garbage collection
 
@@ -163,9 +164,10 @@ class Engine:
             )
         elif shed_level < before:
             log.info("pictures grow again (%s)", shed_level)
-        self._mux.polling.set_lag(self.shedder.behind)
         connections = sum(len(runtime.connections) for runtime in self.rooms.values())
         self.shedder.crowded = connections >= CROWD
+        many_rooms = self.shedder.crowded and len(self.rooms) >= MANY_ROOMS
+        self._mux.polling.set_lag(self.shedder.behind, many_rooms)
         self.overload.update(connections > 0 and shed_level >= ShedLevel.NO_HIGH_LAYER, now)
         return shed_level != before
 

@@ -30,9 +30,11 @@ class PollScheduler:
         """Polls quickly for a while: a handshake would wait at each of its steps."""
         self._slowest, self._at = 2 * MAX_LATENCY, now
 
-    def set_lag(self, behind: float) -> None:
-        """Lengthens the shortest interval when the process lags by `behind` seconds anyway."""
-        self._least = min(LONGEST, max(SHORTEST, 3 * (behind - NORMAL_LAG)))
+    def set_lag(self, behind: float, many_rooms: bool = False) -> None:
+        """Lengthens the shortest interval when the process lags by `behind` seconds anyway, or
+        has so many rooms that their state leaves the CPU cache between two polls."""
+        lagging = min(LONGEST, max(SHORTEST, 3 * (behind - NORMAL_LAG)))
+        self._least = LONGEST if many_rooms else lagging
 
     def next_delay(self, took: float, now: float) -> float:
         """Seconds until the next poll, after one that ended `took` seconds after it was due."""

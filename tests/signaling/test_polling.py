@@ -18,3 +18,9 @@ def test_a_handshake_is_not_kept_waiting_unless_the_machine_is_full() -> None:
     assert polling.next_delay(0.001, 10.25) == SHORTEST
     polling.set_lag(0.1)
     assert polling.next_delay(0.001, 10.26) == LONGEST
+
+
+def test_many_rooms_get_large_batches_however_long_a_poll_takes() -> None:
+    polling = PollScheduler()
+    polling.set_lag(0.0, many_rooms=True)
+    assert polling.next_delay(0.015, 10.0) == LONGEST
