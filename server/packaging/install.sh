@@ -93,7 +93,7 @@ fi
 install -m 755 "$packaged/chibo.sh" /usr/local/bin/chibo
 # Sound and pictures that wait for a processor; the kernel's own bound keeps some 25 ms of them. A
 # container may not set it.
-echo net.core.rmem_max=4194304 > /etc/sysctl.d/60-chibo.conf
+echo net.core.rmem_max=33554432 > /etc/sysctl.d/60-chibo.conf
 sysctl -q -p /etc/sysctl.d/60-chibo.conf 2> /dev/null || true
 ln -sfn "$new" $base/current
 doc=/usr/local/share/doc

@@ -12,10 +12,6 @@
 
 #define BLOCK (4 + (PASSED + 2) * 257 + 4)
 #define MAX_KEPT 4096
-/* Load shedding: at this fill of the socket buffer, packets are forwarded only to recorders.
- * After an overflow the recorder would miss packets too, and no vote could be opened. */
-#define SHED_VIDEO 0.5
-#define SHED_AUDIO 0.75
 #define PICTURE_CLOCK 90000
 #define AHEAD 16 /* outlets whose memory is fetched together */
 
@@ -317,7 +313,7 @@ void forward(media_t *media, fanout_t *fanout, const packet_t *packets, const in
 {
     vp8_t vp8[RUN];
     int index, at, whole[RUN], has_vp8 = fanout->codec == VP8;
-    int sheds = media->filled > (fanout->clock_rate == PICTURE_CLOCK ? SHED_VIDEO : SHED_AUDIO);
+    int sheds = fanout->clock_rate == PICTURE_CLOCK ? media->sheds_video : media->sheds_audio;
     if (!(fanout->outlet_count || fanout->paced))
         return;
     for (at = 0; at < count; at++) {

@@ -64,7 +64,7 @@ struct media {
     int slot_count, heads[SLOTS], head_count; /* the first slots of each address */
     uint32_t round;                           /* numbers the batches of slots */
     int segmenting, refused;
-    double filled; /* the part of the port's buffer that is taken, while stale packets are read */
+    int sheds_video, sheds_audio; /* only recorders get them, while stale packets are read */
     const transport_t *held[BATCH]; /* senders of whom this batch left a keyframe to Python */
     int held_count;
     uint8_t *handed_data;

@@ -11,11 +11,16 @@
 
 #include "internal.h"
 
-#define LONGEST_WAIT 5.0 /* seconds; beyond that the clock was set meanwhile */
+#define LONGEST_WAIT 30.0 /* seconds; beyond that the clock was set meanwhile */
 /* Seconds that a datagram has waited, from which the socket buffer is about to overflow. Every
  * loss there makes work for Python and brings NACKs from all subscribers, which would prolong
  * the overflow. */
 #define STALE 0.2
+/* Load shedding: at this fill of the socket buffer, packets are forwarded only to recorders.
+ * After an overflow the recorder would miss packets too, and no vote could be opened. */
+#define SHED_VIDEO 0.5
+#define SHED_AUDIO 0.75
+#define MAX_VIDEO_BACKLOG (4 << 20) /* bytes, however large the buffer: audio waits behind them */
 #define SENDER_REPORT 200
 
 typedef struct {
@@ -289,13 +294,16 @@ static double waited(struct msghdr *header, const struct timespec *read)
     return seconds > 0 && seconds < LONGEST_WAIT ? seconds : 0;
 }
 
-static double filled(int fd)
+static void shed_by_backlog(media_t *media, int fd)
 {
-    uint32_t memory[SK_MEMINFO_VARS];
+    uint32_t memory[SK_MEMINFO_VARS], used, room;
     socklen_t size = sizeof memory;
     if (getsockopt(fd, SOL_SOCKET, SO_MEMINFO, memory, &size))
-        return 0;
-    return (double)memory[SK_MEMINFO_RMEM_ALLOC] / memory[SK_MEMINFO_RCVBUF];
+        return;
+    used = memory[SK_MEMINFO_RMEM_ALLOC];
+    room = memory[SK_MEMINFO_RCVBUF];
+    media->sheds_video = used > SHED_VIDEO * room || used > MAX_VIDEO_BACKLOG;
+    media->sheds_audio = used > SHED_AUDIO * room;
 }
 
 /* Reads up to BATCH datagrams. Returns how many `items` are for Python, -1 for a socket error;
@@ -326,7 +334,7 @@ int media_receive(media_t *media, port_t *port, int fd, double now, item_t *item
         return errno == EAGAIN || errno == EWOULDBLOCK || errno == EINTR ? 0 : -1;
     *received = count;
     if (count == BATCH && waited(&messages[0].msg_hdr, &read) > STALE)
-        media->filled = filled(fd);
+        shed_by_backlog(media, fd);
     for (index = 0; index < count; index++) {
         if (messages[index].msg_hdr.msg_flags & MSG_TRUNC)
             continue;
@@ -335,6 +343,6 @@ int media_receive(media_t *media, port_t *port, int fd, double now, item_t *item
                           transport_at(port, &media->from[index]), now, &items[found]);
     }
     run_end(media);
-    media->filled = 0;
+    media->sheds_video = media->sheds_audio = 0;
     return found;
 }

@@ -4,12 +4,14 @@ later packets are routed by its address."""
 from __future__ import annotations
 
 import asyncio
+import contextlib
 import logging
 import socket
+import sys
 from collections.abc import Callable
 from typing import Any
 
-from signaling.config import SOCKET_BUFFER
+from signaling.config import RECEIVE_BUFFER, SOCKET_BUFFER
 from signaling.sfu import media_path, stun
 from signaling.sfu.addresses import HOST_UDP
 from signaling.sfu.ice import MAX_ADDRESSES, IceLite, Path
@@ -27,7 +29,7 @@ BUSY, EMPTY = 0.004, 4
 # Batches read before other work runs. With only one, upkeep and signalling would get most of an
 # overloaded machine, the socket buffer would overflow, and the repairs would be more upkeep still.
 MAX_BATCHES = 16
-SO_TIMESTAMPNS = 35  # Linux; Python has no name for it
+SO_RCVBUFFORCE, SO_TIMESTAMPNS = 33, 35  # Linux; Python has no names for them
 
 
 class UdpPath:
@@ -77,6 +79,10 @@ class Mux:
             sock.setsockopt(socket.IPPROTO_IPV6, socket.IPV6_V6ONLY, 0)
         for option in (socket.SO_RCVBUF, socket.SO_SNDBUF):
             sock.setsockopt(socket.SOL_SOCKET, option, SOCKET_BUFFER)
+        if sys.platform == "linux":
+            sock.setsockopt(socket.SOL_SOCKET, socket.SO_RCVBUF, RECEIVE_BUFFER)  # up to rmem_max
+            with contextlib.suppress(PermissionError):
+                sock.setsockopt(socket.SOL_SOCKET, SO_RCVBUFFORCE, RECEIVE_BUFFER)
         if self._native is not None:
             sock.setsockopt(socket.SOL_SOCKET, SO_TIMESTAMPNS, 1)
         try:

@@ -18,7 +18,7 @@ async def test_a_port_that_gets_twice_what_is_read_keeps_all_audio(
 ) -> None:
     monkeypatch.setenv("CHIBO_MEDIA_NATIVE", "0")
     monkeypatch.setattr("signaling.sfu.mux.BATCH", BATCH // 8)
-    monkeypatch.setattr("signaling.sfu.mux.SOCKET_BUFFER", 200_000)
+    monkeypatch.setattr("signaling.sfu.mux.RECEIVE_BUFFER", 200_000)
     mux, got = Mux(lambda: 0.0), []
     mux._on_datagram = lambda sock, data, address, now: got.append(data)
     with socket.socket(type=socket.SOCK_DGRAM) as client:
