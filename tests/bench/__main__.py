@@ -55,7 +55,7 @@ PARTS: dict[str, Callable[[argparse.Namespace], dict[str, Any]]] = {
     pairs.NAME: lambda _options: pairs.measure(),
     hundred.NAME: lambda options: hundred.measure(options.minutes, options.scribe),
     day03.NAME: lambda options: day03.measure(
-        options.cells or day03.SIZES, options.burst, options.browser
+        options.cells or day03.SIZES, options.burst, options.browser, options.runs
     ),
     soak.NAME: lambda options: soak.measure(options.minutes, options.seed),
     storage.NAME: lambda options: storage.measure(options.engine or list(ENGINES)),
@@ -87,7 +87,7 @@ def main() -> int:
     parser.add_argument("--speech", type=Path, help="of words: a folder with sound and eval.tsv")
     parser.add_argument("--scribe", action="store_true", help="of hundred: again with recognition")
     parser.add_argument("--seed", type=int, default=1)
-    parser.add_argument("--runs", type=int, default=1, help="of lines, data and keyframes")
+    parser.add_argument("--runs", type=int, default=1, help="of day03, lines, data and keyframes")
     parser.add_argument("--joins", type=int, default=join.TIMES)
     parser.add_argument("--line", action="append", choices=list(lines.SCHEDULES))
     parser.add_argument("--engine", action="append", choices=list(ENGINES))

@@ -111,16 +111,19 @@ class Commune:
         segments = [one for one in records if one["type"] == "segment"]
         lost, packets = (sum(one[name] for one in segments) for name in ("lost", "packets"))
         stated = [one for one in records if one["type"] == "gap"]
+        cameras = {one["track"] for one in segments if one["kind"] == "video"}
+        gaps = Counter[str]()
         for one in stated:
-            print(f"a gap of {one['to_ms'] - one['from_ms']} ms: {one['reason']} {one['track']}")
-        gaps = sum(one["to_ms"] - one["from_ms"] for one in stated)
+            gaps["video" if one["track"] in cameras else "audio"] += one["to_ms"] - one["from_ms"]
         sizes = [
             sum(one["duration_ms"] for one in segments if one["width"] == width)
             for width, *_ in reversed(LAYERS)
         ]
         return {
             "lost": round(100 * lost / (lost + packets), 3),
-            "gaps": round(gaps / 1000, 1),
+            "lost_audio": sum(one["lost"] for one in segments if one["kind"] == "audio"),
+            "audio_gaps": round(gaps["audio"] / 1000, 1),
+            "video_gaps": round(gaps["video"] / 1000, 1),
             "sizes": [round(100 * each / sum(sizes)) for each in sizes],
         }
 

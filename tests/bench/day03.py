@@ -1,31 +1,35 @@
-"""P8: every cell of a commune meets at the same hour, on the third of the month.
+"""Every cell of a commune meets at the same hour, on the third of the month.
 
 All of it on this machine: the installation as `chibo serve` runs it, the members' devices and
 their media. In the middle of the talk other programs take all cores for a while."""
 
 import asyncio
+import math
 import os
 import resource
+import statistics
 import subprocess
 import sys
 import tempfile
 import time
 from collections.abc import Mapping, Sequence
 from contextlib import AsyncExitStack, ExitStack
+from functools import reduce
+from operator import getitem
 from pathlib import Path
 from typing import Any
 
 from signaling.load_shedding import ShedLevel
 from tests.bench import eye
-from tests.bench.commune import Commune, dropped, socket_owners
+from tests.bench.commune import ROLES, Commune, dropped, socket_owners
 from tests.bench.crowd import Crowd, crowd
 from tests.bench.processes import machine_seconds, memory_megabytes, processor_seconds
 from tests.bench.results import percentile
-from tests.bench.scenery import painted
+from tests.bench.scenery import LAYERS, painted
 from tests.bench.seats import Gate, Sitting
 
 NAME = "day03"
-SIZES = (16, 25, 26)  # sessions at once
+SIZES = (16, 25, 40)  # sessions at once
 MEMBERS, CAMERAS, MICROPHONES = 15, 4, 2
 LAYER = 1  # what a phone takes with one large picture and three small ones, on average
 AS_BROWSERS = {"subscribe": True, "repeats": True, "dynacast": True}
@@ -38,17 +42,35 @@ ENTERING = 2.0  # seconds more that a session is given where its streams cannot 
 LOST = 0.01  # of a second's packets, from which people hear it
 SLOW = 2.0  # seconds until a ballot is acknowledged, from which people press again
 BUSY = "import time; end = time.monotonic() + {}\nwhile time.monotonic() < end: pass"
+FRAMES = CAMERAS * sum(rate for _, _, rate, _ in LAYERS) + MICROPHONES * 50  # a second and session
+ROWS: dict[str, tuple[str | int, ...]] = {
+    "completed": ("held",),
+    "frames sent by the load, % of those due": ("sent",),
+    "media to members, Mbit/s": ("megabits",),
+    "lost on the way to members, %": ("lost",),
+    "load shedding level": ("yielding",),
+    "cameras recorded at 640×360, % of the time": ("recorded", "sizes", 0),
+    "audio packets missing from the recordings": ("recorded", "lost_audio"),
+    "gaps in recorded audio, s": ("recorded", "audio_gaps"),
+    "gaps in recorded video, s": ("recorded", "video_gaps"),
+    "ballots acknowledged after, median, s": ("ballots", 0),
+    "the same, 99th percentile, s": ("ballots", 1),
+    "longest wait of a chair, s": ("longest_wait",),
+    "recovery after the burst, s": ("back_after",),
+    **{f"`{name}`, % of a core": ("core", name) for name in (*ROLES, "load", "others")},
+    **{f"`{name}`, MB": ("memory", name) for name in ROLES},
+}
 
 
 def measure(
-    sizes: Sequence[int] = SIZES, burst: float = BURST, browser: bool = False
+    sizes: Sequence[int] = SIZES, burst: float = BURST, browser: bool = False, runs: int = 1
 ) -> dict[str, Any]:
     """With `browser` one member of the first session is in Chromium, which takes its part of the
     machine."""
     hard = resource.getrlimit(resource.RLIMIT_NOFILE)[1]
     resource.setrlimit(resource.RLIMIT_NOFILE, (hard, hard))
     found: dict[str, Any] = {"runs": []}
-    for cells in sizes:
+    for cells in [*sizes] * runs:
         found["runs"].append(_hold(cells, burst, browser))
         print(as_table(found), flush=True)
     return found
@@ -178,9 +200,11 @@ class _Day:
         used["load"] += time.process_time() - mine
         used["others"] = machine_seconds() - all_of_it - sum(used.values())
         said = [report for at, report in self._reports if at > begun]
+        frames, seconds = (said[-1][name] - said[0][name] for name in ("frames", "at"))
         found = {
+            "sent": round(100 * frames / (seconds * FRAMES * len(self._sittings)), 1),
             "lost": round(100 * _lost(said[0], said[-1]), 2),
-            "megabits": round(8e-6 * (said[-1]["octets"] - said[0]["octets"]) / (len(said) - 1)),
+            "megabits": round(8e-6 * (said[-1]["octets"] - said[0]["octets"]) / seconds),
             "core": {name: round(100 * seconds / took) for name, seconds in used.items()},
             "memory": {name: round(memory_megabytes(pid)) for name, pid in pids.items()},
             "yielding": round(sum(self._yielding) / len(self._yielding), 1),
@@ -246,45 +270,26 @@ def _take_all_cores(seconds: float) -> None:
 
 
 def as_table(found: Mapping[str, Any]) -> str:
-    runs = found["runs"]
-    names = list(runs[0]["core"])
-    lines = [
-        "| sessions | completed | media to members, Mbit/s | load shedding level | lost, % | "
-        "missing from the recordings, % of packets and s | "
-        "cameras recorded large, middle, small, % of the time | "
-        "ballots acknowledged after, s | longest wait of a chair, s | "
-        "recovery after the burst, s | problems |",
-        "|---" * 11 + "|",
-        *(_held(run) for run in runs),
-        "",
-        "| sessions | " + " | ".join(names) + " |",
-        "|---" * (len(names) + 1) + "|",
-    ]
-    for run in runs:
-        cost = (_cost(run, name) for name in names)
-        lines.append(f"| {run['cells']} | {' | '.join(cost)} |")
+    sizes: dict[int, list[Mapping[str, Any]]] = {}
+    for run in found["runs"]:
+        sizes.setdefault(run["cells"], []).append(run)
+    lines = [f"| sessions | {' | '.join(map(str, sizes))} |", "|---" * (len(sizes) + 1) + "|"]
+    lines.append(f"| runs | {' | '.join(str(len(runs)) for runs in sizes.values())} |")
+    for name, path in ROWS.items():
+        cells = (_median([_figure(run, path) for run in runs]) for runs in sizes.values())
+        lines.append(f"| {name} | {' | '.join(cells)} |")
     return "\n".join(lines)
 
 
-def _held(run: Mapping[str, Any]) -> str:
-    back = run.get("back_after", "")
-    gave = ", ".join(f"{what} ({at} s)" for what, at in run["gave"].items())
-    cells = [
-        run["cells"],
-        run["held"],
-        run["megabits"],
-        run.get("yielding", ""),
-        run["lost"],
-        "{lost:g}, {gaps:g}".format(**run["recorded"]),
-        ", ".join(map(str, run["recorded"]["sizes"])),
-        ", ".join(f"{each:.2f}" for each in run["ballots"]),
-        run["longest_wait"],
-        "never" if back is None else back,
-        gave or "none",
-    ]
-    return f"| {' | '.join(map(str, cells))} |"
+def _figure(run: Any, path: Sequence[str | int]) -> float:
+    """Infinite for what never happened."""
+    try:
+        return float(reduce(getitem, path, run))
+    except (LookupError, TypeError):
+        return math.inf
 
 
-def _cost(run: Mapping[str, Any], name: str) -> str:
-    memory = run["memory"].get(name)
-    return f"{run['core'][name]}" + (f" ({memory})" if memory else "")
+def _median(values: Sequence[float]) -> str:
+    least, most = min(values), max(values)
+    text = f"{statistics.median(values):g}" + (f" ({least:g} to {most:g})" if least < most else "")
+    return text.replace("inf", "never")

@@ -1,4 +1,4 @@
-"""P1 and P7: what forwarding costs, our engine beside LiveKit under the same load.
+"""What forwarding costs, our engine beside LiveKit under the same load.
 
 The engine has one core, the load the other: compiled publishers and subscribers, and a few
 subscribers that check every packet."""
@@ -21,7 +21,8 @@ from tests.bench.verifier import Verifier
 from tests.recording.recorder_rig import Process, livekit_server, own_engine, running, token
 
 NAME = "media"
-SECONDS, ROUNDS, SETTLE = 8.0, 2, 3
+SECONDS, ROUNDS, SETTLE = 8.0, 3, 3
+CAMERA_FRAMES, MICROPHONE_FRAMES = 20 + 24 + 25, 50  # a second, as the load makes them up
 CHECKING = 2  # subscribers that look at every packet
 WHOLE = 1  # compiled subscribers that decrypt, and so can read the time of sending
 
@@ -130,7 +131,13 @@ async def _window(process: Process, shape: Shape, load: Crowd, seconds: float) -
     took, used = time.monotonic() - begun, processor_seconds(pid) - used
     packets = after["packets"] - before["packets"] + sum(v.packets for v in checking)
     lost = after["lost"] - before["lost"] + sum(v.holes for v in checking)
+    frames, span, octets, counted = (
+        after[name] - before[name] for name in ("frames", "at", "octets", "packets")
+    )
+    due = span * (shape.cameras * CAMERA_FRAMES + shape.microphones * MICROPHONE_FRAMES)
     found = {
+        "sent": round(100 * frames / due, 1),
+        "size": round(octets / counted),
         "load": round(100 * (processor_seconds(load.pid) - spent) / took, 1),
         "core": round(100 * used / took, 1),
         "packets": round(packets / took),
@@ -152,25 +159,25 @@ def as_table(found: Mapping[str, Any]) -> str:
     """Markdown of what `measure` found; medians of the rounds, with their spread."""
     text = [
         "| room | engine | core, % | packets delivered/s | CPU per packet, µs | lost, % "
-        "| 99th percentile delay, ms | memory, MB |",
-        "|---|---|---|---|---|---|---|---|",
+        "| 99th percentile delay, ms | memory, MB | frames sent, % | bytes per packet |",
+        "|---" * 10 + "|",
     ]
     for kind in ("cost", "growth"):
         keys = dict.fromkeys((run["shape"], run["engine"]) for run in found[kind])
         for shape, engine in keys:
             runs = [r for r in found[kind] if (r["shape"], r["engine"]) == (shape, engine)]
             text.append(_row(shape, engine, runs))
-        if kind == "cost":
+        if kind == "cost" and found["growth"]:
             text += ["", "Growth of one room, three microphones open:", "", *text[:2]]
     return "\n".join(text)
 
 
 def _row(shape: str, engine: str, runs: Sequence[Mapping[str, Any]]) -> str:
     def of(name: str) -> str:
-        return spread([run[name] for run in runs])
+        return spread([run[name] for run in runs if name in run])
 
     lost = of("lost") + (", clients cut off" if any(run["cut_off"] for run in runs) else "")
     return (
         f"| {shape} | {engine} | {of('core')} | {of('packets')} | {of('cost')} | {lost} "
-        f"| {of('delay')} | {of('memory')} |"
+        f"| {of('delay')} | {of('memory')} | {of('sent')} | {of('size')} |"
     )
