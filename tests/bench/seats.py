@@ -48,8 +48,10 @@ class Seat(Listener):
         raise TimeoutError(path)
 
     async def _exchange(self, request: bytes) -> tuple[int, bytes]:
-        if self._line is None or self._line[0].at_eof():
-            self._line = await asyncio.open_connection("127.0.0.1", self.port)
+        if self._line is None or self._line[0].at_eof() or self._line[1].is_closing():
+            # Each cell has its own address, because the server limits the connections of one.
+            own = f"127.0.1.{self.person.session.removeprefix('session')}", 0
+            self._line = await asyncio.open_connection("127.0.0.1", self.port, local_addr=own)
         reader, writer = self._line
         writer.write(request)
         head = (await reader.readuntil(b"\r\n\r\n")).lower()
