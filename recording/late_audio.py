@@ -8,7 +8,7 @@ import av
 from recording.audio import RATE
 from recording.errors import BadSegment
 
-DECODERS = {"ogg": "opus", "wav": "adpcm_ima_wav"}  # no other decoder sees a member's file
+DECODERS = {"ogg": "opus", "wav": "adpcm_ima_wav"}  # no other codec's decoder sees a member's file
 PADDING_MS = 80  # encoders round a length up to whole frames
 BIT_RATE = 32_000
 _BYTES_PER_MS = 2 * RATE // 1000
@@ -29,7 +29,11 @@ def read_samples(file: bytes, form: str, duration_ms: int) -> bytes:
                 raise BadSegment(f"not one stream of {DECODERS[form]}")
             if codec.layout.nb_channels != 1 or not 8000 <= codec.sample_rate <= 48_000:
                 raise BadSegment("not mono at 8 to 48 kHz")
-            for frame in container.decode(audio=0):
+            if form == "ogg":
+                # FFmpeg's own decoder turns some steady tones into a burst at full volume.
+                head, codec = codec.extradata, av.CodecContext.create("libopus", "r")
+                codec.extradata = head
+            for frame in (one for packet in container.demux() for one in codec.decode(packet)):
                 for part in resampler.resample(frame):
                     samples += bytes(part.planes[0])[: 2 * part.samples]
                 if len(samples) > wanted + slack:
