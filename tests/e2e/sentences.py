@@ -1,4 +1,4 @@
-"""A microphone that says the number of each second as two tones, and a reader of its recordings."""
+"""A microphone that says the number of each second as tones, and a reader of its recordings."""
 
 from collections import defaultdict
 from collections.abc import Iterator
@@ -11,8 +11,8 @@ import numpy as np
 from server.demo.headless import Account
 
 LENGTH = 0.7  # seconds of a sentence; the rest of its second is silent
-BASE = 20  # each tone is one digit
-LOW, HIGH, STEP = 400, 1600, 50  # Hz
+BASE = 8  # each tone is one digit
+LOWEST, STEP = [300, 750, 1200], 50  # Hz; at 24 kbit/s, Opus smears tones above 2 kHz
 RATE = 48_000
 WINDOW = 0.04  # seconds
 SAMPLES = round(RATE * WINDOW)
@@ -27,9 +27,14 @@ def microphone(zero: float) -> str:
         const time = Date.now() / 1000 - {zero}, n = Math.ceil(time);
         if (n === said || context.state !== 'running') return;
         said = n;
-        const digits = [[{LOW}, n % {BASE}], [{HIGH}, Math.floor(n / {BASE}) % {BASE}]];
-        for (const [lowest, digit] of digits) {{
-          const tone = new OscillatorNode(context, {{frequency: lowest + {STEP} * digit}});
+        const tones = {LOWEST}.map((lowest, place) => new OscillatorNode(context, {{
+          frequency: lowest + {STEP} * (Math.floor(n / {BASE} ** place) % {BASE})}}));
+        // Without some noise, as every voice has, Opus's speech coder can become unstable.
+        const buffer = context.createBuffer(1, context.sampleRate, context.sampleRate);
+        const noise = buffer.getChannelData(0);
+        for (let at = 0, seed = 1; at < noise.length; at++)
+          noise[at] = 0.2 * ((seed = seed * 16807 % 2147483647) / 2147483647 - 0.5);
+        for (const tone of [...tones, new AudioBufferSourceNode(context, {{buffer}})]) {{
           tone.connect(voice);
           tone.start(context.currentTime + n - time);
           tone.stop(context.currentTime + n - time + {LENGTH});
@@ -39,7 +44,7 @@ def microphone(zero: float) -> str:
         if (!wanted.audio) return real(wanted);
         if (!context) {{
           context = new AudioContext({{latencyHint: 'playback'}});
-          voice = new GainNode(context, {{gain: 0.25}});
+          voice = new GainNode(context, {{gain: 0.2}});
           setInterval(speak, 100);
         }}
         const end = new MediaStreamAudioDestinationNode(context, {{channelCount: 1}});
@@ -54,12 +59,12 @@ def number_in(samples: np.ndarray) -> int | None:
     """The sentence that one window holds clearly."""
     levels = np.abs(np.fft.rfft(samples * np.hanning(SAMPLES))) * 4 / SAMPLES
     digits = []
-    for lowest in (LOW, HIGH):
+    for lowest in LOWEST:
         band = levels[[round((lowest + STEP * digit) * WINDOW) for digit in range(BASE)]]
         if band.max() < max(0.04, 2 * np.sort(band)[-2]):
             return None
         digits.append(int(band.argmax()))
-    return digits[0] + BASE * digits[1]
+    return sum(digit * BASE**place for place, digit in enumerate(digits))
 
 
 def numbers_in(file: bytes) -> Iterator[tuple[float, int]]:

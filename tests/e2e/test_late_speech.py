@@ -149,7 +149,8 @@ async def check_committees_copy(turn: Turn, stack: Stack, folder: Path) -> dict[
     try:
         await officer.post(f"{path}/purpose", purpose="Kiểm tra lời nói gửi sau")
         recording = await officer.get(f"{path}/recording")
-        heard = await sentences_in(officer, recording["tracks"])
+        sen = row_of_sen(turn.chair.view)["id"]
+        heard = await sentences_in(officer, [t for t in recording["tracks"] if t["person"] == sen])
     finally:
         await officer.close()
 
