@@ -30,7 +30,7 @@ from tests.relay import Relay, relay
 pytestmark = [pytest.mark.browser, pytest.mark.timeout(1000)]
 
 MICROPHONE = re.compile("^Tiếng")
-KEEPING, CUT_OFF = "Máy đang giữ tạm lời", "chi bộ không nghe thấy đồng chí"
+KEEPING, CUT_OFF = "Máy lưu tạm lời nói", "chi bộ không nghe thấy đồng chí"
 SEND, SENT = "Gửi vào bản ghi", "Đã gửi vào bản ghi."
 SMALL_PHONE = {"width": 360, "height": 740}
 # When each stored block begins, in seconds.

@@ -54,8 +54,8 @@
 
 {#if first && asking}
   <Notice title={t('sure')} text={t('sureWhy')}>
-    <Button small onclick={kept.discard}>{t('discardForGood')}</Button>
-    <Button small kind="quiet" onclick={() => (asking = false)}>{t('keep')}</Button>
+    <Button small onclick={() => (asking = false)}>{t('keep')}</Button>
+    <Button small kind="quiet" onclick={kept.discard}>{t('discardForGood')}</Button>
   </Notice>
 {:else if first}
   {@const lost = { length: lengthOf(total(kept.offered)), time: clock(first.start) }}
@@ -75,7 +75,7 @@
   <Notice kind="quiet" title={t('sending', { length })} text={t('sendingWhy')} />
 {:else if kept.outcome}
   {@const sent = kept.outcome === 'sent'}
-  <Notice kind={sent ? 'ok' : 'warn'} title={t(kept.outcome)} text={sent ? '' : t('lapsedWhy')}>
+  <Notice kind={sent ? 'ok' : 'warn'} title={t(kept.outcome)} text={t(`${kept.outcome}Why`)}>
     <Button small kind="quiet" onclick={() => (kept.outcome = '')}>{t('read')}</Button>
   </Notice>
 {/if}

@@ -66,6 +66,8 @@
       </Notice>
     {/if}
     <Offer {kept} bind:listening muted={!!mutedAt} />
+  {:else if kept.offered.length}
+    <p>{t('afterVote')}</p>
   {/if}
   {#if speaker.keeping}<p>{t('keeping')}</p>{/if}
 {/if}

@@ -2,7 +2,7 @@
 import { texts } from '$lib/i18n';
 
 export const t = texts({
-  keeping: 'Máy đang giữ tạm lời đồng chí nói',
+  keeping: 'Máy lưu tạm lời nói, phòng mất mạng',
   cutOff: 'Mất mạng, chi bộ không nghe thấy đồng chí.',
   cutOffKept: 'Máy vẫn giữ lời đồng chí nói để gửi sau.',
   cutOffNotKept: 'Xin chờ có mạng rồi nói tiếp.',
@@ -24,6 +24,8 @@ export const t = texts({
   sending: 'Đang gửi lời nói, còn {length}.',
   sendingWhy: 'Xin để trang mở.',
   sent: 'Đã gửi vào bản ghi.',
+  sentWhy: 'Đoạn này không phát trong buổi họp.',
+  afterVote: 'Lời đồng chí bị mất một đoạn. Biểu quyết xong sẽ gửi được.',
   lapsed: 'Đã hết hạn gửi lời nói bị mất.',
   lapsedWhy: 'Phần chưa gửi đã được xóa khỏi máy này.',
   read: 'Đã rõ',
