@@ -31,7 +31,7 @@ NOT_EDITS = """
     BoxBallotBody BoxShareBody KeyPartBody KeyRoundBody
     EndBody MergeBody MoveBody MoveCells NewBodyBody NewStaffBody SplitBody
     ConfirmChangeBody DismissChangeBody SuccessorBody
-    InvitationsBody ListConfirmation ReferralBody
+    InvitationsBody LatePiece ListConfirmation ReferralBody
     PassBody RulingBody SeenKeyBody SendBody SignBody SpeechSearch VisitBody WithdrawalBody
 
     Adjourn AddNote AgreeMinutes AgreeScore AllowChat AnswerGuest BeginStep CastBallot CheckIn
