@@ -2,6 +2,7 @@
 
 import asyncio
 from collections.abc import Awaitable, Callable, Sequence
+from contextvars import Context
 from typing import Generic, TypeVar
 
 from server.base.errors import Unavailable
@@ -28,8 +29,8 @@ class Batcher(Generic[K, T]):
         answer: asyncio.Future[T] = asyncio.get_running_loop().create_future()
         self._queue.append((item, answer))
         if self._task is None or self._task.done():
-            # Not in the caller's task, whose cancellation must not affect the others.
-            self._task = asyncio.create_task(self._drain())
+            # Not in the caller's task, whose cancellation and context must not affect the others.
+            self._task = asyncio.create_task(self._drain(), context=Context())
         self.waiting += 1
         try:
             return await answer

@@ -5,6 +5,8 @@ import threading
 
 from sqlalchemy import event, insert, select
 
+from server.store.batching import Batcher
+from server.store.changes import current_writer
 from server.store.database import Connection, Database
 from server.store.tables.main import cell
 from tests.server.conftest import NOW
@@ -63,3 +65,15 @@ async def test_a_caller_who_gives_up_does_not_affect_the_others(database: Databa
     await asyncio.sleep(0)
     first.cancel()
     assert await second == "b"
+
+
+async def test_a_batch_is_not_attributed_to_its_first_caller() -> None:
+    async def writers(items: list[int]) -> list[str]:
+        return [current_writer.get() for _ in items]
+
+    async def as_job() -> str:
+        current_writer.set("reports")
+        return await batcher.submit(1)
+
+    batcher = Batcher(writers)
+    assert await asyncio.gather(as_job(), batcher.submit(2)) == ["", ""]
