@@ -6,13 +6,13 @@ Pure: packets, reports and the time go in, effects for the disk and for the clie
 from collections.abc import Iterable
 from dataclasses import dataclass, replace
 
-from recording import journal, opus, runs
+from recording import fast_path, journal
 from recording.journal import SegmentHead, Unit
 from recording.reorder import Lost, ReorderBuffer
 from recording.timing import MinOffset, TrackClock
 from recording.vp8 import PictureAssembler
 from recording.webm import RATES, last_unit_ticks
-from signaling.client.interface import RemoteTrack, rtcp, rtp
+from signaling.client.interface import RemoteTrack, opus, rtcp, rtp
 
 SEGMENT_NS = 10_000_000_000
 STALL_NS = 5_000_000_000
@@ -162,7 +162,7 @@ class TrackRecorder:
         at = 0
         while at < len(packets):
             if (bounds := self._bounds()) is not None:
-                units, end = runs.find(self.track.kind, packets, at, bounds)
+                units, end = fast_path.find_run(self.track.kind, packets, at, bounds)
                 if units:
                     effects.append(self._extend(units, end - at))
                     at = end
@@ -186,7 +186,7 @@ class TrackRecorder:
             effects += self._in_order(item)
         return effects
 
-    def _bounds(self) -> runs.Bounds | None:
+    def _bounds(self) -> fast_path.Bounds | None:
         """What a run must continue; None while anything about the track is unsettled."""
         segment, seq = self._open, self._reorder.expected
         unsettled = self._hole or self._stall or self._returned or self._unheard
@@ -195,7 +195,7 @@ class TrackRecorder:
         if self.track.kind == "video" and not self._pictures.between_frames:
             return None
         step, length = (span * self._rate // 1_000_000_000 for span in (JUMP_NS, SEGMENT_NS))
-        return runs.Bounds(seq, segment.last.ticks, step, segment.first.ticks + length)
+        return fast_path.Bounds(seq, segment.last.ticks, step, segment.first.ticks + length)
 
     def _extend(self, units: list[Unit], packets: int) -> Append:
         self._reorder.skip(packets)

@@ -10,7 +10,7 @@ import av
 
 from recording.errors import BadSegment
 from recording.journal import SegmentHead, Unit
-from recording.opus import concealed, is_stereo, samples
+from signaling.client.interface import opus
 
 RATES = {"audio": 48_000, "video": 90_000}
 
@@ -38,7 +38,7 @@ def mux(head: SegmentHead, units: Sequence[Unit], last_ticks: int) -> bytes:
 def last_unit_ticks(head: SegmentHead, units: Sequence[Unit]) -> int:
     """How long the last unit probably lasts, when its successor is not known."""
     if head.kind == "audio":
-        return samples(units[-1].data) or 960
+        return opus.samples(units[-1].data) or 960
     if len(units) > 1:
         return min(units[-1].ticks - units[-2].ticks, RATES["video"])
     return RATES["video"] // 30
@@ -52,10 +52,10 @@ def _without_pauses(units: Sequence[Unit], last_ticks: int) -> tuple[list[Unit],
     ends = [unit.ticks for unit in units[1:]] + [units[-1].ticks + last_ticks]
     for unit, end in zip(units, ends, strict=True):
         filled.append(unit)
-        heard += samples(unit.data) or 0
-        while (empty := concealed(unit.data, end - heard)) is not None:
+        heard += opus.samples(unit.data) or 0
+        while (empty := opus.concealed(unit.data, end - heard)) is not None:
             filled.append(replace(unit, ticks=heard, data=empty))
-            heard += samples(empty) or 0
+            heard += opus.samples(empty) or 0
     return filled, units[-1].ticks + last_ticks - filled[-1].ticks
 
 
@@ -80,7 +80,7 @@ def _write(
 
 
 def _channels(units: Sequence[Unit]) -> int:
-    return 2 if any(is_stereo(unit.data) for unit in units) else 1
+    return 2 if any(opus.is_stereo(unit.data) for unit in units) else 1
 
 
 @cache

@@ -1,11 +1,11 @@
-"""The public types of the headless client: tracks, participants, the handler protocol, and the RTP
-and RTCP parsers for the packets that a handler receives."""
+"""The public types of the headless client: tracks, participants, the handler protocol, and the
+RTP, RTCP and Opus parsers for the packets that a handler receives."""
 
 from collections.abc import Callable, Sequence
 from dataclasses import dataclass
 from typing import Literal, Protocol
 
-from signaling.wire import rtcp, rtp
+from signaling.wire import opus, rtcp, rtp
 
 __all__ = [
     "BatchSink",
@@ -14,6 +14,7 @@ __all__ = [
     "Participant",
     "QuietHandler",
     "RemoteTrack",
+    "opus",
     "rtcp",
     "rtp",
 ]

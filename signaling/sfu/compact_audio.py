@@ -7,12 +7,12 @@ import math
 from collections import deque
 from dataclasses import replace
 
-from signaling.sfu import opus, red
+from signaling.sfu import red
 from signaling.sfu.fanout import HEAD
 from signaling.sfu.loudest import SPEECH, Loudest, Voice
 from signaling.sfu.send_history import OVERHEAD
 from signaling.sfu.tracks import Layer, UpTrack
-from signaling.wire import rtcp, rtp
+from signaling.wire import opus, rtcp, rtp
 from signaling.wire.rtp import Packet
 
 THIN, WIDE = 100_000, 150_000  # bit/s below which audio becomes compact, and from which it stops
@@ -123,7 +123,7 @@ class CompactStream:
             self._flush(now)
         self._frames.append(packet)
         self._added_at = now
-        with_next = (len(self._frames) + 1) * opus.samples(packet.payload)
+        with_next = (len(self._frames) + 1) * opus.frame_samples(packet.payload)
         if not opus.joinable(packet.payload) or with_next > round(self._link.duration * opus.RATE):
             self._flush(now)
 
@@ -132,7 +132,7 @@ class CompactStream:
         return (
             opus.joinable(payload)
             and payload[0] == last.payload[0]
-            and packet.timestamp == last.timestamp + opus.samples(payload) & 0xFFFFFFFF
+            and packet.timestamp == last.timestamp + opus.frame_samples(payload) & 0xFFFFFFFF
             and len(payload) + sum(len(frame.payload) for frame in self._frames) <= MAX_JOINED
         )
 

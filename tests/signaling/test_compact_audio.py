@@ -9,11 +9,11 @@ import av
 import numpy as np
 import pytest
 
-from signaling.sfu import opus, red
+from signaling.sfu import red
 from signaling.sfu.downlink import Downlink
 from signaling.sfu.preferences import VideoPreference
 from signaling.sfu.tracks import UpTrack
-from signaling.wire import rtp
+from signaling.wire import opus, rtp
 from tests.signaling.link_simulator import IDS, Call, Microphone, frame_numbers
 
 pytestmark = pytest.mark.usefixtures("media_path")

@@ -1,17 +1,18 @@
-"""Opus packet validation, duration and loss concealment packets (RFC 6716 §3)."""
+"""Opus packets without decoding: validation, duration, joining, concealment (RFC 6716 §3). Pure."""
 
+from collections.abc import Sequence
+
+RATE = 48_000  # of RTP timestamps, whatever the audio's bandwidth
+DTX_SIZE = 2  # bytes up to which receivers take a packet for the start of silence
 MAX_FRAME = 1275
-MAX_SAMPLES = 5760  # 120 ms at 48 kHz
+MAX_SAMPLES = 5760  # 120 ms
+# Samples in a frame for each configuration: SILK, hybrid, CELT (§3.1).
+FRAME_SAMPLES = (480, 960, 1920, 2880) * 3 + (480, 960) * 2 + (120, 240, 480, 960) * 4
 
 
-def frame_samples(toc: int) -> int:
-    """Samples at 48 kHz in one frame of the configuration in the TOC byte."""
-    config = toc >> 3
-    if config < 12:
-        return (480, 960, 1920, 2880)[config & 3]
-    if config < 16:
-        return (480, 960)[config & 1]
-    return (120, 240, 480, 960)[config & 3]
+def frame_samples(packet: bytes) -> int:
+    """The duration of each frame of a packet."""
+    return FRAME_SAMPLES[packet[0] >> 3]
 
 
 def is_stereo(packet: bytes) -> bool:
@@ -38,7 +39,7 @@ def samples(packet: bytes) -> int | None:
     """Length of a packet at 48 kHz, or None if it breaks one of the rules R1 to R7."""
     if not packet:
         return None
-    each = frame_samples(packet[0])
+    each = frame_samples(packet)
     match packet[0] & 3:
         case 0:
             return each if len(packet) - 1 <= MAX_FRAME else None
@@ -46,7 +47,7 @@ def samples(packet: bytes) -> int | None:
             body = len(packet) - 1
             return 2 * each if body % 2 == 0 and body // 2 <= MAX_FRAME else None
         case 2:
-            sized = _length(packet, 1)
+            sized = _read_length(packet, 1)
             if sized is None or sum(sized) > len(packet):
                 return None
             return 2 * each if len(packet) - sum(sized) <= MAX_FRAME else None
@@ -74,7 +75,7 @@ def _many(packet: bytes, each: int) -> int | None:
     if packet[1] & 0x80:
         used = 0
         for _ in range(count - 1):
-            sized = _length(packet, at)
+            sized = _read_length(packet, at)
             if sized is None:
                 return None
             at, used = sized[0], used + sized[1]
@@ -85,7 +86,7 @@ def _many(packet: bytes, each: int) -> int | None:
     return count * each if valid else None
 
 
-def _length(packet: bytes, at: int) -> tuple[int, int] | None:
+def _read_length(packet: bytes, at: int) -> tuple[int, int] | None:
     """A frame length at `at` (§3.2.1): the index after it, and the length."""
     if at >= len(packet):
         return None
@@ -95,3 +96,21 @@ def _length(packet: bytes, at: int) -> tuple[int, int] | None:
     if at + 1 >= len(packet):
         return None
     return at + 2, first + 4 * packet[at + 1]
+
+
+def joinable(packet: bytes) -> bool:
+    """Whether a packet holds exactly one frame, and that frame is not DTX."""
+    return len(packet) > DTX_SIZE and not packet[0] & 3
+
+
+def join(packets: Sequence[bytes]) -> bytes:
+    """One code 3 packet (§3.2.5) of joinable ones with the same first byte, 120 ms at most."""
+    if len(packets) == 1:
+        return packets[0]
+    frames = [packet[1:] for packet in packets]
+    head = bytes((packets[0][0] | 3, 0x80 | len(frames)))
+    return b"".join((head, *(_write_length(len(frame)) for frame in frames[:-1]), *frames))
+
+
+def _write_length(size: int) -> bytes:
+    return bytes((size,) if size < 252 else (252 + size % 4, (size - 252) // 4))

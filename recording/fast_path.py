@@ -1,14 +1,14 @@
 """The recorder's fast path: finds the packets of a batch that merely continue the open segment.
 
-A run ends before anything that needs a decision: a hole, a keyframe, a jump in time, a malformed
-packet. Pure."""
+Such a run of packets ends before anything that needs a decision: a hole, a keyframe, a jump in
+time, a malformed packet. Pure."""
 
 from collections.abc import Iterator, Sequence
 from typing import NamedTuple
 
-from recording import opus, vp8
+from recording import vp8
 from recording.journal import Unit
-from signaling.client.interface import Kind, rtp
+from signaling.client.interface import Kind, opus, rtp
 
 
 class Run(NamedTuple):
@@ -25,11 +25,11 @@ class Bounds(NamedTuple):
     cut_at: int  # audio from this time on begins the next segment
 
 
-def find(kind: Kind, packets: Sequence[rtp.Packet], start: int, bounds: Bounds) -> Run:
+def find_run(kind: Kind, packets: Sequence[rtp.Packet], start: int, bounds: Bounds) -> Run:
     units: list[Unit] = []
     end, audio = start, kind == "audio"
     seq, ticks, max_step, cut_at = bounds
-    for index, data in (_sounds if audio else _frames)(packets, start, seq):
+    for index, data in (_audio_packets if audio else _frames)(packets, start, seq):
         last = packets[index]
         step = last.timestamp - ticks & 0xFFFFFFFF
         ticks += step
@@ -40,7 +40,9 @@ def find(kind: Kind, packets: Sequence[rtp.Packet], start: int, bounds: Bounds) 
     return Run(units, end)
 
 
-def _sounds(packets: Sequence[rtp.Packet], start: int, seq: int) -> Iterator[tuple[int, bytes]]:
+def _audio_packets(
+    packets: Sequence[rtp.Packet], start: int, seq: int
+) -> Iterator[tuple[int, bytes]]:
     for index in range(start, len(packets)):
         packet = packets[index]
         if packet.seq != seq + index - start & 0xFFFF or not opus.samples(packet.payload):

@@ -4,12 +4,14 @@ import pytest
 from hypothesis import given
 from hypothesis import strategies as st
 
-from recording.opus import samples
+from recording import synthetic
 from signaling.client import assets
+from signaling.wire.opus import samples
 
 
-def test_packets_of_a_real_encoder_last_20_ms(flash_and_beep: tuple[Path, Path]) -> None:
-    frames = assets.read(flash_and_beep[1]).frames
+def test_packets_of_a_real_encoder_last_20_ms(tmp_path: Path) -> None:
+    synthetic.flash_and_beep(tmp_path / "flash", tmp_path / "beep")
+    frames = assets.read(tmp_path / "beep").frames
     assert {samples(frame.data) for frame in frames} == {960}
 
 
