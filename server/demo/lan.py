@@ -38,7 +38,7 @@ class LanAddress:
             "CHIBO_TLS_CERT": certificate,
             "CHIBO_TLS_KEY": key,
             "LIVEKIT_URL": f"wss://{self.host}:{media_port}",
-            "LIVEKIT_INTERNAL_URL": f"https://127.0.0.1:{media_port}",
+            "LIVEKIT_INTERNAL_URL": "",  # our own engine, whatever the environment names
             # Our own processes trust this authority and, in the demo, need no other.
             "SSL_CERT_FILE": str(self.folder / "authority.pem"),
         }

@@ -111,7 +111,6 @@ def programs(plan: Plan) -> list[Program]:
         "CHIBO_APP_URL": local,
         "CHIBO_RECORDING_DIR": str(config.recording_dir),
         "LIVEKIT_API_SECRET": config.livekit_api_secret.value,
-        "LIVEKIT_INTERNAL_URL": config.livekit_internal_url,
         "CHIBO_MEDIA_TLS_CERT": plan.env.get("CHIBO_MEDIA_TLS_CERT") or config.tls_cert,
         "CHIBO_MEDIA_TLS_KEY": plan.env.get("CHIBO_MEDIA_TLS_KEY") or config.tls_key,
     }

@@ -131,3 +131,12 @@ def test_a_public_installation_lets_others_and_its_own_recorder_reach_the_engine
     monkeypatch.setattr("server.ops.launch.local_address", lambda: "10.0.0.5")
     full = with_public_media(given)
     assert (full.get("CHIBO_MEDIA_HOST"), full.get("CHIBO_MEDIA_NODE_IP")) == (host, seen)
+
+
+@pytest.mark.parametrize(("host", "ours"), [("0.0.0.0", True), ("", False)])
+def test_the_application_knows_whose_engine_has_the_public_address(host: str, ours: bool) -> None:
+    env = {"LIVEKIT_URL": "wss://media.example.vn", "CHIBO_MEDIA_HOST": host}
+    plan = plan_from_environment(env, at_work=False)
+    app = launch.Plan(launch.programs(plan)[0].env, plan.media, at_work=False).config
+    assert (plan.media, app.own_engine) == (ours, ours)
+    assert app.livekit_internal_url == plan.config.livekit_internal_url
