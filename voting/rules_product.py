@@ -39,7 +39,7 @@ OUTSIDE_SESSIONS: tuple[Rule, ...] = (
     _choice(
         "recording.listeners_small",
         False,
-        "Có ghi hình người đang nghe ở cỡ nhỏ để đỡ tốn chỗ lưu không? Người chủ trì, người đang "
+        "Có chỉ ghi hình nhỏ của người nghe để đỡ tốn chỗ lưu không? Người chủ trì, người đang "
         "nói, phòng họp, màn hình trình chiếu và mọi người lúc biểu quyết vẫn được ghi cỡ lớn.",
     ),
     _choice(
