@@ -132,4 +132,6 @@ test('the chair is told of drops until they are read or the speaker has had the 
   expect(lastUnheard(late, turnAt(0), { sen: 3000 })).toMatchObject({ from: 5000, ms: 4000 });
   expect(lastUnheard(late, turnAt(0), { sen: 9000 })).toBeNull();
   expect(lastUnheard(late, turnAt(12_000), {})).toBeNull();
+  late.unheard[0]!.sent = true;
+  expect(lastUnheard(late, turnAt(0), {})).toMatchObject({ ms: 6000, sentMs: 2000 });
 });

@@ -27,15 +27,16 @@
 {#if drop && view.motion?.state !== 'open'}
   {@const { person, to, holdsFloor } = drop}
   {@const name = controller.name(person)}
-  {@const present = controller.person(person)?.attendance === 'present'}
+  {@const row = controller.person(person)}
+  {@const sent = drop.sentMs ? t('chairSent', { length: lengthOf(drop.sentMs) }) : ''}
   {#if drop.lasts}
     <Notice urgent title={t('chairNow', { name })} text={t('chairNowWhy')} />
   {:else}
     <Notice
       title={t('chairPast', { name, length: lengthOf(drop.ms), time: clock(drop.from) })}
-      text={drop.sent ? t('chairSent') : holdsFloor ? t('chairHolds') : ''}
+      text={sent || (!row?.connected ? t('chairOffline') : holdsFloor ? t('chairHolds') : '')}
     >
-      {#if !holdsFloor && present && controller.may('give-floor')}
+      {#if !holdsFloor && row?.connected && row.attendance === 'present' && controller.may('give-floor')}
         <Button small onclick={() => controller.do('give-floor', { person })}>{t('again')}</Button>
       {/if}
       <Button small kind="quiet" onclick={() => (read[person] = to)}>{t('read')}</Button>

@@ -4,6 +4,9 @@ import type { LateSpeech, SessionView } from '$lib/api/types';
 /** After this the discussion has moved on. */
 const RECENT_MS = 10 * 60_000;
 
+const total = (drops: LateSpeech['unheard']) =>
+  drops.reduce((sum, one) => sum + one.to_ms - one.from_ms, 0);
+
 /** The last speaker with drops that ended after `read`, unless they have had the floor again. */
 export function lastUnheard(
   { unheard, settled_ms }: Pick<LateSpeech, 'unheard' | 'settled_ms'>,
@@ -24,8 +27,8 @@ export function lastUnheard(
     person: last.person,
     from: Math.min(...drops.map((one) => one.from_ms)),
     to: last.to_ms,
-    ms: drops.reduce((sum, one) => sum + one.to_ms - one.from_ms, 0),
-    sent: drops.every((one) => one.sent),
+    ms: total(drops),
+    sentMs: total(drops.filter((one) => one.sent)),
     holdsFloor,
     lasts: holdsFloor && last.ongoing,
   };

@@ -34,7 +34,8 @@ export const t = texts({
   chairNow: 'Đang mất tiếng của đồng chí {name}.',
   chairNowWhy: 'Nếu kết thúc lượt, lời nói sau đó không gửi bù được.',
   chairPast: 'Chi bộ chưa nghe được đồng chí {name} trong {length}, từ {time}.',
-  chairSent: 'Đoạn này đã gửi vào bản ghi.',
+  chairSent: 'Đã gửi {length} vào bản ghi.',
+  chairOffline: 'Đồng chí ấy chưa có mạng trở lại.',
   chairHolds: 'Có thể đề nghị nói lại.',
   again: 'Mời nói lại',
 } as const);
