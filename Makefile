@@ -123,7 +123,7 @@ interop: .venv/installed-dev build/livekit-server build/pion-client build/minio
 	tests/run --numprocesses 2 --dist loadfile --part interop
 
 # Browsers that send or play pictures need the machine; the others run two at a time.
-WITH_MEDIA := $(patsubst %,tests/e2e/test_%.py,camera in_step real_use whole_path)
+WITH_MEDIA := $(patsubst %,tests/e2e/test_%.py,camera in_step real_use thin_line whole_path)
 browser: .venv/installed-dev web/dist/index.html native build/belenios-tool
 	code=0
 	tests/run --numprocesses 2 --dist loadfile --part browser $(addprefix --ignore=,$(WITH_MEDIA)) || code=1

@@ -14,12 +14,11 @@ from typing import Any
 from tests.bench.engines import ENGINES
 from tests.bench.results import spread
 from tests.e2e.stack import started
-from tests.e2e.thin_line import LISTEN, SPEAKER, Session, behind_relay
+from tests.e2e.thin_line import LISTEN, SPEAKER, WIDTHS, Session, behind_relay
 from tests.recording.recorder_rig import KEY, SECRET
 
 NAME = "data"
 SETTLE, SECONDS = 6.0, 10.5  # one loop of the speech
-WIDTHS = "[...document.querySelectorAll('video')].map(one => one.videoWidth).filter(Boolean)"
 
 
 async def _hour(session: Session) -> dict[str, float]:

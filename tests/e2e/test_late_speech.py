@@ -179,9 +179,13 @@ async def test_speech_from_a_drop_is_sent_by_a_press_after_the_close(
     turn: Turn, stack: Stack, tmp_path: Path
 ) -> None:
     sen = turn.sen
+    await sen.press(re.compile("^Tài liệu"))
     await turn.speak(3, turn.spoken)
     with turn.outage():
         async with turn.noting(turn.spoken, turn.late):
+            await expect(sen.page.get_by_role("dialog")).to_contain_text(CUT_OFF)
+            await sen.picture("188-cut-off-while-reading")
+            await sen.press("Đóng")
             await sen.sees(CUT_OFF)
             await asyncio.sleep(1)
         await sen.press(MICROPHONE)

@@ -1,8 +1,8 @@
-"""A member takes part over 48 kbit/s with a round trip of 1 s and 5 % loss, in both directions."""
+"""A member saves data, and takes part over 48 kbit/s with a round trip of 1 s and 5 % loss."""
 
 import re
 import time
-from collections.abc import Iterator
+from collections.abc import Callable, Iterator
 from contextlib import contextmanager
 from pathlib import Path
 
@@ -10,11 +10,13 @@ import pytest
 from playwright.async_api import expect
 
 from tests.e2e.drive import PATIENCE, press_next
+from tests.e2e.screens import Screen
 from tests.e2e.stack import Stack, started
 from tests.e2e.test_papers import attach_report, marks, paper
-from tests.e2e.thin_line import LISTEN, behind_relay
+from tests.e2e.thin_line import LISTEN, SPEAKER, WIDTHS, behind_relay
+from tests.faults.meeting import until
 
-pytestmark = [pytest.mark.browser, pytest.mark.long, pytest.mark.timeout(600)]
+pytestmark = [pytest.mark.browser, pytest.mark.timeout(600)]
 
 
 @pytest.fixture
@@ -32,6 +34,42 @@ def within(seconds: float, what: str) -> Iterator[None]:
     assert took < seconds, what
 
 
+async def switch_to(screen: Screen, mode: str) -> None:
+    await screen.press(re.compile("^Thêm"))
+    await screen.press(re.compile("^Tiết kiệm mạng"))
+    await screen.look("data-mode-dialog")
+    await screen.page.get_by_role("dialog").get_by_role("button", name=mode).click()
+
+
+async def shows(screen: Screen, fits: Callable[[list[int]], bool]) -> None:
+    async def check() -> bool:
+        return fits(await screen.page.evaluate(WIDTHS))
+
+    await until(check, 60, "the videos did not take the mode's sizes")
+
+
+async def test_the_data_mode_changes_in_the_room_and_outlasts_a_reload(stack: Stack) -> None:
+    ports = stack.media_port, int(stack.env["CHIBO_MEDIA_UDP_PORT"])
+    async with behind_relay(stack, *ports) as session:
+        sen = session.member
+        await sen.press("Tôi đã sẵn sàng")
+        await shows(sen, lambda widths: len(widths) == 2)  # the chair's and her own
+        await switch_to(sen, SPEAKER)
+        await shows(sen, lambda widths: widths == [160])
+        await sen.page.reload()
+        await sen.sees(SPEAKER)
+        await shows(sen, lambda widths: widths == [160])
+        await sen.look("data-mode-room")
+        await switch_to(sen, LISTEN)
+        await expect(sen.page.locator("video")).to_have_count(0)  # initials, not an empty tile
+        await sen.hears()
+        await switch_to(sen, "Xem mọi người")
+        await shows(sen, lambda widths: len(widths) == 1 and widths[0] > 160)
+        await sen.hears()
+        assert sen.troubles + sen.complaints == []
+
+
+@pytest.mark.long
 async def test_a_member_hears_follows_the_paper_and_votes(stack: Stack) -> None:
     ports = stack.media_port, int(stack.env["CHIBO_MEDIA_UDP_PORT"])
     async with behind_relay(stack, *ports) as session:

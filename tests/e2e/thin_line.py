@@ -20,6 +20,7 @@ from tests.relay import Relay, relay
 from tests.slow_tcp import shared_tcp
 
 LISTEN, SPEAKER = "Chỉ nghe", "Xem người nói"
+WIDTHS = "[...document.querySelectorAll('video')].map(one => one.videoWidth).filter(Boolean)"
 # The relay is the only candidate of the engine that the browser learns.
 THROUGH_RELAY = r"""port => {
   const peer = RTCPeerConnection.prototype, { setRemoteDescription } = peer;

@@ -376,4 +376,13 @@ test('saving data asks for compact audio, and for the small camera of the floor 
   room.follow({ floor: { person: 'p03' } as never, chair: 'p02' });
   await vi.waitFor(() => expect([...seen.declined]).toEqual(['camera-p02']));
   await vi.waitFor(() => expect(seen.settings.get('camera-p03')?.quality).toBe(VideoQuality.LOW));
+
+  await room.setMode('listenOnly');
+  await vi.waitFor(() => expect(seen.declined.size).toBe(2));
+  await room.setMode('full');
+  await vi.waitFor(() => {
+    expect(seen.declined.size).toBe(0);
+    expect(seen.settings.get('voice-p03')?.fps).toBe(0);
+    expect(seen.settings.get('camera-p02')?.quality).toBe(VideoQuality.HIGH);
+  });
 });

@@ -14,12 +14,10 @@
   interface Props {
     live: LiveSession;
     media: MediaRoom;
-    /** So that the page does not say a second time that the connection is lost. */
-    oncutoff?: (cutOff: boolean) => void;
   }
   let props: Props = $props();
   // Both stay the same for this component's life, and are still needed while it is destroyed.
-  const { live, media, oncutoff } = untrack(() => ({ ...props }));
+  const { live, media } = untrack(() => ({ ...props }));
   const kept = untrack(() => keptSpeech(live.account, live.session));
   const speaker = watchSpeaking(live, media, kept);
   let listening = $state(false);
@@ -34,8 +32,7 @@
     return () => (kept.inRoom = false);
   });
   $effect(() => {
-    oncutoff?.(speaker.cutOff);
-    if (speaker.cutOff) navigator.vibrate?.(400);
+    if (media.cutOff) navigator.vibrate?.(400);
   });
 
   function closeMicrophone() {
@@ -55,7 +52,7 @@
   });
 </script>
 
-{#if speaker.cutOff}
+{#if media.cutOff}
   <Notice urgent title={t('cutOff')} text={t(speaker.keeping ? 'cutOffKept' : 'cutOffNotKept')} />
 {:else}
   {#if live.view?.motion?.state !== 'open'}

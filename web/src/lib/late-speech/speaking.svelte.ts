@@ -35,6 +35,11 @@ export function watchSpeaking(live: LiveSession, media: MediaRoom, kept: KeptSpe
   let cutOffAt = $state(0);
 
   $effect(() => {
+    media.cutOff = cutOff;
+    return () => (media.cutOff = false);
+  });
+
+  $effect(() => {
     if (!open) return;
     let [count, changed] = [0, Date.now()];
     const timer = setInterval(async () => {
@@ -61,9 +66,6 @@ export function watchSpeaking(live: LiveSession, media: MediaRoom, kept: KeptSpe
     /** Samples are arriving, and there is room for them. */
     get keeping() {
       return keeping;
-    },
-    get cutOff() {
-      return cutOff;
     },
     /** When the member's last turn was ended, if they spoke on without learning of it. */
     get endedUnnoticed(): string | null {

@@ -28,15 +28,11 @@ export function loadJoinOptions(session: string): JoinOptions | null {
   }
 }
 
-/** A reload must not switch on what the member or the chair has switched off since joining. */
-export function keepSwitchedOff(
-  session: string,
-  joined: JoinOptions,
-  now: { wantsCamera: boolean; wantsMicrophone: boolean },
-) {
-  const camera = joined.camera && now.wantsCamera;
-  const microphone = joined.microphone && now.wantsMicrophone;
-  if (!loadJoinOptions(session)?.here) saveJoinOptions(session, { ...joined, camera, microphone });
+/** A reload keeps the data mode, and switches on nothing that was switched off since joining. */
+export function keepChoices(session: string, joined: JoinOptions, now: JoinOptions) {
+  const camera = joined.camera && now.camera;
+  const microphone = joined.microphone && now.microphone;
+  if (!loadJoinOptions(session)?.here) saveJoinOptions(session, { ...now, camera, microphone });
 }
 
 /** Where the room's token comes from: a fresh one for joining and for coming back. */

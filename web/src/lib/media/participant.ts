@@ -20,7 +20,7 @@ export interface MediaParticipant {
 export function toMediaParticipant(one: Participant, own: boolean): MediaParticipant {
   const shown = (source: Track.Source): Track | null => {
     const publication = one.getTrackPublication(source);
-    if (!publication?.track || publication.isMuted) return null;
+    if (!publication?.isSubscribed || publication.isMuted) return null;
     return publication.track as LocalVideoTrack;
   };
   const [camera, screen] = [shown(Track.Source.Camera), shown(Track.Source.ScreenShare)];

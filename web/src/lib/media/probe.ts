@@ -39,15 +39,3 @@ export function rateProbe({ rtt, kbps }: Probe): Exclude<Quality, 'none'> {
   if (kbps < 700 || rtt > 400) return 'fair';
   return 'good';
 }
-
-/** Kilobits in a second for both ways together. */
-export const COST_KBPS = {
-  /** Own camera in three layers, one large and four small pictures, sound. */
-  good: 670 + 450 + 4 * 60 + 60,
-  /** Small pictures only. */
-  fair: 220 + 160 + 4 * 60 + 60,
-} as const;
-
-/** Megabytes in an hour of speech, both ways: `make bench ARGS=data`, rounded up. */
-export const savingCosts = (compactAudio = false) =>
-  compactAudio ? { listenOnly: 20, speakerOnly: 50 } : { listenOnly: 45, speakerOnly: 80 };

@@ -11,7 +11,7 @@ import {
   type RemoteTrack,
 } from 'livekit-client';
 import { ApiError, errorMessage } from '$lib/api/client';
-import type { MediaToken, SessionView } from '$lib/api/types';
+import type { MediaToken } from '$lib/api/types';
 import type { Quality } from '$lib/ui/ConnectionBars.svelte';
 import { blur, BlurFailed } from './blur/choice.svelte';
 import { Camera } from './camera';
@@ -27,6 +27,8 @@ import {
 import { connect, failureOf, type Disconnection } from './connect';
 import { diagnoseOutage, type Failure, type OutageCause } from './outage';
 import { LocalTracks } from './local-tracks';
+import { modeOf, optionsOf, type DataMode } from './data-mode';
+import { MuteOrders, type Orders } from './mute-orders';
 import { receivedCount, StatsMeter } from './stats';
 import { shareScreen } from './screen-share';
 import { toMediaParticipant, type MediaParticipant } from './participant';
@@ -60,6 +62,7 @@ const CHANGES = [
   RoomEvent.TrackPublished,
   RoomEvent.TrackUnpublished,
   RoomEvent.TrackStreamStateChanged,
+  RoomEvent.TrackSubscriptionStatusChanged,
   RoomEvent.LocalTrackPublished,
   RoomEvent.LocalTrackUnpublished,
   RoomEvent.ActiveSpeakersChanged,
@@ -84,6 +87,8 @@ export class MediaRoom {
   covered = $state(false);
   /** The microphone is on, and nobody hears: a telephone call has it, or it was unplugged. */
   unheard = $state(false);
+  /** The member has the floor, and their sound does not arrive. Set by `watchSpeaking`. */
+  cutOff = $state(false);
   /** The chair has just switched the microphone off. */
   silenced = $state(false);
   /** Another device of the same person is here, and a microphone is open: it will echo. */
@@ -102,10 +107,7 @@ export class MediaRoom {
   #timer = 0;
   #retry = 0;
   #told = 0;
-  /** The log entry of the last order to mute all that this device knows. */
-  #obeyed: number | undefined;
-  /** The same for orders to mute this member, by source. */
-  #mutes: SessionView['my_mutes'] | undefined;
+  #orders = new MuteOrders();
   #failures = 0;
   #failure: Failure = null;
   /** When sound and picture were last there, or first wanted. */
@@ -168,7 +170,7 @@ export class MediaRoom {
 
   /** The others are heard. */
   get hears(): boolean {
-    return this.state === 'on' && !this.silent;
+    return this.state === 'on' && !this.silent && !this.cutOff;
   }
 
   /** What the others get, whatever the own switches say. */
@@ -185,30 +187,12 @@ export class MediaRoom {
     await this.#device(() => this.#switchMicrophone());
   }
 
-  /**
-   * Obeys the orders to mute that are new since the last call. The engine mutes only what it
-   * receives, and so misses a microphone that is opening, reconnecting or paused for a slip.
-   */
-  obey(view: Pick<SessionView, 'all_muted' | 'my_mutes' | 'me' | 'floor'>) {
-    this.#obeyDuringPause(view.my_mutes);
-    const { all_muted: order, me, floor } = view;
-    const known = this.#obeyed;
-    this.#obeyed = order?.seq ?? 0;
-    if (!order || known === undefined || order.seq <= known || !this.#wanted.microphone) return;
-    // An order can arrive late, when its member has been given the floor.
-    if (!me || order.spared.includes(me) || floor?.person === me) return;
-    void this.setMicrophone(false);
-    this.#tellSilenced();
-  }
-
-  #obeyDuringPause(mutes: SessionView['my_mutes']) {
-    const known = this.#mutes;
-    this.#mutes = mutes;
-    if (!known || !(this.held || this.#holds || this.state === 'lost')) return;
-    const ordered = (source: string) => (mutes?.[source] ?? 0) > (known[source] ?? 0);
-    if (ordered('camera')) void this.setCamera(false);
-    if (ordered('screen')) void this.share(false);
-    if (ordered('microphone') && this.#wanted.microphone) {
+  /** Obeys the orders to mute that are new since the last call. */
+  obey(view: Orders) {
+    const due = this.#orders.take(view, this.held || this.#holds > 0 || this.state === 'lost');
+    if (due.has('camera')) void this.setCamera(false);
+    if (due.has('screen')) void this.share(false);
+    if (due.has('microphone') && this.#wanted.microphone) {
       void this.setMicrophone(false);
       this.#tellSilenced();
     }
@@ -268,6 +252,23 @@ export class MediaRoom {
   async use(kind: Kind, id: string) {
     devices.choose(kind, id);
     await this.#device(() => this.#room?.switchActiveDevice(kind, id || 'default', id !== ''));
+  }
+
+  get mode(): DataMode {
+    return modeOf(this.#wanted);
+  }
+
+  /** The own camera costs more than all else, so it goes off when saving begins. */
+  async setMode(mode: DataMode) {
+    const beginsSaving = this.mode === 'full' && mode !== 'full';
+    Object.assign(this.#wanted, optionsOf(mode));
+    this.#allow();
+    if (beginsSaving) await this.setCamera(false);
+  }
+
+  /** What the member has chosen by now. */
+  get wanted(): Readonly<JoinOptions> {
+    return this.#wanted;
   }
 
   /** Tells whose turn it is, for a member who sees only the speaker. */

@@ -13,7 +13,10 @@ export class Subscriptions {
   turn: Turn = { floor: null };
   /** The identity that was last heard. */
   #heard = '';
-  #reduced = new WeakSet<RemoteTrackPublication>();
+  /** What the engine was last told about each track. */
+  #reduced = new WeakMap<RemoteTrackPublication, boolean>();
+  /** Until then, the engine's defaults need no request. */
+  #hasReduced = false;
 
   /** Call every few seconds, not at each word: changing the picture costs a negotiation. */
   noteSpeaker(room: Room) {
@@ -33,7 +36,7 @@ export class Subscriptions {
         // Not setEnabled: that would also ask for pictures which no tile shows.
         if (publication.isDesired !== want) publication.setSubscribed(want);
         if (!want) this.#reduced.delete(publication);
-        else if (!pictures && !screen) this.#reduce(publication);
+        else if (!screen) this.#request(publication, !pictures);
       }
     }
   }
@@ -44,12 +47,16 @@ export class Subscriptions {
     if (!publication.isDesired) publication.setSubscribed(false);
   }
 
-  #reduce(publication: RemoteTrackPublication) {
-    if (this.#reduced.has(publication)) return;
-    this.#reduced.add(publication);
-    // The library's setVideoFPS refuses audio.
-    if (publication.kind === Track.Kind.Audio) Object.assign(publication, { fps: AUDIO_PACKETS });
-    else publication.setVideoQuality(VideoQuality.LOW);
+  #request(publication: RemoteTrackPublication, reduced: boolean) {
+    this.#hasReduced ||= reduced;
+    if (!this.#hasReduced || this.#reduced.get(publication) === reduced) return;
+    this.#reduced.set(publication, reduced);
+    // The library's setVideoFPS refuses audio, and its setVideoQuality cannot be undone.
+    const [key, value] =
+      publication.kind === Track.Kind.Audio
+        ? ['fps', AUDIO_PACKETS]
+        : ['requestedMaxQuality', VideoQuality.LOW];
+    Object.assign(publication, { [key]: reduced ? value : undefined });
     publication.emitTrackUpdate();
   }
 

@@ -1,9 +1,10 @@
 /** A console's pictures and sound, from the waiting room to the end of the session. */
 import { untrack } from 'svelte';
 import { loadWithRetry } from '$lib/lazy-load';
-import { keepSwitchedOff, loadJoinOptions, tokenSource } from '$lib/media/join-options';
+import { keepChoices, loadJoinOptions, tokenSource } from '$lib/media/join-options';
 import type { MediaRoom } from '$lib/media/room.svelte';
 import type { LiveSession } from '$lib/session/live.svelte';
+import { syncMedia } from '$lib/session/sync-media.svelte';
 import { isOver } from '../member/sessions';
 
 /** Call it while a component is being made: the room is left when that component goes. */
@@ -35,22 +36,9 @@ export function joinMedia(live: LiveSession): { readonly room: MediaRoom | null 
       void own?.leave();
     };
   });
+  syncMedia(live, () => media);
   $effect(() => {
-    const open = live.link === 'open';
-    const own = media;
-    untrack(() => own?.signalled(open));
-  });
-  $effect(() => {
-    const [own, seen] = [media, live.view];
-    if (seen) untrack(() => (own?.obey(seen), own?.follow(seen)));
-  });
-  $effect(() => {
-    if (media) keepSwitchedOff(session, joining, media);
-  });
-  $effect(() => {
-    const line = media?.state === 'on' && media.quality !== 'none' ? media.quality : 'good';
-    const shown = media?.sent ?? { microphone: false, camera: false };
-    untrack(() => live.report({ line, ...shown }));
+    if (media) keepChoices(session, joining, media.wanted);
   });
 
   return {

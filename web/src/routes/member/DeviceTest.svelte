@@ -26,11 +26,12 @@
   import { devices, type Kind } from '$lib/media/devices.svelte';
   import { inApp } from '$lib/media/in-app';
   import { saveJoinOptions } from '$lib/media/join-options';
-  import { megabytesPerHour } from '$lib/media/connection-quality';
-  import { COST_KBPS, probe, rateProbe, savingCosts } from '$lib/media/probe';
+  import { hourlyCosts, optionsOf, type DataMode } from '$lib/media/data-mode';
+  import { probe, rateProbe } from '$lib/media/probe';
   import { go, router } from '$lib/router.svelte';
   import { acquireSession } from '$lib/session/connections.svelte';
   import { reactiveNow } from '$lib/clock.svelte';
+  import { dataMode } from '$texts/vi/data-mode';
   import { member } from '$texts/vi/member';
   import { hour } from './hour';
   import { until } from './session/until';
@@ -38,6 +39,7 @@
 
   let { id }: { id: string } = $props();
   const t = texts(member);
+  const m = texts(dataMode);
   const check = new DeviceCheck();
   // svelte-ignore state_referenced_locally
   const { live, leave } = acquireSession(id, self.me?.account_id ?? '');
@@ -67,8 +69,8 @@
   const oneRoom = $derived(view?.mode === 'in_room');
   const here = $derived(view?.people.filter((person) => person.connected).length ?? 0);
   const left = $derived(view ? until(view.starts_at, reactiveNow()) : null);
-  const saving = $derived(savingCosts(self.installation?.compact_audio));
-  const cost = $derived(number(megabytesPerHour(COST_KBPS[line === 'good' ? 'good' : 'fair'])));
+  const costs = $derived(hourlyCosts(self.installation?.compact_audio, line === 'good'));
+  const cost = $derived(number(costs.full));
 
   function play() {
     playing = true;
@@ -90,13 +92,14 @@
 
   // In one room there is no camera and no connection to look at.
   $effect(() => {
-    if (oneRoom) untrack(() => join(false));
+    if (oneRoom) untrack(() => join('listenOnly'));
   });
 
-  function join(pictures: boolean, speaker = false) {
+  function join(mode: DataMode) {
+    const { pictures, speaker } = optionsOf(mode);
     saveJoinOptions(id, {
       pictures,
-      ...(speaker && { speaker }),
+      speaker,
       ...(oneRoom && { here: true }),
       camera: pictures && check.camera && blur.state !== 'failed',
       microphone: chairs && pictures && check.microphone,
@@ -157,6 +160,13 @@
     <BlurFailure />
     <ul>
       <li>
+        <ConnectionBars {line} size={24} />
+        <div role="status">
+          <b>{t(`line.${line}`)}</b>
+          <span>{line === 'none' ? t('line.noneWhy') : t(`line.${line}Why`, { mb: cost })}</span>
+        </div>
+      </li>
+      <li>
         <Mic size={24} />
         <div>
           <b>
@@ -187,29 +197,21 @@
           {playing ? t('speakerPlaying') : t('speakerPlay')}
         </Button>
       </li>
-      <li>
-        <ConnectionBars {line} size={24} />
-        <div role="status">
-          <b>{t(`line.${line}`)}</b>
-          <span>{line === 'none' ? t('line.noneWhy') : t(`line.${line}Why`, { mb: cost })}</span>
-        </div>
-      </li>
     </ul>
     <DeviceChoice onchoose={choose} />
     <GuideLink to="su-co#khong-co-tieng-hoac-hinh" />
   </main>
   <div class="foot">
     <div>
-      <Button kind="primary" wide onclick={() => join(true)}>{t('ready')}</Button>
+      <Button kind="primary" wide onclick={() => join('full')}>{t('ready')}</Button>
       <div class="saving">
         {#each ['listenOnly', 'speakerOnly'] as const as mode (mode)}
-          <Button kind="quiet" wide onclick={() => join(false, mode === 'speakerOnly')}>
-            <span class="two"><b>{t(mode)}</b><span>{t('hourly', { mb: saving[mode] })}</span></span
-            >
+          <Button kind="quiet" wide onclick={() => join(mode)}>
+            <span class="two"><b>{m(mode)}</b><span>{m('hourly', { mb: costs[mode] })}</span></span>
           </Button>
         {/each}
       </div>
-      <p>{t('savingWhy')}</p>
+      <p>{m('votes')}</p>
     </div>
   </div>
 {/if}

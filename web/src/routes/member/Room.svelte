@@ -12,7 +12,7 @@
   import { self } from '$lib/me.svelte';
   import {
     saveJoinOptions,
-    keepSwitchedOff,
+    keepChoices,
     loadJoinOptions,
     tokenSource,
   } from '$lib/media/join-options';
@@ -22,6 +22,7 @@
   import { certifiedKey } from '$lib/session/keys';
   import KeyChange from '$lib/session/KeyChange.svelte';
   import { acquireSession } from '$lib/session/connections.svelte';
+  import { syncMedia } from '$lib/session/sync-media.svelte';
   import { keepAwake } from '$lib/wake-lock';
   import { room } from '$texts/vi/room';
   import { vote } from '$texts/vi/vote';
@@ -97,24 +98,9 @@
     };
   });
 
+  syncMedia(live, () => media);
   $effect(() => {
-    const open = live.link === 'open';
-    const own = media;
-    untrack(() => own?.signalled(open));
-  });
-  $effect(() => {
-    const [own, seen] = [media, live.view];
-    if (seen) untrack(() => (own?.obey(seen), own?.follow(seen)));
-  });
-  $effect(() => {
-    if (media && joining) keepSwitchedOff(id, joining, media);
-  });
-
-  // The connection as media sees it; without media, the socket's own state.
-  $effect(() => {
-    const line = media?.state === 'on' && media.quality !== 'none' ? media.quality : 'good';
-    const shown = media?.sent ?? { microphone: false, camera: false };
-    untrack(() => live.report({ line, ...shown }));
+    if (media && joining) keepChoices(id, joining, media.wanted);
   });
 
   $effect(() => {

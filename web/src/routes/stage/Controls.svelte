@@ -7,6 +7,7 @@
   import { roomStage } from '$texts/vi/room-stage';
   import GuideLink from '../guide/GuideLink.svelte';
   import ControlButton from './ControlButton.svelte';
+  import ControlList from './ControlList.svelte';
   import { arrange, type Control } from './controls';
 
   interface Props {
@@ -56,11 +57,7 @@
 </div>
 {#if open}
   <Dialog title={t('more')} onclose={() => (open = false)}>
-    <div class="menu">
-      {#each menu as control (control.id)}
-        <ControlButton control={{ ...control, press: () => ((open = false), control.press()) }} />
-      {/each}
-    </div>
+    <ControlList controls={menu} onpress={() => (open = false)} />
     <GuideLink to="su-co#khong-co-tieng-hoac-hinh" />
     {#snippet foot()}<Button onclick={() => (open = false)}>{t('close')}</Button>{/snippet}
   </Dialog>
@@ -104,14 +101,5 @@
   .switch :global([aria-pressed='true']) {
     background: var(--stage-line);
     box-shadow: inset 0 0 0 1.5px var(--on-stage-2);
-  }
-  .menu {
-    display: grid;
-    margin: 0 -10px;
-  }
-  .menu :global(button) {
-    flex-wrap: wrap;
-    column-gap: 12px;
-    font-size: 1.125rem;
   }
 </style>

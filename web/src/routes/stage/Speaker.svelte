@@ -18,8 +18,10 @@
     view: SessionView;
     seats: readonly MediaParticipant[];
     space: Space;
-    /** This device's connection; null before media has joined. */
+    /** This device's connection; null while media has not joined or is cut off. */
     line: Quality | null;
+    /** The data mode that explains why cameras are missing. */
+    saving?: string;
     /** The server's clock. */
     now: () => number;
     /** The queue is not listed beside: the picture says how long it is. */
@@ -27,7 +29,17 @@
     pinned: string;
     ongallery: () => void;
   }
-  let { view, seats, space, line, now, counts, pinned = $bindable(), ongallery }: Props = $props();
+  let {
+    view,
+    seats,
+    space,
+    line,
+    saving,
+    now,
+    counts,
+    pinned = $bindable(),
+    ongallery,
+  }: Props = $props();
   const t = texts(roomStage);
   const LINES = { good: 'lineGood', fair: 'lineFair', poor: 'linePoor', none: 'lineNone' } as const;
 
@@ -76,6 +88,7 @@
             {#if line}
               <span class="chip">
                 <ConnectionBars {line} size={18} /><span class="sr">{t(LINES[line])}</span>
+                {saving}
               </span>
             {/if}
             {#if counts && view.queue.length}

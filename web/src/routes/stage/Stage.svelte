@@ -2,6 +2,7 @@
      of controls. It fills its parent. -->
 <script lang="ts">
   import FileText from '@lucide/svelte/icons/file-text';
+  import Gauge from '@lucide/svelte/icons/gauge';
   import Keyboard from '@lucide/svelte/icons/keyboard';
   import PictureInPicture from '@lucide/svelte/icons/picture-in-picture-2';
   import LayoutGrid from '@lucide/svelte/icons/layout-grid';
@@ -14,12 +15,14 @@
   import DeviceChoice from '$lib/media/DeviceChoice.svelte';
   import type { MediaRoom } from '$lib/media/room.svelte';
   import type { LiveSession } from '$lib/session/live.svelte';
+  import { dataMode } from '$texts/vi/data-mode';
   import { roomStage } from '$texts/vi/room-stage';
   import { stageNotice } from '../member/room/media-notice';
   import Content from './Content.svelte';
   import { contentOf } from './content';
   import type { Control } from './controls';
   import Controls from './Controls.svelte';
+  import DataModeDialog from './DataModeDialog.svelte';
   import Floating from './Floating.svelte';
   import { fullScreenControl } from './full-screen.svelte';
   import Gallery from './Gallery.svelte';
@@ -65,6 +68,7 @@
     onmuteall,
   }: Props = $props();
   const t = texts(roomStage);
+  const m = texts(dataMode);
   const QUEUE_REM = 16;
 
   const view = $derived(live.view!);
@@ -88,6 +92,10 @@
   /** The picture that was pressed to stay large. */
   let pinned = $state('');
   let [choosing, helping] = $state([false, false]);
+  let changingMode = $state(false);
+  /** The name of the data mode, unless it is the usual one. */
+  const saving = $derived(media && media.mode !== 'full' ? m(media.mode) : undefined);
+  const offline = $derived(live.link === 'lost' || !!media?.cutOff);
   let floating = $state<'' | 'open' | 'refused'>('');
   const listed = $derived(!front && !faceless && space.width >= 52 && view.queue.length > 0);
   const faces = $derived({ ...space, width: space.width - (listed ? QUEUE_REM : 0) });
@@ -155,6 +163,14 @@
       rare: narrow,
       press: () => (choosing = true),
     },
+    !!media && {
+      id: 'data-mode',
+      label: m('title'),
+      state: saving,
+      icon: Gauge,
+      rare: true,
+      press: () => (changingMode = true),
+    },
     !faceless &&
       document.pictureInPictureEnabled && {
         id: 'floating',
@@ -218,7 +234,8 @@
               {view}
               {seats}
               space={faces}
-              line={media?.state === 'on' ? media.quality : null}
+              line={media?.state === 'on' && !offline ? media.quality : null}
+              {saving}
               now={() => live.now()}
               counts={!listed}
               bind:pinned
@@ -257,10 +274,11 @@
     {view}
     {seats}
     {pinned}
-    lost={live.link === 'lost'}
+    lost={offline}
     onclose={(refused) => (floating = refused ? 'refused' : '')}
   />
 {/if}
+{#if changingMode && media}<DataModeDialog {media} onclose={() => (changingMode = false)} />{/if}
 {#if choosing}
   <DeviceChoice
     onchoose={(kind, id) => void media?.use(kind, id)}

@@ -20,6 +20,7 @@ export function captureControls(media: MediaRoom | null): Control[] {
   const said = (on: boolean) =>
     t(state === 'on' ? (on ? 'on' : 'off') : none ? 'noneState' : 'waitState');
   const paused = state === 'on' && !camera && media?.paused && media.wantsCamera;
+  const staysOff = state === 'lost' && !media?.wantsCamera;
   const blurring = blur.state === 'loading' && !!media?.wantsCamera;
   return [
     {
@@ -34,7 +35,13 @@ export function captureControls(media: MediaRoom | null): Control[] {
     {
       id: 'camera',
       label: t('camera'),
-      state: paused ? t('pausedState') : blurring ? t('blurring') : said(camera),
+      state: paused
+        ? t('pausedState')
+        : blurring
+          ? t('blurring')
+          : staysOff
+            ? t('off')
+            : said(camera),
       icon: camera ? Video : VideoOff,
       pressed: camera,
       letter: 'V',

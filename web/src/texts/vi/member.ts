@@ -95,10 +95,6 @@ export const member = {
   'line.none': 'Đang đo đường truyền',
   'line.noneWhy': 'Mời đồng chí chờ vài giây.',
   ready: 'Tôi đã sẵn sàng',
-  listenOnly: 'Chỉ nghe',
-  speakerOnly: 'Xem người nói',
-  hourly: 'Khoảng {mb}\u00a0MB/giờ',
-  savingWhy: 'Cách nào cũng biểu quyết được.',
   'denied.title': 'Trình duyệt chưa cho dùng máy ảnh và micrô.',
   'denied.why':
     'Mời đồng chí bấm biểu tượng ổ khóa cạnh địa chỉ trang, cho phép Máy ảnh và Micrô, rồi thử lại.',

@@ -24,10 +24,9 @@
   }
   let { live, view, media, trouble, above, room, onfactor }: Props = $props();
   const said = $derived(notice(live, view, media, trouble));
-  let cutOff = $state(false);
 </script>
 
-{#if said && !(cutOff && said.icon === 'offline')}
+{#if said && !(room?.cutOff && said.icon === 'offline')}
   <Banner title={said.title} kind={said.quiet ? 'quiet' : 'warn'} urgent={said.urgent}>
     {#snippet icon()}
       {#if said.icon === 'warn'}<TriangleAlert size={24} />
@@ -43,10 +42,7 @@
   </Banner>
 {/if}
 {#if room}
-  <Lazy
-    of={() => import('$lib/late-speech/OwnSpeech.svelte')}
-    given={{ live, media: room, oncutoff: (now: boolean) => (cutOff = now) }}
-  />
+  <Lazy of={() => import('$lib/late-speech/OwnSpeech.svelte')} given={{ live, media: room }} />
 {/if}
 <Lazy of={() => import('../../transcription/ReadAlong.svelte')} given={{ live, above }} />
 {#if view.motions.some((one) => one.paper)}

@@ -5,6 +5,7 @@
   import type { SessionView } from '$lib/api/types';
   import { texts } from '$lib/i18n';
   import type { MediaRoom } from '$lib/media/room.svelte';
+  import { t as lateSpeech } from '$texts/vi/late-speech';
   import { roomStage } from '$texts/vi/room-stage';
   import CaptionsAbove from '../../transcription/CaptionsAbove.svelte';
   import { feed } from '../../transcription/feed.svelte';
@@ -21,7 +22,8 @@
   const talker = $derived(view && media?.hears && layout(view, media.seats).large);
 </script>
 
-{#if feed.followed && !view?.reminded_at}<CaptionsAbove />{:else}{@render hearing()}{/if}
+{#if media?.cutOff}<strong role="alert">{lateSpeech('cutOff')}</strong>
+{:else if feed.followed && !view?.reminded_at}<CaptionsAbove />{:else}{@render hearing()}{/if}
 {#if view?.reminded_at}
   <b role="status">{t('reminded')}</b>
 {:else if talker && !feed.followed}
@@ -37,6 +39,13 @@
 {/if}
 
 <style>
+  strong {
+    flex: 1;
+    padding: 4px 8px;
+    border-radius: var(--r-small);
+    background: var(--warn-tint);
+    color: var(--ink);
+  }
   b {
     max-width: 50%;
     color: var(--on-stage);
