@@ -58,11 +58,11 @@ PARTS: dict[str, Callable[[argparse.Namespace], dict[str, Any]]] = {
         options.cells or day03.SIZES, options.burst, options.browser, options.runs
     ),
     soak.NAME: lambda options: soak.measure(options.minutes, options.seed),
-    storage.NAME: lambda options: storage.measure(options.engine or list(ENGINES)),
+    storage.NAME: lambda options: storage.measure(options.engine or list(ENGINES), options.runs),
     words.NAME: lambda options: words.measure(options.speech),
 }
 
-MINUTES = 2.0
+MINUTES, RUNS = 2.0, 3
 
 
 def main() -> int:
@@ -87,7 +87,9 @@ def main() -> int:
     parser.add_argument("--speech", type=Path, help="of words: a folder with sound and eval.tsv")
     parser.add_argument("--scribe", action="store_true", help="of hundred: again with recognition")
     parser.add_argument("--seed", type=int, default=1)
-    parser.add_argument("--runs", type=int, default=1, help="of day03, lines, data and keyframes")
+    parser.add_argument(
+        "--runs", type=int, default=RUNS, help="of day03, lines, data, keyframes and storage"
+    )
     parser.add_argument("--joins", type=int, default=join.TIMES)
     parser.add_argument("--line", action="append", choices=list(lines.SCHEDULES))
     parser.add_argument("--engine", action="append", choices=list(ENGINES))

@@ -21,6 +21,10 @@ FLOWING_WITHIN = 90.0  # seconds; a guard against waiting forever
 THRIFTY = {"GOMAXPROCS": "1", "GOGC": "off", "GOMEMLIMIT": "6GiB"}
 
 
+class NotServed(AssertionError):
+    """Participants lost their connections, or their streams did not begin."""
+
+
 class Crowd:
     """People come and go by name; every second it says what all of them got so far."""
 
@@ -39,9 +43,10 @@ class Crowd:
         self._tell({"leave": name})
 
     async def report(self) -> dict[str, Any]:
-        """The next second's; raises AssertionError if anybody failed."""
+        """The next second's; raises NotServed if anybody failed."""
         said = await self.told()
-        assert not said["errors"], said
+        if said["errors"]:
+            raise NotServed(said)
         return said
 
     async def told(self) -> dict[str, Any]:
@@ -53,7 +58,8 @@ class Crowd:
         """Waits until so many streams have reached their subscribers."""
         deadline = time.monotonic() + FLOWING_WITHIN
         while (said := await self.report())["flowing"] < streams:
-            assert time.monotonic() < deadline, f"{said} of {streams} streams"
+            if time.monotonic() > deadline:
+                raise NotServed(f"{said} of {streams} streams")
 
     def _tell(self, message: dict[str, Any]) -> None:
         self._stdin.write(json.dumps(message) + "\n")

@@ -7,7 +7,6 @@ import asyncio
 import math
 import os
 import resource
-import statistics
 import subprocess
 import sys
 import tempfile
@@ -24,7 +23,7 @@ from tests.bench import eye
 from tests.bench.commune import ROLES, Commune, dropped, socket_owners
 from tests.bench.crowd import Crowd, crowd
 from tests.bench.processes import machine_seconds, memory_megabytes, processor_seconds
-from tests.bench.results import percentile
+from tests.bench.results import percentile, spread
 from tests.bench.scenery import LAYERS, painted
 from tests.bench.seats import Gate, Sitting
 
@@ -276,8 +275,8 @@ def as_table(found: Mapping[str, Any]) -> str:
     lines = [f"| sessions | {' | '.join(map(str, sizes))} |", "|---" * (len(sizes) + 1) + "|"]
     lines.append(f"| runs | {' | '.join(str(len(runs)) for runs in sizes.values())} |")
     for name, path in ROWS.items():
-        cells = (_median([_figure(run, path) for run in runs]) for runs in sizes.values())
-        lines.append(f"| {name} | {' | '.join(cells)} |")
+        cells = (spread([_figure(run, path) for run in runs], "g") for runs in sizes.values())
+        lines.append(f"| {name} | {' | '.join(cells).replace('inf', 'never')} |")
     return "\n".join(lines)
 
 
@@ -287,9 +286,3 @@ def _figure(run: Any, path: Sequence[str | int]) -> float:
         return float(reduce(getitem, path, run))
     except (LookupError, TypeError):
         return math.inf
-
-
-def _median(values: Sequence[float]) -> str:
-    least, most = min(values), max(values)
-    text = f"{statistics.median(values):g}" + (f" ({least:g} to {most:g})" if least < most else "")
-    return text.replace("inf", "never")

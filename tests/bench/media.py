@@ -14,7 +14,7 @@ from pathlib import Path
 from typing import Any
 
 from signaling.client.client import HeadlessClient
-from tests.bench.crowd import Crowd, crowd
+from tests.bench.crowd import Crowd, NotServed, crowd
 from tests.bench.processes import memory_megabytes, pin, processor_seconds
 from tests.bench.results import spread
 from tests.bench.verifier import Verifier
@@ -92,7 +92,10 @@ def _run(engine: str, shape: Shape, seconds: float) -> dict[str, Any]:
         load = stack.enter_context(_load(process.url, shape))
         stack.callback(os.sched_setaffinity, 0, os.sched_getaffinity(0))
         os.sched_setaffinity(0, {1})
-        return asyncio.run(_window(process, shape, load, seconds))
+        try:
+            return asyncio.run(_window(process, shape, load, seconds))
+        except NotServed as error:  # a room too large for one core is a result too
+            return {"cut_off": 1, "error": str(error)}
 
 
 @contextmanager
@@ -174,9 +177,10 @@ def as_table(found: Mapping[str, Any]) -> str:
 
 def _row(shape: str, engine: str, runs: Sequence[Mapping[str, Any]]) -> str:
     def of(name: str) -> str:
-        return spread([run[name] for run in runs if name in run])
+        return spread([run[name] for run in runs if name in run], "g")
 
-    lost = of("lost") + (", clients cut off" if any(run["cut_off"] for run in runs) else "")
+    cut_off = "clients cut off" if any(run["cut_off"] for run in runs) else ""
+    lost = ", ".join(filter(None, (of("lost"), cut_off)))
     return (
         f"| {shape} | {engine} | {of('core')} | {of('packets')} | {of('cost')} | {lost} "
         f"| {of('delay')} | {of('memory')} | {of('sent')} | {of('size')} |"

@@ -56,12 +56,12 @@ def describe_circumstances(measured: Mapping[str, Any]) -> str:
     )
 
 
-def spread(values: Sequence[float]) -> str:
-    """Median (least to most)."""
+def spread(values: Sequence[float], form: str = ".2f") -> str:
+    """Median (least to most); only the median if all are written alike."""
     if not values:
         return ""
-    middle = f"{statistics.median(values):.2f}"
-    return middle if len(values) == 1 else f"{middle} ({min(values):.2f} to {max(values):.2f})"
+    middle, least, most = (format(of(values), form) for of in (statistics.median, min, max))
+    return middle if least == most else f"{middle} ({least} to {most})"
 
 
 def percentile(values: Sequence[float], part: float) -> float:

@@ -16,6 +16,7 @@ from recording import manifest
 from tests.bench.crowd import crowd
 from tests.bench.engines import ENGINES
 from tests.bench.recorded import recording
+from tests.bench.results import spread
 from tests.bench.scenery import LAYERS, painted
 
 NAME = "storage"
@@ -28,8 +29,8 @@ SMALL, LARGE = LAYERS[0][0], LAYERS[-1][0]  # pixels across
 Segments = Sequence[Mapping[str, Any]]
 
 
-def measure(engines: Sequence[str]) -> dict[str, Any]:
-    found = {"runs": [{"engine": engine, **record(engine, CAMERAS, PHASE)} for engine in engines]}
+def measure(engines: Sequence[str], runs: int) -> dict[str, Any]:
+    found = {"runs": [{"engine": one, **record(one, CAMERAS, PHASE)} for one in [*engines] * runs]}
     print(as_table(found), flush=True)
     return found
 
@@ -102,12 +103,16 @@ def as_table(found: Mapping[str, Any]) -> str:
         "| all large again after, s | gaps | longest hole at a switch, s |",
         "|---" * 8 + "|",
     ]
-    for run in found["runs"]:
-        large, small = run["vote"]["gigabytes"], run["discussion"]["gigabytes"]
-        typical = VOTING * large + (1 - VOTING) * small
-        lines.append(
-            f"| {run['engine']} | {large:.2f} | {small:.2f} | {typical:.2f} "
-            f"| {100 * typical / large:.0f} | {run['large_after']:.1f} | {run['gaps']} "
-            f"| {run['hole']:.2f} |"
-        )
+    for engine in dict.fromkeys(run["engine"] for run in found["runs"]):
+        runs = [_figures(run) for run in found["runs"] if run["engine"] == engine]
+        cells = [spread(column, "g") for column in zip(*runs, strict=True)]
+        lines.append(f"| {engine} | {' | '.join(cells)} |")
     return "\n".join(lines)
+
+
+def _figures(run: Mapping[str, Any]) -> list[float]:
+    large, small = run["vote"]["gigabytes"], run["discussion"]["gigabytes"]
+    typical = VOTING * large + (1 - VOTING) * small
+    share = round(100 * typical / large)
+    figures = large, small, typical, share, run["large_after"], run["gaps"], run["hole"]
+    return [round(figure, 2) for figure in figures]
