@@ -183,7 +183,8 @@ def _files(folder: Path, keys: Path | None = None, above: tuple[Path, ...] = ())
     if (real := folder.resolve()) in above:
         return
     try:
-        found = sorted(folder.iterdir())
+        # Segments after the lists that name them, because both may be growing.
+        found = sorted(folder.iterdir(), key=lambda path: (path.name == "segments", path))
     except FileNotFoundError:
         return  # nothing was written there yet, or it has just been destroyed
     for path in found:

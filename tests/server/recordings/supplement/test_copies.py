@@ -17,6 +17,7 @@ from server import app
 from server.archive.fixity import SessionFixityCheck
 from server.base.times import epoch_ms
 from server.federation.protocol.client import PeerAddress, PeerClient, PeerRefused
+from server.ops.backup import backup
 from server.recordings.films.sources import load_footage
 from server.recordings.keys.session_keys import recipient_for
 from server.recordings.recogniser.interface import normalise_gain, rms_level, samples_of
@@ -210,6 +211,18 @@ async def test_an_export_with_an_altered_supplement_fails(turn: Turn, tmp_path: 
                 if content is not None:
                     forged.writestr(one, content)
         assert fault in said(verify(tmp_path / "forged.zip"), "broken")
+
+
+async def test_a_backup_has_every_piece_that_its_list_names(turn: Turn) -> None:
+    await finished(turn)
+    ok(await turn.send(turn.piece(3, 6)))
+    copied = {}
+    for _, path in backup.files(turn.sitting.site.config):
+        copied[path.name] = path.read_bytes()
+        if path.name.startswith("late-"):  # the next piece arrives during the backup
+            ok(await turn.send(turn.piece(6, 9)))
+    listed = {json.loads(line)["sha256"] for line in copied["supplement.jsonl"].splitlines()}
+    assert set() < listed <= {digest(data) for data in copied.values()}
 
 
 async def test_live_sound_that_arrives_after_the_piece_is_not_played_twice(turn: Turn) -> None:
