@@ -53,6 +53,7 @@ export type MediaState =
 const WAITS_MS = [300, 1000, 2000, 4000, 8000];
 const MEASURE_MS = 2000;
 const SILENCED_MS = 20_000;
+const SCREEN = [Track.Source.ScreenShare, Track.Source.ScreenShareAudio];
 /** After any of these something looks different. */
 const CHANGES = [
   RoomEvent.ParticipantConnected,
@@ -227,18 +228,19 @@ export class MediaRoom {
   }
 
   #screen(): LocalTrack[] {
-    const { ScreenShare, ScreenShareAudio } = Track.Source;
-    return [ScreenShare, ScreenShareAudio].flatMap((source) => this.#sent(source) ?? []);
+    return SCREEN.flatMap((source) => this.#sent(source) ?? []);
   }
 
   async setCamera(on: boolean) {
     this.#wanted.camera = on;
+    if (!on) this.#stopKept(Track.Source.Camera);
     if (on && (this.paused || this.held)) return;
     await this.#device(() => this.#camera?.set(on));
   }
 
   async share(on: boolean) {
     if (on && this.held) return;
+    if (!on) this.#stopKept(...SCREEN);
     const me = this.#room?.localParticipant;
     await this.#device(
       () => (on ? me && shareScreen(me) : me?.setScreenShareEnabled(false)),
@@ -377,11 +379,15 @@ export class MediaRoom {
     if (this.#wanted.camera && !this.paused && this.#room === room) await this.setCamera(true);
   }
 
+  #stopKept(...sources: Track.Source[]) {
+    for (const track of this.#kept) if (sources.includes(track.source)) track.stop();
+    this.#kept = this.#kept.filter((track) => !sources.includes(track.source));
+  }
+
   /** The picture stops at once. It comes back as chosen, but not after a failure. */
   #blurChanged = () => {
     this.#camera?.discard();
-    for (const track of this.#kept) if (track.source === Track.Source.Camera) track.stop();
-    this.#kept = this.#kept.filter((track) => track.source !== Track.Source.Camera);
+    this.#stopKept(Track.Source.Camera);
     if (blur.state === 'failed') this.#wanted.camera = false;
     void this.setCamera(this.#wanted.camera);
   };
@@ -474,12 +480,9 @@ export class MediaRoom {
     const kept = [...room.localParticipant.trackPublications.values()].flatMap((publication) =>
       publication.track ? [publication.track as LocalTrack] : [],
     );
-    await this.#drop(false);
-    if (this.#left) {
-      for (const track of kept) track.stop();
-      return;
-    }
     this.#kept.push(...kept);
+    await this.#drop(false);
+    if (this.#left) return;
     this.#gone();
     await this.#connect();
   }

@@ -45,7 +45,7 @@ export function captureControls(media: MediaRoom | null): Control[] {
       icon: camera ? Video : VideoOff,
       pressed: camera,
       letter: 'V',
-      press: () => void media?.setCamera(!camera && !blurring),
+      press: () => void media?.setCamera(state === 'lost' ? staysOff : !camera && !blurring),
     },
   ];
 }
