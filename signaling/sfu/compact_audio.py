@@ -63,7 +63,7 @@ class CompactStream:
         self.layer = Layer(source, "", 0)
         self.redundant = redundant
         self._source, self._link = source, link
-        self._voice = Voice()
+        self.voice = Voice()
         self._held: deque[tuple[float, Packet]] = deque(maxlen=MAX_HELD)
         self._frames: list[Packet] = []
         self._added_at = 0.0
@@ -75,7 +75,7 @@ class CompactStream:
     @property
     def rate(self) -> float:
         """bit/s on the link while the source is sending."""
-        if self._voice not in self._link.loudest:
+        if self.voice not in self._link.loudest:
             return 0.0
         payload = self._source.layers[0].bitrate * (2 if self.redundant else 1)
         return payload + min(payload, (HEAD + OVERHEAD) * 8 / self._link.duration)
@@ -86,12 +86,12 @@ class CompactStream:
             self._held.clear()
             self._previous = None
             self.layer.reset(packet.ssrc)
-        self._voice.add(self._level(packet), now)
-        held, oldest = self._held, self._voice.needed_from(now)
+        self.voice.add(self._level(packet), now)
+        held, oldest = self._held, self.voice.needed_from(now)
         while held and held[0][0] < oldest:
             held.popleft()
         held.append((now, packet))
-        if not self._link.loudest.admits(self._voice, now):
+        if not self._link.loudest.admits(self.voice, now):
             self._flush(now)
             return
         while held:
@@ -109,7 +109,7 @@ class CompactStream:
         self._flush(self._added_at)
         self._source.layers[0].untap(self)
         self._link.streams.remove(self)
-        self._link.loudest.remove(self._voice)
+        self._link.loudest.remove(self.voice)
 
     def _level(self, packet: Packet) -> int:
         """Without a stated level, all but DTX counts as speech."""

@@ -366,6 +366,8 @@ class Downlink:
             heard = track_sid in self._spoke or down.source.screen
             if down.source.kind == "audio":
                 down.send_audio(self._compact, not entry.preference.disabled)
+                if down.compact is not None:
+                    down.compact.voice.preferred = entry.preference.priority > 0
             elif entry.wanted == OFF:
                 self._show(track_sid, entry, None, None, now)
             elif self.unlimited:

@@ -14,6 +14,7 @@ PAUSE = 0.4  # seconds without speech after which a new sentence begins
 TRIAL = 1.0  # seconds for which a new voice is sent beyond the limit
 SMOOTHING = 0.3  # seconds over which power is averaged
 ADVANTAGE = 4.0  # times the power, 6 dB, that a voice needs to displace another
+PREFERENCE = 8.0  # the same to displace a preferred voice, which itself may be 6 dB quieter
 LEAD_IN = 0.12  # seconds sent from before the first loud packet: consonants are quiet
 
 
@@ -21,6 +22,7 @@ LEAD_IN = 0.12  # seconds sent from before the first loud packet: consonants are
 class Voice:
     """The recent levels of one track."""
 
+    preferred: bool = False  # by the subscriber, as that of whoever has the floor
     began: float = -math.inf  # its latest sentence
     _spoke: float = -math.inf
     _power: float = 0.0
@@ -97,9 +99,12 @@ class Loudest:
         self._trial = None
 
     def _weakest(self, now: float) -> Voice:
-        return min(self._selected, key=lambda voice: (voice.speaks(now), voice.power(now)))
+        return min(self._selected, key=lambda one: (one.speaks(now), one.preferred, one.power(now)))
 
     @staticmethod
     def _beats(voice: Voice, other: Voice, now: float) -> bool:
+        needed = ADVANTAGE
+        if voice.preferred != other.preferred:
+            needed = 1 / ADVANTAGE if voice.preferred else PREFERENCE
         ours = voice.speaks(now), voice.power(now)
-        return ours > (other.speaks(now), ADVANTAGE * other.power(now))
+        return ours > (other.speaks(now), needed * other.power(now))

@@ -12,7 +12,8 @@ OFF = -1  # no layer
 class VideoPreference:
     """`quality` 0..2 or the size of the picture in pixels; `frames` a second, 0 for all.
 
-    On an audio track, any limit of `frames` asks for compact audio.
+    On an audio track, any limit of `frames` asks for compact audio, in which any `priority`
+    prefers that voice.
     """
 
     disabled: bool = False

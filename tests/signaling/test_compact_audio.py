@@ -189,6 +189,19 @@ def test_two_who_interrupt_at_once_are_both_heard_to_begin() -> None:
     assert [heard(call, voice, 1, 10) for voice in talking] == [1, 1, 1]
 
 
+@pytest.mark.parametrize(("level", "share"), [(LOUD + 3, 1), (LOUD + 15, 0)])
+def test_the_floor_displaces_a_television_but_its_own_noise_no_voice(
+    level: int, share: int
+) -> None:
+    call = narrow(listener(), loss=0)
+    call.microphone.level = lambda: LOUD
+    floor = add_voice(call, lambda at: level if at >= 20 else NOISE, 1)
+    call.downlink.set_preference(floor.track.sid, VideoPreference(frames=10, priority=1))
+    call.run(30)
+    assert heard(call, floor, 22, 28) == share
+    assert heard(call, call.microphone, 22, 28) == 1 - share
+
+
 def test_a_faint_voice_displaces_fainter_ones() -> None:
     call = listener()
     for number in (1, 2):

@@ -1,6 +1,7 @@
 import {
   DisconnectReason,
   LeaveRequest,
+  LeaveRequest_Action,
   ParticipantInfo,
   ParticipantUpdate,
   TrackInfo,
@@ -376,6 +377,8 @@ test('saving data asks for compact audio, and for the small camera of the floor 
   room.follow({ floor: { person: 'p03' } as never, chair: 'p02' });
   await vi.waitFor(() => expect([...seen.declined]).toEqual(['camera-p02']));
   await vi.waitFor(() => expect(seen.settings.get('camera-p03')?.quality).toBe(VideoQuality.LOW));
+  const priorities = () => ['p02', 'p03'].map((id) => seen.settings.get(`voice-${id}`)?.priority);
+  await vi.waitFor(() => expect(priorities()).toEqual([0, 1]));
 
   await room.setMode('listenOnly');
   await vi.waitFor(() => expect(seen.declined.size).toBe(2));
@@ -385,4 +388,21 @@ test('saving data asks for compact audio, and for the small camera of the floor 
     expect(seen.settings.get('voice-p03')?.fps).toBe(0);
     expect(seen.settings.get('camera-p02')?.quality).toBe(VideoQuality.HIGH);
   });
+});
+
+test.each(['camera', 'screen'])('a %s switched off during a drop stays off', async (source) => {
+  const seen = engine();
+  Object.assign(seen.devices, { getDisplayMedia: async () => new Stream([new Source('video')]) });
+  let meanwhile = async () => {};
+  const tokens = vi.fn(() => meanwhile().then(token));
+  room = new MediaRoom(tokens);
+  await room.join({ ...listening, camera: source === 'camera' });
+  await room.share(source === 'screen');
+  await vi.waitFor(() => expect(room.camera || room.sharing).toBe(true));
+  const { track } = seen.senders.at(-1)!;
+
+  meanwhile = () => (source === 'camera' ? room.setMode('listenOnly') : room.share(false));
+  seen.say({ case: 'leave', value: new LeaveRequest({ action: LeaveRequest_Action.RECONNECT }) });
+  await vi.waitFor(() => expect([tokens.mock.calls.length, room.state]).toEqual([2, 'on']), 5000);
+  expect([track?.readyState, room.camera, room.sharing]).toEqual(['ended', false, false]);
 });

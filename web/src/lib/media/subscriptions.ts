@@ -1,22 +1,33 @@
 /** Which tracks of the others this device asks for, and in which form. */
-import { Track, VideoQuality, type RemoteTrackPublication, type Room } from 'livekit-client';
+import {
+  Track,
+  TrackEvent,
+  VideoQuality,
+  type RemoteParticipant,
+  type RemoteTrackPublication,
+  type Room,
+} from 'livekit-client';
 import type { SessionView } from '$lib/api/types';
 import { isRoomDevice, personOf } from './identity';
 import type { JoinOptions } from './join-options';
 
 export type Turn = Pick<SessionView, 'floor'> & Partial<Pick<SessionView, 'chair' | 'people'>>;
 
+/** Fields of UpdateTrackSettings that replace the library's. */
+type Overrides = Partial<Record<'fps' | 'priority' | 'quality' | 'width' | 'height', number>>;
+
 /** A limit of packets a second asks our engine for compact audio. LiveKit ignores it. */
-const AUDIO_PACKETS = 10;
+const COMPACT: Overrides = { fps: 10 };
+const PREFERRED: Overrides = { priority: 1 };
+const SMALLEST: Overrides = { quality: VideoQuality.LOW, width: 0, height: 0 };
 
 export class Subscriptions {
   turn: Turn = { floor: null };
   /** The identity that was last heard. */
   #heard = '';
-  /** What the engine was last told about each track. */
-  #reduced = new WeakMap<RemoteTrackPublication, boolean>();
-  /** Until then, the engine's defaults need no request. */
-  #hasReduced = false;
+  #overrides = new WeakMap<RemoteTrackPublication, Overrides>();
+  /** From then on, new audio must say that it need not be compact. */
+  #hasSaved = false;
 
   /** Call every few seconds, not at each word: changing the picture costs a negotiation. */
   noteSpeaker(room: Room) {
@@ -26,50 +37,59 @@ export class Subscriptions {
 
   /** `paused`: the connection carries no pictures at all. */
   update(room: Room, { pictures, speaker }: JoinOptions, paused: boolean) {
-    const shown = speaker ? this.#speaker(room) : undefined;
-    for (const one of room.remoteParticipants.values()) {
+    const all = [...room.remoteParticipants.values()];
+    const shown = speaker ? this.#speaker(all.filter((one) => one.isCameraEnabled)) : undefined;
+    const leading = this.#holder(all.filter((one) => one.isMicrophoneEnabled));
+    this.#hasSaved ||= !pictures;
+    for (const one of all) {
+      const voice = { ...(!pictures && COMPACT), ...(one === leading && PREFERRED) };
       for (const publication of one.trackPublications.values()) {
-        // A shared page is content, not company: who only listens still sees it.
-        const screen = publication.source === Track.Source.ScreenShare;
+        // A member who only listens still sees a shared screen.
+        const whole = pictures || publication.source === Track.Source.ScreenShare;
         const audio = publication.kind === Track.Kind.Audio;
-        const want = audio || (!paused && (screen || pictures || one === shown));
+        const want = audio || (!paused && (whole || one === shown));
+        const changed = publication.isDesired !== want;
         // Not setEnabled: that would also ask for pictures which no tile shows.
-        if (publication.isDesired !== want) publication.setSubscribed(want);
-        if (!want) this.#reduced.delete(publication);
-        else if (!screen) this.#request(publication, !pictures);
+        if (changed) publication.setSubscribed(want);
+        if (want) this.#request(publication, audio ? voice : whole ? {} : SMALLEST, changed);
       }
     }
   }
 
   /** A request made before the engine had set up the subscription is lost, and so is repeated. */
   subscribed(publication: RemoteTrackPublication) {
-    this.#reduced.delete(publication);
     if (!publication.isDesired) publication.setSubscribed(false);
+    else if (this.#overrides.has(publication)) publication.emitTrackUpdate();
   }
 
-  #request(publication: RemoteTrackPublication, reduced: boolean) {
-    this.#hasReduced ||= reduced;
-    if (!this.#hasReduced || this.#reduced.get(publication) === reduced) return;
-    this.#reduced.set(publication, reduced);
-    // The library's setVideoFPS refuses audio, and its setVideoQuality cannot be undone.
-    const [key, value] =
-      publication.kind === Track.Kind.Audio
-        ? ['fps', AUDIO_PACKETS]
-        : ['requestedMaxQuality', VideoQuality.LOW];
-    Object.assign(publication, { [key]: reduced ? value : undefined });
+  /** The library's own setters refuse audio, and cannot be undone. */
+  #request(publication: RemoteTrackPublication, overrides: Overrides, again: boolean) {
+    const before = this.#overrides.get(publication);
+    if (!before && !this.#hasSaved && !Object.keys(overrides).length) return;
+    if (!again && JSON.stringify(before) === JSON.stringify(overrides)) return;
+    if (!before) {
+      publication.prependListener(TrackEvent.UpdateSettings, (settings) =>
+        Object.assign(settings, this.#overrides.get(publication)),
+      );
+    }
+    this.#overrides.set(publication, overrides);
     publication.emitTrackUpdate();
   }
 
   /** The camera of whoever holds the floor, else of who was last heard, else of the chair. */
-  #speaker(room: Room) {
+  #speaker(cameras: RemoteParticipant[]) {
+    const heard = !this.turn.floor && cameras.find((one) => one.identity === this.#heard);
+    return heard || this.#holder(cameras);
+  }
+
+  /** The device of whoever holds the floor, else of the chair; it may be the meeting room's. */
+  #holder(devices: RemoteParticipant[]) {
     const { floor, chair, people } = this.turn;
-    const cameras = [...room.remoteParticipants.values()].filter((one) => one.isCameraEnabled);
-    const of = (person: string) =>
-      cameras.find((one) => personOf(one.identity) === person) ??
-      (people?.find((one) => one.id === person)?.place === 'in_room'
-        ? cameras.find((one) => isRoomDevice(one.identity))
-        : undefined);
-    if (floor) return of(floor.person);
-    return cameras.find((one) => one.identity === this.#heard) ?? of(chair ?? '');
+    const person = floor?.person ?? chair ?? '';
+    const inRoom = people?.find((one) => one.id === person)?.place === 'in_room';
+    return (
+      devices.find((one) => personOf(one.identity) === person) ??
+      devices.find((one) => inRoom && isRoomDevice(one.identity))
+    );
   }
 }
