@@ -30,7 +30,8 @@
 <Dialog title={t('title')} {onclose}>
   <div><ControlList {controls} onpress={onclose} /></div>
   <p>
-    {#if media.wantsCamera}{t(media.mode === 'full' ? 'cameraOff' : 'cameraExtra')}{/if}
+    {#if media.wantsCamera && media.mode === 'full'}{t('cameraOff')}{/if}
+    {t('extra')}
     {t('votes')}
   </p>
   {#snippet foot()}<Button onclick={onclose}>{t('close')}</Button>{/snippet}

@@ -7,6 +7,6 @@ export const dataMode = {
   hourly: 'Khoảng {mb}\u00a0MB/giờ',
   votes: 'Cách nào cũng biểu quyết được.',
   cameraOff: 'Hai cách sau sẽ tắt hình của đồng chí.',
-  cameraExtra: 'Hình của đồng chí đang bật nên tốn thêm.',
+  extra: 'Khi có trình chiếu hoặc đồng chí bật hình thì tốn thêm.',
   close: 'Đóng',
 } as const;
