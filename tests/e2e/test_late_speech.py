@@ -39,6 +39,15 @@ STORED = """async () => {
   const keys = name ? await (await caches.open(name)).keys() : [];
   return keys.map(one => one.url.split('/').pop() / 1000).filter(Boolean);
 }"""
+# Defines `unplug`, which ends the tracks whose sound is being read.
+HEADSET = """{
+  const audio = AudioContext.prototype, { createMediaStreamSource } = audio, read = [];
+  audio.createMediaStreamSource = function (stream) {
+    read.push(...stream.getTracks());
+    return createMediaStreamSource.call(this, stream);
+  };
+  window.unplug = () => read.forEach(track => track.stop());
+}"""
 
 
 @dataclass(slots=True)
@@ -103,6 +112,7 @@ async def turn(stack: Stack) -> AsyncIterator[Turn]:
         sen = await phone_behind(line, stack, stack.media_port, leaving)
         turn = Turn(sen, chair, line, time.time())
         await sen.page.add_init_script(microphone(turn.zero))
+        await sen.page.add_init_script(HEADSET)
         await sen.page.set_viewport_size(SMALL_PHONE)
         await sen.page.reload()
 
@@ -216,7 +226,7 @@ async def listens_with_a_closed_microphone(turn: Turn) -> None:
 
 async def mutes_and_discards_while_the_chair_moves_on(turn: Turn, console: Screen) -> None:
     sen, sent = turn.sen, len(turn.uploads)
-    muted: set[int] = set()
+    muted, unplugged = set[int](), set[int]()
     with turn.outage():
         await turn.speak(25, turn.private)  # until the media room is gone
         await sen.picture("181-cut-off")
@@ -225,6 +235,10 @@ async def mutes_and_discards_while_the_chair_moves_on(turn: Turn, console: Scree
         await sen.press(MICROPHONE)
         await sen.sees("Máy vẫn giữ lời đồng chí nói")
         assert not await turn.stored() & muted
+        await sen.page.evaluate("unplug()")
+        await turn.speak(2, turn.private)
+        await turn.speak(8, unplugged, turn.private)
+        assert await turn.stored() & unplugged, "the phone's own microphone takes over"
         await console.sees(f"Đang mất tiếng của đồng chí {SEN}")
         await give(turn.chair, "end-floor")
         await turn.speak(5, turn.private)

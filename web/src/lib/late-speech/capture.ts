@@ -28,6 +28,11 @@ export class Capture {
   /** `at` is this device's time of the last sample. */
   constructor(readonly take: (samples: Samples, at: number) => void) {}
 
+  /** Its microphone is gone, like a headset that was unplugged. */
+  get ended(): boolean {
+    return this.#track?.readyState === 'ended';
+  }
+
   /** Changes to that track, and ends the one before. */
   async read(track: MediaStreamTrack) {
     if (this.#closed) return track.stop();

@@ -48,6 +48,7 @@ export function keep(
       tell(false);
       waited = 0;
       capture.renew();
+      if (capture.ended) source = null;
     }
     const track = media.microphoneTrack;
     if (track && track !== source) {
