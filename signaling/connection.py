@@ -508,7 +508,7 @@ class Connection:
             self.detached_at is not None or now - self.failed_at > RESUME_TIMEOUT
         ):
             return DisconnectReason.MEDIA_FAILURE
-        if self.publisher.ice.expired(now) or self.subscriber.ice.expired(now):
+        if not (self.publisher.ice.check_consent(now) and self.subscriber.ice.check_consent(now)):
             return DisconnectReason.CONNECTION_TIMEOUT
         if not self.primary.connected and now - self.joined_at > JOIN_TIMEOUT:
             return DisconnectReason.JOIN_FAILURE

@@ -13,6 +13,7 @@ from signaling.sfu.native import NativeTransport
 from signaling.sfu.stun import Request
 
 CONSENT = 30.0  # seconds without an authenticated check after which the path is dead (RFC 7675)
+RESTART_GRACE = 15.0  # seconds more for a client that has restarted ICE: it waits as long itself
 # Seconds without a check on the path in use after which another that has them takes its place:
 # browsers ask every two to six.
 QUIET = 15.0
@@ -56,7 +57,7 @@ class IceLite:
         self._relayed: dict[tuple[str, int], None] = {}
         self.last_check: float | None = None
         self.on_media: Callable[[bytes, float], None] | None = None
-        self.on_path: Callable[[Path], None] = lambda path: None
+        self.on_path: Callable[[Path | None], None] = lambda path: None
         self.native: NativeTransport | None = None  # takes media straight from the port
         self.records = RecordChannel(self._send)
         self.reachable = asyncio.Event()
@@ -70,6 +71,7 @@ class IceLite:
             del self.credentials[next(iter(self.credentials))]
         self.ufrag, self.password = secrets.token_hex(6), secrets.token_hex(12)
         self.credentials[self.ufrag] = self.password
+        self._grace = 0.0 if self.last_check is None else RESTART_GRACE
 
     def note_relay(self, host: str, port: int) -> None:
         """The client has this address at a TURN server; its checks do not tell."""
@@ -90,6 +92,7 @@ class IceLite:
         if pair is None:
             pair = self.addresses[key] = CandidatePair(path, _place(key) in self._relayed)
         pair.heard = self.last_check = now
+        self._grace = 0.0
         used, before = self._pair, pair.nominated
         if check.nominates:
             pair.nominated = check
@@ -138,8 +141,13 @@ class IceLite:
     def on_record(self, data: bytes) -> None:
         self.records.push(data)
 
-    def expired(self, now: float) -> bool:
-        return self.last_check is not None and now - self.last_check > CONSENT
+    def check_consent(self, now: float) -> bool:
+        """Stops sending to a silent client. Returns whether it is still worth waiting for."""
+        silence = 0.0 if self.last_check is None else now - self.last_check
+        if silence > CONSENT and self.path is not None:
+            self.path = self._pair = None
+            self.on_path(None)
+        return silence <= CONSENT + self._grace
 
     def _send(self, data: bytes) -> None:
         if self.path is not None:

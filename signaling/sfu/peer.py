@@ -140,7 +140,7 @@ class Peer:
         self.connected = True
         self.on_connected()
 
-    def _on_path(self, path: Path) -> None:
+    def _on_path(self, path: Path | None) -> None:
         if self.native is not None:
             if isinstance(path, UdpPath):
                 self.native.route(path.sock.fileno(), sockaddr(path.address))

@@ -177,10 +177,23 @@ async def test_addresses_of_one_client_are_limited(mux: tuple[Mux, int]) -> None
 
 async def test_consent_ends_when_checks_stop(mux: tuple[Mux, int]) -> None:
     agent = mux[0].new_agent()
-    assert not agent.expired(1e9)
+    assert agent.check_consent(1e9)
     agent.checked(1, Way("udp"), asked(agent), 100.0)
-    assert not agent.expired(100.0 + CONSENT)
-    assert agent.expired(100.1 + CONSENT)
+    assert agent.check_consent(100.0 + CONSENT)
+    assert not agent.check_consent(100.1 + CONSENT)
+
+
+async def test_a_restart_is_awaited_beyond_consent_without_sending(mux: tuple[Mux, int]) -> None:
+    agent, way, routes = mux[0].new_agent(), Way("udp"), []
+    agent.on_path = routes.append
+    agent.checked(1, way, asked(agent), 0.0)
+    agent.restart()
+    assert agent.check_consent(CONSENT + 5)
+    assert agent.path is None
+    agent.checked(1, way, asked(agent), CONSENT + 6)
+    assert routes == [way, None, way]
+    agent.restart()
+    assert not agent.check_consent(3 * CONSENT)
 
 
 class Way:
