@@ -51,7 +51,7 @@ async def shows(screen: Screen, fits: Callable[[list[int]], bool]) -> None:
 async def test_the_data_mode_changes_in_the_room_and_outlasts_a_reload(stack: Stack) -> None:
     ports = stack.media_port, int(stack.env["CHIBO_MEDIA_UDP_PORT"])
     async with behind_relay(stack, *ports) as session:
-        sen = session.member
+        sen, device_check = session.member, session.member.page.url
         await sen.press("Tôi đã sẵn sàng")
         await shows(sen, lambda widths: len(widths) == 2)  # the chair's and her own
         await switch_to(sen, SPEAKER)
@@ -62,6 +62,9 @@ async def test_the_data_mode_changes_in_the_room_and_outlasts_a_reload(stack: St
         await sen.look("data-mode-room")
         await switch_to(sen, LISTEN)
         await expect(sen.page.locator("video")).to_have_count(0)  # initials, not an empty tile
+        await sen.page.goto(device_check)
+        await sen.look("data-mode-remembered")
+        await sen.press("Tôi đã sẵn sàng Chỉ nghe, như lần trước")
         await sen.hears()
         await switch_to(sen, "Xem mọi người")
         await shows(sen, lambda widths: len(widths) == 1 and widths[0] > 160)

@@ -1,9 +1,13 @@
 /** How much of the others' video a device receives, and what an hour of that costs. */
+import { Remembered } from '$lib/remembered.svelte';
 import { megabytesPerHour } from './connection-quality';
 import type { JoinOptions } from './join-options';
 
 export const DATA_MODES = ['full', 'speakerOnly', 'listenOnly'] as const;
 export type DataMode = (typeof DATA_MODES)[number];
+
+/** What the member last chose on this device. */
+export const lastMode = new Remembered<DataMode>('data-mode', 'full');
 
 export const modeOf = ({ pictures, speaker }: JoinOptions): DataMode =>
   pictures ? 'full' : speaker ? 'speakerOnly' : 'listenOnly';

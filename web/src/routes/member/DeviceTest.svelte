@@ -26,7 +26,13 @@
   import { devices, type Kind } from '$lib/media/devices.svelte';
   import { inApp } from '$lib/media/in-app';
   import { saveJoinOptions } from '$lib/media/join-options';
-  import { hourlyCosts, optionsOf, type DataMode } from '$lib/media/data-mode';
+  import {
+    DATA_MODES,
+    hourlyCosts,
+    lastMode,
+    optionsOf,
+    type DataMode,
+  } from '$lib/media/data-mode';
   import { probe, rateProbe } from '$lib/media/probe';
   import { go, router } from '$lib/router.svelte';
   import { acquireSession } from '$lib/session/connections.svelte';
@@ -45,6 +51,7 @@
   const { live, leave } = acquireSession(id, self.me?.account_id ?? '');
   const inside = inApp(navigator.userAgent);
   let line = $state<Quality>('none');
+  const usual = lastMode.value;
   let playing = $state(false);
 
   $effect(() => {
@@ -70,7 +77,7 @@
   const here = $derived(view?.people.filter((person) => person.connected).length ?? 0);
   const left = $derived(view ? until(view.starts_at, reactiveNow()) : null);
   const costs = $derived(hourlyCosts(self.installation?.compact_audio, line === 'good'));
-  const cost = $derived(number(costs.full));
+  const cost = $derived(number(costs[usual]));
 
   function play() {
     playing = true;
@@ -97,6 +104,7 @@
 
   function join(mode: DataMode) {
     const { pictures, speaker } = optionsOf(mode);
+    if (!oneRoom) lastMode.value = mode;
     saveJoinOptions(id, {
       pictures,
       speaker,
@@ -203,9 +211,14 @@
   </main>
   <div class="foot">
     <div>
-      <Button kind="primary" wide onclick={() => join('full')}>{t('ready')}</Button>
+      <Button kind="primary" wide onclick={() => join(usual)}>
+        <span class="two">
+          {t('ready')}
+          {#if usual !== 'full'}<span>{m('asBefore', { mode: m(usual) })}</span>{/if}
+        </span>
+      </Button>
       <div class="saving">
-        {#each ['listenOnly', 'speakerOnly'] as const as mode (mode)}
+        {#each DATA_MODES.filter((mode) => mode !== usual).reverse() as mode (mode)}
           <Button kind="quiet" wide onclick={() => join(mode)}>
             <span class="two"><b>{m(mode)}</b><span>{m('hourly', { mb: costs[mode] })}</span></span>
           </Button>
@@ -226,7 +239,7 @@
     display: grid;
     aspect-ratio: 350 / 244;
     /* What the connection allows and costs stands below it and must be seen too. */
-    max-height: 25vh;
+    max-height: 20vh;
   }
   .picture > :global(.tile) {
     border-radius: var(--r-card);
@@ -326,6 +339,8 @@
   .two span {
     font-size: 1rem;
     font-weight: 400;
+  }
+  .saving .two span {
     color: var(--ink-2);
   }
 </style>

@@ -5,7 +5,7 @@
   import { texts } from '$lib/i18n';
   import { number } from '$lib/i18n/written';
   import { self } from '$lib/me.svelte';
-  import { DATA_MODES, hourlyCosts } from '$lib/media/data-mode';
+  import { DATA_MODES, hourlyCosts, lastMode } from '$lib/media/data-mode';
   import type { MediaRoom } from '$lib/media/room.svelte';
   import Button from '$lib/ui/Button.svelte';
   import Dialog from '$lib/ui/Dialog.svelte';
@@ -22,7 +22,10 @@
       state: t('hourly', { mb: number(costs[mode]) }),
       icon: mode === media.mode ? CircleCheck : Circle,
       pressed: mode === media.mode,
-      press: () => void media.setMode(mode),
+      press: () => {
+        lastMode.value = mode;
+        void media.setMode(mode);
+      },
     })),
   );
 </script>

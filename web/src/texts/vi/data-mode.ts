@@ -4,6 +4,7 @@ export const dataMode = {
   full: 'Xem mọi người',
   speakerOnly: 'Xem người nói',
   listenOnly: 'Chỉ nghe',
+  asBefore: '{mode}, như lần trước',
   hourly: 'Khoảng {mb}\u00a0MB/giờ',
   votes: 'Cách nào cũng biểu quyết được.',
   cameraOff: 'Hai cách sau sẽ tắt hình của đồng chí.',
