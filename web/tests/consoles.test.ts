@@ -340,4 +340,19 @@ describe('a recording', () => {
     const labels = pointsOf(recording()).map((mark) => mark.kind);
     expect(labels).toEqual(['incident', 'vote', 'incident']);
   });
+
+  it('a member who is gone during their own turn is a point to listen to', () => {
+    const turn = {
+      kind: 'floor' as const,
+      person: 'p04',
+      at_ms: 10,
+      end_ms: 50,
+      outcome: '',
+      label: '',
+      detail: '',
+    };
+    const gone = { ...turn, kind: 'presence' as const, at_ms: 20 };
+    const marks = [turn, gone, { ...gone, at_ms: 60 }, { ...gone, person: 'p05' }];
+    expect(pointsOf({ ...recording(), marks })).toEqual([gone]);
+  });
 });

@@ -2,11 +2,20 @@
 import type { Recording, TimelineMark } from '$lib/api/types';
 
 export function pointsOf(recording: Recording): TimelineMark[] {
+  const interruptsTurn = ({ person, at_ms }: TimelineMark) =>
+    recording.marks.some(
+      (turn) =>
+        turn.kind === 'floor' &&
+        turn.person === person &&
+        turn.at_ms < at_ms &&
+        at_ms <= (turn.end_ms ?? Infinity),
+    );
   return recording.marks
     .filter(
       (mark) =>
         mark.kind === 'incident' ||
         mark.kind === 'late' ||
+        (mark.kind === 'presence' && interruptsTurn(mark)) ||
         mark.kind === 'reserved' ||
         (mark.kind === 'vote' && ['refused', 'failed', 'void'].includes(mark.outcome ?? '')),
     )
