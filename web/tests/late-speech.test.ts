@@ -3,7 +3,7 @@ import { expect, test } from 'vitest';
 import type { SessionView } from '$lib/api/types';
 import { ArrivalClock } from '$lib/late-speech/arrival-clock';
 import { blockAt, cut, dated, PER_MS, RATE, resample } from '$lib/late-speech/pcm';
-import { firstPiece, holdsFloor, plan } from '$lib/late-speech/plan';
+import { firstOffer, firstPiece, holdsFloor, plan } from '$lib/late-speech/plan';
 import { intersect, merge, subtract, total, type Span } from '$lib/late-speech/spans';
 import { lengthOf } from '$texts/vi/late-speech';
 import { lastUnheard } from '../src/routes/chair/unheard';
@@ -108,6 +108,12 @@ test.each([
 ])('%s, with the floor given to %s in %s, holds it: %s', (me, person, stage, holds) => {
   const view = { me, chair: 'chair', floor: person && { person }, stage };
   expect(holdsFloor(view as SessionView)).toBe(holds);
+});
+
+test('drops far apart are offered one after the other', () => {
+  const drops = [0, 10_000, 90_000].map((start) => ({ start, end: start + 5000 }));
+  expect(firstOffer(drops)).toEqual(drops.slice(0, 2));
+  expect(firstOffer([])).toEqual([]);
 });
 
 test('lengths are said in words', () => {

@@ -19,6 +19,8 @@
   let { kept, listening = $bindable(false), muted = false }: Props = $props();
   let asking = $state(false);
   const first = $derived(kept.offered[0]);
+  /** Changes with the next offer, to which no earlier press applies. */
+  const start = $derived(first?.start);
   const deadline = $derived(kept.server?.deadline_ms);
   /** Then the cell may well have heard it. */
   const recorderDown = $derived(
@@ -39,7 +41,8 @@
   }
 
   $effect(() => {
-    if (!first) listening = asking = false;
+    void start;
+    listening = asking = false;
   });
   $effect(() => {
     if (!listening) return;
@@ -62,7 +65,7 @@
   {@const until = deadline ? t('until', { time: clock(deadline) }) : ''}
   <Notice
     title={t(recorderDown ? 'unrecorded' : 'unheard', lost)}
-    text={kept.error || (muted ? t('listening') : until)}
+    text={kept.error || (muted ? t('listening') : `${kept.more ? t('more') : ''} ${until}`)}
   >
     <Button small onclick={kept.approve}>{t('send')}</Button>
     <Button small kind="quiet" onclick={() => (listening ? (listening = false) : listen())}>

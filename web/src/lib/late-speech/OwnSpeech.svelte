@@ -21,7 +21,6 @@
   const kept = untrack(() => keptSpeech(live.account, live.session));
   const speaker = watchSpeaking(live, media, kept);
   let listening = $state(false);
-  let read = $state<string | null>(null);
   /** The turn and the orders to mute at the time when the microphone was closed for listening. */
   let mutedAt = $state('');
   const moment = () =>
@@ -57,9 +56,9 @@
 {:else}
   {#if live.view?.motion?.state !== 'open'}
     {@const ended = speaker.endedUnnoticed}
-    {#if ended && ended !== read && !kept.offered.length}
+    {#if ended && !kept.offered.length}
       <Notice title={t('ended', { time: clock(ended) })} text={t('endedWhy')}>
-        <Button small kind="quiet" onclick={() => (read = ended)}>{t('read')}</Button>
+        <Button small kind="quiet" onclick={speaker.dismiss}>{t('read')}</Button>
       </Notice>
     {/if}
     <Offer {kept} bind:listening muted={!!mutedAt} />

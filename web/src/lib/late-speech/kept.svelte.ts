@@ -7,7 +7,7 @@ import type { LateSpeech, SessionView } from '$lib/api/types';
 import { openSessions } from '$lib/app/open-sessions';
 import { ArrivalClock } from './arrival-clock';
 import { cut, type Block } from './pcm';
-import { firstPiece, plan, spansOf, type Choices } from './plan';
+import { firstOffer, firstPiece, plan, spansOf, type Choices } from './plan';
 import { cacheName, speechSessions } from './sessions.svelte';
 import { merge, subtract, total, type Span } from './spans';
 import { SpeechStore } from './store';
@@ -27,6 +27,8 @@ const NOT_YET = ['late_unsettled', 'late_recorded'];
 
 export class KeptSpeech {
   offered = $state.raw<Span[]>([]);
+  /** Another offer follows this one. */
+  more = $state(false);
   /** Approved, and not yet with the server. */
   due = $state.raw<Span[]>([]);
   server = $state.raw<LateSpeech | null>(null);
@@ -139,7 +141,8 @@ export class KeptSpeech {
       this.server,
       this.#store.choices,
     );
-    [this.offered, this.due] = [offered, due];
+    [this.offered, this.due] = [firstOffer(offered), due];
+    this.more = this.offered.length < offered.length;
     if (growing) this.alert();
     await this.#store.remove((block) => needless.includes(block));
   }

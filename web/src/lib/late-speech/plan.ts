@@ -9,6 +9,8 @@ const SHORTEST_MS = 300;
 const SEAM_MS = 500;
 /** Device and recorder may disagree by this much on when a microphone was switched. */
 const SWITCHING_MS = 1500;
+/** Speech this far apart is offered separately: the member may want to send only one. */
+const APART_MS = 30_000;
 const DISCUSSING = ['open', 'roll_call', 'agenda', 'items', 'concluding', 'minutes'];
 
 export const isRecorded = (view: SessionView) =>
@@ -62,6 +64,10 @@ export function plan(
   const needless = blocks.filter((block) => !needed.some((span) => overlap(block, span)));
   return { offered, due, needless, growing: growing.length > 0 };
 }
+
+/** The spans about which the member decides next. */
+export const firstOffer = (offered: Span[]) =>
+  intersect(offered, merge(offered, APART_MS).slice(0, 1));
 
 /** The first `ms` of a span, or all of it if the rest would be too short to send. */
 export const firstPiece = ({ start, end }: Span, ms: number): Span => ({

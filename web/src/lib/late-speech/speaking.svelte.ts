@@ -1,6 +1,7 @@
 /** Keeps the member's sound while they hold the floor, and notices when it does not get through. */
 import { untrack } from 'svelte';
 import type { MediaRoom } from '$lib/media/room.svelte';
+import { Remembered } from '$lib/remembered.svelte';
 import type { LiveSession } from '$lib/session/live.svelte';
 import { keep } from './keep';
 import type { KeptSpeech } from './kept.svelte';
@@ -32,10 +33,11 @@ export function watchSpeaking(live: LiveSession, media: MediaRoom, kept: KeptSpe
   let stalled = $state(false);
   const cutOff = $derived(open && (stalled || media.state === 'lost'));
   /** The server's time at which the member last spoke without a connection. */
-  let cutOffAt = $state(0);
+  const cutOffAt = new Remembered(`cut-off:${live.account}:${live.session}`, 0, 'tab');
 
   $effect(() => {
     media.cutOff = cutOff;
+    if (cutOff) kept.outcome = ''; // it would seem to be about this drop
     return () => (media.cutOff = false);
   });
 
@@ -48,7 +50,7 @@ export function watchSpeaking(live: LiveSession, media: MediaRoom, kept: KeptSpe
       if (received !== count || !received) [count, changed] = [received, Date.now()];
       const silence = Date.now() - changed;
       stalled = silence >= CUT_OFF_MS;
-      if (cutOff) cutOffAt = live.now();
+      if (cutOff) cutOffAt.value = live.now();
       if (cutOff || silence >= SUSPECT_MS) kept.alert();
     }, CHECK_MS);
     return () => {
@@ -71,7 +73,8 @@ export function watchSpeaking(live: LiveSession, media: MediaRoom, kept: KeptSpe
     get endedUnnoticed(): string | null {
       const own = view.contributions?.filter((one) => one.person === view.me) ?? [];
       const ended = speaks || view.chair === view.me ? null : own[own.length - 1]?.ended_at;
-      return ended && Date.parse(ended) < cutOffAt - CUT_OFF_MS ? ended : null;
+      return ended && Date.parse(ended) < cutOffAt.value - CUT_OFF_MS ? ended : null;
     },
+    dismiss: () => cutOffAt.forget(),
   };
 }

@@ -272,8 +272,7 @@
         {view}
         {now}
         busy={action.busy}
-        microphone={media?.microphone ?? false}
-        media={media?.state === 'on'}
+        {media}
         {here}
         oncheckin={present}
         oncode={() => (sheet = 'code')}
@@ -281,7 +280,6 @@
         onresult={() => (sheet = 'result')}
         onminutes={() => (sheet = 'minutes')}
         ongive={give}
-        onmicrophone={() => media?.setMicrophone(true)}
       />
     </div>
   </main>

@@ -2,7 +2,7 @@
 import { texts } from '$lib/i18n';
 
 export const t = texts({
-  keeping: 'Máy lưu tạm lời nói, phòng mất mạng',
+  keeping: 'Máy lưu tạm lời nói để gửi bù',
   cutOff: 'Mất mạng, chi bộ không nghe thấy đồng chí.',
   cutOffKept: 'Máy vẫn giữ lời đồng chí nói để gửi sau.',
   cutOffNotKept: 'Xin chờ có mạng rồi nói tiếp.',
@@ -11,6 +11,7 @@ export const t = texts({
   unheard: 'Chi bộ chưa nghe được {length} đồng chí nói, từ {time}.',
   unrecorded: 'Bản ghi âm thiếu {length} đồng chí nói, từ {time}.',
   until: 'Gửi được đến {time}.',
+  more: 'Sau đoạn này còn đoạn khác.',
   send: 'Gửi vào bản ghi',
   listen: 'Nghe lại',
   stop: 'Dừng nghe',
@@ -25,7 +26,7 @@ export const t = texts({
   sendingWhy: 'Xin để trang mở.',
   sent: 'Đã gửi vào bản ghi.',
   sentWhy: 'Đoạn này không phát trong buổi họp.',
-  afterVote: 'Lời đồng chí bị mất một đoạn. Biểu quyết xong sẽ gửi được.',
+  afterVote: 'Lời đồng chí bị mất một đoạn. Chi bộ biểu quyết xong sẽ gửi được.',
   lapsed: 'Đã hết hạn gửi lời nói bị mất.',
   lapsedWhy: 'Phần chưa gửi đã được xóa khỏi máy này.',
   read: 'Đã rõ',

@@ -15,6 +15,8 @@ export const room = {
   asked: 'Đã ghi nhận: đồng chí là người thứ {place} chờ phát biểu',
   asking: 'Đang gửi: xin phát biểu',
   yourFloor: 'Mời đồng chí phát biểu',
+  cutOff: 'Mất mạng, chưa ai nghe được',
+  finishing: 'Đang báo đã nói xong',
   floorTime: '{spent} / {limit}',
   finishSpeaking: 'Tôi nói xong',
   turnOnMicrophone: 'Bật tiếng để nói',

@@ -9,6 +9,7 @@
   import type { SessionView } from '$lib/api/types';
   import { texts } from '$lib/i18n';
   import { duration } from '$lib/i18n/format';
+  import type { MediaRoom } from '$lib/media/room.svelte';
   import type { LiveSession } from '$lib/session/live.svelte';
   import { reactiveNow } from '$lib/clock.svelte';
   import { room } from '$texts/vi/room';
@@ -20,8 +21,7 @@
     view: SessionView;
     now: Moment;
     busy: boolean;
-    microphone: boolean;
-    media: boolean;
+    media: MediaRoom | null;
     here: boolean;
     oncheckin: () => void;
     oncode: () => void;
@@ -29,14 +29,12 @@
     onresult: () => void;
     onminutes: () => void;
     ongive: (name: string) => void;
-    onmicrophone: () => void;
   }
   let {
     live,
     view,
     now,
     busy,
-    microphone,
     media,
     here,
     oncheckin,
@@ -45,7 +43,6 @@
     onresult,
     onminutes,
     ongive,
-    onmicrophone,
   }: Props = $props();
   const t = texts(room);
   const v = texts(vote);
@@ -53,7 +50,7 @@
 
   interface Shown {
     status: string;
-    tone?: 'ok' | 'wait';
+    tone?: 'ok' | 'wait' | 'warn';
     button?: string;
     /** One red button at a time: what the member does now. */
     primary?: boolean;
@@ -90,12 +87,23 @@
       case 'result':
         return { status: t('voteClosed'), button: t('seeResult'), press: onresult };
       case 'floor':
+        if (held('leave-floor'))
+          return {
+            status: t('finishing'),
+            tone: 'wait',
+            button: t('finishSpeaking'),
+            waiting: true,
+          };
         return {
-          status: t('yourFloor'),
-          tone: 'ok',
+          status: t(media?.cutOff ? 'cutOff' : 'yourFloor'),
+          tone: media?.cutOff ? 'warn' : 'ok',
           primary: true,
-          ...(media && !microphone
-            ? { button: t('turnOnMicrophone'), icon: 'mic' as const, press: onmicrophone }
+          ...(media?.state === 'on' && !media.microphone
+            ? {
+                button: t('turnOnMicrophone'),
+                icon: 'mic' as const,
+                press: () => media.setMicrophone(true),
+              }
             : { button: t('finishSpeaking'), press: () => ongive('leave-floor') }),
         };
       case 'queued':
@@ -147,7 +155,7 @@
   {#if shown.status}
     <p class={['status', shown.tone]} role="status">
       {#if shown.tone === 'ok'}<Check size={24} />{:else if shown.tone}<Clock size={22} />{/if}
-      {shown.status}
+      <span class="words">{shown.status}</span>
       {#if now.kind === 'floor'}
         <span class="time">
           <Digits
@@ -199,11 +207,18 @@
   }
   .status {
     display: flex;
+    flex-wrap: wrap;
     align-items: center;
-    gap: 10px;
+    gap: 0 10px;
     font-size: 1.0625rem;
     line-height: 1.25;
     font-weight: 600;
+  }
+  .words {
+    flex: 1 7em;
+  }
+  .warn {
+    color: var(--warn);
   }
   .ok {
     color: var(--ok);
@@ -222,6 +237,12 @@
       gap: 24px;
       min-height: 72px;
       padding: 0 10px;
+    }
+    .words {
+      flex: auto;
+    }
+    .status {
+      flex-wrap: nowrap;
     }
     .acts {
       margin-left: auto;

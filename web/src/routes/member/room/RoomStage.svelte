@@ -49,7 +49,7 @@
   // A turn that is over leaves no microphone open, whoever ended it.
   let spoke = false;
   $effect(() => {
-    const speaks = !!view.me && view.floor?.person === view.me;
+    const speaks = !!view.me && view.floor?.person === view.me && !live.outbox.has('leave-floor');
     if (spoke && !speaks) void media?.setMicrophone(false);
     spoke = speaks;
   });
