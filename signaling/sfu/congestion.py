@@ -28,6 +28,7 @@ CLEAN = 0.01  # usual loss below which there is nothing left to learn
 LOSS_WEIGHT = 0.01  # weight of each update (ten a second) in the usual loss
 TRIAL = 1.5  # seconds, beyond the round trip, of sending less to see whether the loss is our doing
 STALL = 1.5  # seconds without feedback while sending: the link is gone
+OUTAGE = 0.5  # seconds without arrivals, whose loss says nothing about the link's rate
 SILENCE = 5.0  # seconds without feedback after which this estimate says nothing any more
 LOSSY = 0.22  # usual loss above which pictures of many packets are seldom whole in time
 FLOOR = 30_000  # bit/s
@@ -132,7 +133,10 @@ class BandwidthEstimator:
         if not summary.known:
             return
         self._heard, self._sent_since = now, 0
+        outage = self._ends_outage(summary)
         self._stats.add(summary, now)
+        if outage:
+            self._stats.forget_loss()
         if self.stalled:
             self.stalled = False
             # What waited in queues during the stall says nothing about the link after it.
@@ -142,6 +146,12 @@ class BandwidthEstimator:
             self._judge_probe(now)
         if now >= self._quiet_until and self.probe is None:
             self._check_queue(now)
+
+    def _ends_outage(self, summary: FeedbackSummary) -> bool:
+        """Whether nothing arrived for a while. A congested link goes on delivering."""
+        if summary.last is None or self.latest is None:
+            return False
+        return summary.last - self.latest > OUTAGE and 2 * summary.lost > summary.packets
 
     def _check_queue(self, now: float) -> None:
         before, self._queue = self._queue, self._stats.queue()

@@ -185,6 +185,18 @@ def test_an_outage_of_thirty_seconds_ends_with_picture_and_sound_within_a_second
     assert broken.sound_lost(39, 49) == 0
 
 
+@pytest.mark.parametrize("seconds", [0.7, 1.3, 1.7])
+def test_a_short_outage_is_not_mistaken_for_congestion(seconds: float) -> None:
+    broken = call()
+    broken.run(10 - seconds)
+    broken.down.down = broken.up.down = True
+    broken.run(seconds)
+    broken.down.down = broken.up.down = False
+    broken.run(4)
+    assert broken.frames(11, 13) > 20, timeline(broken, range(8, 14))
+    assert broken.layer() == 2
+
+
 def test_pictures_come_back_after_an_outage_though_nobody_speaks() -> None:
     quiet = call()
     quiet.downlink.set_preference("TR_a", VideoPreference(disabled=True))
