@@ -77,7 +77,7 @@
   const here = $derived(view?.people.filter((person) => person.connected).length ?? 0);
   const left = $derived(view ? until(view.starts_at, reactiveNow()) : null);
   const costs = $derived(hourlyCosts(self.installation?.compact_audio, line === 'good'));
-  const cost = $derived(number(costs[usual]));
+  const cost = $derived(number(costs.full));
 
   function play() {
     playing = true;
