@@ -118,6 +118,7 @@ class Downlink:
             self._by_ssrc.pop(entry.down.ssrc, None)
             entry.down.source.ignore(self._invalidate)
             entry.down.close()
+            self._note_rate_limits()
 
     def bind(
         self,
@@ -139,12 +140,15 @@ class Downlink:
         if entry is not None:
             entry.preference = preference
             entry.wanted = entry.preference.layer(len(entry.down.source.layers), entry.sizes)
-            limited = {e.down.source.kind for e in self._entries.values() if e.preference.frames}
-            self._by_frames = "video" in limited
-            if entry.down.source.kind == "audio":
-                self._compact.requested = "audio" in limited and not self.unlimited
+            self._note_rate_limits()
             self._invalidate()
             self._next_choice = 0.0
+
+    def _note_rate_limits(self) -> None:
+        """A limit on the rate of any audio track asks for compact audio."""
+        limited = {e.down.source.kind for e in self._entries.values() if e.preference.frames}
+        self._by_frames = "video" in limited
+        self._compact.requested = "audio" in limited and not self.unlimited
 
     def _invalidate(self) -> None:
         """Forces a new layer selection, because one of its inputs has changed."""

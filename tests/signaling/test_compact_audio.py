@@ -123,6 +123,14 @@ def test_saving_data_cuts_two_fifths_and_switching_loses_nothing() -> None:
     assert not call.microphone.track.layers[0].fanout.state.intercept, "back on the native path"
 
 
+def test_a_request_for_compact_audio_ends_with_its_track() -> None:
+    call = listener()
+    call.run(1)
+    call.downlink.remove("TR_a")
+    add_voice(call, lambda _: LOUD, 1)
+    assert rate(call, 5) > 48_000
+
+
 def test_nothing_passes_while_muted() -> None:
     call = listener()
     for muted in (False, True, False):

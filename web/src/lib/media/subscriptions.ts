@@ -26,8 +26,6 @@ export class Subscriptions {
   /** The identity that was last heard. */
   #heard = '';
   #overrides = new WeakMap<RemoteTrackPublication, Overrides>();
-  /** From then on, new audio must say that it need not be compact. */
-  #hasSaved = false;
 
   /** Call every few seconds, not at each word: changing the picture costs a negotiation. */
   noteSpeaker(room: Room) {
@@ -40,7 +38,6 @@ export class Subscriptions {
     const all = [...room.remoteParticipants.values()];
     const shown = speaker ? this.#speaker(all.filter((one) => one.isCameraEnabled)) : undefined;
     const leading = this.#holder(all.filter((one) => one.isMicrophoneEnabled));
-    this.#hasSaved ||= !pictures;
     for (const one of all) {
       const voice = { ...(!pictures && COMPACT), ...(one === leading && PREFERRED) };
       for (const publication of one.trackPublications.values()) {
@@ -65,7 +62,7 @@ export class Subscriptions {
   /** The library's own setters refuse audio, and cannot be undone. */
   #request(publication: RemoteTrackPublication, overrides: Overrides, again: boolean) {
     const before = this.#overrides.get(publication);
-    if (!before && !this.#hasSaved && !Object.keys(overrides).length) return;
+    if (!before && !Object.keys(overrides).length) return;
     if (!again && JSON.stringify(before) === JSON.stringify(overrides)) return;
     if (!before) {
       publication.prependListener(TrackEvent.UpdateSettings, (settings) =>
