@@ -10,7 +10,8 @@ import pytest
 from playwright.async_api import expect
 
 from tests.e2e.drive import PATIENCE, press_next
-from tests.e2e.screens import Screen
+from tests.e2e.meeting import CALM, CHAIR
+from tests.e2e.screens import PHONE, Screen, chromium
 from tests.e2e.stack import Stack, started
 from tests.e2e.test_papers import attach_report, marks, paper
 from tests.e2e.thin_line import LISTEN, SPEAKER, WIDTHS, behind_relay
@@ -70,6 +71,19 @@ async def test_the_data_mode_changes_in_the_room_and_outlasts_a_reload(stack: St
         await shows(sen, lambda widths: len(widths) == 1 and widths[0] > 160)
         await sen.hears()
         assert sen.troubles + sen.complaints == []
+
+
+async def test_a_chair_who_sees_only_the_speaker_is_heard(stack: Stack) -> None:
+    async with chromium(CALM) as browser:
+        chair = await Screen.open(stack, browser, CHAIR, PHONE)
+        await chair.sign_in()
+        await chair.enter_as_chair()
+        await chair.page.wait_for_url("**/chu-tri")
+        await chair.page.goto(chair.page.url.replace("/chu-tri", "/vao"))
+        await chair.sees("Bắt đầu")
+        await shows(chair, bool)
+        await chair.press(re.compile(f"^{SPEAKER}"))
+        await expect(chair.button(re.compile("^Tiếng"))).to_contain_text("đang bật")
 
 
 @pytest.mark.long

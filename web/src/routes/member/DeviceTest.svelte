@@ -110,7 +110,7 @@
       speaker,
       ...(oneRoom && { here: true }),
       camera: pictures && check.camera && blur.state !== 'failed',
-      microphone: chairs && pictures && check.microphone,
+      microphone: chairs && mode !== 'listenOnly' && check.microphone,
     });
     check.stop();
     go(`/phien/${id}/${chairs ? 'chu-tri' : 'phong'}`, { replace: true });
