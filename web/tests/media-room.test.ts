@@ -241,7 +241,7 @@ test('a secret slip pauses camera, microphone and screen, and they come back as 
   await room.setCamera(true);
   await room.setMicrophone(true);
   await vi.waitFor(() => expect(sending()).toEqual([false, false]));
-  expect([room.wantsCamera, room.wantsMicrophone, told()]).toEqual([true, true, '']);
+  expect([room.wanted.camera, room.wanted.microphone, told()]).toEqual([true, true, '']);
   await room.hold(false);
   await vi.waitFor(() => expect(sending()).toEqual([true, true]));
   expect(screen.enabled).toBe(true);
@@ -270,7 +270,7 @@ test.each([
   await vi.waitFor(() => expect(sent(), 'an order from before').toEqual([true, true, true]));
   await pause(9);
   await vi.waitFor(() => expect(sent()).toEqual(after));
-  expect([room.wantsCamera, room.wantsMicrophone]).toEqual(after.slice(0, 2));
+  expect([room.wanted.camera, room.wanted.microphone]).toEqual(after.slice(0, 2));
 });
 
 test('a slip that is open before the room sends nothing, and switches on nothing that was off', async () => {

@@ -35,7 +35,7 @@
   });
 
   function closeMicrophone() {
-    if (!media.wantsMicrophone) return;
+    if (!media.wanted.microphone) return;
     mutedAt = moment();
     void media.setMicrophone(false);
   }
@@ -47,7 +47,7 @@
 
   $effect(() => untrack(listening ? closeMicrophone : reopenMicrophone));
   $effect(() => {
-    if (media.wantsMicrophone) listening = false;
+    if (media.wanted.microphone) listening = false;
   });
 </script>
 

@@ -307,10 +307,6 @@ export class MediaRoom {
     void this.#drop().then(() => this.#connect());
   }
 
-  get wantsMicrophone() {
-    return this.#wanted.microphone;
-  }
-
   /** Switched on, even if the connection is lost and nobody hears it. */
   get microphoneOpen(): boolean {
     return this.#speaks && (this.state === 'on' || this.state === 'lost');
@@ -331,10 +327,6 @@ export class MediaRoom {
   async receivedBySender(): Promise<number> {
     const report = this.#sent(Track.Source.Microphone)?.getRTCStatsReport();
     return receivedCount(await report?.catch(() => undefined));
-  }
-
-  get wantsCamera() {
-    return this.#wanted.camera;
   }
 
   async #connect() {

@@ -1,11 +1,10 @@
 /** Which speaker the chair is told was not heard. Pure. */
 import type { LateSpeech, SessionView } from '$lib/api/types';
+import { spansOf } from '$lib/late-speech/plan';
+import { total } from '$lib/late-speech/spans';
 
 /** After this the discussion has moved on. */
 const RECENT_MS = 10 * 60_000;
-
-const total = (drops: LateSpeech['unheard']) =>
-  drops.reduce((sum, one) => sum + one.to_ms - one.from_ms, 0);
 
 /** The last speaker with drops that ended after `read`, unless they have had the floor again. */
 export function lastUnheard(
@@ -27,8 +26,8 @@ export function lastUnheard(
     person: last.person,
     from: Math.min(...drops.map((one) => one.from_ms)),
     to: last.to_ms,
-    ms: total(drops),
-    sentMs: total(drops.filter((one) => one.sent)),
+    ms: total(spansOf(drops)),
+    sentMs: total(spansOf(drops.filter((one) => one.sent))),
     holdsFloor,
     lasts: holdsFloor && last.ongoing,
   };

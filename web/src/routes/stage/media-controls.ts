@@ -19,9 +19,9 @@ export function captureControls(media: MediaRoom | null): Control[] {
   const none = state === 'elsewhere' || state === 'unable';
   const said = (on: boolean) =>
     t(state === 'on' ? (on ? 'on' : 'off') : none ? 'noneState' : 'waitState');
-  const paused = state === 'on' && !camera && media?.paused && media.wantsCamera;
-  const staysOff = state === 'lost' && !media?.wantsCamera;
-  const blurring = blur.state === 'loading' && !!media?.wantsCamera;
+  const paused = state === 'on' && !camera && media?.paused && media.wanted.camera;
+  const staysOff = state === 'lost' && !media?.wanted.camera;
+  const blurring = blur.state === 'loading' && !!media?.wanted.camera;
   return [
     {
       id: 'microphone',
