@@ -55,6 +55,7 @@ ROWS: dict[str, tuple[str | int, ...]] = {
     "ballots acknowledged after, median, s": ("ballots", 0),
     "the same, 99th percentile, s": ("ballots", 1),
     "longest wait of a chair, s": ("longest_wait",),
+    "cameras switched off by chairs": ("switched_off",),
     "recovery after the burst, s": ("back_after",),
     **{f"`{name}`, % of a core": ("core", name) for name in (*ROLES, "load", "others")},
     **{f"`{name}`, MB": ("memory", name) for name in ROLES},
@@ -251,6 +252,7 @@ class _Day:
             "held": sum(not sitting.failed for sitting in self._sittings),
             "ballots": [round(percentile(ballots, part), 2) for part in (0.5, 0.99) if ballots],
             "longest_wait": round(max(max(s.locked, default=0.0) for s in self._sittings), 1),
+            "switched_off": sum(len(sitting.switched_off) for sitting in self._sittings),
             "recorded": self._commune.recorded(),
             "gave": self._gave,
         }

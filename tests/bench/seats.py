@@ -17,6 +17,7 @@ from tests.server.meeting.live.town import Device
 from voting.signing import to_base64url
 
 TRIES, PAUSE = 40, 0.5  # of a request that is refused for the moment
+CAMERA_WAIT = 10.0  # seconds after which a chair switches off cameras that are not recorded
 CHOICES = ("approve", "approve", "disapprove", "abstain")
 
 
@@ -123,6 +124,7 @@ class Sitting:
         self._chair: HeadlessMember | None = None
         self.seats = [Seat(commune, person) for person in others]
         self.failed = ""
+        self.switched_off: set[str] = set()  # whose cameras
         self.ballots: list[float] = []  # seconds until each was acknowledged
         self.locked: list[float] = []  # seconds that the chair waited for each step, once open
 
@@ -195,7 +197,7 @@ class Sitting:
             more = {"text": "Chi bộ thống nhất."}
         begun = time.monotonic()
         while True:
-            await self.chair.until(lambda _: bool(step(self.chair)), PATIENCE)
+            await self._unlock(begun)
             act = step(self.chair)
             try:
                 ack = await self.chair.command(act["command"], **{**act["body"], **more})
@@ -207,6 +209,23 @@ class Sitting:
         if code != "open":  # the recorder joins before that
             self.locked.append(time.monotonic() - begun)
         await self.chair.until(lambda view: view["head"]["seq"] >= ack["seq"], PATIENCE)
+
+    async def _unlock(self, begun: float) -> None:
+        """Waits for the next step. If a camera blocks it, does what the console advises."""
+        with suppress(TimeoutError):
+            rest = begun + CAMERA_WAIT - time.monotonic()
+            await self.chair.until(lambda _: bool(step(self.chair)), rest)
+        while not step(self.chair):
+            if act := self._switch_off_act():
+                self.switched_off.add(act["body"]["person"])
+                await self.chair.command(act["command"], **act["body"])
+            await self.chair.until(
+                lambda _: bool(step(self.chair) or self._switch_off_act()), PATIENCE
+            )
+
+    def _switch_off_act(self) -> dict[str, Any]:
+        offered = (act for act in self.chair.view["next"]["others"] if act["code"] == "mute_camera")
+        return next((act for act in offered if act["body"]["person"] not in self.switched_off), {})
 
     async def _check_in(self) -> None:
         head = self.chair.view["head"]
