@@ -14,7 +14,7 @@ PAUSE = 0.4  # seconds without speech after which a new sentence begins
 TRIAL = 1.0  # seconds for which a new voice is sent beyond the limit
 SMOOTHING = 0.3  # seconds over which power is averaged
 ADVANTAGE = 4.0  # times the power, 6 dB, that a voice needs to displace another
-PREFERENCE = 8.0  # the same to displace a preferred voice, which itself may be 6 dB quieter
+PREFERENCE = 8.0  # the same to displace a preferred voice, or to keep it out: 9 dB
 LEAD_IN = 0.12  # seconds sent from before the first loud packet: consonants are quiet
 
 
@@ -105,6 +105,6 @@ class Loudest:
     def _beats(voice: Voice, other: Voice, now: float) -> bool:
         needed = ADVANTAGE
         if voice.preferred != other.preferred:
-            needed = 1 / ADVANTAGE if voice.preferred else PREFERENCE
+            needed = 1 / PREFERENCE if voice.preferred else PREFERENCE
         ours = voice.speaks(now), voice.power(now)
         return ours > (other.speaks(now), needed * other.power(now))

@@ -197,7 +197,7 @@ def test_two_who_interrupt_at_once_are_both_heard_to_begin() -> None:
     assert [heard(call, voice, 1, 10) for voice in talking] == [1, 1, 1]
 
 
-@pytest.mark.parametrize(("level", "share"), [(LOUD + 3, 1), (LOUD + 15, 0)])
+@pytest.mark.parametrize(("level", "share"), [(LOUD + 7, 1), (LOUD + 15, 0)])
 def test_the_floor_displaces_a_television_but_its_own_noise_no_voice(
     level: int, share: int
 ) -> None:
