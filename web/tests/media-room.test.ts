@@ -184,6 +184,15 @@ test('muting all also switches off a microphone that is still opening', async ()
   expect([room.microphone, told()], 'an order counts once').toEqual([true, '']);
 });
 
+test('an order that the engine missed in a drop is obeyed when it arrives', async () => {
+  engine();
+  await enter({ ...listening, microphone: true });
+  room.obey(ordered(0));
+  room.obey({ ...ordered(0), my_mutes: { microphone: 9 } });
+  await vi.waitFor(() => expect(room.microphone).toBe(false));
+  expect(told()).toBe('Chủ trì đã tắt tiếng của đồng chí.');
+});
+
 test('an order from before joining, or one that spares the member, mutes nothing', async () => {
   engine();
   await enter({ ...listening, microphone: true });

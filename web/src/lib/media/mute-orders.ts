@@ -14,12 +14,12 @@ export class MuteOrders {
   /** The same for orders to mute this member, by source. */
   #own: Orders['my_mutes'] | undefined;
 
-  /** What to switch off since the last call. `interrupted`: the engine receives nothing now. */
-  take({ all_muted: order, my_mutes: mutes, me, floor }: Orders, interrupted: boolean) {
+  /** What to switch off since the last call. */
+  take({ all_muted: order, my_mutes: mutes, me, floor }: Orders) {
     const [all, own] = [this.#all, this.#own];
     [this.#all, this.#own] = [order?.seq ?? 0, mutes];
     const due = new Set(
-      SOURCES.filter((source) => interrupted && own && (mutes?.[source] ?? 0) > (own[source] ?? 0)),
+      SOURCES.filter((source) => own && (mutes?.[source] ?? 0) > (own[source] ?? 0)),
     );
     // An order can arrive late, when its member has been given the floor.
     const spared = !me || order?.spared.includes(me) || floor?.person === me;

@@ -190,7 +190,7 @@ export class MediaRoom {
 
   /** Obeys the orders to mute that are new since the last call. */
   obey(view: Orders) {
-    const due = this.#orders.take(view, this.held || this.#holds > 0 || this.state === 'lost');
+    const due = this.#orders.take(view);
     if (due.has('camera')) void this.setCamera(false);
     if (due.has('screen')) void this.share(false);
     if (due.has('microphone') && this.#wanted.microphone) {
