@@ -14,7 +14,7 @@ const second = (n: number, level = 5000) => blockAt(1000 * n, new Int16Array(RAT
 const seconds = (...all: number[]) => all.map((n) => second(n));
 const lacks = (from_ms: number, to_ms: number, settled_ms = 60_000) => ({
   missing: [{ from_ms, to_ms }],
-  unheard: [{ person: 'sen', from_ms, to_ms, sent: false, ongoing: false }],
+  unheard: [{ person: 'sen', from_ms, to_ms, sent_ms: 0, ongoing: false }],
   settled_ms,
 });
 const undecided = { approved: [], discarded: [] };
@@ -125,7 +125,7 @@ test('the chair is told of drops until they are read or the speaker has had the 
     person: 'sen',
     from_ms,
     to_ms,
-    sent: false,
+    sent_ms: 0,
     ongoing: false,
   });
   const late = { unheard: [drop(1000, 3000), drop(5000, 9000)], settled_ms: 20_000 };
@@ -138,6 +138,6 @@ test('the chair is told of drops until they are read or the speaker has had the 
   expect(lastUnheard(late, turnAt(0), { sen: 3000 })).toMatchObject({ from: 5000, ms: 4000 });
   expect(lastUnheard(late, turnAt(0), { sen: 9000 })).toBeNull();
   expect(lastUnheard(late, turnAt(12_000), {})).toBeNull();
-  late.unheard[0]!.sent = true;
-  expect(lastUnheard(late, turnAt(0), {})).toMatchObject({ ms: 6000, sentMs: 2000 });
+  late.unheard[0]!.sent_ms = 500;
+  expect(lastUnheard(late, turnAt(0), {})).toMatchObject({ ms: 6000, sentMs: 500 });
 });

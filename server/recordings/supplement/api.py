@@ -49,10 +49,12 @@ def _unheard(coverage: Coverage, person: str, gaps: Sequence[Span]) -> Iterator[
     supplied = supplied_times(coverage.pieces, person)
     for begin, end in subtract_spans(coverage.drops(person), gaps):
         if end - begin >= SHORTEST_DROP_MS:
-            sent = any(a < end and begin < b for a, b in supplied)
-            ongoing = end >= coverage.settled_ms(person)
             yield UnheardSpeech(
-                person=person, from_ms=round(begin), to_ms=round(end), sent=sent, ongoing=ongoing
+                person=person,
+                from_ms=round(begin),
+                to_ms=round(end),
+                sent_ms=round(sum(b - a for a, b in clip_spans(supplied, begin, end))),
+                ongoing=end >= coverage.settled_ms(person),
             )
 
 

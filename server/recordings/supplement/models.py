@@ -19,7 +19,7 @@ class UnheardSpeech(SpeechSpan):
     """A speaker was cut off from the room."""
 
     person: str
-    sent: bool  # some of it is in the supplement
+    sent_ms: int  # how much of it is in the supplement
     ongoing: bool  # its end is not known yet
 
 

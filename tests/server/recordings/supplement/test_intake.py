@@ -39,6 +39,8 @@ async def test_the_device_learns_exactly_what_the_recorder_lacks(turn: Turn) -> 
         ok(answer)
     assert await turn.told("received") == [(20, 25)]
     assert (await turn.told("missing"))[2] == (25, 28)
+    unheard = ok(await turn.sitting.ask("p01", "late-speech"))["unheard"]
+    assert [one["sent_ms"] for one in unheard] == [0, 0, 5000, 0]
     assert len(list(turn.sitting.disk.directory.glob("segments/late-*"))) == 2
 
 

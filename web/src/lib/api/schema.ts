@@ -18580,8 +18580,8 @@ export interface components {
             to_ms: number;
             /** Person */
             person: string;
-            /** Sent */
-            sent: boolean;
+            /** Sent Ms */
+            sent_ms: number;
             /** Ongoing */
             ongoing: boolean;
         };

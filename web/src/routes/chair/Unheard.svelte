@@ -34,7 +34,7 @@
   {:else}
     <Notice
       title={t('chairPast', { name, length: lengthOf(drop.ms), time: clock(drop.from) })}
-      text={sent || (!row?.connected ? t('chairOffline') : holdsFloor ? t('chairHolds') : '')}
+      text="{sent} {!row?.connected ? t('chairOffline') : holdsFloor ? t('chairHolds') : ''}"
     >
       {#if !holdsFloor && row?.connected && row.attendance === 'present' && controller.may('give-floor')}
         <Button small onclick={() => controller.do('give-floor', { person })}>{t('again')}</Button>

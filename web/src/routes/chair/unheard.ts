@@ -27,7 +27,7 @@ export function lastUnheard(
     from: Math.min(...drops.map((one) => one.from_ms)),
     to: last.to_ms,
     ms: total(spansOf(drops)),
-    sentMs: total(spansOf(drops.filter((one) => one.sent))),
+    sentMs: drops.reduce((sum, one) => sum + one.sent_ms, 0),
     holdsFloor,
     lasts: holdsFloor && last.ongoing,
   };
