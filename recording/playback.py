@@ -21,6 +21,7 @@ class PlaybackSegment:
     width: int
     height: int
     file: str  # as the manifest names it
+    silenced: tuple[tuple[int, int], ...] = ()  # of late speech: ms from its start, recorded live
 
     @property
     def encrypted(self) -> bool:
@@ -149,6 +150,7 @@ def _track(track: str, records: list[Record]) -> PlaybackTrack:
                 r["width"],
                 r["height"],
                 r["file"],
+                tuple(r["silenced"]) if r["type"] == "late" else (),
             )
             for r in records
         ),

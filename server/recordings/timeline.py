@@ -18,7 +18,7 @@ from server.session.law.checkpoint import RecordingGap
 from server.session.log.outage_reasons import reason_text
 from server.session.log.state import Interval, Item, Member, Motion, MotionStage, State
 from server.session.view.agenda_models import ShownPlace
-from server.verify.session_times import Span, clip_spans, merge_spans
+from server.verify.session_times import Span, clip_spans, merge_spans, subtract_spans
 from server.verify.supplement import TRACK_PREFIX
 
 THUMBNAIL = "thumbnail.jpg"
@@ -162,7 +162,10 @@ def late_marks(timeline: Timeline, state: State) -> Iterable[TimelineMark]:
     for track in filter(is_late_track, timeline.tracks):
         person = person_of(track.participant)
         spans = ((one.start_ms, one.start_ms + one.duration_ms) for one in track.segments)
-        for begin, end in merge_spans(spans, MAX_PIECE_GAP_MS):
+        live = merge_spans(
+            (one.start_ms + a, one.start_ms + b) for one in track.segments for a, b in one.silenced
+        )
+        for begin, end in merge_spans(subtract_spans(merge_spans(spans), live), MAX_PIECE_GAP_MS):
             yield TimelineMark(
                 at_ms=round(begin) - timeline.start_ms,
                 end_ms=round(end) - timeline.start_ms,

@@ -150,7 +150,7 @@ def check_recording(
         findings.ok(f"Bản kê bản ghi khớp với {len(wanted)} lần máy ghi báo vào nhật ký.")
     vouched = max((manifest.heads[head] for _, head in logged), default=0)
     gone = _destroyed(source, log, manifest, findings, part, home)
-    late = _late_pieces(source, log, findings, home)
+    late = _late_pieces(source, log, manifest, findings, home)
     _files(source, [*manifest.segments, *late], vouched, findings, part, home, gone)
     _tail(manifest, vouched, log, findings)
     if home is None:  # a verdict has its own sentence, beside a timeline that shows them
@@ -183,17 +183,22 @@ def _supplement_in(source: Source) -> Supplement:
 
 
 def _late_pieces(
-    source: Source, log: Sequence[VerifiedEntry], findings: Findings, home: LocalKnowledge | None
+    source: Source,
+    log: Sequence[VerifiedEntry],
+    manifest: Manifest,
+    findings: Findings,
+    home: LocalKnowledge | None,
 ) -> Sequence[supplement.Piece]:
-    """Checks the supplement's list, and returns the pieces whose files are to be checked."""
+    """Checks the supplement's list, and returns its pieces, each with the result as `valid`."""
     found, there = _supplement_in(source), set(source.names())
+    valid = False
     if found.broken_line:
         findings.broken(f"Bản kê lời gửi sau bị sửa tại dòng {found.broken_line}.")
     elif found.pieces:
-        supplement.check_pieces(found.pieces, log, findings)
+        valid = supplement.check_pieces(found.pieces, log, manifest.records, findings)
     if home is None and any(FOLDER + one["file"] in there for one in found.pieces):
         findings.unchecked("Có tệp lời gửi sau còn mã hóa nên chưa so được với chữ ký thiết bị.")
-    return found.pieces
+    return [{**one, "valid": valid} for one in found.pieces]
 
 
 def _statements(
@@ -317,7 +322,7 @@ def _files(
                 findings.broken(f"Tệp bản ghi {form} bị sửa.")
                 return
         checked += 1
-        good += supplement.is_late(record) or record["seq"] < vouched
+        good += record["valid"] if supplement.is_late(record) else record["seq"] < vouched
     if gone or not missing:
         if good or not seen:
             findings.ok(f"{good} tệp bản ghi nguyên vẹn.")

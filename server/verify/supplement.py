@@ -5,7 +5,7 @@ docs/reference/late-speech.md describes the format. Times are milliseconds since
 """
 
 import re
-from collections.abc import Mapping, Sequence
+from collections.abc import Iterator, Mapping, Sequence
 from contextlib import suppress
 from typing import Any, Literal
 
@@ -16,7 +16,7 @@ from server.verify.destruction import abbreviate_list
 from server.verify.findings import Findings
 from server.verify.schema import Shape, shape_mismatch
 from server.verify.session import ENDS
-from server.verify.session_times import Span, format_clock, merge_spans, subtract_spans
+from server.verify.session_times import Span, clip_spans, format_clock, merge_spans, subtract_spans
 from voting.errors import VotingError
 from voting.signing import PublicKey
 
@@ -27,10 +27,12 @@ TRACK_PREFIX = "late-"
 ENTRY_TYPES = (*times.ENTRY_TYPES, "device-certified", "device-key-revoked")
 AFTER_CLOSE_MS = 15 * 60_000
 SHORTEST_MS, LONGEST_MS = 100, 20_000
+MAX_OVERLAP_MS = 200  # with live sound: a segment's time is corrected when it is finished
 MAX_PIECES = 2000
 MAX_AUDIO_BYTES = 96 * 1024
 
 Piece = dict[str, Any]  # a line of the supplement, with the fields of a segment
+Device = tuple[str, str, str]  # session, person and key id
 Fault = Literal["late_signature", "late_closed", "late_not_allowed", "late_recorded"]
 
 _LINE: Shape = {
@@ -94,14 +96,37 @@ def supplied_times(pieces: Sequence[Piece], person: str) -> list[Span]:
     )
 
 
+def late_segments(pieces: Sequence[Piece], manifest: Sequence[Mapping[str, Any]]) -> list[Piece]:
+    """The pieces, each with `silenced`: the spans, in ms from its start, that were recorded live.
+
+    Live sound wins even if it reached the recorder after the piece was accepted.
+    """
+    speakers = {one["statement"]["person"] for one in pieces}
+    live = {person: times.recorded_times(manifest, person) for person in speakers}
+    found = []
+    for piece in pieces:
+        begin, end = times.segment_times(piece)
+        overlaps = clip_spans(live[piece["statement"]["person"]], begin, end)
+        silenced = [(round(a - begin), round(b - begin)) for a, b in overlaps]
+        found.append({**piece, "silenced": silenced})
+    return found
+
+
+def _device_of(line: Mapping[str, Any]) -> Device:
+    said = line["statement"]
+    return said["session"], said["person"], said["device"]
+
+
 class PieceRule:
     """What a log allows. Only its entries of `ENTRY_TYPES` are needed."""
 
     def __init__(self, log: Sequence[VerifiedEntry]) -> None:
         self.allowed = times.speaking_times(log)
         self.deadline_ms: int | None = None
-        self._keys: dict[tuple[str, str, str], str] = {}  # by session, person and key id
-        self._revoked: dict[tuple[str, str, str], int] = {}
+        self._keys: dict[Device, str] = {}
+        self._certified: dict[Device, int] = {}
+        self._revoked: dict[Device, int] = {}
+        self._erased = {entry.type for entry in log if entry.data is None}
         for entry in log:
             data = entry.data or {}
             device = entry.session, str(data.get("person")), str(data.get("key_id"))
@@ -110,6 +135,7 @@ class PieceRule:
                 break  # the committee's copy of the log may end here
             if entry.type == "device-certified":
                 self._keys[device] = str(data.get("spki"))
+                self._certified.setdefault(device, times.entry_ms(entry))
             elif entry.type == "device-key-revoked":
                 self._revoked.setdefault(device, times.entry_ms(entry))
 
@@ -131,16 +157,23 @@ class PieceRule:
             return "late_recorded"
         return None
 
-    def first_fault(self, pieces: Sequence[Piece]) -> str | None:
-        """As a sentence."""
+    def faults(self, pieces: Sequence[Piece]) -> Iterator[tuple[Piece, Fault]]:
         for number, piece in enumerate(pieces):
             if fault := self.fault(piece, pieces[:number]):
-                return f"Đoạn lời gửi sau thứ {number + 1} {_SENTENCES[fault]}."
-        return None
+                yield piece, fault
+
+    def erasure_explains(self, piece: Piece, fault: Fault) -> bool:
+        """Whether the piece might pass if no content of the log had been destroyed."""
+        if fault == "late_signature":
+            return _device_of(piece) not in self._keys and "device-certified" in self._erased
+        return fault == "late_not_allowed" and not self._erased.isdisjoint(times.ENTRY_TYPES)
+
+    def has_newer_key(self, piece: Piece) -> bool:
+        """Whether the key of a valid piece was certified only after the time of its speech."""
+        return self._certified[_device_of(piece)] > times.segment_times(piece)[1]
 
     def _is_signed(self, line: Mapping[str, Any]) -> bool:
-        said = line["statement"]
-        device = said["session"], said["person"], said["device"]
+        said, device = line["statement"], _device_of(line)
         revoked = self._revoked.get(device, float("inf")) < line["time_ms"]
         if said["purpose"] == PURPOSE and device in self._keys and not revoked:
             with suppress(VotingError):
@@ -148,20 +181,53 @@ class PieceRule:
         return False
 
 
-def check_pieces(pieces: Sequence[Piece], log: Sequence[VerifiedEntry], findings: Findings) -> None:
-    """Checks signatures and times against the log, and names what was sent late."""
-    if fault := PieceRule(log).first_fault(pieces):
-        if any(entry.data is None and entry.type in ENTRY_TYPES for entry in log):
-            findings.erased("Nhật ký có nội dung đã hủy nên không kiểm lại được lời gửi sau.")
-        else:
-            findings.broken(fault)
-        return
+def check_pieces(
+    pieces: Sequence[Piece],
+    log: Sequence[VerifiedEntry],
+    manifest: Sequence[Mapping[str, Any]],
+    findings: Findings,
+) -> bool:
+    """Checks signatures and times against the log, and names what was sent late. True if all hold.
+
+    `manifest` has the recorder's records.
+    """
+    rule = PieceRule(log)
+    faults = list(rule.faults(pieces))
+    for piece, fault in faults:
+        if not rule.erasure_explains(piece, fault):
+            findings.broken(f"Đoạn lời gửi sau thứ {piece['seq'] + 1} {_SENTENCES[fault]}.")
+            return False
+    if faults:
+        findings.erased("Nhật ký có nội dung đã hủy nên không kiểm lại được lời gửi sau.")
+        return False
     names = names_of(log)
+    findings.ok(f"{len(pieces)} đoạn lời gửi sau có chữ ký của thiết bị và đúng lượt nói.")
+    findings.note(
+        f"Lời do người nói gửi sau, không do máy ghi thu: {_describe(pieces, names)}. "
+        "Không kiểm được có đoạn nào đã gửi mà bị bỏ đi hay không."
+    )
+    if newer := [one for one in pieces if rule.has_newer_key(one)]:
+        findings.note(
+            f"Lời gửi sau ký bằng khóa mới được đăng ký sau lúc nói: {_describe(newer, names)}. "
+            "Nên hỏi lại người nói."
+        )
+    if doubled := [one for one in late_segments(pieces, manifest) if _overlaps_live_sound(one)]:
+        findings.note(
+            f"Lời gửi sau có phần trùng lúc máy ghi đã thu được: {_describe(doubled, names)}. "
+            "Ở phần đó chỉ tiếng do máy ghi thu có giá trị."
+        )
+    return True
+
+
+def _overlaps_live_sound(segment: Piece) -> bool:
+    return bool(sum(b - a for a, b in segment["silenced"]) > MAX_OVERLAP_MS)
+
+
+def _describe(pieces: Sequence[Piece], names: Mapping[str, str]) -> str:
     spans = [
         f"đồng chí {names.get(person, person)} từ {format_clock(a / 1000)} "
         f"đến {format_clock(b / 1000)}"
         for person in dict.fromkeys(one["statement"]["person"] for one in pieces)
         for a, b in supplied_times(pieces, person)
     ]
-    findings.ok(f"{len(pieces)} đoạn lời gửi sau có chữ ký của thiết bị và đúng lượt nói.")
-    findings.note(f"Lời do người nói gửi sau, không do máy ghi thu: {abbreviate_list(spans)}.")
+    return abbreviate_list(spans)

@@ -30,7 +30,6 @@ from server.recordings.committee.selection import (
     select_segments,
     speaker_intervals,
 )
-from server.recordings.storage.late_segments import late_segments
 from server.recordings.timeline import segment_name
 from server.session.log.chain import Entry
 from server.session.log.fold import BrokenLog, apply, initial_state
@@ -41,6 +40,7 @@ from server.store.recordings import received as store
 from server.verify.chain import read_log
 from server.verify.findings import Findings
 from server.verify.recordings import read_manifest, read_supplement
+from server.verify.supplement import late_segments
 from voting.errors import VotingError
 
 CACHE_SIZE = 8  # recordings whose manifest is in memory

@@ -18,7 +18,12 @@ from server.documents.reports.bundle import LOG
 from server.federation.committee.inbox import load_received_package
 from server.http.call import Call
 from server.recordings.committee import evidence
-from server.recordings.committee.assessment import RecordingEvidence, segment_basename
+from server.recordings.committee.assessment import (
+    Record,
+    RecordingEvidence,
+    segment_basename,
+    trusted_manifest,
+)
 from server.recordings.committee.handover import require_reported
 from server.recordings.keys import session_keys
 from server.recordings.playback.reader import verify_and_decrypt
@@ -29,7 +34,7 @@ from server.store.recordings import received_files, retention
 from server.store.recordings.received_files import File
 from server.verify.chain import VerifiedEntry, read_log
 from server.verify.findings import Finding, Findings, Level
-from server.verify.recordings import read_supplement
+from server.verify.recordings import read_manifest, read_supplement
 from server.verify.supplement import MAX_PIECES, NAME, Piece, PieceRule, check_pieces
 
 MAX_SUPPLEMENT_BYTES = MAX_PIECES * 1024
@@ -67,7 +72,7 @@ def _continues(data: bytes, digests: Sequence[str]) -> bool:
 def _valid_pieces(data: bytes, log: bytes) -> Sequence[Piece]:
     found = read_supplement(data)
     rule = PieceRule(read_log(evidence.lines_of(log), Findings()))
-    if found.broken_line or rule.first_fault(found.pieces):
+    if found.broken_line or any(rule.faults(found.pieces)):
         raise BadInput("supplement_unusable")
     return found.pieces
 
@@ -85,7 +90,8 @@ async def check_supplement(
     pieces = (await in_thread_pool(read_supplement, data)).pieces
     if not pieces:
         return [Finding("unchecked", say("recordings.late.list_damaged"))]
-    await in_thread_pool(check_pieces, pieces, log, findings)
+    records = await in_thread_pool(_recorded, log, received)
+    await in_thread_pool(check_pieces, pieces, log, records, findings)
     identities = await session_keys.decryption_identities(services, row.session_id)
     levels = [await _check_file(services, row, one, received, identities) for one in pieces]
     at = stamp_vi(max(received.files[NAME].values()))
@@ -94,6 +100,12 @@ async def check_supplement(
         for level, count in Counter(levels).items()
         if level != "unchecked" or not received.destroyed
     ]
+
+
+def _recorded(log: Sequence[VerifiedEntry], received: RecordingEvidence) -> Sequence[Record]:
+    copy = trusted_manifest(log, received)
+    manifest = read_manifest(copy.lines if copy else [])
+    return () if isinstance(manifest, int) else manifest.records
 
 
 async def _check_file(

@@ -9,12 +9,11 @@ from dataclasses import dataclass
 from recording.manifest import Record
 from server.verify.session_times import Span, clip_spans, merge_spans, subtract_spans
 from server.verify.speaking_times import recorded_times, segment_times
-from server.verify.supplement import Piece, PieceRule, supplied_times
+from server.verify.supplement import MAX_OVERLAP_MS, Piece, PieceRule, supplied_times
 
 SHORTEST_HOLE_MS = 300  # less than a word
 SHORTEST_DROP_MS = 1500  # two packets lost in suppressed silence make a hole of 1.2 s
 GAP_DELAY_MS = 1500  # the recorder writes a gap just after the second of media that follows it
-MAX_OVERLAP_MS = 200  # a segment's time is corrected when it is finished
 
 
 @dataclass(frozen=True, slots=True)

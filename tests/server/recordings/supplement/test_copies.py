@@ -27,6 +27,7 @@ from server.recordings.storage.upload import SegmentUploader
 from server.routes import ROUTES
 from server.store.recordings import status
 from server.verify.command import verify
+from server.verify.findings import Findings
 from tests.server.federation.installations import SESSION, Installation, introduce, ok, until
 from tests.server.oversight.portal.test_handover import (
     OFFICER,
@@ -38,10 +39,12 @@ from tests.server.oversight.portal.test_handover import (
 from tests.server.oversight.portal.test_officer import get_verdict, sentences
 from tests.server.recordings.retention import test_destruction as destruction
 from tests.server.recordings.retention.conftest import LEADER, checked_export, holding, said
-from tests.server.recordings.supplement.conftest import Turn, counting, encoded, pitch
+from tests.server.recordings.supplement.conftest import SPEAKER, Turn, counting, encoded, pitch
 from tests.server.recordings.transcription.speaking import SAID, clip, silence
+from voting.signing import canonical_bytes
 
 UNHEARD = "Lúc đó chi bộ không nghe được."
+OVERLAP, NEWER_KEY = "trùng lúc máy ghi đã thu", "đăng ký sau lúc nói"
 
 
 async def finished(turn: Turn) -> None:
@@ -121,7 +124,10 @@ async def test_the_committee_has_every_second_once_until_the_recording_is_destro
             found = await checked_export(who, base, tmp_path)
             assert said(found, "broken") == ""
             assert "4 tệp bản ghi nguyên vẹn" in said(found, "ok")
-            assert "gửi sau, không do máy ghi thu: đồng chí Đảng viên 04" in said(found, "note")
+            notes = said(found, "note")
+            assert "gửi sau, không do máy ghi thu: đồng chí Đảng viên 04" in notes
+            assert "bị bỏ đi hay không" in notes
+            assert not [one for one in (OVERLAP, NEWER_KEY) if one in notes]
             await (fixity := SessionFixityCheck(side.services, SESSION)).run()
             assert fixity.faults == []
             film = await load_footage(side.services, SESSION)
@@ -199,18 +205,31 @@ async def test_an_export_with_an_altered_supplement_fails(turn: Turn, tmp_path: 
     with zipfile.ZipFile(tmp_path / "export.zip") as export:
         files = {name: export.read(name) for name in export.namelist()}
     lines, audio = "recording/supplement.jsonl", "recording/segments/late-00000.ogg"
+    moved = rewritten(files[lines], {"from_ms": turn.ms(4)})
+
+    def checked(changes: dict[str, bytes | None]) -> Findings:
+        with zipfile.ZipFile(tmp_path / "forged.zip", "w") as forged:
+            for one, content in (files | changes).items():
+                if content is not None:
+                    forged.writestr(one, content)
+        return verify(tmp_path / "forged.zip")
+
     for name, data, fault in (
         (audio, b"other words", "late-00000.ogg bị sửa"),
         (audio, None, "Thiếu 1 tệp"),
         (lines, None, "không có trong bản kê"),
         (lines, files[lines][:-9], "bị sửa tại dòng 1"),
-        (lines, rewritten(files[lines], {"from_ms": turn.ms(4)}), "không có chữ ký đúng"),
+        (lines, moved, "không có chữ ký đúng"),
     ):
-        with zipfile.ZipFile(tmp_path / "forged.zip", "w") as forged:
-            for one, content in (files | {name: data}).items():
-                if content is not None:
-                    forged.writestr(one, content)
-        assert fault in said(verify(tmp_path / "forged.zip"), "broken")
+        assert fault in said(checked({name: data}), "broken")
+
+    log = [json.loads(line) for line in files["log.jsonl"].splitlines()]
+    next(one for one in log if one["type"] == "floor-given").update(body="", salt="")
+    erased = {"log.jsonl": b"".join(canonical_bytes(one) + b"\n" for one in log)}
+    assert "lời gửi sau" in said(checked(erased), "erased")
+    found = checked(erased | {lines: moved})
+    assert "không có chữ ký đúng" in said(found, "broken"), "an erasure excuses no forgery"
+    assert "2 tệp bản ghi nguyên vẹn" in said(found, "ok")
 
 
 async def test_a_backup_has_every_piece_that_its_list_names(turn: Turn) -> None:
@@ -225,12 +244,23 @@ async def test_a_backup_has_every_piece_that_its_list_names(turn: Turn) -> None:
     assert set() < listed <= {digest(data) for data in copied.values()}
 
 
-async def test_live_sound_that_arrives_after_the_piece_is_not_played_twice(turn: Turn) -> None:
+async def test_live_sound_that_arrives_after_the_piece_is_not_played_twice(
+    turn: Turn, tmp_path: Path
+) -> None:
     turn.live(0, counting(0, 1), end="stalled")
     await turn.over(4)
     ok(await turn.send(turn.piece(1, 4)))
     turn.live(3, counting(3, 4), end="muted")
-    assert [second for second, _ in await heard(turn, leader(turn), LEADER)] == [0, 1, 2, 3]
+    assert await heard(turn, leader(turn), LEADER) == [(n, 1 <= n < 3) for n in range(4)]
+    assert OVERLAP in said(await checked_export(leader(turn), LEADER, tmp_path), "note")
+
+
+async def test_a_key_that_is_newer_than_the_speech_is_named(turn: Turn, tmp_path: Path) -> None:
+    turn.live(0, counting(0, 1), end="stalled")
+    turn.sitting.meeting.wait(5).certify(SPEAKER)
+    await turn.over(4)
+    ok(await turn.send(turn.piece(1, 4)))
+    assert NEWER_KEY in said(await checked_export(leader(turn), LEADER, tmp_path), "note")
 
 
 async def test_the_transcript_waits_for_late_speech_and_marks_it(
