@@ -22,6 +22,7 @@ class PlaybackSegment:
     height: int
     file: str  # as the manifest names it
     silenced: tuple[tuple[int, int], ...] = ()  # of late speech: ms from its start, recorded live
+    stalled: bool = False  # it ends because its open track sent nothing more
 
     @property
     def encrypted(self) -> bool:
@@ -151,6 +152,7 @@ def _track(track: str, records: list[Record]) -> PlaybackTrack:
                 r["height"],
                 r["file"],
                 tuple(r["silenced"]) if r["type"] == "late" else (),
+                r.get("closed") == "stalled",
             )
             for r in records
         ),

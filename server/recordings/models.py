@@ -54,7 +54,7 @@ class TrackListed(Model):
 class TimelineMark(Model):
     at_ms: int
     end_ms: int | None
-    kind: str  # item, paper, vote, floor, speech, late, reserved, incident, presence
+    kind: str  # item, paper, vote, floor, speech, late, lost, reserved, incident, presence
     label: str
     detail: str
     person: str | None

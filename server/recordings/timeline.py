@@ -24,6 +24,7 @@ from server.verify.supplement import TRACK_PREFIX
 THUMBNAIL = "thumbnail.jpg"
 MAX_SPEECH_GAP_MS = 3000
 MAX_PIECE_GAP_MS = 300
+SHORTEST_LOSS_MS = 3000  # an officer is not sent to every missing word
 
 
 def recording_of(state: State, timeline: Timeline, base: str) -> Recording:
@@ -43,6 +44,7 @@ def recording_of(state: State, timeline: Timeline, base: str) -> Recording:
                 *marks(state, clock),
                 *speech_marks(timeline, state, clock),
                 *late_marks(timeline, state),
+                *lost_marks(timeline, state),
             ),
             key=lambda mark: (mark.at_ms, mark.kind),
         ),
@@ -161,11 +163,10 @@ def late_marks(timeline: Timeline, state: State) -> Iterable[TimelineMark]:
     """Yield a marker for each stretch of speech that its speaker sent later."""
     for track in filter(is_late_track, timeline.tracks):
         person = person_of(track.participant)
-        spans = ((one.start_ms, one.start_ms + one.duration_ms) for one in track.segments)
         live = merge_spans(
             (one.start_ms + a, one.start_ms + b) for one in track.segments for a, b in one.silenced
         )
-        for begin, end in merge_spans(subtract_spans(merge_spans(spans), live), MAX_PIECE_GAP_MS):
+        for begin, end in merge_spans(subtract_spans(_spans(track), live), MAX_PIECE_GAP_MS):
             yield TimelineMark(
                 at_ms=round(begin) - timeline.start_ms,
                 end_ms=round(end) - timeline.start_ms,
@@ -174,6 +175,48 @@ def late_marks(timeline: Timeline, state: State) -> Iterable[TimelineMark]:
                 detail=late_reason(state, begin, end),
                 person=person,
             )
+
+
+def lost_marks(timeline: Timeline, state: State) -> Iterable[TimelineMark]:
+    """Yield a marker for each drop during a turn that no late speech fills."""
+    speakers = {turn.person for turn in state.turns}
+    drops = {person: _unfilled_drops(timeline, person) for person in speakers}
+    for turn in state.turns:
+        until = epoch_ms(turn.ended_at) if turn.ended_at else timeline.end_ms
+        during = clip_spans(drops[turn.person], epoch_ms(turn.began_at), until)
+        for begin, end in subtract_spans(during, recorder_gaps(state)):
+            if end - begin >= SHORTEST_LOSS_MS:
+                name, seconds = state.name(turn.person), round((end - begin) / 1000)
+                yield TimelineMark(
+                    at_ms=round(begin) - timeline.start_ms,
+                    end_ms=round(end) - timeline.start_ms,
+                    kind="lost",
+                    label=say("recordings.late.lost", name=name, seconds=seconds),
+                    detail="",
+                    person=turn.person,
+                )
+
+
+def _unfilled_drops(timeline: Timeline, person: str) -> list[Span]:
+    """When an open microphone of that person sent nothing. In epoch milliseconds."""
+    tracks = [
+        one
+        for one in timeline.tracks
+        if one.source == "microphone" and person_of(one.participant) == person
+    ]
+    names = {one.track for one in tracks}
+    drops = [(gap.from_ms, gap.to_ms) for gap in timeline.gaps if gap.track in names]
+    # The manifest has no gap for a track that never came back.
+    live = [one for track in tracks if not is_late_track(track) for one in track.segments]
+    for last in (one for one in live if one.stalled):
+        later = (one.start_ms for one in live if one.start_ms > last.start_ms)
+        drops.append((last.start_ms, min(later, default=timeline.end_ms)))
+    sound = merge_spans(span for track in tracks for span in _spans(track))
+    return subtract_spans(merge_spans(drops), sound)
+
+
+def _spans(track: PlaybackTrack) -> list[Span]:
+    return merge_spans((one.start_ms, one.start_ms + one.duration_ms) for one in track.segments)
 
 
 def is_late_track(track: PlaybackTrack) -> bool:

@@ -44,6 +44,18 @@ async def test_the_device_learns_exactly_what_the_recorder_lacks(turn: Turn) -> 
     assert len(list(turn.sitting.disk.directory.glob("segments/late-*"))) == 2
 
 
+async def test_the_player_marks_the_drops_that_nothing_fills(turn: Turn) -> None:
+    turn.live(0, counting(0, 12), lost=(2, 10), end="muted")
+    turn.live(20, counting(20, 22), end="stalled")
+    turn.live(40, counting(40, 41), end="muted")  # joined again after the turn
+    await turn.over(30)
+    ok(await turn.send(turn.piece(2, 5)))
+    marks = ok(await turn.sitting.ask("p01", "recording"))["marks"]
+    lost = [one for one in marks if one["kind"] == "lost"]
+    assert [(one["at_ms"], one["end_ms"]) for one in lost] == [(5000, 10_000), (22_000, 30_000)]
+    assert lost[0]["label"] == "Bản ghi thiếu 5 giây tiếng của đồng chí Đảng viên 04"
+
+
 async def test_a_stopped_recorder_is_not_reported_as_an_unheard_speaker(turn: Turn) -> None:
     turn.live(0, counting(0, 1))
     turn.sitting.meeting.recorder_stops().recorder_returns()

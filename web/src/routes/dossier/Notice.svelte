@@ -16,12 +16,12 @@
   </div>
 {:else if player.held}
   <div class="notice" role="status">{t('player.held')}</div>
-{:else if player.lateSpeech && !player.failed && !player.loading}
+{:else if player.drop && !player.failed && !player.loading}
   <div class="notice" role="status">
-    <b>{player.lateSpeech.label}.</b>
-    {player.lateSpeech.detail}
+    <b>{player.drop.label}.</b>
+    {player.drop.detail}
   </div>
-{:else if player.gap && !player.lateSpeech}
+{:else if player.gap && !player.drop}
   <div class="notice" role="status">{t('player.gap', { reason: player.gap.reason })}</div>
 {:else if player.loading}
   <div class="notice" role="status">{t('player.loading')}</div>

@@ -3,7 +3,7 @@
   import Check from '@lucide/svelte/icons/check';
   import Play from '@lucide/svelte/icons/play';
   import { texts } from '$lib/i18n';
-  import { clock } from '$lib/i18n/format';
+  import { clockSeconds } from '$lib/i18n/format';
   import Button from '$lib/ui/Button.svelte';
   import { desk } from '$texts/vi/desk';
   import type { Player } from './player.svelte';
@@ -25,7 +25,7 @@
       {#each points as mark, i (i)}
         <li>
           <p>
-            <b>{clock(new Date(started + mark.at_ms))}</b>
+            <b>{clockSeconds(new Date(started + mark.at_ms))}</b>
             {#if mark.kind === 'vote' && mark.detail}
               {mark.detail} <span class="meta">{mark.label}</span>
             {:else}{mark.label}{#if mark.detail}: {mark.detail}{/if}{/if}

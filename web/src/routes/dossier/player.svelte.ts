@@ -92,10 +92,12 @@ export class Player {
   gap = $derived.by(
     () => this.recording.gaps.find((gap) => gap.from_ms <= this.at && this.at < gap.to_ms) ?? null,
   );
-  /** The speech of this moment, if its speaker sent it later. */
-  lateSpeech = $derived.by(
+  /** The speaker's drop at this moment: their speech is lost, or was sent later. */
+  drop = $derived.by(
     () =>
-      this.recording.marks.find((mark) => mark.kind === 'late' && covers(mark, this.at)) ?? null,
+      this.recording.marks.find(
+        (mark) => ['late', 'lost'].includes(mark.kind) && covers(mark, this.at),
+      ) ?? null,
   );
 
   /** Whose picture is large now. */

@@ -1,4 +1,4 @@
-/** What an officer should listen to: incidents, late speech, votes that did not carry, opinions kept against the majority. */
+/** What an officer should listen to: incidents, lost and late speech, votes that did not carry, opinions kept against the majority. */
 import type { Recording, TimelineMark } from '$lib/api/types';
 
 export function pointsOf(recording: Recording): TimelineMark[] {
@@ -15,6 +15,7 @@ export function pointsOf(recording: Recording): TimelineMark[] {
       (mark) =>
         mark.kind === 'incident' ||
         mark.kind === 'late' ||
+        mark.kind === 'lost' ||
         (mark.kind === 'presence' && interruptsTurn(mark)) ||
         mark.kind === 'reserved' ||
         (mark.kind === 'vote' && ['refused', 'failed', 'void'].includes(mark.outcome ?? '')),
