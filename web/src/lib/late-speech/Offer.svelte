@@ -63,9 +63,15 @@
 {:else if first}
   {@const lost = { length: lengthOf(total(kept.offered)), time: clock(first.start) }}
   {@const until = deadline ? t('until', { time: clock(deadline) }) : ''}
+  {@const before = kept.due.length
+    ? t('lastSending')
+    : kept.outcome === 'sent'
+      ? t('lastSent')
+      : ''}
+  {@const more = kept.more ? t('more') : ''}
   <Notice
     title={t(recorderDown ? 'unrecorded' : 'unheard', lost)}
-    text={kept.error || (muted ? t('listening') : `${kept.more ? t('more') : ''} ${until}`)}
+    text={kept.error || (muted ? t('listening') : `${before} ${more} ${until}`)}
   >
     <Button small onclick={kept.approve}>{t('send')}</Button>
     <Button small kind="quiet" onclick={() => (listening ? (listening = false) : listen())}>

@@ -11,6 +11,8 @@ export const t = texts({
   unheard: 'Chi bộ chưa nghe được {length} đồng chí nói, từ {time}.',
   unrecorded: 'Bản ghi âm thiếu {length} đồng chí nói, từ {time}.',
   until: 'Gửi được đến {time}.',
+  lastSending: 'Đang gửi đoạn trước.',
+  lastSent: 'Đã gửi đoạn trước.',
   more: 'Sau đoạn này còn đoạn khác.',
   send: 'Gửi vào bản ghi',
   listen: 'Nghe lại',
