@@ -88,7 +88,7 @@
             {#if line}
               <span class="chip">
                 <ConnectionBars {line} size={18} /><span class="sr">{t(LINES[line])}</span>
-                {saving}
+                {kept ? '' : saving}
               </span>
             {/if}
             {#if counts && view.queue.length}
