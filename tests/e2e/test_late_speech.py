@@ -209,6 +209,10 @@ async def test_speech_from_a_drop_is_sent_by_a_press_after_the_close(
     await sen.page.reload()
     await sen.sees("Gửi được đến")
     await sen.picture("186-after-the-close")
+    await sen.button("Xóa").dblclick()
+    await sen.button("Giữ lại").dblclick()  # the button that sends takes its place
+    await asyncio.sleep(1)
+    await expect(sen.button(SEND)).to_be_visible()
     assert not turn.uploads
     await turn.send()
     assert turn.presses == 1

@@ -16,7 +16,6 @@ const fresh = () => ({
   received: [] as { from_ms: number; to_ms: number }[],
   deadline_ms: null as number | null,
   unheard: [],
-  holes: [HOLE],
   reachable: true,
   answer: () => Response.json({}),
 });
@@ -31,7 +30,7 @@ async function serve(url: string, { body }: RequestInit) {
     if (!server.reachable) throw new TypeError('offline');
     return answer;
   }
-  const holes = subtract(server.holes, spansOf(server.received));
+  const holes = subtract([HOLE], spansOf(server.received));
   const missing = holes.map(({ start, end }) => ({ from_ms: start, to_ms: end }));
   return Response.json({ ...server, missing, now_ms: Date.now(), settled_ms: Date.now() });
 }
@@ -85,19 +84,6 @@ test('without the press nothing is sent, and the offer survives a reload', async
   await reload();
   await pass(60);
   expect([kept().offered, server.received]).toEqual([[HOLE], []]);
-});
-
-test('a double tap does not send the next offer too', async () => {
-  const later = { start: 50_000, end: 53_000 };
-  server.holes.push(later);
-  for (let n = 50; n < 53; n++) kept().add(blockAt(1000 * n, new Int16Array(RATE).fill(5000)));
-  await until(() => kept().more);
-  await kept().approve();
-  await kept().approve();
-  expect([kept().due, kept().offered]).toEqual([[HOLE], [later]]);
-  await pass(1);
-  await kept().approve();
-  await until(() => total(spansOf(server.received)) === 15_000);
 });
 
 test('after a lost answer and a reload the rest is sent, once, and then erased', async () => {

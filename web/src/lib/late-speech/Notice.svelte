@@ -2,6 +2,7 @@
 <script lang="ts">
   import type { Snippet } from 'svelte';
   import Banner from '$lib/ui/Banner.svelte';
+  import { ignoreSecondTap } from '$lib/ui/double-tap';
 
   interface Props {
     title: string;
@@ -17,7 +18,9 @@
   <Banner {title} {kind} {urgent}>
     {text}
     {#snippet action()}
-      {#if buttons}<div class="buttons">{@render buttons()}</div>{/if}
+      {#if buttons}<div class="buttons" onclickcapture={ignoreSecondTap}>
+          {@render buttons()}
+        </div>{/if}
     {/snippet}
   </Banner>
 </div>

@@ -23,8 +23,6 @@ const ALERT_MS = 12_000;
 /** A piece holds up whatever is sent after it, so it is long only where that takes no time. */
 const PIECE_MS = { slow: 4000, fast: 8000 };
 const FAST_MS = 700;
-/** The next offer appears under the finger that answered the last. */
-const DOUBLE_TAP_MS = 700;
 const NOT_YET = ['late_unsettled', 'late_recorded'];
 
 export class KeptSpeech {
@@ -47,7 +45,6 @@ export class KeptSpeech {
   #working = false;
   #closed = false;
   #alertUntil = 0;
-  #answeredAt = 0;
   #pieceMs = PIECE_MS.slow;
 
   constructor(
@@ -92,8 +89,6 @@ export class KeptSpeech {
   }
 
   async #choose(choice: keyof Choices) {
-    if (Math.abs(Date.now() - this.#answeredAt) < DOUBLE_TAP_MS) return;
-    if (this.more) this.#answeredAt = Date.now();
     const { choices } = this.#store;
     const chosen = merge([...choices[choice], ...this.offered]);
     this.error = this.outcome = '';

@@ -9,6 +9,7 @@
   import Button from '$lib/ui/Button.svelte';
   import Card from '$lib/ui/Card.svelte';
   import Chip from '$lib/ui/Chip.svelte';
+  import { ignoreSecondTap } from '$lib/ui/double-tap';
   import ErrorText from '$lib/ui/ErrorText.svelte';
   import Loaded from '$lib/ui/Loaded.svelte';
   import NextStepBar from '$lib/ui/NextStepBar.svelte';
@@ -32,8 +33,6 @@
     const requests = to.map(({ member_id, reason }) => ({ member_id, reason }));
     void send(() => post(`/api/sessions/${id}/absences/answer`, { requests, accepted }));
   }
-  /** The second half of a double press would land on the button that undoes the answer. */
-  const once = (act: () => unknown) => (event: MouseEvent) => event.detail > 1 || act();
   const withdraw = ({ member_id }: AbsenceRequest) =>
     send(() => post(`/api/sessions/${id}/absences/enter`, { member_id, coming: true, reason: '' }));
 </script>
@@ -66,7 +65,7 @@
                   {/if}
                   {#if !one.counts}<p class="meta">{t('absences.no_count')}</p>{/if}
                 </div>
-                <div class="acts">
+                <div class="acts" onclickcapture={ignoreSecondTap}>
                   {#if one.answer !== 'none'}
                     <Chip kind={one.answer === 'accepted' ? 'ok' : 'warn'}>
                       {t(`answer.${one.answer}`)}
@@ -75,21 +74,21 @@
                       <Button
                         small
                         kind="quiet"
-                        onclick={once(() => answer([one], one.answer === 'refused'))}
+                        onclick={() => answer([one], one.answer === 'refused')}
                       >
                         {t(`change.${one.answer}`)}{@render about(one)}
                       </Button>
                     {/if}
                   {:else if open}
-                    <Button small onclick={once(() => answer([one], true))}>
+                    <Button small onclick={() => answer([one], true)}>
                       {t('accept')}{@render about(one)}
                     </Button>
-                    <Button small onclick={once(() => answer([one], false))}>
+                    <Button small onclick={() => answer([one], false)}>
                       {t('refuse')}{@render about(one)}
                     </Button>
                   {/if}
                   {#if open && one.entered_by}
-                    <Button small kind="quiet" onclick={once(() => withdraw(one))}>
+                    <Button small kind="quiet" onclick={() => withdraw(one)}>
                       {t('withdraw')}{@render about(one)}
                     </Button>
                   {/if}
