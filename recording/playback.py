@@ -22,7 +22,7 @@ class PlaybackSegment:
     height: int
     file: str  # as the manifest names it
     silenced: tuple[tuple[int, int], ...] = ()  # of late speech: ms from its start, recorded live
-    stalled: bool = False  # it ends because its open track sent nothing more
+    closed: str = ""  # why it ended, as the manifest says
 
     @property
     def encrypted(self) -> bool:
@@ -152,7 +152,7 @@ def _track(track: str, records: list[Record]) -> PlaybackTrack:
                 r["height"],
                 r["file"],
                 tuple(r["silenced"]) if r["type"] == "late" else (),
-                r.get("closed") == "stalled",
+                r.get("closed", ""),
             )
             for r in records
         ),

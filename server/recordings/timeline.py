@@ -179,11 +179,9 @@ def late_marks(timeline: Timeline, state: State) -> Iterable[TimelineMark]:
 
 def lost_marks(timeline: Timeline, state: State) -> Iterable[TimelineMark]:
     """Yield a marker for each drop during a turn that no late speech fills."""
-    speakers = {turn.person for turn in state.turns}
-    drops = {person: _unfilled_drops(timeline, person) for person in speakers}
     for turn in state.turns:
         until = epoch_ms(turn.ended_at) if turn.ended_at else timeline.end_ms
-        during = clip_spans(drops[turn.person], epoch_ms(turn.began_at), until)
+        during = _unfilled_drops(timeline, turn.person, epoch_ms(turn.began_at), until)
         for begin, end in subtract_spans(during, recorder_gaps(state)):
             if end - begin >= SHORTEST_LOSS_MS:
                 name, seconds = state.name(turn.person), round((end - begin) / 1000)
@@ -197,8 +195,8 @@ def lost_marks(timeline: Timeline, state: State) -> Iterable[TimelineMark]:
                 )
 
 
-def _unfilled_drops(timeline: Timeline, person: str) -> list[Span]:
-    """When an open microphone of that person sent nothing. In epoch milliseconds."""
+def _unfilled_drops(timeline: Timeline, person: str, begin: int, end: int) -> list[Span]:
+    """When an open microphone of that person sent nothing during a turn. In epoch milliseconds."""
     tracks = [
         one
         for one in timeline.tracks
@@ -208,11 +206,13 @@ def _unfilled_drops(timeline: Timeline, person: str) -> list[Span]:
     drops = [(gap.from_ms, gap.to_ms) for gap in timeline.gaps if gap.track in names]
     # The manifest has no gap for a track that never came back.
     live = [one for track in tracks if not is_late_track(track) for one in track.segments]
-    for last in (one for one in live if one.stalled):
-        later = (one.start_ms for one in live if one.start_ms > last.start_ms)
-        drops.append((last.start_ms, min(later, default=timeline.end_ms)))
+    during = [one for one in live if begin - one.duration_ms < one.start_ms < end]
+    for last in during:
+        back = min((one.start_ms for one in during if one.start_ms > last.start_ms), default=end)
+        if last.closed == "stalled" or (last.closed == "ended" and back < end):
+            drops.append((last.start_ms, back))
     sound = merge_spans(span for track in tracks for span in _spans(track))
-    return subtract_spans(merge_spans(drops), sound)
+    return subtract_spans(clip_spans(merge_spans(drops), begin, end), sound)
 
 
 def _spans(track: PlaybackTrack) -> list[Span]:

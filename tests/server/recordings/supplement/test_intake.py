@@ -46,13 +46,17 @@ async def test_the_device_learns_exactly_what_the_recorder_lacks(turn: Turn) -> 
 
 async def test_the_player_marks_the_drops_that_nothing_fills(turn: Turn) -> None:
     turn.live(0, counting(0, 12), lost=(2, 10), end="muted")
+    turn.live(15, counting(15, 16), end="ended")  # reloaded the page
     turn.live(20, counting(20, 22), end="stalled")
-    turn.live(40, counting(40, 41), end="muted")  # joined again after the turn
+    turn.live(40, counting(40, 41), end="ended")  # slow to unmute in the next turn
     await turn.over(30)
+    turn.sitting.meeting.give("p01", "give-floor", person=SPEAKER)
+    await turn.over(20)
     ok(await turn.send(turn.piece(2, 5)))
     marks = ok(await turn.sitting.ask("p01", "recording"))["marks"]
     lost = [one for one in marks if one["kind"] == "lost"]
-    assert [(one["at_ms"], one["end_ms"]) for one in lost] == [(5000, 10_000), (22_000, 30_000)]
+    times = [(one["at_ms"] / 1000, one["end_ms"] / 1000) for one in lost]
+    assert times == [(5, 10), (16, 20), (22, 30)]
     assert lost[0]["label"] == "Bản ghi thiếu 5 giây tiếng của đồng chí Đảng viên 04"
 
 
