@@ -193,6 +193,17 @@ test('an order that the engine missed in a drop is obeyed when it arrives', asyn
   expect(told()).toBe('Chủ trì đã tắt tiếng của đồng chí.');
 });
 
+test('an order that arrives together with the floor spares the speaker, a later one does not', async () => {
+  engine();
+  await enter({ ...listening, microphone: true });
+  const floor = { person: 'p04' } as never;
+  room.obey(ordered(0));
+  room.obey({ ...ordered(0), floor, my_mutes: { microphone: 9 } });
+  expect(room.wanted.microphone).toBe(true);
+  room.obey({ ...ordered(0), floor, my_mutes: { microphone: 12 } });
+  await vi.waitFor(() => expect(room.microphone).toBe(false));
+});
+
 test('an order from before joining, or one that spares the member, mutes nothing', async () => {
   engine();
   await enter({ ...listening, microphone: true });

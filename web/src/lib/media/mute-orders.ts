@@ -13,6 +13,7 @@ export class MuteOrders {
   #all: number | undefined;
   /** The same for orders to mute this member, by source. */
   #own: Orders['my_mutes'] | undefined;
+  #heldFloor = false;
 
   /** What to switch off since the last call. */
   take({ all_muted: order, my_mutes: mutes, me, floor }: Orders) {
@@ -22,7 +23,10 @@ export class MuteOrders {
       SOURCES.filter((source) => own && (mutes?.[source] ?? 0) > (own[source] ?? 0)),
     );
     // An order can arrive late, when its member has been given the floor.
-    const spared = !me || order?.spared.includes(me) || floor?.person === me;
+    const holdsFloor = !!me && floor?.person === me;
+    if (holdsFloor && !this.#heldFloor) due.delete('microphone');
+    this.#heldFloor = holdsFloor;
+    const spared = !me || order?.spared.includes(me) || holdsFloor;
     if (order && all !== undefined && order.seq > all && !spared) due.add('microphone');
     return due;
   }
