@@ -32,6 +32,7 @@ pytestmark = [pytest.mark.browser, pytest.mark.timeout(1000)]
 MICROPHONE = re.compile("^Tiếng")
 KEEPING, CUT_OFF = "Máy lưu tạm lời nói", "chi bộ không nghe thấy đồng chí"
 SEND, SENT = "Gửi vào bản ghi", "Đã gửi vào bản ghi."
+DOUBLE_TAP = 0.8  # seconds after which a press at the same place counts again
 SMALL_PHONE = {"width": 360, "height": 740}
 # When each stored block begins, in seconds.
 STORED = """async () => {
@@ -99,6 +100,7 @@ class Turn:
             await self.sen.press(SEND)
             self.presses += 1
             await expect(self.sen.button(SEND)).to_be_hidden()
+            await asyncio.sleep(DOUBLE_TAP)
             await sent.or_(self.sen.button(SEND)).wait_for(timeout=3 * PATIENCE)
         await self.sen.press("Đã rõ")
 
@@ -210,8 +212,9 @@ async def test_speech_from_a_drop_is_sent_by_a_press_after_the_close(
     await sen.sees("Gửi được đến")
     await sen.picture("186-after-the-close")
     await sen.button("Xóa").dblclick()
+    await asyncio.sleep(DOUBLE_TAP)
     await sen.button("Giữ lại").dblclick()  # the button that sends takes its place
-    await asyncio.sleep(1)
+    await asyncio.sleep(DOUBLE_TAP)
     await expect(sen.button(SEND)).to_be_visible()
     assert not turn.uploads
     await turn.send()
@@ -253,6 +256,7 @@ async def mutes_and_discards_while_the_chair_moves_on(turn: Turn, console: Scree
     await sen.look("184-offer")
     await sen.page.reload()
     await sen.press("Xóa")
+    await asyncio.sleep(DOUBLE_TAP)
     await sen.press("Xóa hẳn")
     await sen.sees("Lời nói sau lúc đó không được ghi.")
     await turn.erased()

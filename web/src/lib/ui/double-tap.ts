@@ -5,6 +5,7 @@ const WITHIN_PX = 32;
 
 /** Call it with a click: further clicks at the same place reach nothing for a moment. */
 export function ignoreSecondTap(first: MouseEvent) {
+  if (!first.detail) return; // a key, which has no place
   function filter(next: MouseEvent) {
     // By the events' own times: a slow phone may handle the second tap much later.
     const soon = next.timeStamp - first.timeStamp < WITHIN_MS;
