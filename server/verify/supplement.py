@@ -209,7 +209,7 @@ def check_pieces(
     if newer := [one for one in pieces if rule.has_newer_key(one)]:
         findings.note(
             f"Lời gửi sau ký bằng khóa mới được đăng ký sau lúc nói: {_describe(newer, names)}. "
-            "Nên hỏi lại người nói."
+            "Có thể do người nói đổi máy; nên hỏi lại."
         )
     if doubled := [one for one in late_segments(pieces, manifest) if _overlaps_live_sound(one)]:
         findings.note(
