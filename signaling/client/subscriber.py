@@ -115,7 +115,7 @@ class Subscriber:
             self.request_keyframe(sid)
 
     def take_batch(self, message: bytes, sink: BatchSink) -> None:
-        """A message of the direct feed. It loses nothing, so there are no NACKs and reports."""
+        """A message of the direct feed. No network is involved: no NACKs and no reports."""
         self._feed, sent = self._feed or FeedLag(), feed.sent_ns(message)
         waited, now = self._feed.note(sent, time.monotonic_ns()), now_ns()
         batch = feed.parse(message, now - waited - sent)
