@@ -277,6 +277,8 @@ def as_table(found: Mapping[str, Any]) -> str:
     lines = [f"| sessions | {' | '.join(map(str, sizes))} |", "|---" * (len(sizes) + 1) + "|"]
     lines.append(f"| runs | {' | '.join(str(len(runs)) for runs in sizes.values())} |")
     for name, path in ROWS.items():
+        if all(path[0] not in run for run in found["runs"]):
+            continue  # not measured
         cells = (spread([_figure(run, path) for run in runs], "g") for runs in sizes.values())
         lines.append(f"| {name} | {' | '.join(cells).replace('inf', 'never')} |")
     return "\n".join(lines)
