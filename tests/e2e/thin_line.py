@@ -2,13 +2,12 @@
 WebSockets, passes through one relay."""
 
 import asyncio
+import base64
 import subprocess
 from collections.abc import AsyncIterator
 from contextlib import AsyncExitStack, asynccontextmanager
 from dataclasses import dataclass
 from pathlib import Path
-
-import numpy as np
 
 from server.demo.headless import HeadlessMember
 from tests.bench import speech
@@ -32,6 +31,8 @@ THROUGH_RELAY = r"""port => {
     return setRemoteDescription.call(this, { type, sdp });
   };
 }"""
+# The samples return as one string. Playwright takes half a second to parse them as a list, and the
+# relay, which shares its event loop, would forward nothing meanwhile.
 RECORD = """async ([rate, seconds]) => {
   const context = new AudioContext({ sampleRate: rate }), heard = [];
   const ear = context.createScriptProcessor(8192, 1, 1);
@@ -41,7 +42,8 @@ RECORD = """async ([rate, seconds]) => {
   await new Promise(done => ear.onaudioprocess = ({ inputBuffer }) =>
     heard.push(...inputBuffer.getChannelData(0)) >= rate * seconds && done());
   await context.close();
-  return heard;
+  const pcm = Int16Array.from(heard, sample => Math.max(-1, Math.min(1, sample)) * 32767);
+  return btoa(Array.from(new Uint8Array(pcm.buffer), byte => String.fromCharCode(byte)).join(''));
 }"""
 
 
@@ -68,8 +70,9 @@ class Session:
 
     async def understood(self, seconds: float) -> float:
         """STOI of what the member hears from now on."""
-        heard = await self.member.page.evaluate(RECORD, [speech.RATE, seconds])
-        return await asyncio.to_thread(speech.understood, self.spoken, np.array(heard)) or 0.0
+        pcm = await self.member.page.evaluate(RECORD, [speech.RATE, seconds])
+        heard = speech.from_pcm(base64.b64decode(pcm))
+        return await asyncio.to_thread(speech.understood, self.spoken, heard) or 0.0
 
 
 def _film(path: Path) -> None:
