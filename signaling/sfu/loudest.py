@@ -1,7 +1,9 @@
 """Selects the loudest voices for a link that cannot carry all of them. Pure.
 
 The choice is made at each packet. One voice more than the limit may be sent for a moment, so that
-the beginning of a sentence is heard before it is known who goes on speaking.
+the beginning of a sentence is heard before it is known who goes on speaking. A voice that has
+lately talked on beside another counts as background, and gets no such trial: one trial after
+another would overload the link.
 """
 
 from __future__ import annotations
@@ -12,6 +14,7 @@ from dataclasses import dataclass
 SPEECH = 50  # -dBov: louder than this may be speech
 PAUSE = 0.4  # seconds without speech after which a new sentence begins
 TRIAL = 1.0  # seconds for which a new voice is sent beyond the limit
+BACKOFF = 10.0  # seconds for which a voice counts as background
 SMOOTHING = 0.3  # seconds over which power is averaged
 ADVANTAGE = 4.0  # times the power, 6 dB, that a voice needs to displace another
 PREFERENCE = 8.0  # the same to displace a preferred voice, or to keep it out: 9 dB
@@ -24,6 +27,7 @@ class Voice:
 
     preferred: bool = False  # by the subscriber, as that of whoever has the floor
     began: float = -math.inf  # its latest sentence
+    lost: float = -math.inf  # when it last spoke, and another voice was sent instead
     _spoke: float = -math.inf
     _power: float = 0.0
     _at: float = -math.inf
@@ -42,13 +46,19 @@ class Voice:
     def speaks(self, now: float) -> bool:
         return now - self._spoke < PAUSE
 
+    def is_background(self, now: float) -> bool:
+        return not self.preferred and now - self.lost < BACKOFF
+
     def begins(self, now: float) -> bool:
         """Whether its sentence is young enough to be sent from the start, after another's trial."""
         return self.speaks(now) and now - self.began < TRIAL + PAUSE
 
     def needed_from(self, now: float) -> float:
         """The time of the oldest packet to send if this voice is selected now."""
-        return (self.began if self.begins(now) else now) - LEAD_IN
+        since = self.began if self.begins(now) else now
+        if self.is_background(now):
+            since = max(since, now - PAUSE)  # nothing that was said over the last speaker
+        return since - LEAD_IN
 
 
 class Loudest:
@@ -75,8 +85,12 @@ class Loudest:
             self._selected.append(voice)
         elif self._trial is None:
             new = voice.begins(now) and self._tried.get(voice, -math.inf) < voice.began
-            if new or self._beats(voice, self._weakest(now), now):
+            if (new and not voice.is_background(now)) or self._beats(
+                voice, self._weakest(now), now
+            ):
                 self._trial, self._tried[voice] = voice, now
+            elif voice.speaks(now):
+                voice.lost = now
         return voice in self
 
     def remove(self, voice: Voice) -> None:
@@ -87,12 +101,17 @@ class Loudest:
             self._trial = None
 
     def _judge(self, voice: Voice, now: float) -> None:
-        """Ends the trial when its time is over, or as soon as one of the two is silent."""
+        """Ends the trial when its time is over, one of the two is silent, or the weaker one is
+        background."""
         if len(self._selected) >= self.limit:
             weakest = self._weakest(now)
-            if weakest.speaks(now) and voice.speaks(now) and now - self._tried[voice] < TRIAL:
-                return
-            if self._beats(voice, weakest, now):
+            wins = self._beats(voice, weakest, now)
+            if weakest.speaks(now) and voice.speaks(now):
+                loser = weakest if wins else voice
+                if now - self._tried[voice] < TRIAL and not loser.is_background(now):
+                    return
+                loser.lost = now
+            if wins:
                 self._selected.remove(weakest)
         if len(self._selected) < self.limit:
             self._selected.append(voice)

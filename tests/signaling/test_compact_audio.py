@@ -210,6 +210,37 @@ def test_the_floor_displaces_a_television_but_its_own_noise_no_voice(
     assert heard(call, call.microphone, 22, 28) == 1 - share
 
 
+def sentences(seed: int, level: int) -> Callable[[float], int]:
+    """Of 1 to 3 s, with pauses of half a second to one."""
+    chance, levels = random.Random(seed), list[int]()
+    for _ in range(60):
+        levels += [level] * chance.randint(50, 150) + [NOISE] * chance.randint(23, 50)
+    return lambda at: levels[int(at * 50)]
+
+
+@pytest.mark.parametrize("level", [LOUD + 2, LOUD + 17])
+def test_talk_near_two_open_microphones_leaves_the_link_to_the_floor(level: int) -> None:
+    call, floor = narrow(listener(), loss=0), sentences(1, LOUD)
+    call.microphone.level = lambda: floor(call.time)
+    call.downlink.set_preference("TR_a", VideoPreference(frames=10, priority=1))
+    for number in (2, 3):
+        add_voice(call, sentences(number, level), number)
+    call.run(20)
+    assert rate(call, 63) < 40_000, "votes need room too"
+    times = {number: at - call.start for number, at in call.microphone.sent.items()}
+    said = {number for number, at in times.items() if 20 < at < 80 and floor(at) == LOUD}
+    assert set() < said <= call.viewer.heard.keys()
+
+
+def test_who_interrupted_in_vain_is_heard_to_begin_once_the_speaker_stops() -> None:
+    call = narrow(listener(), loss=0)
+    call.microphone.level = lambda: LOUD if call.time < 25 else NOISE
+    second = add_voice(call, lambda at: LOUD if 20 <= at < 22 or at >= 25 else NOISE, 1)
+    call.run(30)
+    assert heard(call, second, 21.2, 22) == 0
+    assert heard(call, second, 24.95, 28) == 1
+
+
 def test_a_faint_voice_displaces_fainter_ones() -> None:
     call = listener()
     for number in (1, 2):
