@@ -6,6 +6,7 @@ import { blockAt, RATE } from '$lib/late-speech/pcm';
 import { spansOf } from '$lib/late-speech/plan';
 import { speechSessions } from '$lib/late-speech/sessions.svelte';
 import { merge, subtract, total } from '$lib/late-speech/spans';
+import { SpeechStore } from '$lib/late-speech/store';
 import { makeKey, saveKey } from '$lib/session/keys';
 import type { LiveSession } from '$lib/session/live.svelte';
 import { settle } from './server';
@@ -142,6 +143,28 @@ test('at the deadline it is erased, also offline, and the member is told', async
   expect(disk.size).toBe(1);
   await pass(60);
   expect([disk.size, kept().offered, kept().outcome]).toEqual([0, [], 'lapsed']);
+});
+
+test('a second tab that needs none of the sound it knows leaves newer sound alone', async () => {
+  const [speaking, other] = [new SpeechStore('tabs'), new SpeechStore('tabs')];
+  speaking.add(blockAt(0, new Int16Array(RATE)));
+  await speaking.load().then(() => other.load());
+  speaking.add(blockAt(1000, new Int16Array(RATE)));
+  await speaking.load().then(() => other.remove(() => true));
+  await speaking.load();
+  expect(speaking.blocks.map((block) => block.start)).toEqual([1000]);
+  await speaking.clear();
+});
+
+test('the press counts on a disk that has filled since an earlier choice', async () => {
+  const [files] = disk.values();
+  files!.set('/choices', Response.json({ approved: [], discarded: [] }));
+  files!.set = () => {
+    throw new DOMException('full', 'QuotaExceededError');
+  };
+  await kept().approve();
+  await until(() => kept().outcome === 'sent');
+  expect(merge(spansOf(server.received))).toEqual([HOLE]);
 });
 
 test('beyond ten minutes nothing more is kept', () => {

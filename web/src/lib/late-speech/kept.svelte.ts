@@ -80,7 +80,7 @@ export class KeptSpeech {
 
   async erase() {
     this.offered = this.due = [];
-    await this.#store.remove(() => true);
+    await this.#store.clear();
   }
 
   close() {

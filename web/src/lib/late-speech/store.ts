@@ -7,11 +7,15 @@ import type { Choices } from './plan';
 
 const CHOICES = '/choices';
 const pathOf = (block: Block) => `/${block.start}`;
+const pathsIn = async (cache: Cache | null) =>
+  (await cache?.keys())?.map(({ url }) => new URL(url).pathname) ?? [];
 
 export class SpeechStore {
   blocks: Block[] = [];
   choices: Choices = { approved: [], discarded: [] };
   #written = new WeakSet<Block>();
+  /** The cache has older choices than these. */
+  #unsaved = false;
   #queue: Promise<unknown> = Promise.resolve();
 
   constructor(readonly name: string) {}
@@ -25,28 +29,40 @@ export class SpeechStore {
   }
 
   choose(choices: Choices) {
-    return this.#inTurn(() => {
+    return this.#inTurn(async () => {
       this.choices = choices;
-      return this.#put(CHOICES, JSON.stringify(choices));
+      this.#unsaved = true;
+      await this.#put(CHOICES, JSON.stringify(choices));
+      this.#unsaved = false;
     });
   }
 
-  /** The cache goes with the last block. */
+  /** The cache goes with the last block, which may be one that another tab has just written. */
   remove(which: (block: Block) => boolean) {
     return this.#inTurn(async () => {
       const removed = this.blocks.filter(which);
       this.blocks = this.blocks.filter((block) => !which(block));
-      if (!this.blocks.length) return caches.delete(this.name);
-      const cache = await caches.open(this.name);
-      return Promise.all(removed.map((block) => cache.delete(pathOf(block))));
+      const cache = await this.#existing();
+      await Promise.all(removed.map((block) => cache?.delete(pathOf(block))));
+      if (this.blocks.length) return;
+      if ((await pathsIn(cache)).every((path) => path === CHOICES)) await caches.delete(this.name);
+    });
+  }
+
+  /** Erases everything, whichever tab wrote it. */
+  clear() {
+    return this.#inTurn(() => {
+      this.blocks = [];
+      return caches.delete(this.name);
     });
   }
 
   /** Follows what an earlier visit or another tab has written and erased. */
   load() {
     return this.#inTurn(async () => {
-      const cache = (await caches.has(this.name)) ? await caches.open(this.name) : null;
-      const paths = new Set((await cache?.keys())?.map(({ url }) => new URL(url).pathname));
+      const cache = await this.#existing();
+      const paths = new Set(await pathsIn(cache));
+      if (this.#unsaved) paths.delete(CHOICES);
       this.blocks = this.blocks.filter((one) => paths.has(pathOf(one)) || !this.#written.has(one));
       for (const block of this.blocks) paths.delete(pathOf(block));
       for (const path of paths) {
@@ -59,6 +75,10 @@ export class SpeechStore {
         }
       }
     });
+  }
+
+  async #existing() {
+    return (await caches.has(this.name)) ? caches.open(this.name) : null;
   }
 
   async #put(path: string, body: BodyInit) {
