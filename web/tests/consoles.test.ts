@@ -354,5 +354,7 @@ describe('a recording', () => {
     const gone = { ...turn, kind: 'presence' as const, at_ms: 20 };
     const marks = [turn, gone, { ...gone, at_ms: 60 }, { ...gone, person: 'p05' }];
     expect(pointsOf({ ...recording(), marks })).toEqual([gone]);
+    const lost = { ...turn, kind: 'lost' as const, at_ms: 15 };
+    expect(pointsOf({ ...recording(), marks: [...marks, lost] })).toEqual([lost]);
   });
 });

@@ -12,7 +12,6 @@
   let { player }: { player: Player } = $props();
   const t = texts(desk);
   const points = $derived(pointsOf(player.recording));
-  const started = $derived(Date.parse(player.recording.started_at));
 </script>
 
 <section aria-labelledby="points-title">
@@ -25,7 +24,7 @@
       {#each points as mark, i (i)}
         <li>
           <p>
-            <b>{clockSeconds(new Date(started + mark.at_ms))}</b>
+            <b>{clockSeconds(player.when(mark.at_ms))}</b>
             {#if mark.kind === 'vote' && mark.detail}
               {mark.detail} <span class="meta">{mark.label}</span>
             {:else}{mark.label}{#if mark.detail}: {mark.detail}{/if}{/if}

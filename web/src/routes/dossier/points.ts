@@ -10,13 +10,21 @@ export function pointsOf(recording: Recording): TimelineMark[] {
         turn.at_ms < at_ms &&
         at_ms <= (turn.end_ms ?? Infinity),
     );
+  const hasSpeechMark = (away: TimelineMark) =>
+    recording.marks.some(
+      ({ kind, person, at_ms, end_ms }) =>
+        (kind === 'late' || kind === 'lost') &&
+        person === away.person &&
+        at_ms <= (away.end_ms ?? Infinity) &&
+        away.at_ms <= (end_ms ?? at_ms),
+    );
   return recording.marks
     .filter(
       (mark) =>
         mark.kind === 'incident' ||
         mark.kind === 'late' ||
         mark.kind === 'lost' ||
-        (mark.kind === 'presence' && interruptsTurn(mark)) ||
+        (mark.kind === 'presence' && interruptsTurn(mark) && !hasSpeechMark(mark)) ||
         mark.kind === 'reserved' ||
         (mark.kind === 'vote' && ['refused', 'failed', 'void'].includes(mark.outcome ?? '')),
     )
