@@ -5,8 +5,8 @@ from datetime import UTC, datetime, timedelta
 
 from recording.playback import PlaybackTrack, Timeline
 from server.base.texts import say
-from server.base.times import epoch_ms
 from server.meeting.live.context import person_of
+from server.recordings.drops import late_marks, lost_marks
 from server.recordings.models import (
     PaperShowing,
     Recording,
@@ -18,13 +18,9 @@ from server.session.law.checkpoint import RecordingGap
 from server.session.log.outage_reasons import reason_text
 from server.session.log.state import Interval, Item, Member, Motion, MotionStage, State
 from server.session.view.agenda_models import ShownPlace
-from server.verify.session_times import Span, clip_spans, merge_spans, subtract_spans
-from server.verify.supplement import TRACK_PREFIX
 
 THUMBNAIL = "thumbnail.jpg"
 MAX_SPEECH_GAP_MS = 3000
-MAX_PIECE_GAP_MS = 300
-SHORTEST_LOSS_MS = 3000  # an officer is not sent to every missing word
 
 
 def recording_of(state: State, timeline: Timeline, base: str) -> Recording:
@@ -157,85 +153,6 @@ def speech_marks(timeline: Timeline, state: State, clock: RecordingClock) -> Ite
                 detail="",
                 person=member.line.id if member else None,
             )
-
-
-def late_marks(timeline: Timeline, state: State) -> Iterable[TimelineMark]:
-    """Yield a marker for each stretch of speech that its speaker sent later."""
-    for track in filter(is_late_track, timeline.tracks):
-        person = person_of(track.participant)
-        live = merge_spans(
-            (one.start_ms + a, one.start_ms + b) for one in track.segments for a, b in one.silenced
-        )
-        for begin, end in merge_spans(subtract_spans(_spans(track), live), MAX_PIECE_GAP_MS):
-            yield TimelineMark(
-                at_ms=round(begin) - timeline.start_ms,
-                end_ms=round(end) - timeline.start_ms,
-                kind="late",
-                label=say("recordings.late.mark", name=state.name(person)),
-                detail=late_reason(state, begin, end),
-                person=person,
-            )
-
-
-def lost_marks(timeline: Timeline, state: State) -> Iterable[TimelineMark]:
-    """Yield a marker for each drop during a turn that no late speech fills."""
-    for turn in state.turns:
-        until = epoch_ms(turn.ended_at) if turn.ended_at else timeline.end_ms
-        during = _unfilled_drops(timeline, turn.person, epoch_ms(turn.began_at), until)
-        for begin, end in subtract_spans(during, recorder_gaps(state)):
-            if end - begin >= SHORTEST_LOSS_MS:
-                name, seconds = state.name(turn.person), round((end - begin) / 1000)
-                yield TimelineMark(
-                    at_ms=round(begin) - timeline.start_ms,
-                    end_ms=round(end) - timeline.start_ms,
-                    kind="lost",
-                    label=say("recordings.late.lost", name=name, seconds=seconds),
-                    detail="",
-                    person=turn.person,
-                )
-
-
-def _unfilled_drops(timeline: Timeline, person: str, begin: int, end: int) -> list[Span]:
-    """When an open microphone of that person sent nothing during a turn. In epoch milliseconds."""
-    tracks = [
-        one
-        for one in timeline.tracks
-        if one.source == "microphone" and person_of(one.participant) == person
-    ]
-    names = {one.track for one in tracks}
-    drops = [(gap.from_ms, gap.to_ms) for gap in timeline.gaps if gap.track in names]
-    # The manifest has no gap for a track that never came back.
-    live = [one for track in tracks if not is_late_track(track) for one in track.segments]
-    during = [one for one in live if begin - one.duration_ms < one.start_ms < end]
-    for last in during:
-        back = min((one.start_ms for one in during if one.start_ms > last.start_ms), default=end)
-        if last.closed == "stalled" or (last.closed == "ended" and back < end):
-            drops.append((last.start_ms, back))
-    sound = merge_spans(span for track in tracks for span in _spans(track))
-    return subtract_spans(clip_spans(merge_spans(drops), begin, end), sound)
-
-
-def _spans(track: PlaybackTrack) -> list[Span]:
-    return merge_spans((one.start_ms, one.start_ms + one.duration_ms) for one in track.segments)
-
-
-def is_late_track(track: PlaybackTrack) -> bool:
-    return track.track.startswith(TRACK_PREFIX)
-
-
-def late_reason(state: State, from_ms: float, to_ms: float) -> str:
-    """While the recorder was down, nobody knows whether the cell heard the speaker."""
-    down = sum(b - a for a, b in clip_spans(recorder_gaps(state), from_ms, to_ms))
-    mostly = 2 * down > to_ms - from_ms
-    return say("recordings.late.unrecorded" if mostly else "recordings.late.unheard")
-
-
-def recorder_gaps(state: State) -> list[Span]:
-    """In epoch milliseconds."""
-    return merge_spans(
-        (epoch_ms(gap.start), epoch_ms(gap.end) if gap.end else float("inf"))
-        for gap in state.recorder.gaps
-    )
 
 
 def gap_reason(reason: str) -> str:

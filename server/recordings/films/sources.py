@@ -10,9 +10,10 @@ from recording.playback import Timeline
 from server.base.errors import Conflict, NotFound, Unavailable
 from server.base.threads import in_thread_pool
 from server.recordings.committee.received import load_recording_index
+from server.recordings.drops import is_late_track
 from server.recordings.films.script import EditList
 from server.recordings.playback.reader import RecordingReader, open_recording
-from server.recordings.timeline import is_late_track, recording_of, segment_name
+from server.recordings.timeline import recording_of, segment_name
 from server.session.log.fold import fold
 from server.session.log.state import State
 from server.store.core import CoreServices

@@ -5,10 +5,10 @@ from collections.abc import Iterable, Iterator, Sequence
 from server.base.model import Done
 from server.base.threads import in_thread_pool
 from server.http.call import Call
+from server.recordings.drops import recorder_gaps
 from server.recordings.supplement.coverage import SHORTEST_DROP_MS, Coverage
 from server.recordings.supplement.intake import accept_piece, load_coverage
 from server.recordings.supplement.models import LatePiece, LateSpeech, SpeechSpan, UnheardSpeech
-from server.recordings.timeline import recorder_gaps
 from server.session.log.state import State
 from server.verify.session_times import Span, clip_spans, subtract_spans
 from server.verify.supplement import supplied_times

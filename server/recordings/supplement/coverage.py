@@ -7,6 +7,7 @@ from collections.abc import Mapping, Sequence
 from dataclasses import dataclass
 
 from recording.manifest import Record
+from server.recordings.drops import cut_off
 from server.verify.session_times import Span, clip_spans, merge_spans, subtract_spans
 from server.verify.speaking_times import recorded_times, segment_times
 from server.verify.supplement import MAX_OVERLAP_MS, Piece, PieceRule, supplied_times
@@ -45,18 +46,9 @@ class Coverage:
         return [(begin, end) for begin, end in found if end - begin >= SHORTEST_DROP_MS]
 
     def _cut_off(self, person: str) -> list[Span]:
-        """The holes that began while the microphone was open."""
-        recorded = self._recorded(person)
-        begins, ends = {begin for begin, _ in recorded}, {end for _, end in recorded}
         segments = (one for one in self.records.get(person, ()) if one["type"] == "segment")
         closed = {segment_times(one)[1]: one["closed"] for one in segments}
-        return [
-            (begin, end)
-            for begin, end in self._holes(person)
-            if begin in ends
-            and closed.get(begin) != "muted"
-            and (closed.get(begin) != "ended" or end in begins)  # they joined again
-        ]
+        return cut_off(self._holes(person), self._recorded(person), closed)
 
     def expects_more(self) -> bool:
         """Whether a device may yet send speech that was lost in a drop."""

@@ -8,7 +8,7 @@ from server.base.shortening import shorten
 from server.base.texts import say
 from server.base.times import epoch_ms
 from server.meeting.live.context import person_of
-from server.recordings.timeline import late_reason
+from server.recordings.drops import late_reason
 from server.recordings.transcription.cues import classify_utterance
 from server.recordings.transcription.models import SpokenLine, Transcript, Utterance
 from server.recordings.transcription.names import Capitaliser, apply_name_corrections

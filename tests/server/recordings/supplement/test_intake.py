@@ -60,6 +60,13 @@ async def test_the_player_marks_the_drops_that_nothing_fills(turn: Turn) -> None
     assert lost[0]["label"] == "Bản ghi thiếu 5 giây tiếng của đồng chí Đảng viên 04"
 
 
+async def test_a_segment_that_is_still_open_is_not_marked_as_lost(turn: Turn) -> None:
+    turn.live(0, counting(0, 18))
+    await turn.over(18)
+    marks = ok(await turn.sitting.ask("p01", "recording"))["marks"]
+    assert {one["kind"] for one in marks} & {"floor", "lost"} == {"floor"}
+
+
 async def test_a_stopped_recorder_is_not_reported_as_an_unheard_speaker(turn: Turn) -> None:
     turn.live(0, counting(0, 1))
     turn.sitting.meeting.recorder_stops().recorder_returns()

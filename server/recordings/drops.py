@@ -1,0 +1,118 @@
+"""Drops in a speaker's sound, and the player's markers for late and lost speech. Pure.
+
+Spans are in epoch milliseconds.
+"""
+
+from collections import defaultdict
+from collections.abc import Iterable, Mapping, Sequence
+
+from recording.playback import PlaybackSegment, PlaybackTrack, Timeline
+from server.base.texts import say
+from server.base.times import epoch_ms
+from server.meeting.live.context import person_of
+from server.recordings.models import TimelineMark
+from server.session.log.state import State
+from server.verify.session_times import Span, clip_spans, merge_spans, subtract_spans
+from server.verify.supplement import TRACK_PREFIX
+
+MAX_PIECE_GAP_MS = 300
+SHORTEST_LOSS_MS = 3000  # an officer is not sent to every missing word
+
+
+def cut_off(
+    holes: Sequence[Span], recorded: Sequence[Span], closed: Mapping[float, str]
+) -> list[Span]:
+    """The holes that began while the microphone was open. `closed`: why each segment ended, by
+    the time of its end."""
+    begins, ends = {begin for begin, _ in recorded}, {end for _, end in recorded}
+    return [
+        (begin, end)
+        for begin, end in holes
+        if begin in ends
+        and closed.get(begin) != "muted"
+        and (closed.get(begin) != "ended" or end in begins)  # they joined again
+    ]
+
+
+def late_marks(timeline: Timeline, state: State) -> Iterable[TimelineMark]:
+    """Yield a marker for each stretch of speech that its speaker sent later."""
+    for track in filter(is_late_track, timeline.tracks):
+        person = person_of(track.participant)
+        live = merge_spans(
+            (one.start_ms + a, one.start_ms + b) for one in track.segments for a, b in one.silenced
+        )
+        audible = subtract_spans(_spans(track.segments), live)
+        for begin, end in merge_spans(audible, MAX_PIECE_GAP_MS):
+            yield TimelineMark(
+                at_ms=round(begin) - timeline.start_ms,
+                end_ms=round(end) - timeline.start_ms,
+                kind="late",
+                label=say("recordings.late.mark", name=state.name(person)),
+                detail=late_reason(state, begin, end),
+                person=person,
+            )
+
+
+def lost_marks(timeline: Timeline, state: State) -> Iterable[TimelineMark]:
+    """Yield a marker for each drop during a turn that no late speech fills."""
+    turns = defaultdict[str, list[Span]](list)
+    for turn in state.turns:
+        until = epoch_ms(turn.ended_at) if turn.ended_at else timeline.end_ms
+        turns[turn.person].append((epoch_ms(turn.began_at), until))
+    recorder_down = recorder_gaps(state)
+    for person, spans in turns.items():
+        drops = _unfilled_drops(timeline, person, spans)
+        for begin, end in subtract_spans(drops, recorder_down):
+            if end - begin >= SHORTEST_LOSS_MS:
+                name, seconds = state.name(person), round((end - begin) / 1000)
+                yield TimelineMark(
+                    at_ms=round(begin) - timeline.start_ms,
+                    end_ms=round(end) - timeline.start_ms,
+                    kind="lost",
+                    label=say("recordings.late.lost", name=name, seconds=seconds),
+                    detail="",
+                    person=person,
+                )
+
+
+def _unfilled_drops(timeline: Timeline, person: str, turns: Sequence[Span]) -> list[Span]:
+    """When an open microphone of that person sent nothing during these turns."""
+    tracks = [
+        one
+        for one in timeline.tracks
+        if one.source == "microphone" and person_of(one.participant) == person
+    ]
+    live = [one for track in tracks if not is_late_track(track) for one in track.segments]
+    recorded = _spans(live)
+    closed: dict[float, str] = {one.start_ms + one.duration_ms: one.closed for one in live}
+    if closed and closed[max(closed)] == "cut":  # the next segment is still being written
+        turns = clip_spans(turns, 0, max(closed))
+    holes, names = subtract_spans(turns, recorded), {one.track for one in tracks}
+    # A gap of the manifest also covers a drop that began before the turn.
+    gaps = (gap for gap in timeline.gaps if gap.track in names)
+    stated = (part for gap in gaps for part in clip_spans(holes, gap.from_ms, gap.to_ms))
+    drops = merge_spans([*cut_off(holes, recorded, closed), *stated])
+    late = _spans(one for track in filter(is_late_track, tracks) for one in track.segments)
+    return subtract_spans(drops, late)
+
+
+def _spans(segments: Iterable[PlaybackSegment]) -> list[Span]:
+    return merge_spans((one.start_ms, one.start_ms + one.duration_ms) for one in segments)
+
+
+def is_late_track(track: PlaybackTrack) -> bool:
+    return track.track.startswith(TRACK_PREFIX)
+
+
+def late_reason(state: State, from_ms: float, to_ms: float) -> str:
+    """While the recorder was down, nobody knows whether the cell heard the speaker."""
+    down = sum(b - a for a, b in clip_spans(recorder_gaps(state), from_ms, to_ms))
+    mostly = 2 * down > to_ms - from_ms
+    return say("recordings.late.unrecorded" if mostly else "recordings.late.unheard")
+
+
+def recorder_gaps(state: State) -> list[Span]:
+    return merge_spans(
+        (epoch_ms(gap.start), epoch_ms(gap.end) if gap.end else float("inf"))
+        for gap in state.recorder.gaps
+    )
