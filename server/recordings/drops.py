@@ -34,6 +34,12 @@ def cut_off(
     ]
 
 
+def until_muted(drops: Iterable[Span], state: State, person: str) -> list[Span]:
+    """Ends each drop where the chair muted its speaker: from then on, no sound was due."""
+    mutes = [epoch_ms(at) for who, at in state.microphone_mutes if who == person]
+    return [(begin, min([end, *(at for at in mutes if at >= begin)])) for begin, end in drops]
+
+
 def late_marks(timeline: Timeline, state: State) -> Iterable[TimelineMark]:
     """Yield a marker for each stretch of speech that its speaker sent later."""
     for track in filter(is_late_track, timeline.tracks):
@@ -61,7 +67,7 @@ def lost_marks(timeline: Timeline, state: State) -> Iterable[TimelineMark]:
         turns[turn.person].append((epoch_ms(turn.began_at), until))
     recorder_down = recorder_gaps(state)
     for person, spans in turns.items():
-        drops = _unfilled_drops(timeline, person, spans)
+        drops = _unfilled_drops(timeline, state, person, spans)
         for begin, end in subtract_spans(drops, recorder_down):
             if end - begin >= SHORTEST_LOSS_MS:
                 name, seconds = state.name(person), round((end - begin) / 1000)
@@ -75,7 +81,9 @@ def lost_marks(timeline: Timeline, state: State) -> Iterable[TimelineMark]:
                 )
 
 
-def _unfilled_drops(timeline: Timeline, person: str, turns: Sequence[Span]) -> list[Span]:
+def _unfilled_drops(
+    timeline: Timeline, state: State, person: str, turns: Sequence[Span]
+) -> list[Span]:
     """When an open microphone of that person sent nothing during these turns."""
     tracks = [
         one
@@ -93,7 +101,7 @@ def _unfilled_drops(timeline: Timeline, person: str, turns: Sequence[Span]) -> l
     stated = (part for gap in gaps for part in clip_spans(holes, gap.from_ms, gap.to_ms))
     drops = merge_spans([*cut_off(holes, recorded, closed), *stated])
     late = _spans(one for track in filter(is_late_track, tracks) for one in track.segments)
-    return subtract_spans(drops, late)
+    return subtract_spans(until_muted(drops, state, person), late)
 
 
 def _spans(segments: Iterable[PlaybackSegment]) -> list[Span]:

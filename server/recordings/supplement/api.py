@@ -5,7 +5,7 @@ from collections.abc import Iterable, Iterator, Sequence
 from server.base.model import Done
 from server.base.threads import in_thread_pool
 from server.http.call import Call
-from server.recordings.drops import recorder_gaps
+from server.recordings.drops import recorder_gaps, until_muted
 from server.recordings.supplement.coverage import SHORTEST_DROP_MS, Coverage
 from server.recordings.supplement.intake import accept_piece, load_coverage
 from server.recordings.supplement.models import LatePiece, LateSpeech, SpeechSpan, UnheardSpeech
@@ -33,7 +33,7 @@ async def receive_late_piece(call: Call[LatePiece]) -> Done:
 def _late_speech(coverage: Coverage, state: State, person: str) -> LateSpeech:
     gaps = clip_spans(recorder_gaps(state), 0, coverage.now_ms)
     speakers = coverage.rule.allowed if person in (state.chair, state.secretary) else [person]
-    unheard = (one for speaker in speakers for one in _unheard(coverage, speaker, gaps))
+    unheard = (one for speaker in speakers for one in _unheard(coverage, state, speaker, gaps))
     return LateSpeech(
         now_ms=coverage.now_ms,
         missing=_listed(coverage.missing(person)),
@@ -45,9 +45,11 @@ def _late_speech(coverage: Coverage, state: State, person: str) -> LateSpeech:
     )
 
 
-def _unheard(coverage: Coverage, person: str, gaps: Sequence[Span]) -> Iterator[UnheardSpeech]:
+def _unheard(
+    coverage: Coverage, state: State, person: str, gaps: Sequence[Span]
+) -> Iterator[UnheardSpeech]:
     supplied = supplied_times(coverage.pieces, person)
-    for begin, end in subtract_spans(coverage.drops(person), gaps):
+    for begin, end in subtract_spans(until_muted(coverage.drops(person), state, person), gaps):
         if end - begin >= SHORTEST_DROP_MS:
             yield UnheardSpeech(
                 person=person,

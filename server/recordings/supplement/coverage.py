@@ -25,6 +25,7 @@ class Coverage:
     written_ms: int  # the recorder has written all that it received until then
     now_ms: int
     disconnected: Mapping[str, Sequence[Span]]  # by person, as the log has it
+    turns: Mapping[str, Sequence[Span]]  # whole: a speaker may unmute after the chair's mute
 
     def settled_ms(self, person: str) -> int:
         """Until when it is known what the recorder has of that person."""
@@ -48,7 +49,8 @@ class Coverage:
     def _cut_off(self, person: str) -> list[Span]:
         segments = (one for one in self.records.get(person, ()) if one["type"] == "segment")
         closed = {segment_times(one)[1]: one["closed"] for one in segments}
-        return cut_off(self._holes(person), self._recorded(person), closed)
+        holes = self._unrecorded(person, self.turns.get(person, ()))
+        return cut_off(holes, self._recorded(person), closed)
 
     def expects_more(self) -> bool:
         """Whether a device may yet send speech that was lost in a drop."""
@@ -70,8 +72,11 @@ class Coverage:
         return recorded_times(self.records.get(person, ()), person)
 
     def _holes(self, person: str) -> list[Span]:
-        allowed = clip_spans(self.rule.allowed.get(person, ()), 0, self.settled_ms(person))
-        return subtract_spans(merge_spans(allowed), self._recorded(person))
+        return self._unrecorded(person, self.rule.allowed.get(person, ()))
+
+    def _unrecorded(self, person: str, spans: Sequence[Span]) -> list[Span]:
+        settled = clip_spans(spans, 0, self.settled_ms(person))
+        return subtract_spans(merge_spans(settled), self._recorded(person))
 
     def _not_supplied(self, person: str, holes: Sequence[Span]) -> list[Span]:
         left = subtract_spans(holes, supplied_times(self.pieces, person))

@@ -33,6 +33,7 @@ from server.verify import supplement
 from server.verify.chain import VerifiedEntry
 from server.verify.recordings import person_of
 from server.verify.session_times import Span
+from server.verify.speaking_times import speaking_times
 from voting.errors import MalformedStatement
 from voting.signing import from_base64url
 
@@ -64,7 +65,9 @@ def _coverage(directory: Path, entries: Sequence[Entry], written_ms: int, now_ms
     if records is None:
         rule.allowed.clear()
     pieces = load_supplement(directory).pieces
-    return Coverage(rule, by_person, pieces, written_ms, now_ms, _disconnections(log, now_ms))
+    turns = speaking_times([entry for entry in log if entry.type != "muted"])
+    disconnected = _disconnections(log, now_ms)
+    return Coverage(rule, by_person, pieces, written_ms, now_ms, disconnected, turns)
 
 
 def _disconnections(log: Sequence[VerifiedEntry], now_ms: int) -> dict[str, list[Span]]:

@@ -47,6 +47,8 @@ def apply_item_event(state: State, logged: LoggedEvent) -> State | None:
         case e.AllMuted() as order:
             return replace(state, all_muted=(logged.seq, order))
         case e.Muted(person, source):
+            if source == "microphone":
+                state = replace(state, microphone_mutes=(*state.microphone_mutes, (person, now)))
             return replace(state, muted={**state.muted, (person, source): logged.seq})
         case _:
             return None

@@ -433,6 +433,7 @@ class State:
     all_muted: tuple[int, AllMuted] | None = None  # the last such order, with its entry's number
     # By person and source: the number of the last entry that muted it.
     muted: Mapping[tuple[str, str], int] = field(default_factory=dict)
+    microphone_mutes: tuple[tuple[str, datetime], ...] = ()  # whom the chair muted, and when
     motions: Mapping[str, Motion] = field(default_factory=dict)
     drafts: Mapping[str, Draft] = field(default_factory=dict)  # by item; withdrawn ones too
     recorder: Recorder = field(default_factory=Recorder)

@@ -60,6 +60,17 @@ async def test_the_player_marks_the_drops_that_nothing_fills(turn: Turn) -> None
     assert lost[0]["label"] == "Bản ghi thiếu 5 giây tiếng của đồng chí Đảng viên 04"
 
 
+async def test_a_mute_ends_a_drop_and_hides_no_later_one(turn: Turn) -> None:
+    turn.live(0, counting(0, 2), end="stalled")
+    turn.sitting.meeting.wait(9).give("p01", "mute", person=SPEAKER, source="microphone")
+    turn.live(30, counting(30, 42), lost=(32, 40), end="muted")
+    await turn.over(40)
+    marks = ok(await turn.sitting.ask("p01", "recording"))["marks"]
+    lost = [(one["at_ms"] / 1000, one["end_ms"] / 1000) for one in marks if one["kind"] == "lost"]
+    assert lost == await turn.told("unheard", "p01") == [(2, 10), (32, 40)]
+    assert await turn.told("missing") == [(2, 10)]
+
+
 async def test_a_segment_that_is_still_open_is_not_marked_as_lost(turn: Turn) -> None:
     turn.live(0, counting(0, 18))
     await turn.over(18)
