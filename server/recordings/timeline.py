@@ -18,9 +18,11 @@ from server.session.law.checkpoint import RecordingGap
 from server.session.log.outage_reasons import reason_text
 from server.session.log.state import Interval, Item, Member, Motion, MotionStage, State
 from server.session.view.agenda_models import ShownPlace
+from server.verify.supplement import AFTER_CLOSE_MS
 
 THUMBNAIL = "thumbnail.jpg"
 MAX_SPEECH_GAP_MS = 3000
+LATE_SPEECH_PERIOD = timedelta(milliseconds=AFTER_CLOSE_MS)
 
 
 def recording_of(state: State, timeline: Timeline, base: str) -> Recording:
@@ -35,6 +37,7 @@ def recording_of(state: State, timeline: Timeline, base: str) -> Recording:
         thumbnail=f"{base}/{THUMBNAIL}" if timeline.ended and _pictures(timeline) else None,
         tracks=[_track(track, state, clock, base) for track in timeline.tracks if track.segments],
         showings=tuple(showings(state, clock)),
+        late_speech_until=state.ended_at and state.ended_at + LATE_SPEECH_PERIOD,
         marks=sorted(
             (
                 *marks(state, clock),

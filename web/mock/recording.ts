@@ -81,6 +81,7 @@ export function recording(): Recording {
     started_at: at('19:30:00'),
     duration_ms: minute(102),
     thumbnail: null,
+    late_speech_until: null,
     tracks: [
       ...speakers.flatMap(([person, name]) =>
         (['video', 'audio'] as const).map((kind) => ({

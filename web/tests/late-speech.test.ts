@@ -6,7 +6,7 @@ import { blockAt, cut, dated, PER_MS, RATE, resample } from '$lib/late-speech/pc
 import { firstOffer, firstPiece, holdsFloor, plan } from '$lib/late-speech/plan';
 import { intersect, merge, subtract, total, type Span } from '$lib/late-speech/spans';
 import { lengthOf } from '$texts/vi/late-speech';
-import { lastUnheard } from '../src/routes/chair/unheard';
+import { lastUnheard, unsentSpeakers } from '../src/routes/chair/unheard';
 import { seeded } from './seeded';
 
 const span = (start: number, end: number) => ({ start, end });
@@ -140,4 +140,13 @@ test('the chair is told of drops until they are read or the speaker has had the 
   expect(lastUnheard(late, turnAt(12_000), {})).toBeNull();
   late.unheard[0]!.sent_ms = 500;
   expect(lastUnheard(late, turnAt(0), {})).toMatchObject({ ms: 6000, sentMs: 500 });
+});
+
+test('after the close the chair is told whom to remind, until the deadline', () => {
+  const drop = { person: 'sen', from_ms: 0, to_ms: 9000, sent_ms: 4000, ongoing: false };
+  const sent = { ...drop, person: 'loi', sent_ms: 8800 };
+  const unheard = [drop, drop, sent, { ...drop, person: 'chair' }];
+  const told = (deadline_ms: number | null) =>
+    unsentSpeakers({ unheard, deadline_ms, now_ms: 50_000 }, 'chair');
+  expect([told(null), told(60_000), told(40_000)]).toEqual([[], ['sen'], []]);
 });

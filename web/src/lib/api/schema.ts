@@ -11933,6 +11933,11 @@ export interface components {
              */
             showings: components["schemas"]["PaperShowing"][];
             /**
+             * Late Speech Until
+             * @default null
+             */
+            late_speech_until: string | null;
+            /**
              * Elsewhere
              * @default []
              */
@@ -15490,6 +15495,11 @@ export interface components {
              * @default []
              */
             showings: components["schemas"]["PaperShowing"][];
+            /**
+             * Late Speech Until
+             * @default null
+             */
+            late_speech_until: string | null;
         };
         /**
          * RecordingCopy

@@ -30,6 +30,12 @@
     kept.inRoom = true;
     return () => (kept.inRoom = false);
   });
+  // The close sets a deadline, which a waiting offer must show at once.
+  const stage = $derived(live.view?.stage);
+  $effect(() => {
+    void stage;
+    return () => kept.alert();
+  });
   $effect(() => {
     if (media.cutOff) navigator.vibrate?.(400);
   });

@@ -61,6 +61,7 @@
   );
   const alone = $derived(narrow.current && (writing || long));
   const hasMedia = $derived(!ended && view.mode !== 'in_room');
+  const recorded = $derived(ended ? view.mode !== 'in_room' : isRecorded(view));
   let more = $state(false);
 
   // A panel that covers the stage gives way when the work changes.
@@ -83,7 +84,7 @@
 <div class={['console', { writes: writing }]}>
   <ConsoleHeader {controller} onleave={ended ? undefined : onleave} />
   <Warnings {controller} {live} />
-  {#if hasMedia && isRecorded(view) && view.contributions?.length}<Unheard {controller} />{/if}
+  {#if recorded && view.contributions?.length}<Unheard {controller} />{/if}
   {#if media}<OwnSpeech {live} {media} />{/if}
   <KeyChange {live} />
   {@render children()}

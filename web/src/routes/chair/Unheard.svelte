@@ -6,8 +6,9 @@
   import { resource } from '$lib/resource.svelte';
   import Button from '$lib/ui/Button.svelte';
   import { lengthOf, t } from '$texts/vi/late-speech';
+  import { isOver } from '../member/sessions';
   import type { ConsoleController } from './controller.svelte';
-  import { lastUnheard } from './unheard';
+  import { lastUnheard, unsentSpeakers } from './unheard';
 
   let { controller }: { controller: ConsoleController } = $props();
   const view = $derived(controller.view);
@@ -18,13 +19,23 @@
       ({ ended_at }) => !ended_at || controller.now - Date.parse(ended_at) < 20_000,
     ),
   );
-  const late = resource(() => get(`/api/sessions/${session}/late-speech`));
+  const ended = $derived(isOver(view));
+  const late = resource(() => {
+    void ended; // the close sets the deadline
+    return get(`/api/sessions/${session}/late-speech`);
+  });
+  const unsent = $derived(late.value ? unsentSpeakers(late.value, view.me) : []);
   const read = $state<Record<string, number>>({});
-  const drop = $derived(late.value && lastUnheard(late.value, view, read));
-  late.poll(() => (lately ? 5000 : !!drop && 20_000));
+  const drop = $derived(!ended && late.value && lastUnheard(late.value, view, read));
+  late.poll(() => (lately || unsent.length ? 5000 : !!drop && 20_000));
 </script>
 
-{#if drop && view.motion?.state !== 'open'}
+{#if unsent.length && late.value?.deadline_ms}
+  <Notice
+    title={t('chairUnsent', { names: unsent.map((one) => controller.name(one)).join(', ') })}
+    text={t('chairUnsentWhy', { time: clock(late.value.deadline_ms) })}
+  />
+{:else if drop && view.motion?.state !== 'open'}
   {@const { person, to, holdsFloor } = drop}
   {@const name = controller.name(person)}
   {@const row = controller.person(person)}

@@ -1,10 +1,22 @@
-/** Which speaker the chair is told was not heard. Pure. */
+/** Which speakers the chair is told were not heard. Pure. */
 import type { LateSpeech, SessionView } from '$lib/api/types';
 import { spansOf } from '$lib/late-speech/plan';
 import { total } from '$lib/late-speech/spans';
 
 /** After this the discussion has moved on. */
 const RECENT_MS = 10 * 60_000;
+/** Nobody is reminded of a word or two. */
+const UNSENT_MS = 3000;
+
+/** After the close and until the deadline: the other speakers whose drops are not filled. */
+export function unsentSpeakers(
+  { unheard, deadline_ms, now_ms }: Pick<LateSpeech, 'unheard' | 'deadline_ms' | 'now_ms'>,
+  me: SessionView['me'],
+): string[] {
+  if (!deadline_ms || now_ms > deadline_ms) return [];
+  const open = unheard.filter((one) => one.to_ms - one.from_ms - one.sent_ms >= UNSENT_MS);
+  return [...new Set(open.map((one) => one.person))].filter((person) => person !== me);
+}
 
 /** The last speaker with drops that ended after `read`, unless they have had the floor again. */
 export function lastUnheard(

@@ -3,15 +3,29 @@
   import Check from '@lucide/svelte/icons/check';
   import Play from '@lucide/svelte/icons/play';
   import { texts } from '$lib/i18n';
-  import { clockSeconds } from '$lib/i18n/format';
+  import { clock, clockSeconds } from '$lib/i18n/format';
   import Button from '$lib/ui/Button.svelte';
+  import ErrorText from '$lib/ui/ErrorText.svelte';
   import { desk } from '$texts/vi/desk';
   import type { Player } from './player.svelte';
   import { pointsOf } from './points';
 
-  let { player }: { player: Player } = $props();
+  interface Props {
+    player: Player;
+    /** Only by a press, because each opening of a recording is logged. */
+    onreload: () => void;
+    error: string;
+  }
+  let { player, onreload, error }: Props = $props();
   const t = texts(desk);
   const points = $derived(pointsOf(player.recording));
+  const until = $derived(Date.parse(player.recording.late_speech_until ?? ''));
+  const mayBeFilled = $derived(points.some((mark) => mark.kind === 'lost') && Date.now() < until);
+
+  function listen(at: number) {
+    player.listen(at);
+    document.querySelector('.viewer .player')?.scrollIntoView({ block: 'nearest' });
+  }
 </script>
 
 <section aria-labelledby="points-title">
@@ -21,6 +35,15 @@
   </header>
   {#if points.length}
     <ul>
+      {#if mayBeFilled}
+        <li>
+          <div>
+            <p>{t('dossier.points.late', { time: clock(until) })}</p>
+            <ErrorText text={error} />
+          </div>
+          <Button small kind="quiet" onclick={onreload}>{t('dossier.points.reload')}</Button>
+        </li>
+      {/if}
       {#each points as mark, i (i)}
         <li>
           <p>
@@ -32,7 +55,7 @@
               <span class="ok"><Check size={18} />{t('dossier.heard')}</span>
             {/if}
           </p>
-          <Button small kind="quiet" onclick={() => player.listen(mark.at_ms)}>
+          <Button small kind="quiet" onclick={() => listen(mark.at_ms)}>
             {#snippet icon()}<Play size={20} />{/snippet}
             {t('dossier.listen')}
           </Button>

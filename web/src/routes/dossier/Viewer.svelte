@@ -107,7 +107,9 @@
 
 <div class={['viewer', { open: player || !ask }]}>
   <div class="side">
-    {#if player}<div class="points"><Points {player} /></div>{/if}
+    {#if player}<div class="points">
+        <Points {player} onreload={open} error={opening.error} />
+      </div>{/if}
     <div class={['beside', { first: ask }]}>{@render beside()}</div>
   </div>
   <div class="player">

@@ -144,6 +144,8 @@ export const desk = {
   'dossier.disputes.still': 'Tôi đã đọc và vẫn chấp nhận hồ sơ',
   'dossier.anomalies': 'Số liệu có {n} điểm cần lưu ý',
   'dossier.points': 'Điểm cần nghe lại',
+  'dossier.points.late': 'Lời bị thiếu có thể còn được gửi bù đến {time}.',
+  'dossier.points.reload': 'Cập nhật',
   'dossier.points.n': '{n} điểm',
   'dossier.points.none': 'Bản ghi không có điểm nào cần nghe lại.',
   'dossier.listen': 'Nghe',

@@ -40,6 +40,8 @@ export const t = texts({
   chairSent: 'Đã gửi {length} vào bản ghi.',
   chairOffline: 'Đồng chí ấy chưa có mạng trở lại.',
   chairHolds: 'Có thể đề nghị nói lại.',
+  chairUnsent: 'Bản ghi còn thiếu lời của đồng chí {names}.',
+  chairUnsentWhy: 'Nếu máy của người nói còn giữ, xin nhắc gửi trước {time}.',
   again: 'Mời nói lại',
 } as const);
 
