@@ -14,7 +14,9 @@ from dataclasses import dataclass
 SPEECH = 50  # -dBov: louder than this may be speech
 PAUSE = 0.4  # seconds without speech after which a new sentence begins
 TRIAL = 1.0  # seconds for which a new voice is sent beyond the limit
-BACKOFF = 10.0  # seconds for which a voice counts as background
+BACKGROUND = 2.5  # recent seconds of talk beside a selected voice: more than interruptions take
+MEMORY = 10.0  # seconds over which such talk is forgotten
+LONGEST_PACKET = 0.06  # seconds; a longer wait is a pause
 SMOOTHING = 0.3  # seconds over which power is averaged
 ADVANTAGE = 4.0  # times the power, 6 dB, that a voice needs to displace another
 PREFERENCE = 8.0  # the same to displace a preferred voice, or to keep it out: 9 dB
@@ -27,13 +29,16 @@ class Voice:
 
     preferred: bool = False  # by the subscriber, as that of whoever has the floor
     began: float = -math.inf  # its latest sentence
-    lost: float = -math.inf  # when it last spoke, and another voice was sent instead
+    _overlap: float = 0.0
+    _speech: float = 0.0  # seconds of it in the last packet
     _spoke: float = -math.inf
     _power: float = 0.0
     _at: float = -math.inf
 
     def add(self, level: int, now: float) -> None:
         """One packet's level in -dBov (RFC 6464)."""
+        self._overlap *= math.exp((self._at - now) / MEMORY)
+        self._speech = min(now - self._at, LONGEST_PACKET) if level <= SPEECH else 0.0
         self._power, self._at = self.power(now) + 10 ** (-level / 10), now
         if level <= SPEECH:
             if not self.speaks(now):
@@ -46,8 +51,13 @@ class Voice:
     def speaks(self, now: float) -> bool:
         return now - self._spoke < PAUSE
 
-    def is_background(self, now: float) -> bool:
-        return not self.preferred and now - self.lost < BACKOFF
+    def note_overlap(self) -> None:
+        """Other voices were selected when the last packet came."""
+        self._overlap += self._speech
+
+    @property
+    def background(self) -> bool:
+        return not self.preferred and self._overlap > BACKGROUND
 
     def begins(self, now: float) -> bool:
         """Whether its sentence is young enough to be sent from the start, after another's trial."""
@@ -55,10 +65,9 @@ class Voice:
 
     def needed_from(self, now: float) -> float:
         """The time of the oldest packet to send if this voice is selected now."""
-        since = self.began if self.begins(now) else now
-        if self.is_background(now):
-            since = max(since, now - PAUSE)  # nothing that was said over the last speaker
-        return since - LEAD_IN
+        if self.background and self.speaks(now):
+            return max(self.began, now - PAUSE) - LEAD_IN  # since the last speaker stopped
+        return (self.began if self.begins(now) else now) - LEAD_IN
 
 
 class Loudest:
@@ -79,18 +88,18 @@ class Loudest:
             self._selected.remove(self._weakest(now))
         if self._trial is not None:
             self._judge(self._trial, now)
+        if voice not in self._selected:
+            voice.note_overlap()
         if voice in self:
             return True
         if len(self._selected) < self.limit:
             self._selected.append(voice)
         elif self._trial is None:
             new = voice.begins(now) and self._tried.get(voice, -math.inf) < voice.began
-            if (new and not voice.is_background(now)) or self._beats(
+            if (new and not voice.background) or self._beats(
                 voice, self._weakest(now), now
             ):
                 self._trial, self._tried[voice] = voice, now
-            elif voice.speaks(now):
-                voice.lost = now
         return voice in self
 
     def remove(self, voice: Voice) -> None:
@@ -106,11 +115,9 @@ class Loudest:
         if len(self._selected) >= self.limit:
             weakest = self._weakest(now)
             wins = self._beats(voice, weakest, now)
-            if weakest.speaks(now) and voice.speaks(now):
-                loser = weakest if wins else voice
-                if now - self._tried[voice] < TRIAL and not loser.is_background(now):
-                    return
-                loser.lost = now
+            both, loser = weakest.speaks(now) and voice.speaks(now), weakest if wins else voice
+            if both and now - self._tried[voice] < TRIAL and not loser.background:
+                return
             if wins:
                 self._selected.remove(weakest)
         if len(self._selected) < self.limit:

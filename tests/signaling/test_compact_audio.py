@@ -232,12 +232,21 @@ def test_talk_near_two_open_microphones_leaves_the_link_to_the_floor(level: int)
     assert set() < said <= call.viewer.heard.keys()
 
 
+def test_a_chair_who_interrupts_three_times_is_heard_each_time() -> None:
+    call = narrow(listener(), loss=0)
+    call.microphone.level = lambda: LOUD
+    call.downlink.set_preference("TR_a", VideoPreference(frames=10, priority=1))
+    chair = add_voice(call, lambda at: LOUD - 3 if at >= 20 and at % 5 < 1 else NOISE, 1)
+    call.run(34)
+    assert [heard(call, chair, at, at + 0.9) for at in (20, 25, 30)] == [1, 1, 1]
+
+
 def test_who_interrupted_in_vain_is_heard_to_begin_once_the_speaker_stops() -> None:
     call = narrow(listener(), loss=0)
     call.microphone.level = lambda: LOUD if call.time < 25 else NOISE
-    second = add_voice(call, lambda at: LOUD if 20 <= at < 22 or at >= 25 else NOISE, 1)
+    second = add_voice(call, lambda at: LOUD if 19 <= at < 24 or at >= 25 else NOISE, 1)
     call.run(30)
-    assert heard(call, second, 21.2, 22) == 0
+    assert heard(call, second, 21, 24) == 0
     assert heard(call, second, 24.95, 28) == 1
 
 
