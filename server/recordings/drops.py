@@ -16,6 +16,8 @@ from server.verify.session_times import Span, clip_spans, merge_spans, subtract_
 from server.verify.supplement import TRACK_PREFIX
 
 MAX_PIECE_GAP_MS = 300
+MUTE_DELAY_MS = 1500  # sound goes on for a moment after the chair's order
+CLOSED_BY_RECORDER = ("stopped", "crash", "disconnected")  # these say nothing about the speaker
 SHORTEST_LOSS_MS = 3000  # an officer is not sent to every missing word
 
 
@@ -37,7 +39,8 @@ def cut_off(
 def until_muted(drops: Iterable[Span], state: State, person: str) -> list[Span]:
     """Ends each drop where the chair muted its speaker: from then on, no sound was due."""
     mutes = [epoch_ms(at) for who, at in state.microphone_mutes if who == person]
-    return [(begin, min([end, *(at for at in mutes if at >= begin)])) for begin, end in drops]
+    cut = ((a, min([b, *(at for at in mutes if at >= a - MUTE_DELAY_MS)])) for a, b in drops)
+    return [(begin, end) for begin, end in cut if begin < end]
 
 
 def late_marks(timeline: Timeline, state: State) -> Iterable[TimelineMark]:
@@ -93,13 +96,14 @@ def _unfilled_drops(
     live = [one for track in tracks if not is_late_track(track) for one in track.segments]
     recorded = _spans(live)
     closed: dict[float, str] = {one.start_ms + one.duration_ms: one.closed for one in live}
-    if closed and closed[max(closed)] == "cut":  # the next segment is still being written
-        turns = clip_spans(turns, 0, max(closed))
+    if not timeline.ended and closed and closed[max(closed)] == "cut":
+        turns = clip_spans(turns, 0, max(closed))  # the next segment is still being written
     holes, names = subtract_spans(turns, recorded), {one.track for one in tracks}
     # A gap of the manifest also covers a drop that began before the turn.
     gaps = (gap for gap in timeline.gaps if gap.track in names)
     stated = (part for gap in gaps for part in clip_spans(holes, gap.from_ms, gap.to_ms))
-    drops = merge_spans([*cut_off(holes, recorded, closed), *stated])
+    theirs = [hole for hole in holes if closed.get(hole[0]) not in CLOSED_BY_RECORDER]
+    drops = merge_spans([*cut_off(theirs, recorded, closed), *stated])
     late = _spans(one for track in filter(is_late_track, tracks) for one in track.segments)
     return subtract_spans(until_muted(drops, state, person), late)
 

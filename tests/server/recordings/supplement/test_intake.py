@@ -71,8 +71,9 @@ async def test_a_mute_ends_a_drop_and_hides_no_later_one(turn: Turn) -> None:
     assert await turn.told("missing") == [(2, 10)]
 
 
-async def test_a_segment_that_is_still_open_is_not_marked_as_lost(turn: Turn) -> None:
-    turn.live(0, counting(0, 18))
+@pytest.mark.parametrize("end", ["", "stopped"])
+async def test_an_open_segment_or_a_stopped_recorder_marks_no_drop(turn: Turn, end: str) -> None:
+    turn.live(0, counting(0, 12), end=end)
     await turn.over(18)
     marks = ok(await turn.sitting.ask("p01", "recording"))["marks"]
     assert {one["kind"] for one in marks} & {"floor", "lost"} == {"floor"}
