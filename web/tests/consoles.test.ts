@@ -14,7 +14,7 @@ import { deliverySteps, timeLeft } from '../src/routes/after/delivery';
 import { bodyOf, missing, moved, newItem, total, usualAgenda } from '../src/routes/convene/agenda';
 import { countOf, search } from '../src/routes/officer/board';
 import { groupDocuments } from '../src/routes/dossier/documents';
-import { pointsOf } from '../src/routes/dossier/points';
+import { pointsOf, stillHeard } from '../src/routes/dossier/points';
 import { sectionOf } from '../src/routes/secretary/notes';
 import {
   correction,
@@ -356,5 +356,13 @@ describe('a recording', () => {
     expect(pointsOf({ ...recording(), marks })).toEqual([gone]);
     const lost = { ...turn, kind: 'lost' as const, at_ms: 15 };
     expect(pointsOf({ ...recording(), marks: [...marks, lost] })).toEqual([lost]);
+  });
+
+  it('a gap that was listened to is unheard again once late speech fills it', () => {
+    const gap = { ...recording().marks[0]!, kind: 'lost' as const, at_ms: 15, end_ms: 40 };
+    const before = { ...recording(), marks: [gap] };
+    const after = { ...before, marks: [{ ...gap, kind: 'late' as const }] };
+    expect([...stillHeard(new Set([15, 70]), before, after)]).toEqual([70]);
+    expect([...stillHeard(new Set([15]), after, after)]).toEqual([15]);
   });
 });

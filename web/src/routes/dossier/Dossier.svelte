@@ -75,6 +75,10 @@
   const verified = resource(() => get(`${base}/verdict`));
   const verdict = $derived(verified.value);
   const answers = $derived(verdict?.answers ?? null);
+  // Late speech may have arrived since the verdict was made.
+  $effect(() => {
+    if (player?.recording.marks.some((mark) => mark.kind === 'late')) void verified.reload();
+  });
   const checking = new Action();
   let checkedOn = $state(false);
   const unheard = $derived(

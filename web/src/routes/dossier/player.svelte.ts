@@ -5,6 +5,7 @@
 import type { Recording, TrackListed } from '$lib/api/types';
 import { playable, type TrackPlayer } from './track-player';
 import { nextVote, attachmentsAt, voteAt } from './matter';
+import { stillHeard } from './points';
 import {
   covers,
   itemAt,
@@ -67,7 +68,7 @@ export class Player {
   ) {
     if (!before) return;
     this.seek(before.at);
-    this.heard = before.heard;
+    this.heard = stillHeard(before.heard, before.recording, recording);
     this.speed = before.speed;
     this.chosen = before.chosen;
     this.everybody = before.everybody;

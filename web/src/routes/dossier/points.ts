@@ -30,3 +30,14 @@ export function pointsOf(recording: Recording): TimelineMark[] {
     )
     .toSorted((a, b) => a.at_ms - b.at_ms);
 }
+
+/** The deadline for sending speech that the recording lacks, while it lies ahead. */
+export const openDeadline = ({ late_speech_until: until }: Recording, now: number) =>
+  until && now < Date.parse(until) ? until : null;
+
+/** Which points stay heard after a reload: not those where speech has arrived meanwhile. */
+export function stillHeard(heard: ReadonlySet<number>, before: Recording, now: Recording) {
+  const late = ({ marks }: Recording, at: number) =>
+    marks.find((mark) => mark.kind === 'late' && mark.at_ms === at)?.end_ms;
+  return new Set([...heard].filter((at) => late(before, at) === late(now, at)));
+}
