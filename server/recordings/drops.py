@@ -5,6 +5,7 @@ Spans are in epoch milliseconds.
 
 from collections import defaultdict
 from collections.abc import Iterable, Mapping, Sequence
+from datetime import datetime, timedelta
 
 from recording.playback import PlaybackSegment, PlaybackTrack, Timeline
 from server.base.texts import say
@@ -13,7 +14,7 @@ from server.meeting.live.context import person_of
 from server.recordings.models import TimelineMark
 from server.session.log.state import State
 from server.verify.session_times import Span, clip_spans, merge_spans, subtract_spans
-from server.verify.supplement import TRACK_PREFIX
+from server.verify.supplement import AFTER_CLOSE_MS, TRACK_PREFIX
 
 MAX_PIECE_GAP_MS = 300
 MUTE_DELAY_MS = 1500  # sound goes on for a moment after the chair's order
@@ -82,6 +83,23 @@ def lost_marks(timeline: Timeline, state: State) -> Iterable[TimelineMark]:
                     detail="",
                     person=person,
                 )
+
+
+def late_speech_deadline(
+    timeline: Timeline, state: State, lost: Iterable[TimelineMark]
+) -> datetime | None:
+    """None while the session runs, and if nothing that is lost may be sent."""
+    sendable = (not _follows_mute(state, one.person, timeline.start_ms + one.at_ms) for one in lost)
+    if state.ended_at is None or not any(sendable):
+        return None
+    return state.ended_at + timedelta(milliseconds=AFTER_CLOSE_MS)
+
+
+def _follows_mute(state: State, person: str | None, at_ms: int) -> bool:
+    """Whether the chair has muted that person since the floor was last given."""
+    given = max(turn.began_at for turn in state.turns if epoch_ms(turn.began_at) <= at_ms)
+    mutes = (at for who, at in state.microphone_mutes if who == person)
+    return any(given <= at and epoch_ms(at) <= at_ms for at in mutes)
 
 
 def _unfilled_drops(

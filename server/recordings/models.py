@@ -88,7 +88,7 @@ class PeerRecording(Model):
 
 class Recording(PeerRecording):
     showings: tuple[PaperShowing, ...] = ()  # a committee takes them from its copy of the log
-    late_speech_until: datetime | None = None  # None while the session runs
+    late_speech_until: datetime | None = None  # after the close, if a drop can still be filled
 
 
 class HandedRecording(Recording):

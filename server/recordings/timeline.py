@@ -6,7 +6,7 @@ from datetime import UTC, datetime, timedelta
 from recording.playback import PlaybackTrack, Timeline
 from server.base.texts import say
 from server.meeting.live.context import person_of
-from server.recordings.drops import late_marks, lost_marks
+from server.recordings.drops import late_marks, late_speech_deadline, lost_marks
 from server.recordings.models import (
     PaperShowing,
     Recording,
@@ -18,16 +18,15 @@ from server.session.law.checkpoint import RecordingGap
 from server.session.log.outage_reasons import reason_text
 from server.session.log.state import Interval, Item, Member, Motion, MotionStage, State
 from server.session.view.agenda_models import ShownPlace
-from server.verify.supplement import AFTER_CLOSE_MS
 
 THUMBNAIL = "thumbnail.jpg"
 MAX_SPEECH_GAP_MS = 3000
-LATE_SPEECH_PERIOD = timedelta(milliseconds=AFTER_CLOSE_MS)
 
 
 def recording_of(state: State, timeline: Timeline, base: str) -> Recording:
     """`base` is the address under which the files are given out; they are named in the manifest."""
     clock = RecordingClock(timeline.start_ms, timeline.end_ms)
+    lost = list(lost_marks(timeline, state))
     return Recording(
         session_id=state.session,
         title=state.convened.title,
@@ -37,13 +36,13 @@ def recording_of(state: State, timeline: Timeline, base: str) -> Recording:
         thumbnail=f"{base}/{THUMBNAIL}" if timeline.ended and _pictures(timeline) else None,
         tracks=[_track(track, state, clock, base) for track in timeline.tracks if track.segments],
         showings=tuple(showings(state, clock)),
-        late_speech_until=state.ended_at and state.ended_at + LATE_SPEECH_PERIOD,
+        late_speech_until=late_speech_deadline(timeline, state, lost),
         marks=sorted(
             (
                 *marks(state, clock),
                 *speech_marks(timeline, state, clock),
                 *late_marks(timeline, state),
-                *lost_marks(timeline, state),
+                *lost,
             ),
             key=lambda mark: (mark.at_ms, mark.kind),
         ),

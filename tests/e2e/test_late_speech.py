@@ -269,6 +269,19 @@ async def mutes_and_discards_while_the_chair_moves_on(turn: Turn, console: Scree
     assert console.troubles + console.complaints == []
 
 
+async def is_asked_to_repeat_a_drop_after_the_chairs_mute(turn: Turn, console: Screen) -> None:
+    sen = turn.sen
+    await give(turn.chair, "mute", person=row_of_sen(turn.chair.view)["id"], source="microphone")
+    await asyncio.sleep(2)
+    await sen.press("Bật tiếng để nói")
+    await turn.speak(5)
+    with turn.outage():
+        await turn.speak(8, turn.private)
+        await console.sees("Lượt này đã bị tắt tiếng nên không gửi bù được.")
+    await sen.sees("Máy không giữ được đoạn đó. Xin nói lại.")
+    await sen.picture("189-not-kept")
+
+
 @pytest.mark.long
 async def test_every_sentence_arrives_once_through_outages_of_2_30_and_120_seconds(
     turn: Turn, stack: Stack, tmp_path: Path
@@ -297,6 +310,7 @@ async def test_every_sentence_arrives_once_through_outages_of_2_30_and_120_secon
         await console.sign_in()
         await console.enter_as_chair()
         await mutes_and_discards_while_the_chair_moves_on(turn, console)
+        await is_asked_to_repeat_a_drop_after_the_chairs_mute(turn, console)
         await give(turn.chair, "abandon", reason="Chỉ thử đường truyền")
         await console.sees(f"Bản ghi còn thiếu lời của đồng chí {SEN}")
         await console.picture("189-unsent")

@@ -14,7 +14,7 @@ const second = (n: number, level = 5000) => blockAt(1000 * n, new Int16Array(RAT
 const seconds = (...all: number[]) => all.map((n) => second(n));
 const lacks = (from_ms: number, to_ms: number, settled_ms = 60_000) => ({
   missing: [{ from_ms, to_ms }],
-  unheard: [{ person: 'sen', from_ms, to_ms, sent_ms: 0, ongoing: false }],
+  unheard: [{ person: 'sen', from_ms, to_ms, sent_ms: 0, sendable: true, ongoing: false }],
   settled_ms,
 });
 const undecided = { approved: [], discarded: [] };
@@ -126,6 +126,7 @@ test('the chair is told of drops until they are read or the speaker has had the 
     from_ms,
     to_ms,
     sent_ms: 0,
+    sendable: true,
     ongoing: false,
   });
   const late = { unheard: [drop(1000, 3000), drop(5000, 9000)], settled_ms: 20_000 };
@@ -143,9 +144,22 @@ test('the chair is told of drops until they are read or the speaker has had the 
 });
 
 test('after the close the chair is told whom to remind, until the deadline', () => {
-  const drop = { person: 'sen', from_ms: 0, to_ms: 9000, sent_ms: 4000, ongoing: false };
+  const drop = {
+    person: 'sen',
+    from_ms: 0,
+    to_ms: 9000,
+    sent_ms: 4000,
+    sendable: true,
+    ongoing: false,
+  };
   const sent = { ...drop, person: 'loi', sent_ms: 8800 };
-  const unheard = [drop, drop, sent, { ...drop, person: 'chair' }];
+  const unheard = [
+    drop,
+    drop,
+    sent,
+    { ...drop, person: 'chair' },
+    { ...drop, person: 'xuan', sendable: false },
+  ];
   const told = (deadline_ms: number | null) =>
     unsentSpeakers({ unheard, deadline_ms, now_ms: 50_000 }, 'chair');
   expect([told(null), told(60_000), told(40_000)]).toEqual([[], ['sen'], []]);

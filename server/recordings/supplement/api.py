@@ -56,6 +56,7 @@ def _unheard(
                 from_ms=round(begin),
                 to_ms=round(end),
                 sent_ms=round(sum(b - a for a, b in clip_spans(supplied, begin, end))),
+                sendable=bool(clip_spans(coverage.rule.allowed.get(person, ()), begin, end)),
                 ongoing=end >= coverage.settled_ms(person),
             )
 

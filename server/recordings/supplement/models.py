@@ -20,6 +20,7 @@ class UnheardSpeech(SpeechSpan):
 
     person: str
     sent_ms: int  # how much of it is in the supplement
+    sendable: bool  # not after the chair's mute
     ongoing: bool  # its end is not known yet
 
 

@@ -1,7 +1,7 @@
 """What a device is told of its lost speech, and which pieces the cell takes."""
 
 import asyncio
-from datetime import timedelta
+from datetime import datetime, timedelta
 
 import numpy as np
 import pytest
@@ -69,6 +69,15 @@ async def test_a_mute_ends_a_drop_and_hides_no_later_one(turn: Turn) -> None:
     lost = [(one["at_ms"] / 1000, one["end_ms"] / 1000) for one in marks if one["kind"] == "lost"]
     assert lost == await turn.told("unheard", "p01") == [(2, 10), (32, 40)]
     assert await turn.told("missing") == [(2, 10)]
+
+    turn.sitting.meeting.give("p01", "abandon", reason="Chỉ thử đường truyền")
+    await turn.sitting.site.hold(turn.sitting.meeting)
+    told = ok(await turn.sitting.ask("p01", "late-speech"))
+    assert [one["sendable"] for one in told["unheard"]] == [True, False]
+    until = ok(await turn.sitting.ask("p01", "recording"))["late_speech_until"]
+    assert datetime.fromisoformat(until).timestamp() * 1000 == told["deadline_ms"]
+    ok(await turn.send(turn.piece(2, 10)))
+    assert ok(await turn.sitting.ask("p01", "recording"))["late_speech_until"] is None
 
 
 @pytest.mark.parametrize("end", ["", "stopped"])

@@ -18592,6 +18592,8 @@ export interface components {
             person: string;
             /** Sent Ms */
             sent_ms: number;
+            /** Sendable */
+            sendable: boolean;
             /** Ongoing */
             ongoing: boolean;
         };

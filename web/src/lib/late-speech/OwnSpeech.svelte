@@ -67,6 +67,11 @@
         <Button small kind="quiet" onclick={speaker.dismiss}>{t('read')}</Button>
       </Notice>
     {/if}
+    {#if speaker.mustRepeat}
+      <Notice title={t('notKept')} text={t('notKeptWhy')}>
+        <Button small kind="quiet" onclick={speaker.dismiss}>{t('read')}</Button>
+      </Notice>
+    {/if}
     <Offer {kept} bind:listening muted={!!mutedAt} />
   {:else if kept.offered.length}
     <p>{t('afterVote')}</p>

@@ -30,6 +30,12 @@ export function watchSpeaking(live: LiveSession, media: MediaRoom, kept: KeptSpe
   const keeps = $derived(open && isRecorded(view) && mutes === mutesBefore);
 
   let keeping = $state(false);
+  /** How long the member has spoken in this turn, neither heard nor kept. */
+  let notKeptMs = $state(0);
+  $effect(() => {
+    void turn;
+    notKeptMs = 0;
+  });
   let stalled = $state(false);
   const cutOff = $derived(open && (stalled || media.state === 'lost'));
   /** The server's time at which the member last spoke without a connection. */
@@ -51,6 +57,7 @@ export function watchSpeaking(live: LiveSession, media: MediaRoom, kept: KeptSpe
       const silence = Date.now() - changed;
       stalled = silence >= CUT_OFF_MS;
       if (cutOff) cutOffAt.value = live.now();
+      if (cutOff && !keeping) notKeptMs += CHECK_MS;
       if (cutOff || silence >= SUSPECT_MS) kept.alert();
     }, CHECK_MS);
     return () => {
@@ -75,6 +82,13 @@ export function watchSpeaking(live: LiveSession, media: MediaRoom, kept: KeptSpe
       const ended = speaks || view.chair === view.me ? null : own[own.length - 1]?.ended_at;
       return ended && Date.parse(ended) < cutOffAt.value - CUT_OFF_MS ? ended : null;
     },
-    dismiss: () => cutOffAt.forget(),
+    /** Opening the microphone takes a moment, which does not count. */
+    get mustRepeat() {
+      return notKeptMs >= SUSPECT_MS;
+    },
+    dismiss() {
+      cutOffAt.forget();
+      notKeptMs = 0;
+    },
   };
 }

@@ -41,7 +41,11 @@
   {@const row = controller.person(person)}
   {@const sent = drop.sentMs ? t('chairSent', { length: lengthOf(drop.sentMs) }) : ''}
   {#if drop.lasts}
-    <Notice urgent title={t('chairNow', { name })} text={t('chairNowWhy')} />
+    <Notice
+      urgent
+      title={t('chairNow', { name })}
+      text={t(drop.sendable ? 'chairNowWhy' : 'chairNowMuted')}
+    />
   {:else}
     <Notice
       title={t('chairPast', { name, length: lengthOf(drop.ms), time: clock(drop.from) })}

@@ -8,13 +8,15 @@ const RECENT_MS = 10 * 60_000;
 /** Nobody is reminded of a word or two. */
 const UNSENT_MS = 3000;
 
-/** After the close and until the deadline: the other speakers whose drops are not filled. */
+/** After the close and until the deadline: the other speakers whose drops can still be filled. */
 export function unsentSpeakers(
   { unheard, deadline_ms, now_ms }: Pick<LateSpeech, 'unheard' | 'deadline_ms' | 'now_ms'>,
   me: SessionView['me'],
 ): string[] {
   if (!deadline_ms || now_ms > deadline_ms) return [];
-  const open = unheard.filter((one) => one.to_ms - one.from_ms - one.sent_ms >= UNSENT_MS);
+  const open = unheard.filter(
+    (one) => one.sendable && one.to_ms - one.from_ms - one.sent_ms >= UNSENT_MS,
+  );
   return [...new Set(open.map((one) => one.person))].filter((person) => person !== me);
 }
 
@@ -40,6 +42,7 @@ export function lastUnheard(
     to: last.to_ms,
     ms: total(spansOf(drops)),
     sentMs: drops.reduce((sum, one) => sum + one.sent_ms, 0),
+    sendable: last.sendable,
     holdsFloor,
     lasts: holdsFloor && last.ongoing,
   };

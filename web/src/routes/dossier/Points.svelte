@@ -8,7 +8,7 @@
   import ErrorText from '$lib/ui/ErrorText.svelte';
   import { desk } from '$texts/vi/desk';
   import type { Player } from './player.svelte';
-  import { pointsOf } from './points';
+  import { openDeadline, pointsOf } from './points';
 
   interface Props {
     player: Player;
@@ -19,8 +19,7 @@
   let { player, onreload, error }: Props = $props();
   const t = texts(desk);
   const points = $derived(pointsOf(player.recording));
-  const until = $derived(Date.parse(player.recording.late_speech_until ?? ''));
-  const mayBeFilled = $derived(points.some((mark) => mark.kind === 'lost') && Date.now() < until);
+  const until = $derived(openDeadline(player.recording, Date.now()));
 
   function listen(at: number) {
     player.listen(at);
@@ -35,7 +34,7 @@
   </header>
   {#if points.length}
     <ul>
-      {#if mayBeFilled}
+      {#if until}
         <li>
           <div>
             <p>{t('dossier.points.late', { time: clock(until) })}</p>

@@ -16,6 +16,7 @@
   import { joinSections, type Section } from '../issuing/sections';
   import Sections from '../issuing/Sections.svelte';
   import type { Player } from './player.svelte';
+  import { openDeadline } from './points';
   import { concernsOf } from './verdict';
 
   interface Props {
@@ -53,6 +54,7 @@
   const accept = $derived(reviewing === 'accept');
   const verb = $derived(accept ? t('dossier.accept') : t('dossier.return'));
   const concerns = $derived(accept ? concernsOf(answers) : []);
+  const lateUntil = $derived(accept && player && openDeadline(player.recording, Date.now()));
 
   async function review() {
     const written = joinSections(note, accept ? [] : sections);
@@ -113,6 +115,7 @@
       </Button>
     {/if}
     {#if !accept}<Sections bind:sections />{:else if lacking}<Banner title={lacking} />{/if}
+    {#if lateUntil}<Banner title={t('dossier.points.late', { time: clock(lateUntil) })} />{/if}
   </FormDialog>
 {/if}
 

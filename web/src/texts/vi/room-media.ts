@@ -24,7 +24,7 @@ export const roomMedia = {
   silentTitle: 'Trình duyệt đang chặn tiếng.',
   silentAct: 'Bấm để nghe tiếng',
   silencedTitle: 'Chủ trì đã tắt tiếng của đồng chí.',
-  silencedWhy: 'Lời nói từ lúc đó không được ghi. Khi được mời nói, đồng chí bật lại tiếng.',
+  silencedWhy: 'Lời nói từ lúc đó không được ghi. Khi cần nói, đồng chí bật lại tiếng.',
   hallSilencedTitle: 'Chủ trì đã tắt tiếng phòng họp.',
   hallSilencedWhy: 'Trước khi có người phát biểu, xin bật lại tiếng.',
   unblurredTitle: 'Hình đang tắt vì chưa làm mờ nền được.',
