@@ -96,9 +96,7 @@ class Loudest:
             self._selected.append(voice)
         elif self._trial is None:
             new = voice.begins(now) and self._tried.get(voice, -math.inf) < voice.began
-            if (new and not voice.background) or self._beats(
-                voice, self._weakest(now), now
-            ):
+            if (new and not voice.background) or self._beats(voice, self._weakest(now), now):
                 self._trial, self._tried[voice] = voice, now
         return voice in self
 
