@@ -75,12 +75,13 @@ def lost_marks(timeline: Timeline, state: State) -> Iterable[TimelineMark]:
         for begin, end in subtract_spans(drops, recorder_down):
             if end - begin >= SHORTEST_LOSS_MS:
                 name, seconds = state.name(person), round((end - begin) / 1000)
+                refused = _follows_mute(state, person, round(begin))
                 yield TimelineMark(
                     at_ms=round(begin) - timeline.start_ms,
                     end_ms=round(end) - timeline.start_ms,
                     kind="lost",
                     label=say("recordings.late.lost", name=name, seconds=seconds),
-                    detail="",
+                    detail=say("recordings.late.after_mute") if refused else "",
                     person=person,
                 )
 

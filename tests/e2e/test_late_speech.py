@@ -278,7 +278,7 @@ async def is_asked_to_repeat_a_drop_after_the_chairs_mute(turn: Turn, console: S
     with turn.outage():
         await turn.speak(8, turn.private)
         await console.sees("Lượt này đã bị tắt tiếng nên không gửi bù được.")
-    await sen.sees("Máy không giữ được đoạn đó. Xin nói lại.")
+    await sen.sees("Lần này máy không giữ được. Xin nói lại.")
     await sen.picture("189-not-kept")
 
 

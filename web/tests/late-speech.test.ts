@@ -140,7 +140,7 @@ test('the chair is told of drops until they are read or the speaker has had the 
   expect(lastUnheard(late, turnAt(0), { sen: 9000 })).toBeNull();
   expect(lastUnheard(late, turnAt(12_000), {})).toBeNull();
   late.unheard[0]!.sent_ms = 500;
-  expect(lastUnheard(late, turnAt(0), {})).toMatchObject({ ms: 6000, sentMs: 500 });
+  expect(lastUnheard(late, turnAt(0), {})).toMatchObject({ count: 2, ms: 6000, sentMs: 500 });
 });
 
 test('after the close the chair is told whom to remind, until the deadline', () => {

@@ -69,6 +69,7 @@ async def test_a_mute_ends_a_drop_and_hides_no_later_one(turn: Turn) -> None:
     lost = [(one["at_ms"] / 1000, one["end_ms"] / 1000) for one in marks if one["kind"] == "lost"]
     assert lost == await turn.told("unheard", "p01") == [(2, 10), (32, 40)]
     assert await turn.told("missing") == [(2, 10)]
+    assert [one["at_ms"] for one in marks if "không gửi bù được" in one["detail"]] == [32_000]
 
     turn.sitting.meeting.give("p01", "abandon", reason="Chỉ thử đường truyền")
     await turn.sitting.site.hold(turn.sitting.meeting)

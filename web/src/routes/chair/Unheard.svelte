@@ -47,9 +47,15 @@
       text={t(drop.sendable ? 'chairNowWhy' : 'chairNowMuted')}
     />
   {:else}
+    {@const facts = { name, count: drop.count, length: lengthOf(drop.ms), time: clock(drop.from) }}
+    {@const notKept = drop.sendable ? '' : t('chairNotKept')}
     <Notice
-      title={t('chairPast', { name, length: lengthOf(drop.ms), time: clock(drop.from) })}
-      text="{sent} {!row?.connected ? t('chairOffline') : holdsFloor ? t('chairHolds') : ''}"
+      title={t(drop.count > 1 ? 'chairPastMany' : 'chairPast', facts)}
+      text="{sent} {notKept} {!row?.connected
+        ? t('chairOffline')
+        : holdsFloor
+          ? t('chairHolds')
+          : ''}"
     >
       {#if !holdsFloor && row?.connected && row.attendance === 'present' && controller.may('give-floor')}
         <Button small onclick={() => controller.do('give-floor', { person })}>{t('again')}</Button>

@@ -40,6 +40,7 @@ export function lastUnheard(
     person: last.person,
     from: Math.min(...drops.map((one) => one.from_ms)),
     to: last.to_ms,
+    count: drops.length,
     ms: total(spansOf(drops)),
     sentMs: drops.reduce((sum, one) => sum + one.sent_ms, 0),
     sendable: last.sendable,
