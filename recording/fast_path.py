@@ -23,17 +23,20 @@ class Bounds(NamedTuple):
     after: int  # the time of the segment's last unit
     max_step: int
     cut_at: int  # audio from this time on begins the next segment
+    arrived_by_ns: int  # audio that arrived later may follow a stall
 
 
 def find_run(kind: Kind, packets: Sequence[rtp.Packet], start: int, bounds: Bounds) -> Run:
     units: list[Unit] = []
     end, audio = start, kind == "audio"
-    seq, ticks, max_step, cut_at = bounds
+    seq, ticks, max_step, cut_at, arrived_by_ns = bounds
     for index, data in (_audio_packets if audio else _frames)(packets, start, seq):
         last = packets[index]
         step = last.timestamp - ticks & 0xFFFFFFFF
         ticks += step
-        if not 0 < step <= max_step or (audio and ticks >= cut_at):
+        if not 0 < step <= max_step:
+            break
+        if audio and (ticks >= cut_at or last.arrival_ns > arrived_by_ns):
             break
         units.append(Unit(ticks, last.arrival_ns, audio, data))
         end = index + 1

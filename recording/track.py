@@ -195,7 +195,13 @@ class TrackRecorder:
         if self.track.kind == "video" and not self._pictures.between_frames:
             return None
         step, length = (span * self._rate // 1_000_000_000 for span in (JUMP_NS, SEGMENT_NS))
-        return fast_path.Bounds(seq, segment.last.ticks, step, segment.first.ticks + length)
+        return fast_path.Bounds(
+            seq,
+            segment.last.ticks,
+            step,
+            segment.first.ticks + length,
+            segment.last.arrival_ns + STILL_NS,
+        )
 
     def _extend(self, units: list[Unit], packets: int) -> Append:
         self._reorder.skip(packets)
@@ -239,8 +245,7 @@ class TrackRecorder:
         if now_ns - self._heard_ns > STALL_NS and self.state == "recording":
             effects += self._close("stalled")
             self._hole = "no-media"
-            if self._newest is not None:
-                self._stall = _Stall(self._newest, self._covered_ns, self._clock.reports)
+            self._note_stall()
             self.state = "stalled"
         if self.track.kind == "video" and self._wants_keyframe(now_ns):
             effects.append(WantKeyframe())
@@ -328,6 +333,9 @@ class TrackRecorder:
                 if not returned and self._paused(unit):
                     self._hole = self._hole or "no-media"
                 effects += self._close("cut")
+            elif not returned and self._may_have_stopped(unit, ahead):
+                effects += self._close("cut")  # before a report moves the clock
+                self._note_stall()
             elif unit.key and (self._needs_cut(unit) or size != self._size):
                 effects += self._close("cut", unit)
         if self._open is None:
@@ -361,6 +369,17 @@ class TrackRecorder:
         assert self._open is not None
         waited = unit.arrival_ns - self._open.last.arrival_ns
         return self.track.source == "camera" and not self.muted and waited > JUMP_NS
+
+    def _may_have_stopped(self, unit: Unit, ahead: int) -> bool:
+        """Whether audio resumes later than its RTP time says. The next sender report shows whether
+        the device stopped capturing or the link held the packets back."""
+        assert self._open is not None
+        waited = unit.arrival_ns - self._open.last.arrival_ns
+        return self.track.kind == "audio" and not self.muted and waited - ahead > STILL_NS
+
+    def _note_stall(self) -> None:
+        if self._newest is not None:
+            self._stall = _Stall(self._newest, self._covered_ns, self._clock.reports)
 
     def _judge_loss(self, unit: Unit) -> None:
         """Browsers give padding and audio the same sequence numbers. If one audio packet begins

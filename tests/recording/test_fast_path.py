@@ -74,3 +74,14 @@ def test_batches_give_the_same_segments_and_gaps(
     assert sum(isinstance(one, Close) for one in singly) >= 2
     if not seed:
         assert len(at_once) < 0.8 * len(singly), "the fast path was hardly taken"
+
+
+def test_a_stall_of_the_sound_ends_the_segment_in_a_batch_too(
+    flash_and_beep: tuple[Path, Path],
+) -> None:
+    asset = flash_and_beep[1]
+    packets = [timed for batch in sent(asset, 0, trouble=0)[:10] for timed in batch]
+    batches = [[(data, at + 2 * SECOND * (at > EPOCH + SECOND)) for data, at in packets]]
+    at_once = recorded(asset, batches, True)
+    assert [one.why for one in at_once if isinstance(one, Close)] == ["cut", "ended"]
+    assert content(at_once) == content(recorded(asset, batches, False))

@@ -278,29 +278,36 @@ def test_so_is_a_camera_that_pauses_for_three_seconds_unless_it_said_so(
     assert stated == ([] if muted else [("no-media", 3)])
 
 
-def test_a_device_whose_clock_stops_with_it_is_a_gap_too(flash_and_beep: tuple[Path, Path]) -> None:
+@pytest.mark.parametrize(("seconds", "closed"), [(2, "cut"), (4, "cut"), (8, "stalled")])
+def test_a_device_whose_clock_stops_with_it_is_a_gap_too(
+    flash_and_beep: tuple[Path, Path], seconds: int, closed: str
+) -> None:
     stage = Stage(flash_and_beep[1])
     stage.play(4)
-    stage.silence(8)
-    stage.stood = 8
+    stage.silence(seconds)
+    stage.stood = seconds
     stage.play(3)
     stage.end()
-    assert [c.why for c in stage.closes()] == ["stalled", "ended"]
+    starts = [(c.start_ns - EPOCH) / SECOND for c in stage.closes()]
+    assert starts == pytest.approx([0, 4 + seconds], abs=0.1)
+    assert [c.why for c in stage.closes()] == [closed, "ended"]
     (gap,) = stage.gaps()
     assert gap.reason == "no-media"
-    assert gap.to_ms - gap.from_ms == pytest.approx(8000, abs=50)
+    assert gap.to_ms - gap.from_ms == pytest.approx(seconds * 1000, abs=50)
     assert gap.from_ms - EPOCH // MS == pytest.approx(4000, abs=50)
     assert sum(c.packets for c in stage.closes()) == stage.publication.packets
 
 
+@pytest.mark.parametrize("seconds", [2, 8])
 def test_sound_that_the_link_held_back_is_late_and_not_missing(
-    flash_and_beep: tuple[Path, Path],
+    flash_and_beep: tuple[Path, Path], seconds: int
 ) -> None:
     stage = Stage(flash_and_beep[1])
     stage.play(4)
-    stage.silence(8)
+    stage.silence(seconds)
     stage.play(6)  # all of it comes at once
     stage.end()
+    assert (stage.closes()[1].start_ns - EPOCH) / SECOND == pytest.approx(4, abs=0.1)
     assert sum(c.packets for c in stage.closes()) == stage.publication.packets
     assert not stage.gaps()
 
