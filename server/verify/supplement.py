@@ -195,13 +195,13 @@ def check_pieces(
     faults = list(rule.faults(pieces))
     for piece, fault in faults:
         if not rule.erasure_explains(piece, fault):
-            findings.broken(f"Đoạn lời gửi sau thứ {piece['seq'] + 1} {_SENTENCES[fault]}.")
+            findings.broken(f"Tệp lời gửi sau thứ {piece['seq'] + 1} {_SENTENCES[fault]}.")
             return False
     if faults:
         findings.erased("Nhật ký có nội dung đã hủy nên không kiểm lại được lời gửi sau.")
         return False
     names = names_of(log)
-    findings.ok(f"{len(pieces)} đoạn lời gửi sau có chữ ký của thiết bị và đúng lượt nói.")
+    findings.ok(f"{len(pieces)} tệp lời gửi sau có chữ ký của thiết bị và đúng lượt nói.")
     findings.note(
         f"Lời do người nói gửi sau, không do máy ghi thu: {_describe(pieces, names)}. "
         "Không kiểm được có đoạn nào đã gửi mà bị bỏ đi hay không."
