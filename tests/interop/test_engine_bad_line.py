@@ -21,7 +21,7 @@ from tests.interop.engine_rig import (
 from tests.ports import free_port
 from tests.relay import Relay, relay
 
-SQUEEZED = Phase("squeezed", 10, rate=200_000)
+SQUEEZED = Phase("squeezed", 10, rate=140_000)  # 200 kbit/s may carry the full size at half rate
 AGAIN = Phase("open again", 10, returns=True)  # which is enough on a machine with time for it
 TRIES = 4
 
