@@ -397,6 +397,9 @@ class RecordingJob:
         self._end(track.sid, "ended")
 
     def on_participants(self, participants: Sequence[Participant]) -> None:
+        # No server announces that a speaker who has left has stopped.
+        present = {person.sid for person in participants}
+        self.on_speakers([(one.sid, 0.0) for one in self._people if one.sid not in present])
         self._people = participants
 
     def on_speakers(self, levels: Sequence[tuple[str, float]]) -> None:

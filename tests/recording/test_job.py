@@ -145,3 +145,17 @@ async def test_a_recorder_that_did_not_run_takes_no_track_for_stalled(room: Room
     room.now += 7 * SECOND
     assert await ticks.get() == 0, "the segment waits for what has not been read"
     assert await ticks.get() == 1, "nothing came after all"
+
+
+async def test_speech_ends_when_its_speaker_leaves(room: Room, tmp_path: Path) -> None:
+    room.join()
+    await room.speak(1)
+    room.job.on_speakers([("PA_1", 0.5)])
+    room.job.on_track_ended(TRACK)
+    room.job.on_participants([Participant("PA_2", "an", "An", ())])  # the page was reloaded
+    left_ms = room.now // 1_000_000
+    room.now += 90 * SECOND
+    async with asyncio.timeout(40):
+        while not (speech := timeline(tmp_path / "s1").speech):  # noqa: ASYNC110
+            await asyncio.sleep(0.05)
+    assert [one.to_ms for one in speech] == [left_ms]
