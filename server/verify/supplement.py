@@ -223,10 +223,14 @@ def _overlaps_live_sound(segment: Piece) -> bool:
     return bool(sum(b - a for a, b in segment["silenced"]) > MAX_OVERLAP_MS)
 
 
+def _when(from_ms: float, to_ms: float) -> str:
+    begin, end = format_clock(from_ms / 1000), format_clock(to_ms / 1000)
+    return f"lúc {begin}" if begin == end else f"từ {begin} đến {end}"
+
+
 def _describe(pieces: Sequence[Piece], names: Mapping[str, str]) -> str:
     spans = [
-        f"đồng chí {names.get(person, person)} từ {format_clock(a / 1000)} "
-        f"đến {format_clock(b / 1000)}"
+        f"đồng chí {names.get(person, person)} {_when(a, b)}"
         for person in dict.fromkeys(one["statement"]["person"] for one in pieces)
         for a, b in supplied_times(pieces, person)
     ]

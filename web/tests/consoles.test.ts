@@ -358,6 +358,16 @@ describe('a recording', () => {
     expect(pointsOf({ ...recording(), marks: [...marks, lost] })).toEqual([lost]);
   });
 
+  it('late speech around a moment of live sound is one point', () => {
+    const drop = { ...recording().marks[0]!, kind: 'late' as const, at_ms: 0, end_ms: 16_000 };
+    const rest = { ...drop, at_ms: 17_000, end_ms: 17_450 };
+    const next = { ...drop, at_ms: 30_000, end_ms: 38_000 };
+    const other = { ...drop, person: 'p09', at_ms: 39_000, end_ms: 45_000 };
+    const points = pointsOf({ ...recording(), marks: [drop, rest, next, other] });
+    expect(points).toEqual([{ ...drop, end_ms: 17_450 }, next, other]);
+    expect(drop.end_ms).toBe(16_000);
+  });
+
   it('a gap that was listened to is unheard again once late speech fills it', () => {
     const gap = { ...recording().marks[0]!, kind: 'lost' as const, at_ms: 15, end_ms: 40 };
     const before = { ...recording(), marks: [gap] };

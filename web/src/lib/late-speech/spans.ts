@@ -5,6 +5,9 @@ export interface Span {
   end: number;
 }
 
+/** A reconnect may let a moment of sound through. Spans this close together are one drop. */
+export const SAME_DROP_MS = 5000;
+
 export const total = (spans: Span[]) => spans.reduce((sum, one) => sum + one.end - one.start, 0);
 
 export const overlap = (a: Span, b: Span) => a.start < b.end && b.start < a.end;

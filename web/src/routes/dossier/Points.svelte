@@ -47,6 +47,9 @@
         <li>
           <p>
             <b>{clockSeconds(player.when(mark.at_ms))}</b>
+            {#if mark.kind === 'late' && mark.end_ms}
+              – <b>{clockSeconds(player.when(mark.end_ms))}</b>
+            {/if}
             {#if mark.kind === 'vote' && mark.detail}
               {mark.detail} <span class="meta">{mark.label}</span>
             {:else}{mark.label}{#if mark.detail}: {mark.detail}{/if}{/if}
