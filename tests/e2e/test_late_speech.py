@@ -312,7 +312,7 @@ async def test_every_sentence_arrives_once_through_outages_of_2_30_and_120_secon
         await mutes_and_discards_while_the_chair_moves_on(turn, console)
         await is_asked_to_repeat_a_drop_after_the_chairs_mute(turn, console)
         await give(turn.chair, "abandon", reason="Chỉ thử đường truyền")
-        await console.sees(f"Bản ghi còn thiếu lời của đồng chí {SEN}")
+        await console.sees(re.compile(f"Bản ghi còn thiếu .+ tiếng của đồng chí {SEN}"))
         await console.picture("189-unsent")
         recording = await check_committees_copy(turn, stack, tmp_path)
         home = console.person.url.rstrip("/")

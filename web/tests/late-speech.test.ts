@@ -6,7 +6,7 @@ import { blockAt, cut, dated, PER_MS, RATE, resample } from '$lib/late-speech/pc
 import { firstOffer, firstPiece, holdsFloor, plan } from '$lib/late-speech/plan';
 import { intersect, merge, subtract, total, type Span } from '$lib/late-speech/spans';
 import { lengthOf } from '$texts/vi/late-speech';
-import { lastUnheard, unsentSpeakers } from '../src/routes/chair/unheard';
+import { lastUnheard, unsentSpeech } from '../src/routes/chair/unheard';
 import { seeded } from './seeded';
 
 const span = (start: number, end: number) => ({ start, end });
@@ -161,6 +161,10 @@ test('after the close the chair is told whom to remind, until the deadline', () 
     { ...drop, person: 'xuan', sendable: false },
   ];
   const told = (deadline_ms: number | null) =>
-    unsentSpeakers({ unheard, deadline_ms, now_ms: 50_000 }, 'chair');
-  expect([told(null), told(60_000), told(40_000)]).toEqual([[], ['sen'], []]);
+    unsentSpeech({ unheard, deadline_ms, now_ms: 50_000 }, 'chair');
+  expect([told(null), told(60_000), told(40_000)]).toEqual([
+    null,
+    { people: ['sen'], ms: 10_000 },
+    null,
+  ]);
 });

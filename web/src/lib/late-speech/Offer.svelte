@@ -7,7 +7,7 @@
   import Notice from './Notice.svelte';
   import { RATE } from './pcm';
   import { spansOf } from './plan';
-  import { intersect, total } from './spans';
+  import { intersect, merge, SAME_DROP_MS, total } from './spans';
   import { plainWav } from './wav';
 
   interface Props {
@@ -68,10 +68,12 @@
     : kept.outcome === 'sent'
       ? t('lastSent')
       : ''}
+  {@const count = merge(kept.offered, SAME_DROP_MS).length}
+  {@const together = count > 1 ? t('together', { count }) : ''}
   {@const more = kept.more ? t('more') : ''}
   <Notice
     title={t(recorderDown ? 'unrecorded' : 'unheard', lost)}
-    text={kept.error || (muted ? t('listening') : `${before} ${more} ${until}`)}
+    text={kept.error || (muted ? t('listening') : `${together} ${before} ${more} ${until}`)}
   >
     <Button small onclick={kept.approve}>{t('send')}</Button>
     <Button small kind="quiet" onclick={() => (listening ? (listening = false) : listen())}>

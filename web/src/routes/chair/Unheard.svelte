@@ -8,7 +8,7 @@
   import { lengthOf, t } from '$texts/vi/late-speech';
   import { isOver } from '../member/sessions';
   import type { ConsoleController } from './controller.svelte';
-  import { lastUnheard, unsentSpeakers } from './unheard';
+  import { lastUnheard, unsentSpeech } from './unheard';
 
   let { controller }: { controller: ConsoleController } = $props();
   const view = $derived(controller.view);
@@ -24,15 +24,16 @@
     void ended; // the close sets the deadline
     return get(`/api/sessions/${session}/late-speech`);
   });
-  const unsent = $derived(late.value ? unsentSpeakers(late.value, view.me) : []);
+  const unsent = $derived(late.value && unsentSpeech(late.value, view.me));
   const read = $state<Record<string, number>>({});
   const drop = $derived(!ended && late.value && lastUnheard(late.value, view, read));
-  late.poll(() => (lately || unsent.length ? 5000 : !!drop && 20_000));
+  late.poll(() => (lately || unsent ? 5000 : !!drop && 20_000));
 </script>
 
-{#if unsent.length && late.value?.deadline_ms}
+{#if unsent && late.value?.deadline_ms}
+  {@const names = unsent.people.map((one) => controller.name(one)).join(', ')}
   <Notice
-    title={t('chairUnsent', { names: unsent.map((one) => controller.name(one)).join(', ') })}
+    title={t('chairUnsent', { names, length: lengthOf(unsent.ms) })}
     text={t('chairUnsentWhy', { time: clock(late.value.deadline_ms) })}
   />
 {:else if drop && view.motion?.state !== 'open'}

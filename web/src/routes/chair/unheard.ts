@@ -8,16 +8,21 @@ const RECENT_MS = 10 * 60_000;
 /** Nobody is reminded of a word or two. */
 const UNSENT_MS = 3000;
 
-/** After the close and until the deadline: the other speakers whose drops can still be filled. */
-export function unsentSpeakers(
+/** After the close and until the deadline: what other speakers can still send, if anything. */
+export function unsentSpeech(
   { unheard, deadline_ms, now_ms }: Pick<LateSpeech, 'unheard' | 'deadline_ms' | 'now_ms'>,
   me: SessionView['me'],
-): string[] {
-  if (!deadline_ms || now_ms > deadline_ms) return [];
-  const open = unheard.filter(
-    (one) => one.sendable && one.to_ms - one.from_ms - one.sent_ms >= UNSENT_MS,
-  );
-  return [...new Set(open.map((one) => one.person))].filter((person) => person !== me);
+): { people: string[]; ms: number } | null {
+  if (!deadline_ms || now_ms > deadline_ms) return null;
+  const open = unheard
+    .filter((one) => one.sendable && one.person !== me)
+    .map((one) => ({ person: one.person, ms: one.to_ms - one.from_ms - one.sent_ms }))
+    .filter((one) => one.ms >= UNSENT_MS);
+  if (!open.length) return null;
+  return {
+    people: [...new Set(open.map((one) => one.person))],
+    ms: open.reduce((sum, one) => sum + one.ms, 0),
+  };
 }
 
 /** The last speaker with drops that ended after `read`, unless they have had the floor again. */

@@ -12,6 +12,7 @@ export const t = texts({
   endedWhy: 'Lời nói sau lúc đó không được ghi. Đồng chí có thể xin phát biểu lại.',
   unheard: 'Chi bộ chưa nghe được {length} đồng chí nói, từ {time}.',
   unrecorded: 'Bản ghi âm thiếu {length} đồng chí nói, từ {time}.',
+  together: 'Gồm {count} đoạn, gửi hoặc xóa cùng lúc.',
   until: 'Gửi được đến {time}.',
   lastSending: 'Đang gửi đoạn trước.',
   lastSent: 'Đã gửi đoạn trước.',
@@ -45,7 +46,7 @@ export const t = texts({
   chairSent: 'Đã gửi {length} vào bản ghi.',
   chairOffline: 'Đồng chí ấy chưa có mạng trở lại.',
   chairHolds: 'Có thể đề nghị nói lại.',
-  chairUnsent: 'Bản ghi còn thiếu lời của đồng chí {names}.',
+  chairUnsent: 'Bản ghi còn thiếu {length} tiếng của đồng chí {names}.',
   chairUnsentWhy: 'Nếu máy của người nói còn giữ, xin nhắc gửi trước {time}.',
   again: 'Mời nói lại',
 } as const);
