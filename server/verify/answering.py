@@ -20,7 +20,15 @@ from server.verify.answers import (
 )
 from server.verify.box_grounds import secret_vote
 from server.verify.chain import VerifiedEntry
-from server.verify.findings import LAW_REPLAYED, SIGNATURE_PASSED, Finding, Level, Topic, box_code
+from server.verify.findings import (
+    LAW_REPLAYED,
+    SIGNATURE_PASSED,
+    SPEECH_LOST,
+    Finding,
+    Level,
+    Topic,
+    box_code,
+)
 from server.verify.lawful import attendance, session_grounds
 from server.verify.lawful_votes import vote_grounds
 from server.verify.presence import Recorded
@@ -134,7 +142,9 @@ def _intact(findings: Sequence[Finding], more: Sequence[Ground]) -> Answer:
     if not grounds:
         return Answer("open", _UNKNOWN, _UNREADABLE.sentence, ())
     if tone == "good":
-        return Answer(tone, "Nguyên vẹn", "Không có gì bị sửa sau khi đã ghi.", grounds)
+        lost = [one.sentence for one in grounds if one.code == SPEECH_LOST]
+        sentence = " ".join(["Không có gì bị sửa sau khi đã ghi.", *lost])
+        return Answer(tone, "Nguyên vẹn", sentence, grounds)
     if tone != "open":
         headline = "Có chỗ sai lệch" if tone == "bad" else "Cần xem lại"
         return Answer(tone, headline, _leading(grounds), grounds)

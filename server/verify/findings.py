@@ -12,7 +12,8 @@ from voting.signing import PublicKey
 
 Level = Literal["ok", "note", "unchecked", "erased", "broken"]
 Topic = Literal["lawful", "intact", "witnesses"]
-LAW_REPLAYED, SIGNATURE_PASSED = "law", "signature_passed"  # codes that the answers look for
+# Codes that the answers look for.
+LAW_REPLAYED, SIGNATURE_PASSED, SPEECH_LOST = "law", "signature_passed", "speech_lost"
 MARK = {
     "ok": "ĐÚNG",
     "note": "LƯU Ý",

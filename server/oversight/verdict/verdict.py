@@ -55,7 +55,7 @@ from server.recordings.committee.evidence import (
     refresh_manifest,
 )
 from server.recordings.models import Verdict
-from server.recordings.supplement.committee import check_supplement
+from server.recordings.supplement.committee import check_lost_speech, check_supplement
 from server.session.law.replay import replay_findings
 from server.store.blobs import BlobMissing
 from server.store.boxes import ballots
@@ -235,7 +235,9 @@ async def _recording(
         if log and await hash_segments(services, client, row, log, found, budget):
             found = await load_recording_evidence(services, row, fetched)
     tried = await decryption_check.check_decryption(services, row, log, found) if log else ()
-    late = await check_supplement(services, row, log, found) if log else ()
+    late = await check_supplement(services, row, log, found) if log else []
+    if log and found.copies:
+        late += await check_lost_speech(services, row)
     if found.held:  # decrypting reads files, and may have found one damaged
         found = await load_recording_evidence(services, row, fetched)
     return replace(found, unsealing=tried, late=late)

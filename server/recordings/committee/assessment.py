@@ -66,7 +66,7 @@ class RecordingEvidence:
     seals: Sequence[PublicKey] = ()  # our keys, which signed those
     restores: Sequence[Restore] = ()  # that the cell declared
     unsealing: Sequence[Finding] = ()  # results of decrypting a sample of our copy
-    late: Sequence[Finding] = ()  # results of checking the supplement
+    late: Sequence[Finding] = ()  # results of checking the supplement, and what it leaves missing
     # The SHA-256 of each file that had come intact and was then found damaged in our own store.
     damaged: Mapping[str, str] = field(default_factory=dict)
     cell_busy: bool = False  # the installation holds another session, so its handover waits

@@ -25,6 +25,8 @@ from server.recordings.committee.assessment import (
     trusted_manifest,
 )
 from server.recordings.committee.handover import require_reported
+from server.recordings.committee.received import load_recording_index
+from server.recordings.drops import lost_marks
 from server.recordings.keys import session_keys
 from server.recordings.playback.reader import verify_and_decrypt
 from server.recordings.storage import committee_copies
@@ -33,7 +35,7 @@ from server.store.federation.rows import ReceivedReport
 from server.store.recordings import received_files, retention
 from server.store.recordings.received_files import File
 from server.verify.chain import VerifiedEntry, read_log
-from server.verify.findings import Finding, Findings, Level
+from server.verify.findings import SPEECH_LOST, Finding, Findings, Level
 from server.verify.recordings import read_manifest, read_supplement
 from server.verify.supplement import MAX_PIECES, NAME, Piece, PieceRule, check_pieces
 
@@ -100,6 +102,20 @@ async def check_supplement(
         for level, count in Counter(levels).items()
         if level != "unchecked" or not received.destroyed
     ]
+
+
+async def check_lost_speech(services: CoreServices, row: ReceivedReport) -> list[Finding]:
+    """Sums up the drops that the player marks as unfilled, for an officer who does not open it."""
+    try:
+        index = await load_recording_index(services, row)
+        if index is None or not index.whole:
+            return []
+        lost = await in_thread_pool(lambda: list(lost_marks(index.timeline, index.state)))
+    except evidence.MALFORMED_DATA_ERRORS:  # the checks of the manifest report it
+        return []
+    seconds = sum(round((one.end_ms - one.at_ms) / 1000) for one in lost if one.end_ms)
+    sentence = say("recordings.late.lost_total", seconds=seconds, count=len(lost))
+    return [Finding("note", sentence, code=SPEECH_LOST)] if lost else []
 
 
 def _recorded(log: Sequence[VerifiedEntry], received: RecordingEvidence) -> Sequence[Record]:

@@ -15,7 +15,7 @@ from server.verify.answering import answer
 from server.verify.answers import Answer, Answers, Ground, Outside, Presence, Statement
 from server.verify.chain import read_log
 from server.verify.command import main, verify
-from server.verify.findings import SIGNATURE_PASSED, Finding, Findings
+from server.verify.findings import SIGNATURE_PASSED, SPEECH_LOST, Finding, Findings
 from server.verify.session import read_session
 from tests.releases.sessions import RELEASES
 from tests.server.session.amending import amendment
@@ -423,3 +423,10 @@ def test_a_released_session_is_answered(release: Path):
     assert doubts == (["eligibility_contradicted"] if release.name == "0.2.0" else [])
     with zipfile.ZipFile(release / "report.zip") as file:
         assert len(found.votes) == file.read("log.jsonl").count(b'-announced"') > 0
+
+
+def test_an_unchanged_recording_that_lacks_speech_says_both(five_to_two: Meeting) -> None:
+    lost = Finding("note", "Bản ghi thiếu 6 giây.", code=SPEECH_LOST)
+    intact = answers(five_to_two, more=[lost, Finding("note", "Một ghi chú khác.")]).intact
+    assert intact.headline == "Nguyên vẹn"
+    assert intact.sentence == "Không có gì bị sửa sau khi đã ghi. Bản ghi thiếu 6 giây."

@@ -108,13 +108,16 @@ async def test_the_committee_has_every_second_once_until_the_recording_is_destro
     pair = cell, committee
     object.__setattr__(cell.config, "recording_url", (tmp_path / "store").as_uri())
     await reported(turn, committee)  # without waiting for late speech
-    for piece in (turn.piece(6, 9, "wav"), turn.piece(3, 6)):
+    for missing, piece in ((6, turn.piece(6, 9, "wav")), (3, turn.piece(3, 6))):
+        assert f"thiếu {missing} giây tiếng" in sentences(await get_verdict(committee), "note")
         ok(await turn.send(piece))
         await SegmentUploader(cell.services).step()
         await handed_over(pair)
     assert not list(turn.sitting.disk.directory.glob("segments/*"))
     assert (tmp_path / "store" / SESSION / "supplement.jsonl").exists()
-    assert "2 tệp lời gửi sau đúng" in sentences(await get_verdict(committee), "ok")
+    verdict = await get_verdict(committee)
+    assert "2 tệp lời gửi sau đúng" in sentences(verdict, "ok")
+    assert "giây tiếng của người phát biểu" not in sentences(verdict, "note")
 
     async with await committee.officer() as officer:
         sides = (cell, leader(turn), LEADER), (committee, officer, OFFICER)
