@@ -63,17 +63,17 @@
 {:else if first}
   {@const lost = { length: lengthOf(total(kept.offered)), time: clock(first.start) }}
   {@const until = deadline ? t('until', { time: clock(deadline) }) : ''}
-  {@const before = kept.due.length
-    ? t('lastSending')
-    : kept.outcome === 'sent'
-      ? t('lastSent')
-      : ''}
   {@const count = merge(kept.offered, SAME_DROP_MS).length}
   {@const together = count > 1 ? t('together', { count }) : ''}
   {@const more = kept.more ? t('more') : ''}
+  {#if kept.due.length}
+    <Notice kind="quiet" title={t('lastSending')} text="" />
+  {:else if kept.outcome === 'sent'}
+    <Notice kind="ok" title={t('lastSent')} text="" />
+  {/if}
   <Notice
     title={t(recorderDown ? 'unrecorded' : 'unheard', lost)}
-    text={kept.error || (muted ? t('listening') : `${together} ${before} ${more} ${until}`)}
+    text={kept.error || (muted ? t('listening') : `${together} ${more} ${until}`)}
   >
     <Button small onclick={kept.approve}>{t('send')}</Button>
     <Button small kind="quiet" onclick={() => (listening ? (listening = false) : listen())}>

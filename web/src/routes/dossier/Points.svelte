@@ -7,6 +7,7 @@
   import Button from '$lib/ui/Button.svelte';
   import ErrorText from '$lib/ui/ErrorText.svelte';
   import { desk } from '$texts/vi/desk';
+  import { lengthOf } from '$texts/vi/late-speech';
   import type { Player } from './player.svelte';
   import { openDeadline, pointsOf } from './points';
 
@@ -48,7 +49,7 @@
           <p>
             <b>{clockSeconds(player.when(mark.at_ms))}</b>
             {#if mark.kind === 'late' && mark.end_ms}
-              – <b>{clockSeconds(player.when(mark.end_ms))}</b>
+              ({lengthOf(mark.end_ms - mark.at_ms)})
             {/if}
             {#if mark.kind === 'vote' && mark.detail}
               {mark.detail} <span class="meta">{mark.label}</span>
