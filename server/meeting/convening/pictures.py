@@ -9,7 +9,7 @@ from collections.abc import Iterator
 from contextlib import contextmanager, suppress
 from itertools import groupby, pairwise
 
-import pi_heif
+import pillow_heif
 import pypdfium2
 from PIL import ExifTags, Image, ImageChops, ImageCms, ImageOps, UnidentifiedImageError
 
@@ -35,7 +35,7 @@ class RejectedFile(Exception):
 
 def pictures_to_pdf(files: list[bytes]) -> bytes:
     """Raises RejectedFile. The headers of all files are checked before any is decoded."""
-    pi_heif.register_heif_opener()
+    pillow_heif.register_heif_opener()
     pdf, size = pypdfium2.PdfDocument.new(), 0
     with _translate_errors():
         _check_limits(files)
