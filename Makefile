@@ -19,7 +19,7 @@ BIN := .venv/bin
 PIP := $(BIN)/pip --disable-pip-version-check --quiet
 SOURCES := server signaling recording voting tests web/src/verifier
 WEB_SOURCES := $(shell find web/src web/public web/scripts web/index.html web/vite.config.ts docs/guide \
-	-type f 2>/dev/null | tr ' ' '?')
+	-type f ! -name schema.ts 2>/dev/null | tr ' ' '?')
 LIVEKIT_VERSION := v1.13.5
 MINIO_RELEASE := 2025.01.20.14.49.07
 MINIO_VERSION := v0.0.0-20260212201848-7aac2a2c5b7c
@@ -136,7 +136,6 @@ long: tools .venv/installed-dev web/dist/index.html native
 
 web: web/node_modules/.installed .venv/installed-dev web/dist/index.html
 	cd web
-	npm run --silent api
 	npm run --silent check
 	npm test --silent
 	npm run --silent size

@@ -1,5 +1,5 @@
 // Writes src/lib/api/schema.ts from the server's OpenAPI document, which comes on standard input.
-import { readFileSync, writeFileSync } from 'node:fs';
+import { writeFileSync } from 'node:fs';
 import { text } from 'node:stream/consumers';
 import openapiTS, { astToString, COMMENT_HEADER } from 'openapi-typescript';
 
@@ -23,6 +23,4 @@ for (const name of referenced(operations.map((operation) => operation.requestBod
   for (const field of Object.values(schemas[name].properties ?? {})) delete field.default;
 }
 
-// An unchanged file keeps its date, so that make does not build the pages again.
-const source = COMMENT_HEADER + astToString(await openapiTS(document));
-if (source !== readFileSync(TARGET, 'utf8')) writeFileSync(TARGET, source);
+writeFileSync(TARGET, COMMENT_HEADER + astToString(await openapiTS(document)));
