@@ -5,11 +5,7 @@ Property tests run on shared machines: how long one example takes says nothing.
 
 import gc
 import os
-import pwd
-import shutil
 import ssl
-import subprocess
-import tempfile
 from collections.abc import Iterator
 from functools import cache
 from itertools import count
@@ -25,9 +21,8 @@ from structlog.dev import ConsoleRenderer, plain_traceback
 
 from server.http.web_bundle import Bundle
 from server.store.database import SQLITE_PRAGMAS, Database
-from server.store.schema import upgrade
-from tests.bench.postgres import program as postgres_program
-from tests.databases import with_schema
+from tests.support.databases import with_schema
+from tests.support.postgres import Cluster
 
 NUMBERS = count(1)
 gc.set_threshold(20_000)  # tests have memory to spare, and no time
@@ -93,69 +88,6 @@ def load_verify_locations(
 
 ssl.SSLContext.load_default_certs = load_default_certs
 ssl.SSLContext.load_verify_locations = load_verify_locations
-
-
-class Cluster:
-    """A PostgreSQL server that listens only on a socket in its own folder. `stop` is abrupt."""
-
-    def __init__(self) -> None:
-        # Short, because a socket's path may have no more than 107 bytes.
-        self.folder = Path(tempfile.mkdtemp(prefix="pg", dir="/tmp"))
-        # PostgreSQL refuses to run as root.
-        self._other = pwd.getpwnam("postgres") if os.geteuid() == 0 else None
-        if self._other:
-            os.chown(self.folder, self._other.pw_uid, self._other.pw_gid)
-        init = ("-U", "chibo", "-A", "trust", "--no-sync", "-E", "UTF8")
-        self._run(postgres_program("initdb"), "-D", self._data, *init)
-        self._template = ""
-
-    @property
-    def _data(self) -> str:
-        return str(self.folder / "data")
-
-    def _run(self, *command: str) -> None:
-        done = subprocess.run(
-            command,
-            capture_output=True,
-            text=True,
-            cwd=self.folder,
-            user=self._other.pw_uid if self._other else None,
-            group=self._other.pw_gid if self._other else None,
-        )
-        assert done.returncode == 0, done.stdout + done.stderr
-
-    def start(self) -> None:
-        settings = f"-k {self.folder} -c listen_addresses= -c max_connections=200"
-        log = str(self.folder / "log")
-        self._control("-l", log, "-o", settings, "start")
-
-    def stop(self) -> None:
-        self._control("-m", "immediate", "stop")
-
-    def _control(self, *arguments: str) -> None:
-        self._run(postgres_program("pg_ctl"), "-D", self._data, "-w", *arguments)
-
-    def create(self, name: str, template: str = "template1") -> str:
-        """A new, empty database: its address."""
-        arguments = ("-h", str(self.folder), "-U", "chibo", "-T", template)
-        subprocess.run([postgres_program("createdb"), *arguments, name], check=True)
-        return f"postgresql://chibo@/{name}?host={self.folder}"
-
-    def create_with_schema(self, name: str) -> str:
-        """The same with today's schema, which is laid out once."""
-        if not self._template:
-            database = Database(self.create("today"))
-            upgrade(database)
-            database.close()
-            self._template = "today"
-        return self.create(name, self._template)
-
-    def drop(self, name: str) -> None:
-        arguments = ("-h", str(self.folder), "-U", "chibo", "--force", name)
-        subprocess.run([postgres_program("dropdb"), *arguments], check=True)
-
-    def remove(self) -> None:
-        shutil.rmtree(self.folder, ignore_errors=True)
 
 
 @pytest.fixture(scope="session")

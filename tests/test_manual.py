@@ -5,7 +5,7 @@ from collections import Counter
 
 import pytest
 
-from tests.manual import CODE_BLOCK, ENGLISH, ROOT, VIETNAMESE, page
+from tests.support.manual import CODE_BLOCK, ENGLISH, ROOT, VIETNAMESE, page
 
 NAMES = sorted({path.name for folder in (ENGLISH, VIETNAMESE) for path in folder.glob("*.md")})
 

@@ -11,10 +11,10 @@ import av
 import pytest
 
 from server.demo.headless import HeadlessMember
-from tests.e2e.drive import run_session
-from tests.e2e.stack import Stack
-from tests.faults.meeting import ON_CAMERA, gathered
-from tests.faults.proof import audited_at_committee, check_acknowledged, check_verified, read_log
+from tests.support.drive import run_session
+from tests.support.headless_session import ON_CAMERA, gathered
+from tests.support.proof import audited_at_committee, check_acknowledged, check_verified, read_log
+from tests.support.stack import Stack
 
 TIMEOUT = 120.0  # seconds; generous, for a busy machine
 

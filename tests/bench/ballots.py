@@ -11,9 +11,9 @@ from typing import Any
 
 from server.demo.run import per_installation_setting
 from tests.bench.cell import Cell, large_cell
-from tests.bench.postgres import private_cluster
 from tests.bench.results import percentile
-from tests.faults.meeting import CHOICES, Keeper
+from tests.support.headless_session import CHOICES, Keeper
+from tests.support.postgres import private_cluster
 
 NAME = "ballots"
 MEMBERS, BALLOTS = 50, 500

@@ -16,12 +16,12 @@ from playwright.async_api import Browser, Page, expect
 from server.demo.box_phone import BoxPhone, box_motion, random_marks
 from server.demo.election import ELECTION
 from server.demo.headless import HeadlessMember
-from tests import belenios_tool
 from tests.bench.cell import CHAIR, SECRETARY, Cell, large_cell
 from tests.bench.slow_browser import computing_time, slowed
-from tests.e2e.drive import convene_online, everyone, give, press_next, start_roll_call
 from tests.e2e.screens import PHONE, chromium, without_media
-from tests.voting.boxes import keyed
+from tests.support import belenios_tool
+from tests.support.boxes import keyed
+from tests.support.drive import convene_online, everyone, give, press_next, start_roll_call
 from voting import belenios
 
 NAME = "boxes"

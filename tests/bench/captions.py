@@ -14,7 +14,7 @@ from recording.audio import RATE, wav
 from server.recordings.recogniser.interface import Samples, normalise_gain, rms_level
 from tests.e2e.meeting import CALM, CHAIR, SEN
 from tests.e2e.screens import DESKTOP, PHONE, Screen, chromium
-from tests.e2e.stack import Stack
+from tests.support.stack import Stack
 
 PAUSE = 2.5  # seconds between two clips
 SETTLE = 4.0  # recorder and scribe learn that somebody reads, and the model is loaded

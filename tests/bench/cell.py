@@ -13,10 +13,10 @@ from server.demo.headless import Account
 from server.demo.seed import next_code, session_of_today
 from server.ops.launch import Plan
 from tests.bench.large_demo import people_of, plans_from
-from tests.e2e.drive import Hook, run_session
-from tests.e2e.stack import Stack
-from tests.faults.meeting import Keeper
-from tests.faults.proof import check_acknowledged, check_verified, exported, read_log
+from tests.support.drive import Hook, run_session
+from tests.support.headless_session import Keeper
+from tests.support.proof import check_acknowledged, check_verified, exported, read_log
+from tests.support.stack import Stack
 
 SIGNING_IN_AT_ONCE = 4
 CHAIR, SECRETARY = "chung", "duyen"

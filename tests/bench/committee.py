@@ -23,12 +23,12 @@ from server.store.federation.peers import put_peer
 from server.store.schema import upgrade
 from server.store.tables.federation import followed, followed_header, inbox
 from server.store.tables.oversight import summary, verdict_summary
-from tests.bench.postgres import private_cluster
 from tests.bench.processes import machine_seconds, memory_megabytes, processor_seconds
 from tests.bench.province_senders import Line, Original, Sender
 from tests.bench.results import percentile
-from tests.ports import free_port
-from tests.server.federation.installations import Installation, until
+from tests.support.installations import Installation, until
+from tests.support.ports import free_port
+from tests.support.postgres import private_cluster
 from voting.signing import to_base64url
 
 NAME = "committee"

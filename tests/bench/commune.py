@@ -24,9 +24,9 @@ from server.ops.launch import prepare_database, with_secrets
 from tests.bench.processes import tree
 from tests.bench.results import ROOT
 from tests.bench.scenery import LAYERS
-from tests.e2e.stack import free_ports
-from tests.server.meeting.live.town import Device, enter
-from tests.server.session.meeting import AGENDA, convened
+from tests.support.live_session import Device, enter
+from tests.support.meeting import AGENDA, convened
+from tests.support.stack import free_ports
 
 ROLES = ("app", "media", "recorder", "worker")
 MOST_MEMBERS = 100  # of a cell, so that all people of the commune have numbers of their own

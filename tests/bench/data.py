@@ -13,9 +13,9 @@ from typing import Any
 
 from tests.bench.engines import ENGINES
 from tests.bench.results import spread
-from tests.e2e.stack import started
 from tests.e2e.thin_line import LISTEN, SPEAKER, WIDTHS, Session, behind_relay
 from tests.recording.recorder_rig import KEY, SECRET
+from tests.support.stack import started
 
 NAME = "data"
 SETTLE, SECONDS = 6.0, 10.5  # one loop of the speech

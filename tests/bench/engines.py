@@ -8,8 +8,8 @@ from contextlib import contextmanager
 from pathlib import Path
 from typing import Any
 
-from tests.ports import free_port
 from tests.recording.recorder_rig import Process, livekit_server, own_engine, running
+from tests.support.ports import free_port
 
 
 @contextmanager

@@ -22,11 +22,11 @@ from server.app import build_services
 from server.config import Config
 from server.session.log.fold import fold
 from server.store.meeting import events as store
-from tests.bench.postgres import private_cluster
 from tests.bench.results import percentile
 from tests.bench.wire import Ballot, Listener, Statements, post
-from tests.e2e.stack import ROOT, free_ports
-from tests.server.meeting.live.town import SERVICE_KEY, SESSION, Person, persons, settings, settle
+from tests.support.live_session import SERVICE_KEY, SESSION, Person, persons, settings, settle
+from tests.support.postgres import private_cluster
+from tests.support.stack import ROOT, free_ports
 
 NAME = "flood"
 MEMBERS, EACH = 50, 10

@@ -12,7 +12,7 @@ from typing import Any, cast
 from server.store.composition import build_core
 from tests.bench.commune import Commune
 from tests.bench.processes import running_seconds, tree
-from tests.server.federation.installations import Installation, introduce
+from tests.support.installations import Installation, introduce
 
 NAME = "idle"
 SETTLE, SECONDS = 30.0, 60.0  # the echo test and the first run of every job fall into the first

@@ -21,8 +21,8 @@ from tests.bench.engines import ENGINES
 from tests.bench.results import percentile
 from tests.bench.watching import SPEAKER, VIEWER, joined
 from tests.recording.recorder_rig import token
-from tests.relay import relay
-from tests.slow_tcp import slow_tcp
+from tests.support.relay import relay
+from tests.support.slow_tcp import slow_tcp
 
 NAME = "join"
 TIMES = 20

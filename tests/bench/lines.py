@@ -23,7 +23,7 @@ from tests.bench import speech
 from tests.bench.engines import ENGINES
 from tests.bench.results import spread
 from tests.bench.watching import SPEAKER, VIEWER, Phase, joined, until_full, watch
-from tests.relay import relay
+from tests.support.relay import relay
 
 NAME = "lines"
 

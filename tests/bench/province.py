@@ -20,11 +20,11 @@ from server.store.schema import upgrade
 from server.store.tables.main import role
 from tests.bench import province_rows as rows
 from tests.bench.committee import CHIBO, running_app
-from tests.bench.postgres import private_cluster
 from tests.bench.processes import memory_megabytes, peak_megabytes
 from tests.bench.province_list import province_list
 from tests.e2e.screens import chromium
-from tests.server.federation.installations import Installation, ok
+from tests.support.installations import Installation, ok
+from tests.support.postgres import private_cluster
 
 NAME = "province"
 SIZES, TIMES = (10, 100), 3  # communes

@@ -40,7 +40,7 @@ from server.federation.protocol.models import Countersignature, ReportReceipt
 from server.http.peer_signatures import signed_headers
 from server.session.log.chain import GENESIS, Entry
 from server.session.log.fold import fold
-from tests.server.session.meeting import Meeting, convened
+from tests.support.meeting import Meeting, convened
 from voting.signing import statement_hash
 
 MEMBERS = 30

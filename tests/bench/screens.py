@@ -5,8 +5,8 @@ import zlib
 from collections.abc import Callable, Mapping
 from typing import Any
 
-from tests.server.session.meeting import Meeting, meeting
 from tests.server.session.reader import Reader, Showing
+from tests.support.meeting import Meeting, meeting
 
 NAME = "screens"
 MEMBERS = 30

@@ -12,8 +12,8 @@ from server.demo.headless import Account, HeadlessMember, ServerRefused
 from server.session.log.stages import RUNNING
 from tests.bench.commune import Commune
 from tests.bench.wire import Listener
-from tests.e2e.drive import PATIENCE, step
-from tests.server.meeting.live.town import Device
+from tests.support.drive import PATIENCE, step
+from tests.support.live_session import Device
 from voting.signing import to_base64url
 
 TRIES, PAUSE = 40, 0.5  # of a request that is refused for the moment

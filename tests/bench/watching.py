@@ -12,7 +12,7 @@ from playwright.async_api import Browser, Page
 
 from tests.bench import speech
 from tests.recording.recorder_rig import token
-from tests.relay import Relay
+from tests.support.relay import Relay
 
 WIDE = 640  # pixels of the full picture, so that two encoders leave a small machine time
 ROUTE = 0.02  # seconds of delay each way

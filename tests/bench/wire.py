@@ -7,7 +7,7 @@ import secrets
 from dataclasses import dataclass
 from typing import Any
 
-from tests.server.meeting.live.town import SESSION, Device, Person
+from tests.support.live_session import SESSION, Device, Person
 from voting.signing import statement_hash
 
 BEAT = b'{"kind":"beat","line":"good","microphone":false,"camera":false}'

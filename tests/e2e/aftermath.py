@@ -8,8 +8,7 @@ from typing import Any
 
 from tests.e2e.meeting import CHAIR, Meeting
 from tests.e2e.screens import DESKTOP, Screen
-
-OFFICER = "Điêu Chính Quyết"
+from tests.support.stack import OFFICER
 
 
 async def the_report_is_returned(meeting: Meeting) -> Screen:

@@ -9,9 +9,9 @@ import pytest
 
 from server.demo.run import per_installation_setting
 from tests.bench.ballots import databases
-from tests.e2e.stack import Stack, started
 from tests.interop.minio_rig import Minio
 from tests.recording.recorder_rig import KEY, SECRET, livekit_server, redis_server, running
+from tests.support.stack import Stack, started
 
 
 @pytest.fixture

@@ -5,7 +5,7 @@ from typing import Any
 
 from playwright.async_api import Page
 
-from tests.e2e.stack import ROOT
+from tests.support.stack import ROOT
 
 SERIOUS = ("serious", "critical")
 SMALL = 44  # px; the design asks for 48

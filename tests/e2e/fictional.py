@@ -10,7 +10,7 @@ from typing import Any
 from playwright.async_api import Browser, Page, Route, ViewportSize, expect
 
 from tests.e2e.screens import DRAWN, PATIENCE, STILL
-from tests.e2e.stack import ROOT
+from tests.support.stack import ROOT
 
 EVENING = "2026-12-03T20:31:12+07:00"
 PHONE: ViewportSize = {"width": 360, "height": 740}

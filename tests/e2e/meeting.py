@@ -10,7 +10,7 @@ from playwright.async_api import Error as PlaywrightError
 
 from server.demo.headless import HeadlessMember
 from tests.e2e.screens import DESKTOP, PHONE, Screen, chromium
-from tests.e2e.stack import Stack
+from tests.support.stack import Stack
 
 CHAIR, DEPUTY, SECRETARY = "Lò Văn Chung", "Hà Thị Mến", "Vi Thị Duyên"
 SEN, LOI, THINH, XUAN, PAO = (

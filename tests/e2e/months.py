@@ -14,8 +14,8 @@ from playwright.async_api import Browser
 
 from server.demo.headless import HeadlessMember
 from tests.e2e.screens import ARTEFACTS, DRAWN, STILL, Screen, chromium, picture
-from tests.e2e.stack import CODE_SECONDS, Stack
 from tests.honest.demo_with_clocks import faked_clock
+from tests.support.stack import CODE_SECONDS, Stack
 
 GUIDE_PICTURES = Path("artifacts/guide")  # `make guide` copies them to docs/guide/images
 COUNT_PRESSES = "addEventListener('pointerdown', () => notePress(), true)"

@@ -5,7 +5,7 @@ import re
 from playwright.async_api import Browser, Route, expect
 
 from tests.e2e.screens import DESKTOP, Screen
-from tests.e2e.stack import Stack, fetch
+from tests.support.stack import Stack, fetch
 from voting.signing import PrivateKey
 
 CELLS, COMMITTEES = "Đinh Thị Vân", "Mùa A Phong"  # administrators

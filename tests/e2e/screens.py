@@ -19,9 +19,9 @@ from playwright.async_api import (
 )
 from playwright.async_api import TimeoutError as Unfinished
 
-from tests.chromium import LEAN
 from tests.e2e.eyes import barriers, flaws
-from tests.e2e.stack import DemoPerson, Stack, next_codes
+from tests.support.chromium import LEAN
+from tests.support.stack import DemoPerson, Stack, next_codes
 
 CHROMIUM = "/usr/bin/chromium"
 ARGUMENTS = [

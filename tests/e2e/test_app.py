@@ -22,14 +22,14 @@ from server.app import build_services
 from server.config import Config
 from server.http.origin import csrf_token
 from server.http.services import Services
-from tests.databases import with_schema
 from tests.e2e.screens import chromium, without_media
-from tests.e2e.stack import ROOT
 from tests.interop.firefox import firefox
-from tests.ports import free_port
-from tests.server.accounts.messages.push_service import PushService
-from tests.server.meeting.convening.conftest import draft_body
-from tests.server.meeting.live.town import application, enter, settings
+from tests.support.convening import draft_body
+from tests.support.databases import with_schema
+from tests.support.live_session import application, enter, settings
+from tests.support.ports import free_port
+from tests.support.push_service import PushService
+from tests.support.stack import ROOT
 
 TITLE, WORDS = "Sinh hoạt chi bộ thường kỳ", "Chi bộ đã sửa xong mương đầu bản"
 UNTIL = """async (check) => {

@@ -15,25 +15,19 @@ from typing import Any
 
 import pytest
 from PIL import Image
-from playwright.async_api import Browser, expect
+from playwright.async_api import expect
 
 from server.app import build_services
 from server.config import Config
 from server.session.law.replay import find_breaches
 from server.session.log.events import AgendaLine
-from tests.e2e.screens import DESKTOP, PATIENCE, PHONE, Screen, chromium, picture, without_media
-from tests.e2e.stack import DemoPerson
-from tests.server.meeting.live import town
-from tests.server.session.hall import people
-from tests.server.verify.evidence import faults
+from tests.e2e.counting_board import AFAR, BOARD, name, seat
+from tests.e2e.screens import Screen, chromium, picture
+from tests.support import live_session
+from tests.support.evidence import faults
+from tests.support.hall import people
 
 pytestmark = [pytest.mark.browser, pytest.mark.timeout(600)]
-
-BOARD, AFAR = ("p06", "p07"), "p11"
-
-
-def name(person: str) -> str:
-    return f"Đảng viên {person[1:]}"
 
 
 def snapshot(seed: int) -> dict[str, Any]:
@@ -47,7 +41,7 @@ def snapshot(seed: int) -> dict[str, Any]:
 class Sitting:
     """Eleven official members and a probationary one; `desk` is the chair's other device."""
 
-    desk: town.Person
+    desk: live_session.Person
     at: dict[str, Screen]
     photos: int = 0
 
@@ -116,39 +110,25 @@ class Sitting:
         await self.desk.give("start-item", item=f"i{number}")
 
 
-async def seat(browser: Browser, person: town.Person) -> Screen:
-    url, chairs = f"http://{person.address}", person.id == "p01"
-    context = await browser.new_context(
-        viewport=DESKTOP if chairs else PHONE, locale="vi-VN", reduced_motion="reduce"
-    )
-    context.set_default_timeout(PATIENCE)
-    await context.add_cookies([{"name": "chibo", "value": person.token, "url": url}])
-    await without_media(context, town.SESSION, here=person.id in BOARD)
-    page = await context.new_page()
-    screen = Screen(None, DemoPerson(person.id, "", url, "", ""), context, page)
-    await page.goto(f"{url}/phien/{town.SESSION}/{'chu-tri' if chairs else 'phong'}")
-    return screen
-
-
 @asynccontextmanager
 async def sitting(folder: Path, agenda: dict[str, str], **told: str) -> AsyncIterator[Sitting]:
     """At the first item of that agenda: what is put, by its kind."""
-    config = Config.load(town.settings(folder))
+    config = Config.load(live_session.settings(folder))
     items = tuple(
         AgendaLine(
             id=f"i{n}", number=n, kind="vote", title=put, minutes=20, motion=put, decision=of
         )
         for n, (of, put) in enumerate(agenda.items(), 1)
     )
-    tokens = await town.settle(config, 12, items=items, **told)
+    tokens = await live_session.settle(config, 12, items=items, **told)
     afar = [AFAR] if told["mode"] == "hybrid" else []
     async with AsyncExitStack() as stack:
         services = build_services(config)
         stack.callback(services.database.close)
-        address = await stack.enter_async_context(town.application(config))
-        devices = await stack.enter_async_context(town.persons(services, tokens, address))
+        address = await stack.enter_async_context(live_session.application(config))
+        devices = await stack.enter_async_context(live_session.persons(services, tokens, address))
         if afar:
-            stack.enter_context(town.recorder(services))
+            stack.enter_context(live_session.recorder(services))
         browser = await stack.enter_async_context(chromium())
         seated = ["p01", *BOARD, *afar]
         screens = await asyncio.gather(*(seat(browser, devices[person]) for person in seated))
@@ -172,9 +152,9 @@ async def sitting(folder: Path, agenda: dict[str, str], **told: str) -> AsyncIte
             for person, screen in s.at.items():
                 await picture(screen.page, f"failed-ballots-{person}")
             raise
-        log = list(await services.session.log.entries(town.SESSION))
+        log = list(await services.session.log.entries(live_session.SESSION))
         assert faults(log) == []
-        assert list(find_breaches(town.SESSION, [line.logged() for line in log])) == []
+        assert list(find_breaches(live_session.SESSION, [line.logged() for line in log])) == []
         assert [one for screen in screens for one in screen.troubles + screen.complaints] == []
 
 

@@ -11,8 +11,8 @@ from server.accounts.bodies import cells, editing, rules
 from server.base.keys import new_id
 from server.store.caller import Actor
 from server.store.database import Connection, Database
+from tests.e2e.first_steps import empty, enter, press, well_made
 from tests.e2e.screens import chromium
-from tests.e2e.test_first_steps import empty, enter, press, well_made
 
 pytestmark = pytest.mark.long
 

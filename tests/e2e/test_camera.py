@@ -12,7 +12,7 @@ from playwright.async_api import expect
 from tests.e2e.eyes import barriers
 from tests.e2e.meeting import CHAIR, SEN
 from tests.e2e.screens import DESKTOP, Screen, chromium
-from tests.e2e.stack import Stack
+from tests.support.stack import Stack
 
 pytestmark = [pytest.mark.browser, pytest.mark.timeout(400)]
 

@@ -11,12 +11,12 @@ from server.store.database import Connection
 from server.store.oversight import register
 from server.store.tables.main import member
 from tests.e2e.screens import DESKTOP, PHONE, Screen, chromium
-from tests.e2e.test_desk import seated
-from tests.server.accounts.messages.post_office import PostOffice
-from tests.server.federation.installations import ok, until
-from tests.server.oversight.confirmations.conftest import cell_side, committee, office, pair
+from tests.e2e.seating import seated
+from tests.server.oversight.confirmations.mailing import committee, office
 from tests.server.oversight.confirmations.members import MEMBERS, held, listed
-from tests.server.oversight.portal.test_officer import Pair
+from tests.support.installations import Pair, ok, until
+from tests.support.peers import cell_side, pair
+from tests.support.post_office import PostOffice
 
 __all__ = ["cell_side", "committee", "office", "pair"]
 pytestmark = pytest.mark.browser

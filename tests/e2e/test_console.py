@@ -9,10 +9,10 @@ import pytest
 from playwright.async_api import expect
 
 from server.demo.headless import HeadlessMember
-from tests.e2e.drive import PATIENCE, everyone
 from tests.e2e.meeting import CALM, CHAIR, DEPUTY, LOI, SECRETARY, SEN, THINH, WITHOUT_SCREEN, XUAN
 from tests.e2e.screens import DESKTOP, Screen, chromium
-from tests.e2e.stack import Stack
+from tests.support.drive import PATIENCE, everyone
+from tests.support.stack import Stack
 
 pytestmark = [pytest.mark.browser, pytest.mark.timeout(600)]
 

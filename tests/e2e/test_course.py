@@ -12,7 +12,7 @@ from server.base.times import VIETNAM
 from server.demo.headless import Account, HeadlessMember
 from tests.e2e.meeting import CHAIR, SECRETARY, SEN, panel
 from tests.e2e.screens import DESKTOP, PHONE, Screen, chromium
-from tests.e2e.stack import Stack
+from tests.support.stack import Stack
 
 pytestmark = [pytest.mark.browser, pytest.mark.timeout(600)]
 TASK = "Vận động các hộ nạo vét mương"

@@ -2,34 +2,18 @@
 
 import re
 
-import httpx
 import pytest
-from playwright.async_api import Browser
 
 from tests.e2e.screens import DESKTOP, PHONE, Screen, chromium
+from tests.e2e.seating import seated
 from tests.server.documents.papers.office_samples import word_file
-from tests.server.oversight.desk.conftest import (
-    Pair,
-    cell_side,
-    committee,
-    exchange,
-    of_cell,
-    pair,
-    reported,
-)
-from tests.server.session.meeting import Meeting
+from tests.support.correspondence import exchange, of_cell, reported
+from tests.support.installations import Pair
+from tests.support.meeting import Meeting
+from tests.support.peers import cell_side, committee, pair
 
 __all__ = ["cell_side", "committee", "pair", "reported"]
 pytestmark = pytest.mark.browser
-
-
-async def seated(browser: Browser, who: httpx.AsyncClient, size: dict[str, int]) -> Screen:
-    url = str(who.base_url)
-    context = await browser.new_context(base_url=url, viewport=size, locale="vi-VN")
-    await context.add_cookies([{"name": "chibo", "value": who.cookies["chibo"], "url": url}])
-    screen = Screen(None, None, context, await context.new_page())
-    await screen.page.goto("/")
-    return screen
 
 
 async def write(screen: Screen, act: str, text: str) -> None:

@@ -9,7 +9,7 @@ from playwright.async_api import expect
 from server.demo.seed import put
 from tests.e2e.meeting import CHAIR, SEN
 from tests.e2e.screens import DESKTOP, PHONE, Screen, chromium
-from tests.e2e.stack import Stack
+from tests.support.stack import Stack
 
 pytestmark = [pytest.mark.browser, pytest.mark.timeout(400)]
 

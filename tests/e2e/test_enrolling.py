@@ -1,43 +1,20 @@
 """In browsers: an officer invites, members enrol, and one phone for three is noticed."""
 
-from datetime import UTC, datetime
-
 import pytest
-from playwright.async_api import Browser, expect
+from playwright.async_api import expect
 
-from server.store.accounts import people
-from server.store.database import Connection
-from tests.e2e.screens import DESKTOP, PHONE, Screen, chromium
-from tests.e2e.test_desk import seated
-from tests.e2e.test_signing_in import LOCK
-from tests.server.federation.conftest import cell_side, committee, pair
-from tests.server.federation.installations import ok
-from tests.server.oversight.enrolment.conftest import NAMES
-from tests.server.oversight.portal.test_officer import Pair
-from tests.server.oversight.register.conftest import synchronise
+from tests.e2e.enrolling import enrol, enter_cell, phone
+from tests.e2e.screens import DESKTOP, chromium
+from tests.e2e.seating import seated
+from tests.e2e.signing_in import LOCK
+from tests.support.enrolment import NAMES
+from tests.support.installations import Pair, ok
+from tests.support.peers import cell_side, committee, pair
+from tests.support.register import synchronise
 
 __all__ = ["cell_side", "committee", "pair"]
 pytestmark = pytest.mark.browser
 ZALO = "Mozilla/5.0 (Linux; Android 9; wv) Chrome/90.0 Mobile Safari/537.36 Zalo android/12"
-
-
-def enter_cell(conn: Connection) -> None:
-    now = datetime.now(UTC)
-    people.create_cell(conn, {"id": "cell1", "name": "Chi bộ bản Nà Lúa", "created_at": now})
-    for n, name in enumerate(NAMES):
-        who = {"id": f"member{n}", "name": name, "phone": f"091234560{n}", "kind": "official"}
-        people.create_member(conn, {**who, "cell_id": "cell1", "created_at": now})
-
-
-async def phone(browser: Browser, user_agent: str | None = None) -> Screen:
-    context = await browser.new_context(viewport=PHONE, locale="vi-VN", user_agent=user_agent)
-    return Screen(None, None, context, await context.new_page())
-
-
-async def enrol(screen: Screen, name: str) -> None:
-    await screen.sees(f"Kính gửi đồng chí {name}")
-    await screen.press("Đăng ký máy này")
-    await screen.sees("Đã đăng ký xong")
 
 
 async def test_members_enrol_by_screen_and_by_card(pair: Pair) -> None:

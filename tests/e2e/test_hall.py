@@ -14,11 +14,11 @@ from server.app import build_services
 from server.config import Config
 from server.session.law.replay import find_breaches
 from server.session.log.events import AgendaLine
+from tests.e2e.counting_board import name, seat
 from tests.e2e.screens import ARTEFACTS, DESKTOP, PHONE, Screen, chromium
-from tests.e2e.test_ballots import name, seat
-from tests.server.meeting.live import town
-from tests.server.session.hall import people
-from tests.server.verify.evidence import faults
+from tests.support import live_session
+from tests.support.evidence import faults
+from tests.support.hall import people
 
 pytestmark = [pytest.mark.browser, pytest.mark.timeout(300)]
 
@@ -38,7 +38,7 @@ COUNT_PRESSES = """() => {
 @dataclass
 class Room:
     chair: Screen
-    desk: town.Person  # the chair's other device
+    desk: live_session.Person  # the chair's other device
     browser: Browser
 
     def mark(self, person: str, column: str) -> Locator:
@@ -54,22 +54,24 @@ class Room:
 @pytest.fixture
 async def room(tmp_path: Path) -> AsyncIterator[Room]:
     """21 official members and a probationary one, in one room, at the roll call."""
-    config = Config.load(town.settings(tmp_path))
-    tokens = await town.settle(config, 22, items=ITEMS, mode="in_room")
+    config = Config.load(live_session.settings(tmp_path))
+    tokens = await live_session.settle(config, 22, items=ITEMS, mode="in_room")
     async with AsyncExitStack() as stack:
         services = build_services(config)
         stack.callback(services.database.close)
-        address = await stack.enter_async_context(town.application(config))
-        desk = (await stack.enter_async_context(town.persons(services, tokens, address)))["p01"]
+        address = await stack.enter_async_context(live_session.application(config))
+        desk = (await stack.enter_async_context(live_session.persons(services, tokens, address)))[
+            "p01"
+        ]
         browser = await stack.enter_async_context(chromium())
         chair = await seat(browser, desk)
         await chair.press_step()
         await desk.give("name-secretary", person="p03")
         await desk.give("start-roll-call")
         yield Room(chair, desk, browser)
-        log = list(await services.session.log.entries(town.SESSION))
+        log = list(await services.session.log.entries(live_session.SESSION))
         assert faults(log) == []
-        assert list(find_breaches(town.SESSION, [line.logged() for line in log])) == []
+        assert list(find_breaches(live_session.SESSION, [line.logged() for line in log])) == []
         assert chair.troubles + chair.complaints == []
 
 

@@ -18,8 +18,8 @@ from server.demo.run import make_plans, show_addresses
 from server.demo.seed import seed_accounts
 from server.ops.launch import prepare_database, programs
 from server.ops.supervisor import Supervisor
-from tests.authority import pinned
-from tests.e2e.stack import ROOT, free_ports
+from tests.support.authority import pinned
+from tests.support.stack import ROOT, free_ports
 
 NOT_NEEDED = ("recorder", "worker")
 CHROMIUM = next(filter(None, map(shutil.which, ("chromium", "chromium-browser", "google-chrome"))))

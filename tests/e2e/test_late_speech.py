@@ -16,16 +16,16 @@ import pytest
 from playwright.async_api import expect
 
 from server.demo.headless import HeadlessMember
-from tests.e2e.drive import give, join_headless, start_roll_call
 from tests.e2e.meeting import CALM, CHAIR, SECRETARY, SEN
 from tests.e2e.playback import seek
 from tests.e2e.screens import DESKTOP, PATIENCE, Screen, chromium
 from tests.e2e.sentences import LENGTH, WINDOW, microphone, sentences_in
-from tests.e2e.stack import Stack
 from tests.e2e.thin_line import phone_behind
-from tests.faults.meeting import until
-from tests.faults.proof import OFFICER, audited_at_committee, check_verified
-from tests.relay import Relay, relay
+from tests.support.drive import give, join_headless, start_roll_call
+from tests.support.headless_session import until
+from tests.support.proof import OFFICER, audited_at_committee, check_verified
+from tests.support.relay import Relay, relay
+from tests.support.stack import Stack
 
 pytestmark = [pytest.mark.browser, pytest.mark.timeout(1000)]
 

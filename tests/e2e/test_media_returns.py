@@ -24,8 +24,8 @@ from tests.e2e.new_key import (
     the_room_goes_on,
 )
 from tests.e2e.screens import DESKTOP, PATIENCE, PHONE, Screen, chromium
-from tests.e2e.stack import ROOT, Stack
-from tests.starving import starved
+from tests.support.stack import ROOT, Stack
+from tests.support.starving import starved
 
 pytestmark = [pytest.mark.browser, pytest.mark.long, pytest.mark.timeout(400)]
 

@@ -5,13 +5,13 @@ from playwright.async_api import expect
 
 from server.store.database import Connection
 from server.store.tables.main import member, role
+from tests.e2e.enrolling import enrol, enter_cell, phone
 from tests.e2e.screens import DESKTOP, PHONE, Screen, chromium
-from tests.e2e.test_desk import seated
-from tests.e2e.test_enrolling import enrol, enter_cell, phone
-from tests.server.federation.conftest import cell_side, committee, pair
-from tests.server.federation.installations import ok, send_once
-from tests.server.oversight.desk.conftest import CELL, Pair, exchange, of_cell
-from tests.server.oversight.register.conftest import synchronise
+from tests.e2e.seating import seated
+from tests.support.correspondence import CELL, exchange, of_cell
+from tests.support.installations import Pair, ok, send_once
+from tests.support.peers import cell_side, committee, pair
+from tests.support.register import synchronise
 
 __all__ = ["cell_side", "committee", "pair"]
 pytestmark = pytest.mark.browser

@@ -8,8 +8,8 @@ import pytest
 from playwright.async_api import expect
 
 from tests.e2e.screens import ARTEFACTS, PHONE, Screen, chromium
-from tests.e2e.stack import Stack
 from tests.server.documents.papers.office_samples import SECRET, ole_file, word_file, workbook
+from tests.support.stack import Stack
 
 pytestmark = [pytest.mark.browser, pytest.mark.timeout(600)]
 CONVERSION = 240_000  # ms, at low priority on a busy machine

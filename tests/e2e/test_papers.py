@@ -5,10 +5,8 @@ import re
 from contextlib import AsyncExitStack
 
 import pytest
-from playwright.async_api import Locator, expect
+from playwright.async_api import expect
 
-from server.demo.headless import HeadlessMember
-from tests.e2e.drive import PATIENCE, everyone, join_headless, press_next
 from tests.e2e.meeting import (
     CALM,
     CHAIR,
@@ -21,37 +19,14 @@ from tests.e2e.meeting import (
     XUAN,
     panel,
 )
+from tests.e2e.papers import NAME, attach_report, marks, paper
 from tests.e2e.screens import DESKTOP, PHONE, Screen, chromium
-from tests.e2e.stack import Stack
-from tests.server.documents.papers.report import report_pdf
+from tests.support.drive import everyone, join_headless, press_next
+from tests.support.stack import Stack
 
 pytestmark = [pytest.mark.browser, pytest.mark.timeout(600)]
 
-NAME = "Báo cáo tháng 11"
 RETURN = "Về chỗ cả chi bộ đang xem"
-
-
-def paper(screen: Screen) -> Locator:
-    return screen.page.get_by_role("document", name=NAME)
-
-
-async def marks(screen: Screen, words: str) -> None:
-    marked = paper(screen).locator("[aria-current]")
-    await expect(marked).to_contain_text(words)
-    await expect(marked).to_be_in_viewport()
-
-
-async def attach_report(chair: HeadlessMember) -> str:
-    """To the first item."""
-    answer = await chair.account.http.post(
-        f"/api/sessions/{chair.session_id}/documents",
-        files={"file": (f"{NAME}.pdf", report_pdf(), "application/pdf")},
-        data={"late_reason": "Vừa viết xong.", "item_id": chair.view["items"][0]["item"]["id"]},
-        headers={"x-csrf": chair.account.me["csrf"]},
-    )
-    answer.raise_for_status()
-    await chair.until(lambda view: view["documents"][-1]["name"] == NAME, PATIENCE)
-    return str(chair.view["documents"][-1]["id"])
 
 
 async def reads_alone(sen: Screen) -> None:

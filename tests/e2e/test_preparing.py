@@ -19,7 +19,7 @@ from playwright.async_api import Browser, expect
 from server.base.times import VIETNAM
 from tests.e2e.eyes import barriers
 from tests.e2e.screens import ARTEFACTS, DESKTOP, PHONE, Screen, chromium
-from tests.e2e.stack import ROOT, Stack, fetch
+from tests.support.stack import ROOT, Stack, fetch
 
 pytestmark = [pytest.mark.browser, pytest.mark.timeout(300)]
 

@@ -9,13 +9,13 @@ import pytest
 from server.demo.headless import Account, HeadlessMember
 from server.store.database import Connection
 from server.store.tables import main as t
-from tests.e2e.drive import give, press_next, run_session, start_roll_call
 from tests.e2e.screens import DESKTOP, PHONE, chromium
-from tests.e2e.test_desk import seated
-from tests.server.federation.conftest import cell_side, committee, province
-from tests.server.federation.installations import Installation, enrol, ok, pair_committees, until
+from tests.e2e.seating import seated
+from tests.server.oversight.monthly.pdf_text import text_of
 from tests.server.oversight.monthly.reports import PASSWORD, officer_of
-from tests.server.oversight.monthly.test_summary import text_of
+from tests.support.drive import give, press_next, run_session, start_roll_call
+from tests.support.installations import Installation, enrol, ok, pair_committees, until
+from tests.support.peers import cell_side, committee, province
 
 __all__ = ["cell_side", "committee", "province"]
 pytestmark = pytest.mark.browser

@@ -14,11 +14,11 @@ import pytest
 from server.demo.seed import seed_accounts, seed_over_http
 from server.ops.launch import plan_from_environment
 from server.ops.settings_file import read
-from tests.authority import Authority, pinned
 from tests.e2e.meeting import CHAIR, SEN, other_act
 from tests.e2e.screens import DESKTOP, PHONE, Screen, chromium
-from tests.e2e.stack import ROOT, START_SECONDS, Stack
-from tests.manual import install_commands
+from tests.support.authority import Authority, pinned
+from tests.support.manual import install_commands
+from tests.support.stack import ROOT, START_SECONDS, Stack
 
 pytestmark = [pytest.mark.browser, pytest.mark.timeout(400)]
 KINDS = ("cell", "committee")

@@ -7,7 +7,7 @@ from playwright.async_api import expect
 
 from tests.e2e.meeting import CALM, CHAIR, SEN
 from tests.e2e.screens import DESKTOP, PHONE, Screen, chromium, picture
-from tests.e2e.stack import Stack
+from tests.support.stack import Stack
 
 pytestmark = [pytest.mark.browser]
 

@@ -12,10 +12,10 @@ import pytest
 from playwright.async_api import Locator, expect
 
 from server.demo.headless import Account, HeadlessMember
-from tests.e2e.drive import press_next, step
 from tests.e2e.meeting import CHAIR, SECRETARY, SEN
 from tests.e2e.screens import DESKTOP, PHONE, Screen, chromium
-from tests.e2e.stack import Stack
+from tests.support.drive import press_next, step
+from tests.support.stack import Stack
 
 pytestmark = [pytest.mark.browser, pytest.mark.timeout(600)]
 

@@ -12,8 +12,8 @@ import pytest
 from playwright.async_api import Browser, Page, WebSocketRoute, expect
 
 from tests.e2e.fictional import fictional_answers, settled, visitor
+from tests.e2e.gallery import AT_ONCE, SCREENS
 from tests.e2e.screens import chromium
-from tests.e2e.test_gallery import AT_ONCE, SCREENS
 
 pytestmark = [pytest.mark.browser, pytest.mark.timeout(300)]
 

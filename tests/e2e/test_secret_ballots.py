@@ -19,8 +19,11 @@ from playwright.async_api import expect
 from server.demo.box_phone import BoxPhone, box_motion
 from server.demo.headless import HeadlessMember
 from server.demo.people import PEOPLE
-from tests import belenios_tool
-from tests.e2e.drive import (
+from tests.e2e.meeting import CHAIR, LOI, SECRETARY, SEN
+from tests.e2e.months import Months, months_from
+from tests.e2e.screens import DESKTOP, PHONE, Screen
+from tests.support import belenios_tool
+from tests.support.drive import (
     PATIENCE,
     convene_online,
     everyone,
@@ -29,11 +32,8 @@ from tests.e2e.drive import (
     run_session,
     start_roll_call,
 )
-from tests.e2e.meeting import CHAIR, LOI, SECRETARY, SEN
-from tests.e2e.months import Months, months_from
-from tests.e2e.screens import DESKTOP, PHONE, Screen
-from tests.e2e.stack import ROOT
-from tests.faults.proof import audited_at_committee
+from tests.support.proof import audited_at_committee
+from tests.support.stack import ROOT
 
 pytestmark = [pytest.mark.browser, pytest.mark.long, pytest.mark.timeout(900)]
 

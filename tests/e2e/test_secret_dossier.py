@@ -12,8 +12,8 @@ from server.verify.dossier import Means
 from server.verify.findings import MARK
 from tests.server.archive.forger import files_in, zipped
 from tests.server.archive.secret_vote import secret_vote_reported
-from tests.server.meeting.boxes.voting_cell import voting_cell
-from tests.server.meeting.live.town import SESSION
+from tests.support.live_session import SESSION
+from tests.support.voting_cell import voting_cell
 
 pytestmark = pytest.mark.browser
 

@@ -12,11 +12,12 @@ from server.store.tables.main import sign_in
 from tests.e2e.eyes import barriers, flaws
 from tests.e2e.fictional import PHONE
 from tests.e2e.screens import ARTEFACTS, DESKTOP, chromium
-from tests.server.documents.issuing.conftest import authorities, cell_side, committee, pair
+from tests.server.documents.issuing.authorities import authorities
 from tests.server.documents.issuing.office import ISSUED, PASSWORD, Person, leaves, reported, tended
 from tests.server.documents.issuing.voted import CANAL, adopted
-from tests.server.federation.installations import SESSION, meeting_of, ok, until
-from tests.server.session.drafting import LABOUR, LEVY
+from tests.support.drafting import LABOUR, LEVY
+from tests.support.installations import SESSION, meeting_of, ok, until
+from tests.support.peers import cell_side, committee, pair
 
 __all__ = ["authorities", "cell_side", "committee", "pair"]
 pytestmark = pytest.mark.browser

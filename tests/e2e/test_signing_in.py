@@ -6,7 +6,7 @@ from datetime import UTC, datetime
 from pathlib import Path
 
 import pytest
-from playwright.async_api import Page, expect
+from playwright.async_api import expect
 
 from server.accounts.identity.passwords import hash_blocking
 from server.config import Config
@@ -14,19 +14,9 @@ from server.store.accounts import accounts, people
 from server.store.database import Connection, Database
 from server.store.schema import upgrade
 from tests.e2e.screens import PATIENCE, chromium
-from tests.e2e.stack import ROOT
-from tests.server.meeting.live.town import SESSION, application, settings, settle
-
-PHONE, NAME, PASSWORD = "0900000104", "Lường Thị Sen", "hoa ban trắng 1954"
-UNLOCK = "Mở khóa bằng vân tay, khuôn mặt hoặc mã khóa máy"
-LOCK = {
-    "protocol": "ctap2",
-    "transport": "internal",
-    "hasResidentKey": True,
-    "hasUserVerification": True,
-    "isUserVerified": True,
-    "automaticPresenceSimulation": True,
-}
+from tests.e2e.signing_in import NAME, PASSWORD, PHONE, UNLOCK, add_lock, give_password
+from tests.support.live_session import SESSION, application, settings, settle
+from tests.support.stack import ROOT
 
 
 def invite(config: Config) -> None:
@@ -40,19 +30,6 @@ def invite(config: Config) -> None:
     upgrade(database)
     database.write_blocking(write)
     database.close()
-
-
-async def give_password(page: Page, address: str, phone: str = PHONE) -> None:
-    await page.goto(address)
-    await page.get_by_label("Số điện thoại").fill(phone)
-    await page.get_by_label("Mật khẩu", exact=True).fill(PASSWORD)
-    await page.get_by_role("button", name="Đăng nhập", exact=True).click()
-
-
-async def add_lock(page: Page) -> None:
-    device = await page.context.new_cdp_session(page)
-    await device.send("WebAuthn.enable")
-    await device.send("WebAuthn.addVirtualAuthenticator", {"options": LOCK})
 
 
 @pytest.fixture

@@ -16,11 +16,11 @@ from server.store.meeting import events
 from server.store.tables.main import account
 from tests.e2e.eyes import barriers
 from tests.e2e.screens import PATIENCE, chromium, picture, without_media
-from tests.e2e.stack import ROOT
-from tests.e2e.test_signing_in import PASSWORD, give_password
+from tests.e2e.signing_in import PASSWORD, give_password
 from tests.oidc.provider import openid_provider
-from tests.ports import free_port
-from tests.server.meeting.live import town
+from tests.support import live_session
+from tests.support.ports import free_port
+from tests.support.stack import ROOT
 
 PHONE, ACCOUNT = "0900000004", "account4"
 BUTTON = "Đăng nhập bằng tài khoản của tỉnh"
@@ -57,21 +57,21 @@ async def test_a_member_links_signs_on_and_checks_in_and_faults_lock_nobody_out(
             "CHIBO_OIDC_SECOND_FACTOR": "on",
             "CHIBO_OIDC_AMR": "otp",
         }
-        config = Config.load(town.settings(tmp_path, **env))
-        tokens, services = await town.settle(config), build_services(config)
+        config = Config.load(live_session.settings(tmp_path, **env))
+        tokens, services = await live_session.settle(config), build_services(config)
         write, secret = services.database.write, codes.new_secret()
         card = iter(codes.card_codes(secret))
         await write(accounts.set_password, ACCOUNT, hash_blocking(PASSWORD))
         factor = (services.keys, ACCOUNT, "card4", "card", secret, services.clock())
         await write(add_factor, *factor, confirmed=True, counter=0)
         async with (
-            town.application(config, port) as address,
-            town.persons(services, tokens, address) as people,
+            live_session.application(config, port) as address,
+            live_session.persons(services, tokens, address) as people,
             chromium() as browser,
         ):
             page = await browser.new_page(viewport={"width": 360, "height": 740})
             page.set_default_timeout(PATIENCE)
-            await without_media(page.context, town.SESSION)
+            await without_media(page.context, live_session.SESSION)
             alert, start = page.get_by_role("alert"), f"{origin}/dang-nhap"
 
             await sign_on(page, start)
@@ -89,16 +89,16 @@ async def test_a_member_links_signs_on_and_checks_in_and_faults_lock_nobody_out(
             await page.get_by_role("button", name="Bỏ liên kết").wait_for()
 
             provider.rotate_key()
-            with town.recorder(services):
+            with live_session.recorder(services):
                 async with people["p01"].live(), people["p03"].live():
-                    await sign_on(page, f"{origin}/phien/{town.SESSION}/phong")
+                    await sign_on(page, f"{origin}/phien/{live_session.SESSION}/phong")
                     await page.get_by_role("button", name="Rời họp").wait_for()
                     await people["p01"].give("open")
                     await people["p01"].give("name-secretary", person="p03")
                     await people["p01"].give("start-roll-call")
                     await page.get_by_role("button", name="Có mặt", exact=True).click()
                     await page.get_by_text("Đã ghi nhận: đồng chí có mặt").wait_for()
-            logged = await services.database.read(events.entries_after, town.SESSION, 0)
+            logged = await services.database.read(events.entries_after, live_session.SESSION, 0)
             ways = [(one.type, json.loads(one.body)["data"].get("sso")) for one in logged]
             way = {"issuer": provider.issuer, "factor": "provider"}
             assert [one for one in ways if one[1]] == [

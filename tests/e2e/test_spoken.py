@@ -11,12 +11,12 @@ from playwright.async_api import expect
 from server.demo.headless import HeadlessMember
 from server.demo.members import fresh_token
 from signaling.client.member import SyntheticMember
-from tests.e2e.drive import press_next
 from tests.e2e.meeting import CALM, CHAIR, DEPUTY
 from tests.e2e.screens import PHONE, Screen, chromium
-from tests.e2e.stack import Stack
-from tests.server.federation.installations import until
 from tests.server.recordings.transcription.speaking import SAID, voice
+from tests.support.drive import press_next
+from tests.support.installations import until
+from tests.support.stack import Stack
 
 pytestmark = [pytest.mark.browser, pytest.mark.long, pytest.mark.timeout(400)]
 # `make words` has no other interface, and Chromium would find no way for media.

@@ -9,13 +9,13 @@ from pathlib import Path
 import pytest
 from playwright.async_api import expect
 
-from tests.e2e.drive import PATIENCE, press_next
 from tests.e2e.meeting import CALM, CHAIR
+from tests.e2e.papers import attach_report, marks, paper
 from tests.e2e.screens import PHONE, Screen, chromium
-from tests.e2e.stack import Stack, started
-from tests.e2e.test_papers import attach_report, marks, paper
 from tests.e2e.thin_line import LISTEN, SPEAKER, WIDTHS, behind_relay
-from tests.faults.meeting import until
+from tests.support.drive import PATIENCE, press_next
+from tests.support.headless_session import until
+from tests.support.stack import Stack, started
 
 pytestmark = [pytest.mark.browser, pytest.mark.timeout(600)]
 

@@ -28,7 +28,6 @@ from tests.e2e.aftermath import (
     the_report_is_corrected,
     the_report_is_returned,
 )
-from tests.e2e.drive import everyone, refused
 from tests.e2e.keys import Keys
 from tests.e2e.meeting import (
     CHAIR,
@@ -47,7 +46,8 @@ from tests.e2e.meeting import (
 )
 from tests.e2e.playback import played_back
 from tests.e2e.screens import ARTEFACTS, DESKTOP, PHONE, Screen
-from tests.e2e.stack import ROOT, Stack
+from tests.support.drive import everyone, refused
+from tests.support.stack import ROOT, Stack
 
 pytestmark = [pytest.mark.browser, pytest.mark.long, pytest.mark.timeout(900)]
 

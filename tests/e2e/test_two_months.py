@@ -8,12 +8,12 @@ from playwright.async_api import expect
 
 from server.demo.headless import HeadlessMember
 from server.demo.people import PEOPLE
-from tests.e2e.drive import Hook, run_session
 from tests.e2e.meeting import CHAIR, SECRETARY, SEN
 from tests.e2e.months import Months, months_from
 from tests.e2e.screens import DESKTOP, PHONE, Screen
-from tests.e2e.stack import ROOT
-from tests.e2e.test_signing_in import UNLOCK, add_lock
+from tests.e2e.signing_in import UNLOCK, add_lock
+from tests.support.drive import Hook, run_session
+from tests.support.stack import ROOT
 
 pytestmark = [pytest.mark.browser, pytest.mark.long, pytest.mark.timeout(900)]
 

@@ -15,17 +15,17 @@ from server.federation.protocol.register import CellRoster, RosterBody, RosterMe
 from server.store.federation import dispatches
 from server.verify.answering import QUESTIONS
 from tests.e2e.screens import DESKTOP, chromium
-from tests.e2e.test_desk import seated
+from tests.e2e.seating import seated
 from tests.honest.simulated import deliver
 from tests.honest.world import Recorder, Session, World
-from tests.server.accounts.messages.post_office import PostOffice
-from tests.server.federation.installations import AN_HOUR_AGO, SESSION, ok
-from tests.server.oversight.confirmations.conftest import cell_side, committee, office, pair
+from tests.server.oversight.confirmations.mailing import committee, office
 from tests.server.oversight.confirmations.members import by_link, mailed, visitor
-from tests.server.oversight.portal.test_officer import Pair
-from tests.server.session.hall import people
-from tests.server.session.meeting import Meeting, convened
-from tests.server.verify.test_answers import ALL, YES, cast, split
+from tests.server.verify.answering import ALL, YES, cast, split
+from tests.support.hall import people
+from tests.support.installations import AN_HOUR_AGO, SESSION, Pair, ok
+from tests.support.meeting import Meeting, convened
+from tests.support.peers import cell_side, pair
+from tests.support.post_office import PostOffice
 
 __all__ = ["cell_side", "committee", "office", "pair"]
 pytestmark = pytest.mark.browser

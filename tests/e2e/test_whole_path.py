@@ -21,11 +21,11 @@ from recording import synthetic
 from server.demo.headless import HeadlessMember
 from server.demo.members import fresh_token
 from signaling.client.member import SyntheticMember
-from tests.e2e.drive import everyone, refused
 from tests.e2e.meeting import panel
 from tests.e2e.screens import ARTEFACTS, DESKTOP, PHONE, Screen, chromium
-from tests.e2e.stack import ROOT, Stack
 from tests.recording.recorder_rig import beeps, duration, flashes
+from tests.support.drive import everyone, refused
+from tests.support.stack import ROOT, Stack
 
 pytestmark = [pytest.mark.browser, pytest.mark.timeout(600)]
 

@@ -11,12 +11,12 @@ from pathlib import Path
 
 from server.demo.headless import HeadlessMember
 from tests.bench import speech
-from tests.e2e.drive import everyone, join_headless, press_next, start_roll_call
 from tests.e2e.meeting import CALM, CHAIR, DEPUTY, LOI, SECRETARY, SEN, THINH, WITHOUT_SCREEN, XUAN
 from tests.e2e.screens import DESKTOP, PHONE, Screen, chromium
-from tests.e2e.stack import Stack
-from tests.relay import Relay, relay
-from tests.slow_tcp import shared_tcp
+from tests.support.drive import everyone, join_headless, press_next, start_roll_call
+from tests.support.relay import Relay, relay
+from tests.support.slow_tcp import shared_tcp
+from tests.support.stack import Stack
 
 LISTEN, SPEAKER = "Chỉ nghe", "Xem người nói"
 WIDTHS = "[...document.querySelectorAll('video')].map(one => one.videoWidth).filter(Boolean)"

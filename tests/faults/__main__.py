@@ -11,10 +11,10 @@ from random import Random
 
 from tests.bench.document import write_document
 from tests.bench.results import keep
-from tests.e2e.stack import Stack
 from tests.faults.kills import ROLES
 from tests.faults.session import Result, run
 from tests.faults.table import NAME, as_json, as_table
+from tests.support.stack import Stack
 
 ROUNDS = 3
 SOAK_MINUTES = 60.0

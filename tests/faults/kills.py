@@ -13,8 +13,8 @@ from sqlalchemy import select
 from server.demo.run import make_plans
 from server.store.database import Connection, Database
 from server.store.tables.main import job_lease
-from tests.e2e.stack import Stack
-from tests.faults.meeting import Meeting, until
+from tests.support.headless_session import Meeting, until
+from tests.support.stack import Stack
 
 BOUND = 60.0  # seconds; for a machine that does other work, never a target
 UPPER_APP = "upper app"  # the upper committee's application

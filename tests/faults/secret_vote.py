@@ -12,9 +12,9 @@ from pathlib import Path
 import httpx
 
 from server.app import build_services
-from tests.server.federation.installations import Installation, until
 from tests.server.meeting.boxes.interrupted import STEPS, Check, interrupted_vote
-from tests.server.meeting.boxes.voting_cell import PATIENCE, voting_cell
+from tests.support.installations import Installation, until
+from tests.support.voting_cell import PATIENCE, voting_cell
 
 ROLES = ("app", "worker", "upper app")
 

@@ -8,18 +8,18 @@ from pathlib import Path
 from random import Random
 
 from server.demo.headless import HeadlessMember
-from tests.e2e.drive import run_session
-from tests.e2e.stack import Stack
 from tests.faults.kills import BOUND, Outcome, kill_and_watch, stated_gap
-from tests.faults.meeting import Meeting, gathered
-from tests.faults.proof import (
+from tests.honest.judgement import false_alarms
+from tests.support.drive import run_session
+from tests.support.headless_session import Meeting, gathered
+from tests.support.proof import (
     audited_at_committee,
     check_acknowledged,
     check_verified,
     exported,
     read_log,
 )
-from tests.honest.judgement import false_alarms
+from tests.support.stack import Stack
 
 # Steps of the chair before which a process may die; each vote comes by twice or more.
 MID_VOTE = "close_vote"

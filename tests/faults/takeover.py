@@ -14,10 +14,10 @@ from random import Random
 
 from recording.playback import timeline
 from server.demo.headless import HeadlessMember
-from tests.e2e.drive import run_session
-from tests.e2e.stack import ROOT, Stack
-from tests.faults.meeting import gathered, until
-from tests.faults.proof import audited_at_committee, check_verified
+from tests.support.drive import run_session
+from tests.support.headless_session import gathered, until
+from tests.support.proof import audited_at_committee, check_verified
+from tests.support.stack import ROOT, Stack
 
 PATIENCE = 120.0  # seconds
 

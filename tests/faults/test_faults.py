@@ -4,8 +4,8 @@ from pathlib import Path
 
 import pytest
 
-from tests.e2e.stack import Stack
 from tests.faults.session import run
+from tests.support.stack import Stack
 
 
 @pytest.mark.timeout(600)

@@ -11,7 +11,7 @@ from tests.bench.crowd import crowd
 from tests.bench.recorded import Record, recording
 from tests.bench.scenery import painted
 from tests.recording.recorder_rig import assert_decodes_fully, own_engine, running, until
-from tests.starving import starved
+from tests.support.starving import starved
 
 
 async def recorded_in(record: Record, width: int) -> None:

@@ -8,7 +8,7 @@ from server.base.times import from_text, to_text
 from server.federation.protocol.recovery_models import Restores, SignedRestore
 from server.store.composition import utc_now
 from tests.honest.world import World
-from tests.server.federation.installations import SESSION, ok, signed_post
+from tests.support.installations import SESSION, ok, signed_post
 
 Mishap = Callable[[World], Awaitable[str]]
 

@@ -15,14 +15,14 @@ from server.demo.headless import HeadlessMember
 from server.demo.members import fresh_token
 from server.store.ops.downtime import SHORTEST
 from signaling.client.member import SyntheticMember
-from tests.e2e.drive import Hook, run_session
 from tests.e2e.screens import PHONE, Screen, chromium
-from tests.e2e.stack import Stack
 from tests.faults.kills import BOUND, UPPER_APP, kill_and_watch
-from tests.faults.meeting import ON_CAMERA, OTHERS, Keeper, Meeting, gathered
-from tests.faults.proof import audited_at_committee
 from tests.honest.judgement import false_alarms
 from tests.honest.mishaps import CLOCK, OFF
+from tests.support.drive import Hook, run_session
+from tests.support.headless_session import ON_CAMERA, OTHERS, Keeper, Meeting, gathered
+from tests.support.proof import audited_at_committee
+from tests.support.stack import Stack
 
 MOMENTS = ("approve_agenda", "start_item", "finish_item", "announce", "conclude")
 BROWSERS_EVERY = 4  # seeds

@@ -19,8 +19,8 @@ from tests.honest import aftermath, mishaps
 from tests.honest.judgement import Verdict, false_alarms
 from tests.honest.mishaps import Mishap
 from tests.honest.world import World
-from tests.server.federation.installations import SESSION, Installation, introduce, ok
-from tests.server.oversight.portal.test_handover import handed_over
+from tests.support.handover import handed_over
+from tests.support.installations import SESSION, Installation, introduce, ok
 
 BEFORE, MOMENTS = "before", ("after_roll_call", "in_report", "in_vote", "before_close")
 Ending = Literal["followed", "off_throughout", "off_at_close", "cut_off_at_close", "busy_at_close"]

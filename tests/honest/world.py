@@ -21,9 +21,9 @@ from server.session.log import events as e
 from server.store.database import Connection
 from server.store.ops import downtime
 from tests.honest.sound import voice
-from tests.server.federation.installations import SESSION, Installation, meeting_of
-from tests.server.recordings.playback.conftest import Recorded
-from tests.server.session.meeting import Meeting
+from tests.support.installations import SESSION, Installation, meeting_of
+from tests.support.meeting import Meeting
+from tests.support.recorded import Recorded
 
 NONE = timedelta(0)
 TICK = 5  # seconds between two statements of the recorder

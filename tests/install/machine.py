@@ -6,7 +6,7 @@ from collections.abc import Callable, Iterator
 from contextlib import contextmanager
 from pathlib import Path
 
-from tests.e2e.stack import children
+from tests.support.stack import children
 
 BUILD = Path(__file__).parents[2] / "build"
 PATIENCE = 300.0  # seconds; a guard for busy machines

@@ -16,9 +16,9 @@ from pathlib import Path
 
 import yaml
 
-from tests.authority import Authority
-from tests.bench.postgres import program
 from tests.install.machine import BUILD, PATIENCE
+from tests.support.authority import Authority
+from tests.support.postgres import program
 
 PACKAGING = BUILD.parent / "server/packaging"
 VALUES = {"DOMAIN": "hop.example.vn", "ADDRESS": "10.77.0.1", "SECRET": "5e" * 32}

@@ -11,11 +11,11 @@ import pytest
 
 from server.store.database import Database
 from server.store.schema import head, upgrade
-from tests.authority import Authority
 from tests.install.machine import BUILD, Machine, bare_machine
-from tests.manual import install_commands
 from tests.server.documents.papers import sandbox_probe
 from tests.server.documents.papers.office_samples import word_file
+from tests.support.authority import Authority
+from tests.support.manual import install_commands
 
 pytestmark = pytest.mark.timeout(1200)
 ROOT = BUILD.parent

@@ -1,16 +1,10 @@
-"""What the tests of this folder share: an engine of its own for each file, and the browsers' page.
+"""An engine of its own for each file, and the browsers' page."""
 
-Also lets them import the rigs that stand beside them."""
-
-import sys
 from collections.abc import Iterator
-from pathlib import Path
 
 import pytest
 
 from tests.interop.engine_rig import EngineProcess, page_server, running_engine
-
-sys.path.insert(0, str(Path(__file__).parent))
 
 
 @pytest.fixture(scope="module")

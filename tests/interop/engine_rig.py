@@ -16,9 +16,9 @@ from typing import Any, Protocol
 
 import httpx
 
-from tests.chromium import LEAN
-from tests.media_engine import COMMAND, KEY, SECRET, settings, token
-from tests.ports import free_port
+from tests.support.chromium import LEAN
+from tests.support.media_engine import COMMAND, KEY, SECRET, settings, token
+from tests.support.ports import free_port
 
 __all__ = ["KEY", "SECRET", "free_port", "token"]  # with what follows, for the tests beside us
 

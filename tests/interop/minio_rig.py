@@ -4,9 +4,12 @@ import subprocess
 import time
 import urllib.error
 import urllib.request
+from collections.abc import Iterator
 from pathlib import Path
 
-from tests.ports import free_port
+import pytest
+
+from tests.support.ports import free_port
 
 PROGRAM = Path(__file__).parents[2] / "build" / "minio"
 USER, PASSWORD = "chibo-test", "a password for tests"
@@ -57,3 +60,11 @@ class Minio:
             self._process.kill()
             self._process.wait()
             self._process = None
+
+
+@pytest.fixture(scope="module")
+def minio(tmp_path_factory: pytest.TempPathFactory) -> Iterator[Minio]:
+    running = Minio(tmp_path_factory.mktemp("minio"))
+    running.start()
+    yield running
+    running.stop()

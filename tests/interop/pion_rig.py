@@ -9,7 +9,7 @@ import subprocess
 from pathlib import Path
 from typing import Any
 
-from engine_rig import ROOT
+from tests.interop.engine_rig import ROOT
 
 PROGRAM = ROOT / "build/pion-client"
 

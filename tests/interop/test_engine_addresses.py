@@ -8,7 +8,13 @@ from collections.abc import AsyncIterator, Callable
 from pathlib import Path
 
 import pytest
-from engine_rig import (
+from playwright.async_api import BrowserContext, async_playwright
+
+from recording import synthetic
+from signaling.client import assets
+from signaling.client.client import HeadlessClient
+from signaling.client.member import SyntheticMember
+from tests.interop.engine_rig import (
     CHROMIUM,
     CHROMIUM_ARGUMENTS,
     EngineProcess,
@@ -18,14 +24,8 @@ from engine_rig import (
     sees_and_hears,
     token,
 )
-from engine_rig import until as page_until
-from playwright.async_api import BrowserContext, async_playwright
-from sdk_rig import Counter, until
-
-from recording import synthetic
-from signaling.client import assets
-from signaling.client.client import HeadlessClient
-from signaling.client.member import SyntheticMember
+from tests.interop.engine_rig import until as page_until
+from tests.interop.sdk_rig import Counter, until
 
 EXTERNAL, OTHER = "127.0.0.2", "127.0.0.3"  # addresses of the router in front of the engine
 

@@ -18,8 +18,8 @@ from tests.interop.engine_rig import (
     sees_and_hears,
     until,
 )
-from tests.ports import free_port
-from tests.relay import Relay, relay
+from tests.support.ports import free_port
+from tests.support.relay import Relay, relay
 
 SQUEEZED = Phase("squeezed", 10, rate=140_000)  # 200 kbit/s may carry the full size at half rate
 AGAIN = Phase("open again", 10, returns=True)  # which is enough on a machine with time for it

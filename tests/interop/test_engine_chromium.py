@@ -10,7 +10,11 @@ from pathlib import Path
 
 import pytest
 import pytest_asyncio
-from engine_rig import (
+from playwright.async_api import Browser, BrowserContext, Page, async_playwright
+
+from recording import synthetic
+from signaling.client.member import SyntheticMember
+from tests.interop.engine_rig import (
     CHROMIUM,
     CHROMIUM_ARGUMENTS,
     EngineProcess,
@@ -22,10 +26,6 @@ from engine_rig import (
     until,
     worker_pids,
 )
-from playwright.async_api import Browser, BrowserContext, Page, async_playwright
-
-from recording import synthetic
-from signaling.client.member import SyntheticMember
 
 # One browser and one event loop for all tests of this file; each has its own pages.
 pytestmark = [pytest.mark.browser, pytest.mark.asyncio(loop_scope="module")]

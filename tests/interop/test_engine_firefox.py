@@ -7,13 +7,20 @@ from pathlib import Path
 
 import pytest
 import pytest_asyncio
-from engine_rig import EngineProcess, free_port, running_engine, sees_and_hears, token, until
-from firefox import Firefox, FirefoxPage, firefox
 
 from recording import synthetic
 from signaling.client.member import SyntheticMember
 from signaling.sfu import addresses
-from tests.relay import relay
+from tests.interop.engine_rig import (
+    EngineProcess,
+    free_port,
+    running_engine,
+    sees_and_hears,
+    token,
+    until,
+)
+from tests.interop.firefox import Firefox, FirefoxPage, firefox
+from tests.support.relay import relay
 
 pytestmark = [pytest.mark.browser, pytest.mark.asyncio(loop_scope="module")]
 

@@ -17,8 +17,8 @@ from server.ops.supervisor import STEADY_SECONDS, Child, Program, Supervisor
 from signaling.client.client import HeadlessClient
 from signaling.client.interface import QuietHandler, RemoteTrack
 from signaling.client.member import SyntheticMember
-from tests.media_engine import settings, token
-from tests.ports import free_port
+from tests.support.media_engine import settings, token
+from tests.support.ports import free_port
 
 BOUND = 60.0  # seconds; a guard: the aim is one and a half on a machine that does nothing else
 VIEWERS = 3

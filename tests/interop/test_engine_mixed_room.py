@@ -10,7 +10,12 @@ from pathlib import Path
 from typing import Any
 
 import pytest
-from engine_rig import (
+from playwright.async_api import async_playwright
+
+from recording import synthetic
+from signaling.client import assets
+from signaling.client.client import HeadlessClient
+from tests.interop.engine_rig import (
     CHROMIUM,
     CHROMIUM_ARGUMENTS,
     PATIENCE,
@@ -21,15 +26,10 @@ from engine_rig import (
     token,
     until,
 )
-from firefox import firefox
-from pion_rig import PionClient, media
-from playwright.async_api import async_playwright
-from sdk_rig import Counter, Speaker
-from sdk_rig import until as happens
-
-from recording import synthetic
-from signaling.client import assets
-from signaling.client.client import HeadlessClient
+from tests.interop.firefox import firefox
+from tests.interop.pion_rig import PionClient, media
+from tests.interop.sdk_rig import Counter, Speaker
+from tests.interop.sdk_rig import until as happens
 
 pytestmark = pytest.mark.browser
 

@@ -10,7 +10,15 @@ import aiohttp
 import jwt
 import pytest
 import pytest_asyncio
-from engine_rig import (
+from livekit import api, rtc
+from livekit.protocol.rtc import SignalRequest, SignalResponse
+from playwright.async_api import Browser, Page, async_playwright
+from websockets.asyncio.client import ClientConnection, connect
+
+from recording import synthetic
+from signaling.client import assets
+from signaling.client.client import HeadlessClient
+from tests.interop.engine_rig import (
     CHROMIUM,
     CHROMIUM_ARGUMENTS,
     KEY,
@@ -19,16 +27,8 @@ from engine_rig import (
     sees_and_hears,
     token,
 )
-from engine_rig import until as page_until
-from livekit import api, rtc
-from livekit.protocol.rtc import SignalRequest, SignalResponse
-from playwright.async_api import Browser, Page, async_playwright
-from sdk_rig import Counter, Speaker, Watcher, until
-from websockets.asyncio.client import ClientConnection, connect
-
-from recording import synthetic
-from signaling.client import assets
-from signaling.client.client import HeadlessClient
+from tests.interop.engine_rig import until as page_until
+from tests.interop.sdk_rig import Counter, Speaker, Watcher, until
 
 pytestmark = [pytest.mark.browser, pytest.mark.asyncio(loop_scope="module")]
 

@@ -4,12 +4,11 @@ from __future__ import annotations
 
 from pathlib import Path
 
-from engine_rig import EngineProcess, token
-from sdk_rig import Counter, Speaker, Watcher, until
-
 from recording import synthetic
 from signaling.client import assets
 from signaling.client.client import HeadlessClient
+from tests.interop.engine_rig import EngineProcess, token
+from tests.interop.sdk_rig import Counter, Speaker, Watcher, until
 
 
 async def test_early_and_late_joiners_see_and_hear_each_other(engine: EngineProcess) -> None:

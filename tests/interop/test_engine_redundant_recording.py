@@ -24,7 +24,7 @@ from tests.recording.recorder_rig import (
     token,
     until,
 )
-from tests.relay import relay
+from tests.support.relay import relay
 
 LOST = 0.2  # of the packets on the way to the engine and back
 

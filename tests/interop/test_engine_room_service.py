@@ -7,8 +7,9 @@ from collections.abc import AsyncIterator, Callable, Coroutine
 
 import aiohttp
 import pytest
-from engine_rig import KEY, SECRET, EngineProcess, token
 from livekit import api, rtc
+
+from tests.interop.engine_rig import KEY, SECRET, EngineProcess, token
 
 
 @pytest.fixture

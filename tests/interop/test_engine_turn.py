@@ -14,7 +14,12 @@ import pytest
 import pytest_asyncio
 from aioice import turn
 from aioice.stun import TransactionError
-from engine_rig import (
+from livekit.protocol.rtc import SignalResponse
+from playwright.async_api import Browser, Page, async_playwright
+from websockets.asyncio.client import connect
+
+from signaling.turn import LIFETIME, servers
+from tests.interop.engine_rig import (
     CHROMIUM,
     CHROMIUM_ARGUMENTS,
     PATIENCE,
@@ -26,12 +31,7 @@ from engine_rig import (
     token,
     until,
 )
-from livekit.protocol.rtc import SignalResponse
-from pion_rig import run
-from playwright.async_api import Browser, Page, async_playwright
-from websockets.asyncio.client import connect
-
-from signaling.turn import LIFETIME, servers
+from tests.interop.pion_rig import run
 
 pytestmark = [pytest.mark.browser, pytest.mark.asyncio(loop_scope="module")]
 

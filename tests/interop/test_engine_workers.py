@@ -15,7 +15,18 @@ from pathlib import Path
 
 import httpx
 import pytest
-from engine_rig import (
+from livekit import api
+from livekit.protocol.models import DisconnectReason
+from livekit.protocol.rtc import LeaveRequest, SignalRequest, SignalResponse
+from websockets.asyncio.client import connect
+from websockets.exceptions import ConnectionClosed, InvalidStatus
+
+from recording import synthetic
+from signaling.client.client import HeadlessClient
+from signaling.client.interface import Participant, RemoteTrack
+from signaling.client.member import SyntheticMember
+from signaling.shared import overload
+from tests.interop.engine_rig import (
     KEY,
     SECRET,
     EngineProcess,
@@ -28,18 +39,7 @@ from engine_rig import (
     token,
     worker_pids,
 )
-from livekit import api
-from livekit.protocol.models import DisconnectReason
-from livekit.protocol.rtc import LeaveRequest, SignalRequest, SignalResponse
-from websockets.asyncio.client import connect
-from websockets.exceptions import ConnectionClosed, InvalidStatus
-
-from recording import synthetic
-from signaling.client.client import HeadlessClient
-from signaling.client.interface import Participant, RemoteTrack
-from signaling.client.member import SyntheticMember
-from signaling.shared import overload
-from tests.starving import starved
+from tests.support.starving import starved
 
 BOUND = 60.0  # seconds; for a machine that does other work, never a target
 SILENCE = 2.0  # four times what a room may notice of another's worker, if the machine has time

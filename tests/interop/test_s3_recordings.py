@@ -14,30 +14,19 @@ from server.recordings.storage import segments as storage_segments
 from server.recordings.storage import upload
 from server.recordings.storage.upload import SegmentUploader
 from server.store import key_values
-from tests.interop.minio_rig import Minio
-from tests.interop.test_s3_storage import minio
-from tests.server.federation.installations import SESSION, Installation, ok
-from tests.server.oversight.portal.test_handover import Pair, handed_over, segments
-from tests.server.oversight.portal.test_officer import get_verdict, sentences
-from tests.server.recordings.retention.conftest import (
-    LEADER,
-    SAID,
-    Taping,
-    cell_side,
-    checked_export,
-    committee,
-    leader,
-    pair,
-    reported,
-    said,
-)
-from tests.server.recordings.retention.test_destruction import (
+from tests.interop.minio_rig import Minio, minio
+from tests.server.recordings.retention.destruction import (
     accepted,
     do,
     seconded,
     without_term,
     worked,
 )
+from tests.support.handover import handed_over, segments
+from tests.support.installations import SESSION, Installation, Pair, ok
+from tests.support.peers import cell_side, committee, pair
+from tests.support.reported import get_verdict, sentences
+from tests.support.retention import LEADER, SAID, Taping, checked_export, leader, reported, said
 
 __all__ = ["cell_side", "committee", "minio", "pair"]
 

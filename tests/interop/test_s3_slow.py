@@ -10,8 +10,7 @@ import pytest
 
 from server.base.errors import Unavailable
 from server.store.blobs import S3Blobs
-from tests.interop.minio_rig import Minio
-from tests.interop.test_s3_storage import minio
+from tests.interop.minio_rig import Minio, minio
 
 __all__ = ["minio"]
 SILENCE = 1.0

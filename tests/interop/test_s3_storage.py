@@ -1,6 +1,6 @@
 """The whole application on a real bucket and PostgreSQL, and what happens when the bucket goes."""
 
-from collections.abc import AsyncIterator, Awaitable, Callable, Iterator
+from collections.abc import AsyncIterator, Awaitable, Callable
 from pathlib import Path
 from typing import Any
 
@@ -14,23 +14,15 @@ from server.ops.launch import CannotStart, check_storage
 from server.session.log import events as e
 from server.store.blobs import open_blobs
 from server.store.core import Blobs
-from tests.interop.minio_rig import Minio
-from tests.server.meeting.convening.conftest import pdf
-from tests.server.meeting.convening.test_over_http import a_cell, a_draft, send
-from tests.server.recordings.playback.conftest import Recorded, media
-from tests.server.site import Site
+from tests.interop.minio_rig import Minio, minio
+from tests.server.meeting.convening.over_http import a_cell, a_draft, send
 from tests.server.store.blob_contract import CONTRACT, NAME
+from tests.support.convening import pdf
+from tests.support.recorded import Recorded, media
+from tests.support.site import Site
 
-__all__ = ["media", "pdf"]  # fixtures of the tests beside the server
+__all__ = ["media", "minio", "pdf"]
 BUCKET = "s3://chibo/cell"
-
-
-@pytest.fixture(scope="module")
-def minio(tmp_path_factory: pytest.TempPathFactory) -> Iterator[Minio]:
-    running = Minio(tmp_path_factory.mktemp("minio"))
-    running.start()
-    yield running
-    running.stop()
 
 
 @pytest.fixture(autouse=True)

@@ -12,10 +12,10 @@ import xllamacpp
 from server.base.settings.transcription import ModelServer
 from server.recordings.transcription import language_model, model_output, private_http
 from server.recordings.transcription.spelling import syllables
-from tests.ports import free_port
-from tests.server.federation.installations import ok, until
-from tests.server.recordings.transcription.conftest import Sitting
-from tests.server.recordings.transcription.test_models import SAID, SPOKEN
+from tests.server.recordings.transcription.sitting import Sitting
+from tests.server.recordings.transcription.transcripts import SAID, SPOKEN
+from tests.support.installations import ok, until
+from tests.support.ports import free_port
 
 VITAL = (("không đồng ý", "hai mươi lăm triệu"), ("đồng chí Sen", "đồng chí Duyên"))
 

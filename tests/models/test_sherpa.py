@@ -13,8 +13,8 @@ from server.recordings.recogniser.captioning import LiveCaptioner
 from server.recordings.recogniser.model_cache import ModelLoader
 from tests.models import transducer
 from tests.server.recordings.transcription.notebook import Notebook
+from tests.server.recordings.transcription.recognising import BEGIN, catch_up
 from tests.server.recordings.transcription.speaking import SAID, clip, silence, speak, speaking
-from tests.server.recordings.transcription.test_recogniser import BEGIN, catch_up
 
 
 def ears_of(folder: Path) -> ModelLoader:

@@ -8,7 +8,7 @@ from typing import Any
 
 import httpx
 
-from tests.ports import free_port
+from tests.support.ports import free_port
 
 SECRET = "a secret: with+odd/signs%20"
 

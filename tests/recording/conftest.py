@@ -1,11 +1,8 @@
-"""Lets these tests import the rig beside them, and makes the flash-and-beep assets once."""
+"""Makes the flash-and-beep assets once."""
 
-import sys
 from pathlib import Path
 
 import pytest
-
-sys.path.insert(0, str(Path(__file__).parent))
 
 
 @pytest.fixture(scope="session")

@@ -19,9 +19,9 @@ from urllib.parse import urlsplit
 
 import httpx
 
-from tests import media_engine
-from tests.media_engine import KEY, SECRET
-from tests.ports import free_port
+from tests.support import media_engine
+from tests.support.media_engine import KEY, SECRET
+from tests.support.ports import free_port
 
 ROOT = Path(__file__).parents[2]
 SERVICE_KEY = "service-key-for-tests"

@@ -6,7 +6,6 @@ from collections.abc import AsyncIterator
 from pathlib import Path
 
 import pytest
-from recorder_rig import ENGINES, running, token
 
 from recording.reorder import Lost, ReorderBuffer
 from signaling.client.client import HeadlessClient
@@ -14,6 +13,7 @@ from signaling.client.interface import RemoteTrack
 from signaling.client.member import SyntheticMember
 from signaling.client.transport import MediaTransport
 from signaling.wire import rtp
+from tests.recording.recorder_rig import ENGINES, running, token
 
 pytestmark = pytest.mark.interop
 

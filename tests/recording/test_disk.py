@@ -7,7 +7,6 @@ from pathlib import Path
 
 import pytest
 from pyrage import DecryptError, x25519
-from recorder_rig import assert_decodes_fully, beeps, duration, sound
 
 from recording import journal, manifest
 from recording.disk import SessionDisk
@@ -18,6 +17,7 @@ from recording.track import Append, Begin, Close, Effect, Gap
 from recording.verify import verify
 from recording.webm import RATES
 from signaling.client import assets
+from tests.recording.recorder_rig import assert_decodes_fully, beeps, duration, sound
 
 START_NS = 1_795_000_000_000_000_000
 OPEN_MS = START_NS // 1_000_000

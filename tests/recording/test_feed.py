@@ -6,7 +6,6 @@ import time
 from pathlib import Path
 
 import pytest
-from recorder_rig import PATIENCE, own_engine, running, token
 
 from signaling.client import assets
 from signaling.client.client import HeadlessClient
@@ -18,6 +17,7 @@ from signaling.sfu.feed import Feed
 from signaling.sfu.send_history import SendHistory
 from signaling.sfu.tracks import UpTrack
 from signaling.wire import feed
+from tests.recording.recorder_rig import PATIENCE, own_engine, running, token
 
 SECOND = 1_000_000_000
 

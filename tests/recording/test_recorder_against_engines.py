@@ -11,7 +11,13 @@ from typing import Any
 import pytest
 from cryptography.hazmat.primitives import serialization
 from cryptography.hazmat.primitives.asymmetric import ec
-from recorder_rig import (
+
+from recording.playback import PlaybackTrack, Timeline, segment_path, timeline
+from recording.signing import key_id, verify
+from recording.thumbnail import moment, thumbnail
+from recording.verify import verify as verify_recording
+from signaling.client.member import SyntheticMember
+from tests.recording.recorder_rig import (
     ENGINES,
     SERVICE_KEY,
     Application,
@@ -25,12 +31,6 @@ from recorder_rig import (
     token,
     until,
 )
-
-from recording.playback import PlaybackTrack, Timeline, segment_path, timeline
-from recording.signing import key_id, verify
-from recording.thumbnail import moment, thumbnail
-from recording.verify import verify as verify_recording
-from signaling.client.member import SyntheticMember
 
 pytestmark = [pytest.mark.interop, pytest.mark.timeout(300)]
 

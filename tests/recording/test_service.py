@@ -5,16 +5,6 @@ from collections.abc import Iterator
 from pathlib import Path
 
 import pytest
-from recorder_rig import (
-    PATIENCE,
-    SERVICE_KEY,
-    Application,
-    Process,
-    application,
-    recorder,
-    running,
-    until,
-)
 
 from recording import journal, manifest, service
 from recording.app_client import AppClient
@@ -29,6 +19,16 @@ from signaling.client import assets
 from signaling.client.interface import RemoteTrack
 from signaling.client.publication import Publication
 from signaling.client.transport import now_ns
+from tests.recording.recorder_rig import (
+    PATIENCE,
+    SERVICE_KEY,
+    Application,
+    Process,
+    application,
+    recorder,
+    running,
+    until,
+)
 
 NOWHERE = Process([], "ws://127.0.0.1:9", Path())
 

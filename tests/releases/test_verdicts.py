@@ -19,8 +19,8 @@ from server.session.law.replay import replay_findings
 from server.session.log import events as e
 from tests.releases.sessions import RELEASES, current_levels, recorded_levels
 from tests.releases.wording import recorded_sentences, sentences_of
-from tests.server.session.meeting import Meeting, convened
-from tests.server.verify.evidence import lines
+from tests.support.evidence import lines
+from tests.support.meeting import Meeting, convened
 
 HERE = Path(__file__).parent
 LAW, WORDING = e.LAW, e.WORDING

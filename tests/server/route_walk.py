@@ -16,7 +16,7 @@ from structlog.testing import capture_logs
 from server.base.errors import Refused
 from server.http.call import Call
 from server.http.routing import Route
-from tests.server.site import ORIGIN, Browser, Site
+from tests.support.site import ORIGIN, Browser, Site
 
 REACHED = 418  # what `reached` answers instead of working
 NOT_ALLOWED = (401, 403, 404)

@@ -24,8 +24,8 @@ from server.routes import ROUTES
 from server.session.log import events as e
 from server.store.federation import peers as store
 from server.store.tables.federation import peer as peers
-from tests.server.session.meeting import Meeting, at_vote
-from tests.server.test_hostile_input import Target
+from tests.server.hostile_target import Target
+from tests.support.meeting import Meeting, at_vote
 from voting.signing import PrivateKey, to_base64url
 from voting.succession import Rotation
 

@@ -12,8 +12,8 @@ from server.store.caller import Principal
 from server.store.database import Connection
 from server.store.tables.federation import peer
 from server.store.tables.oversight import told_cell
-from tests.server.conftest import NOW, Desk
-from tests.server.session.working import concluded, full_marks
+from tests.support.desk import NOW, Desk
+from tests.support.working import concluded, full_marks
 
 # Programs, and people who act on their own account, have nobody to race with.
 ALONE = {Who.ANYONE, Who.PASSWORD_GIVEN, Who.SIGNED_IN, *PEERS, Who.WORKER, Who.RECORDER}

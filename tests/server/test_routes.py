@@ -26,7 +26,6 @@ from server.store.database import Connection
 from server.store.tables import main as t
 from server.store.tables.assignments import cell_officer, reading_grant
 from server.store.tables.federation import followed, peer
-from tests.server.federation.installations import pair_for
 from tests.server.route_walk import (
     NOT_ALLOWED,
     OUTSIDE,
@@ -37,7 +36,8 @@ from tests.server.route_walk import (
     status_of,
     walking,
 )
-from tests.server.site import ORIGIN, Browser, Site
+from tests.support.installations import pair_for
+from tests.support.site import ORIGIN, Browser, Site
 from voting.signing import to_base64url
 
 pytestmark = pytest.mark.asyncio(loop_scope="module")

@@ -5,7 +5,7 @@ from __future__ import annotations
 import pytest
 
 from signaling.sfu.preferences import VideoPreference
-from tests.signaling.link_simulator import SIZES, Call, timeline
+from tests.support.link_simulator import SIZES, Call, timeline
 
 
 def call(seed: int = 1, cameras: int = 1, **line: float) -> Call:

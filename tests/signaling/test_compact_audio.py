@@ -14,7 +14,7 @@ from signaling.sfu.downlink import Downlink
 from signaling.sfu.preferences import VideoPreference
 from signaling.sfu.tracks import UpTrack
 from signaling.wire import opus, rtp
-from tests.signaling.link_simulator import IDS, Call, Microphone, frame_numbers
+from tests.support.link_simulator import IDS, Call, Microphone, frame_numbers
 
 pytestmark = pytest.mark.usefixtures("media_path")
 

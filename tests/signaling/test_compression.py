@@ -13,7 +13,7 @@ from websockets.uri import parse_uri
 
 from signaling.compression import MIN_COMPRESSED, Compression
 from signaling.single_process import MAX_FRAME, uvicorn_config
-from tests.media_engine import KEY, SECRET
+from tests.support.media_engine import KEY, SECRET
 
 DESCRIPTION = b"".join(
     b"m=video 9 UDP/TLS/RTP/SAVPF 96 97\r\na=mid:%d\r\na=extmap:4 urn:ietf:params:rtp-hdrext:x\r\n"

@@ -19,7 +19,7 @@ from signaling import flights
 from signaling.dtls import MAX_QUEUED, Handshake, RecordChannel
 from signaling.sfu.mux import Mux
 from signaling.sfu.peer import Peer
-from tests.signaling.test_peer import Wire, reach, until
+from tests.signaling.wire import Wire, reach, until
 
 CLIENT_HELLO, SERVER_HELLO = 1, 2
 HEADER = 12  # bytes of a handshake message before its body, RFC 6347 §4.2.2

@@ -15,7 +15,7 @@ from signaling.sfu.native_feedback import NativeFeedback
 from signaling.sfu.send_history import SIZE, SendHistory
 from signaling.sfu.twcc import Arrivals, decode
 from signaling.wire import rtcp
-from tests.signaling.link_simulator import Call
+from tests.support.link_simulator import Call
 
 
 def _log(chance: random.Random, begin: int, count: int) -> SendHistory:

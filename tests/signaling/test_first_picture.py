@@ -5,7 +5,7 @@ from __future__ import annotations
 import pytest
 
 from signaling.sfu.preferences import VideoPreference
-from tests.signaling.link_simulator import Call
+from tests.support.link_simulator import Call
 
 SEEDS = range(20)
 

@@ -42,8 +42,8 @@ from signaling.sfu.tracks import UpTrack
 from signaling.sfu.uplink import MAX_SSRCS, Source, Uplink
 from signaling.twirp import METHODS, STATUS
 from signaling.wire import rtcp, rtp
-from tests.signaling.test_hostile_clients import OFFER
-from tests.signaling.test_peer import Wire, connect, until
+from tests.signaling.offers import OFFER
+from tests.signaling.wire import Wire, connect, until
 
 pytestmark = pytest.mark.usefixtures("media_path")
 

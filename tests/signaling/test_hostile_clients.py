@@ -32,6 +32,7 @@ from signaling.messages import JoinParameters
 from signaling.send_queue import SendQueue
 from signaling.shared.connection_limits import LimitedConnection
 from signaling.single_process import server
+from tests.signaling.offers import OFFER
 
 pytestmark = pytest.mark.usefixtures("media_path")
 
@@ -263,24 +264,6 @@ def test_the_server_is_configured_to_log_nothing_about_requests() -> None:
     config = server(MediaConfig(KEY, SECRET, port=0, udp_port=0, tcp_port=0)).config
     assert isinstance(config, uvicorn.Config)
     assert config.access_log is False
-
-
-OFFER = """v=0
-o=- 1 2 IN IP4 127.0.0.1
-s=-
-t=0 0
-a=group:BUNDLE 0
-m=audio 9 UDP/TLS/RTP/SAVPF 111
-c=IN IP4 0.0.0.0
-a=mid:0
-a=ice-ufrag:abcd
-a=ice-pwd:abcdefghijklmnopqrstuvwx
-a=fingerprint:sha-256 AA:BB
-a=setup:actpass
-a=sendonly
-a=msid:s mic
-a=rtpmap:111 opus/48000/2
-"""
 
 
 @pytest.mark.parametrize("first", ["add_track", "offer"])

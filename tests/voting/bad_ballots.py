@@ -5,7 +5,7 @@ from collections.abc import Callable
 from dataclasses import replace
 from typing import Any
 
-from tests.voting.boxes import SURPLUS, chance, keyed
+from tests.support.boxes import SURPLUS, chance, keyed
 from voting import belenios
 from voting.belenios.ballots import sign_ballot
 from voting.belenios.encoding import write

@@ -22,7 +22,7 @@ from voting.chain import Break, chain_breaks
 from voting.errors import MalformedStatement
 
 if TYPE_CHECKING:
-    from tests.voting.conftest import Room
+    from tests.voting.room import Room
 
 
 def counted_choice(room: Room, member: str) -> str | None:

@@ -6,8 +6,8 @@ from typing import Any
 
 import pytest
 
+from tests.support.boxes import CLASSES, QUESTION, SURPLUS, VOTES, chance, keyed, refused, slip_name
 from tests.voting.bad_ballots import BAD_BALLOTS, MARKS, ORDER_TWO, SECRET, honest, signed_again
-from tests.voting.boxes import CLASSES, QUESTION, SURPLUS, VOTES, chance, keyed, refused, slip_name
 from voting import belenios, edwards
 from voting.belenios import ballots
 from voting.belenios.encoding import write

@@ -5,8 +5,8 @@ from itertools import combinations
 
 import pytest
 
+from tests.support.boxes import QUESTION, SURPLUS, VOTES, chance, keyed, refused, slip_name
 from tests.voting.bad_ballots import ORDER_TWO
-from tests.voting.boxes import QUESTION, SURPLUS, VOTES, chance, keyed, refused, slip_name
 from voting import belenios
 from voting.belenios.counting import decrypt, partial_decryption
 from voting.belenios.encoding import write

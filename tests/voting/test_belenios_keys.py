@@ -4,7 +4,7 @@ import json
 
 import pytest
 
-from tests.voting.boxes import DESCRIPTION, QUESTION, SURPLUS, chance, keyed, refused
+from tests.support.boxes import DESCRIPTION, QUESTION, SURPLUS, chance, keyed, refused
 from voting import belenios
 from voting.belenios import CELL, COMMITTEE, channel
 from voting.belenios.channel import receive, send

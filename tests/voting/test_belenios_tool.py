@@ -6,10 +6,10 @@ from pathlib import Path
 
 import pytest
 
-from tests import belenios_tool
-from tests.belenios_tool import Archive, Refused, run
+from tests.support import belenios_tool
+from tests.support.belenios_tool import Archive, Refused, run
+from tests.support.boxes import DESCRIPTION, QUESTION, SURPLUS, VOTES, keyed, slip_name
 from tests.voting.bad_ballots import BAD_BALLOTS, honest
-from tests.voting.boxes import DESCRIPTION, QUESTION, SURPLUS, VOTES, keyed, slip_name
 from voting import belenios
 from voting.belenios import counting, public_data
 from voting.belenios.encoding import write

@@ -10,7 +10,7 @@ from voting.hand import Hand, HandRefusal, HandRefused, accept_hand
 from voting.tally import tally
 
 if TYPE_CHECKING:
-    from tests.voting.conftest import Room
+    from tests.voting.room import Room
 
 
 def test_a_hand_of_somebody_in_the_room_counts(room: Room) -> None:

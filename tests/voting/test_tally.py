@@ -14,7 +14,7 @@ from voting.tally import Origin, Vote, device_vote, tally
 from voting.threshold import Threshold
 
 if TYPE_CHECKING:
-    from tests.voting.conftest import Room
+    from tests.voting.room import Room
 
 
 HALF, TWO_THIRDS = Threshold.MORE_THAN_HALF, Threshold.AT_LEAST_TWO_THIRDS

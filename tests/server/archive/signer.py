@@ -19,7 +19,7 @@ from server.documents.signatures.signing import add_archive_timestamp, add_signa
 from tests.server.archive.forger import LOG, MINUTES, RESOLUTION, Forger, flipped, redacted
 from tests.server.documents.issuing.authorities import in_years
 from tests.server.documents.issuing.samples import OTHER_LAYOUT, set_otherwise
-from tests.server.documents.issuing.test_signatures import another_page
+from tests.server.documents.issuing.signing import another_page
 from tests.server.documents.issuing.voted import CANAL
 
 PDF, SECOND = f"{RESOLUTION}.pdf", "documents/resolution-v2"

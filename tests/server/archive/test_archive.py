@@ -23,11 +23,10 @@ from server.verify.command import verify_dossier
 from server.verify.dossier import Means
 from tests.server.archive.forger import flipped
 from tests.server.archive.kept import held
+from tests.server.archive.paths import OURS, faults
 from tests.server.documents.issuing.office import later
-from tests.server.federation.installations import SESSION, Installation, ok
+from tests.support.installations import SESSION, Installation, ok
 from voting.rules import rules_at
-
-OURS, CHECKS = f"/api/sessions/{SESSION}", "/api/admin/archive"
 
 
 def rows_of(sheet: bytes) -> list[list]:
@@ -68,14 +67,6 @@ async def test_documents_are_carried_elsewhere_and_that_is_written_down(pair):
         of["account_id"] = ok(await officer.get("/api/me"))["account_id"]
         await pair[1].services.database.write(lambda conn: conn.execute(cell_officer.insert(), of))
         assert [len(rows_of((await one.get(url)).content)) for one in (officer, other)] == [2, 1]
-
-
-async def faults(site: Installation) -> str:
-    async with await site.officer("administrator") as administrator:
-        assert ok(await administrator.post(CHECKS))["waiting"] == 1
-        await run_due_fixity_checks(site.services)
-        found = ok(await administrator.get(CHECKS))
-    return " ".join(fault for one in (found, *found["damaged"]) for fault in one["faults"])
 
 
 async def alarmed(site: Installation) -> bool:

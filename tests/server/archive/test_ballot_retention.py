@@ -11,8 +11,8 @@ from server.store.archive import disposals
 from server.store.boxes import ballots, cell_boxes, secrets
 from server.store.database import Connection
 from server.store.tables.federation import inbox
-from tests.server.federation.installations import Installation, introduce, meeting_of
-from tests.server.meeting.boxes.voting_cell import rule
+from tests.support.installations import Installation, introduce, meeting_of
+from tests.support.voting_cell import rule
 
 CAST = datetime(2027, 1, 5, 3, tzinfo=UTC)
 HOLD = {"hold": {"name": "Cán bộ", "reason": "Có khiếu nại"}}

@@ -13,9 +13,9 @@ from server.verify import recount
 from server.verify.command import verify_dossier
 from server.verify.dossier import DossierVerdict, Means
 from tests.server.archive.secret_vote import secret_vote_reported
-from tests.server.federation.installations import ok
-from tests.server.meeting.boxes.voting_cell import voting_cell
-from tests.server.meeting.live.town import SESSION
+from tests.support.installations import ok
+from tests.support.live_session import SESSION
+from tests.support.voting_cell import voting_cell
 from voting import belenios
 
 ADDED_UP = "cộng lại thì khớp"

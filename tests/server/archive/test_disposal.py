@@ -17,12 +17,11 @@ from server.verify.command import verify_dossier
 from server.verify.dossier import Means
 from tests.server.archive.forger import files_in, zipped
 from tests.server.archive.kept import forwarded, held
-from tests.server.archive.test_archive import CHECKS, OURS, faults
-from tests.server.archive.test_papers import THEIRS
+from tests.server.archive.paths import CHECKS, OURS, THEIRS, faults
 from tests.server.documents.issuing.office import ISSUED, tended
-from tests.server.federation.installations import SESSION, ok, review, send_once, until
-from tests.server.recordings.retention.test_destruction import ruled
-from tests.server.recordings.retention.test_encryption import escorted
+from tests.server.recordings.retention.destruction import ruled
+from tests.server.recordings.retention.escrow import escorted
+from tests.support.installations import SESSION, ok, review, send_once, until
 
 KINDS = ("documents", "papers")
 

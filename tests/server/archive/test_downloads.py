@@ -6,8 +6,8 @@ import zipfile
 
 from server.oversight.exports import cell as exports
 from tests.server.archive.kept import held
-from tests.server.federation.installations import SESSION
-from tests.server.recordings.retention.conftest import leader
+from tests.support.installations import SESSION
+from tests.support.retention import leader
 
 
 async def test_they_need_no_temporary_folder_and_do_not_fill_the_disk(pair, tmp_path, monkeypatch):

@@ -11,8 +11,8 @@ from server.verify.command import verify_dossier
 from server.verify.dossier import DossierVerdict, Means
 from server.verify.findings import fingerprint
 from tests.server.documents.issuing.office import reported, tended
-from tests.server.federation.installations import SESSION, Installation, ok
-from tests.server.federation.test_rotation import keys, new_unsigned_key, tell
+from tests.server.federation.rotation import keys, new_unsigned_key, tell
+from tests.support.installations import SESSION, Installation, ok
 
 
 async def verdict_of(side: Installation, *known: Installation) -> DossierVerdict:

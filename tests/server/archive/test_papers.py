@@ -7,10 +7,8 @@ from server.store.tables import main as t
 from server.store.tables.archive import received_paper
 from server.verify.enclosed import unzipped
 from tests.server.archive.kept import PAPER, forwarded, held
-from tests.server.archive.test_archive import faults
-from tests.server.federation.installations import SESSION, ok, signed_post
-
-THEIRS = f"/api/officer/sessions/{SESSION}"
+from tests.server.archive.paths import THEIRS, faults
+from tests.support.installations import SESSION, ok, signed_post
 
 
 async def test_papers_follow_the_report_and_come_again_but_not_those_about_people(pair):

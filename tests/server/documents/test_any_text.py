@@ -24,7 +24,7 @@ from server.session.minutes.document import Heading, Signature, Table, paragraph
 from server.session.minutes.titles import within_sentence
 from tests.server.documents import characters
 from tests.server.documents.issuing.samples import documents, empty, set_otherwise
-from tests.server.session.meeting import START
+from tests.support.meeting import START
 
 NAMES = (
     "Y Dhăm Ênuô̆l",

@@ -9,8 +9,8 @@ from server.federation.protocol.boxes import BoxCount, TrusteeSignature
 from server.session.log import events as e
 from server.session.log.boxes import BoxAddress
 from server.session.log.events_box import KeySignature
-from tests.server.session.meeting import Meeting
-from tests.voting.boxes import chance, keyed
+from tests.support.boxes import chance, keyed
+from tests.support.meeting import Meeting
 from voting import belenios
 from voting.matter import Matter, Purpose
 from voting.signing import PrivateKey, statement_hash

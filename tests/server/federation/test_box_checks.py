@@ -16,8 +16,8 @@ from server.federation.protocol.models import KeyPayload
 from server.oversight.confirmations.statement import statement_of
 from server.session.log import events as e
 from tests.server.federation.secret_vote import MARKS, MOTION, RULING, VOTERS, SecretVote
-from tests.server.session.ballot_box import APPROVE, BoxHall, online
-from tests.server.session.meeting import meeting
+from tests.support.ballot_box import APPROVE, BoxHall, online
+from tests.support.meeting import meeting
 from voting import belenios
 from voting.signing import PrivateKey
 

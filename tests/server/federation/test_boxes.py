@@ -27,7 +27,9 @@ from server.store.boxes import committee as store
 from server.store.composition import build_core
 from server.store.meeting import events
 from server.verify.chain import VerifiedEntry
-from tests.server.federation.installations import (
+from tests.server.federation.secret_vote import MOTION, RULING, SecretVote
+from tests.support.boxes import chance
+from tests.support.installations import (
     SESSION,
     Installation,
     introduce,
@@ -37,9 +39,7 @@ from tests.server.federation.installations import (
     send_once,
     signed_post,
 )
-from tests.server.federation.secret_vote import MOTION, RULING, SecretVote
-from tests.server.federation.test_witness import say, told
-from tests.voting.boxes import chance
+from tests.support.witness import say, told
 from voting import belenios
 
 

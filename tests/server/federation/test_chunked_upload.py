@@ -12,8 +12,8 @@ from server.federation.cell.report_delivery import explain_report_error
 from server.federation.protocol.chunked_upload import CHUNK_BYTES, upload_resumable
 from server.federation.protocol.client import PeerAddress, PeerClient, PeerRefused, PeerUnavailable
 from server.federation.protocol.models import ReportReceipt
-from tests.server.federation.installations import SESSION, confirm, ok, signed_post
-from tests.server.federation.test_delivery import closed, package_of
+from tests.support.delivery import closed, package_of
+from tests.support.installations import SESSION, confirm, ok, signed_post
 from voting.signing import canonical_bytes
 
 REPORTS = "/api/peer/reports"

@@ -15,23 +15,19 @@ from server.session.log import events as e
 from server.store.federation import peers as store
 from server.store.meeting import events as event_store
 from server.verify.command import verify
-from tests.server.federation.installations import (
+from tests.server.federation.corrections import DOSSIER, NOTE, TEXT, corrected
+from tests.support.delivery import closed, deliver, package_of
+from tests.support.installations import (
     SESSION,
-    Installation,
+    Pair,
     ok,
     report_delivered,
     review,
     send_once,
     until,
 )
-from tests.server.federation.test_delivery import closed, deliver, package_of
-from tests.server.session.meeting import Meeting, meeting
+from tests.support.meeting import Meeting, meeting
 from voting.signing import PublicKey, from_base64url
-
-Pair = tuple[Installation, Installation]
-DOSSIER = f"/api/officer/sessions/{SESSION}"
-NOTE = "Thiếu phần giao việc cho đồng chí phụ trách"
-TEXT = "Giao đồng chí Đảng viên 03 rà soát danh sách, xong trước ngày 20."
 
 
 def sealed(m: Meeting) -> Meeting:
@@ -67,19 +63,6 @@ def test_only_a_returned_report_is_corrected_once_by_chair_or_secretary(pair: Pa
 
 
 # ---- between two installations
-
-
-async def corrected(cell_side: Installation) -> None:
-    """The secretary writes the addendum, at the end of the log as it now is."""
-    entries = await cell_side.events("report-reviewed")
-    review = entries[-1].event
-    text = e.ReportCorrected(2, review.sha256, TEXT)
-
-    def decided(state: Any, _now: Any) -> list[Any]:
-        return [text]
-
-    log = cell_side.services.session.log
-    await log.append(SESSION, "p03", "command-of-it", cell_side.services.clock(), decided)
 
 
 async def test_a_returned_report_comes_back_as_a_second_version_beside_the_first(

@@ -14,9 +14,8 @@ import httpx
 import pytest
 
 from server.base.errors import Unavailable
-from server.base.keys import Keyring
 from server.base.times import to_text
-from server.documents.reports.bundle import build_signed_report, pack_report, unpack_report
+from server.documents.reports.bundle import unpack_report
 from server.federation.cell.report_delivery import is_receipt_for
 from server.federation.cell.witness import SEND_INTERVAL
 from server.federation.committee.inbox import store_schedule
@@ -25,9 +24,11 @@ from server.federation.protocol.models import ReportReceipt, ScheduleBody
 from server.session.log.events import SYSTEM, UPPER, ReportReviewed, ReportSealed
 from server.store.federation import outbox
 from server.store.federation import peers as store
-from tests.server.federation.installations import (
+from tests.support.delivery import closed, deliver, package_of
+from tests.support.installations import (
     SESSION,
     Installation,
+    Pair,
     introduce,
     meeting_of,
     ok,
@@ -35,27 +36,8 @@ from tests.server.federation.installations import (
     signed_post,
     until,
 )
-from tests.server.session.meeting import START, Meeting
+from tests.support.meeting import START
 from voting.signing import PrivateKey, PublicKey, canonical_bytes, from_base64url, to_base64url
-
-Pair = tuple[Installation, Installation]
-
-
-def closed(cell_side: Installation, conclusion: str = "") -> Meeting:
-    meeting = meeting_of(cell_side).gather().open().roll_call().to_items().to_vote()
-    meeting.voted(p01="approve", p02="approve", p03="approve", p04="disapprove")
-    if conclusion:
-        meeting.give("p03", "note", item="i2", text=conclusion, kind="task")
-    return meeting.to_close()
-
-
-def package_of(cell_side: Installation, meeting: Meeting, key: PrivateKey | None = None) -> bytes:
-    key = key or Keyring.open(cell_side.config.keys_dir).seal
-    return pack_report(build_signed_report(SESSION, meeting.entries, key), key.public.spki)
-
-
-async def deliver(cell_side: Installation, committee: Installation, data: bytes) -> httpx.Response:
-    return await signed_post(cell_side, committee, "/api/peer/reports", data)
 
 
 async def test_the_report_of_a_closed_session_is_acknowledged_by_itself(pair: Pair):

@@ -12,13 +12,11 @@ from server.store.federation import key_directory as directory
 from server.store.tables.federation import key_directory
 from server.verify.chain import read_log
 from server.verify.findings import Findings
-from tests.server.federation.installations import SESSION, Installation, as_it_ran, meeting_of, ok
-from tests.server.federation.test_delivery import closed, deliver, package_of
-from tests.server.federation.test_witness import say, told
-from tests.server.session.meeting import Meeting, meeting
+from tests.support.delivery import closed, deliver, package_of
+from tests.support.installations import SESSION, Installation, Pair, as_it_ran, meeting_of, ok
+from tests.support.meeting import Meeting, meeting
+from tests.support.witness import say, told
 from voting.signing import canonical_bytes
-
-Pair = tuple[Installation, Installation]
 
 
 async def keys(committee: Installation) -> list[tuple[str, str]]:

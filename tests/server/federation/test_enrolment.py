@@ -16,9 +16,10 @@ from server.federation.peers import enrolment
 from server.store.accounts import people
 from server.store.federation import peers as store
 from server.verify import findings
-from tests.authority import Authority
-from tests.https_server import https_server
-from tests.server.federation.installations import (
+from tests.support.authority import Authority
+from tests.support.delivery import closed
+from tests.support.https_server import https_server
+from tests.support.installations import (
     SESSION,
     Installation,
     confirm,
@@ -28,8 +29,7 @@ from tests.server.federation.installations import (
     signed_post,
     until,
 )
-from tests.server.federation.test_delivery import closed
-from tests.server.session.meeting import START
+from tests.support.meeting import START
 from voting.signing import PrivateKey, PublicKey, to_base64url
 
 

@@ -15,20 +15,20 @@ from server.routes import ROUTES
 from server.session.log import events as e
 from server.store.federation import outbox
 from server.store.federation import peers as store
-from tests.server.federation.installations import (
+from tests.support.delivery import closed
+from tests.support.installations import (
     SESSION,
     Installation,
+    Pair,
     meeting_of,
     ok,
     send_once,
     signed_post,
     until,
 )
-from tests.server.federation.test_delivery import closed
-from tests.server.session.meeting import Meeting
+from tests.support.meeting import Meeting
 from voting.signing import statement_hash
 
-Pair = tuple[Installation, Installation]
 FORMATS, CHUNKS = "/api/peer/formats", "/api/peer/parcels/"
 
 

@@ -8,7 +8,7 @@ import pytest
 from server.routes import ROUTES
 from server.store.bodies.tree import tree_on
 from server.store.federation import peers
-from tests.server.federation.installations import Installation, ok, pair_committees, signed_post
+from tests.support.installations import Installation, ok, pair_committees, signed_post
 
 
 async def test_the_committee_that_made_the_code_is_the_higher_and_gets_no_sessions(

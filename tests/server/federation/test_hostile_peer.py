@@ -23,9 +23,11 @@ from server.store.database import Connection
 from server.store.federation import peers as store
 from server.store.federation.nonces import remember_nonce
 from server.store.tables.federation import inbox
-from tests.server.federation.installations import (
+from tests.support.delivery import closed
+from tests.support.installations import (
     SESSION,
     Installation,
+    Pair,
     introduce,
     meeting_of,
     ok,
@@ -33,12 +35,10 @@ from tests.server.federation.installations import (
     signed_post,
     until,
 )
-from tests.server.federation.test_delivery import closed
-from tests.server.federation.test_witness import say, told
-from tests.server.session.meeting import Meeting
+from tests.support.meeting import Meeting
+from tests.support.witness import say, told
 from voting.signing import PrivateKey
 
-Pair = tuple[Installation, Installation]
 BOARD = "/api/officer/board"
 
 

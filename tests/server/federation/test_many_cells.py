@@ -20,9 +20,7 @@ from server.store.federation import dispatch_envelopes, dispatches
 from server.store.oversight import register
 from server.store.tables.main import cell, member
 from server.store.tables.oversight import dispatch
-from tests.server.federation.installations import Installation
-
-Pair = tuple[Installation, Installation]
+from tests.support.installations import Installation, Pair
 
 
 def add_cells(conn: Connection, count: int, members: int) -> None:

@@ -7,11 +7,10 @@ from server.session.minutes.numbers import register_years
 from server.store.documents import register
 from server.store.federation import peers as store
 from server.verify.command import verify
-from tests.server.federation.installations import AN_HOUR_AGO, SESSION, Installation, until
-from tests.server.federation.test_delivery import closed
+from tests.support.delivery import closed
+from tests.support.installations import AN_HOUR_AGO, SESSION, Installation, Pair, until
 from voting.rules import rules_at
 
-Pair = tuple[Installation, Installation]
 KINDS = ("minutes", "resolution", "report")
 
 

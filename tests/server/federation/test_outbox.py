@@ -31,10 +31,8 @@ from server.store.database import Connection
 from server.store.federation import outbox as store
 from server.store.ops import counts
 from server.store.tables.main import session
-from tests.server.federation.installations import SESSION, Installation, meeting_of, ok, until
-from tests.server.federation.test_delivery import closed
-
-Pair = tuple[Installation, Installation]
+from tests.support.delivery import closed
+from tests.support.installations import SESSION, Installation, Pair, meeting_of, ok, until
 
 
 class Rig:

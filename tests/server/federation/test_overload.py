@@ -19,18 +19,17 @@ from server.outbox_kinds import lanes
 from server.store.database import Connection
 from server.store.federation import peers
 from server.store.federation.nonces import remember_nonce
-from tests.server.federation.installations import (
+from tests.support.delivery import closed
+from tests.support.installations import (
     SESSION,
     Installation,
+    Pair,
     meeting_of,
     ok,
     report_delivered,
     review,
     signed_post,
 )
-from tests.server.federation.test_delivery import closed
-
-Pair = tuple[Installation, Installation]
 
 
 @asynccontextmanager

@@ -23,24 +23,24 @@ from server.store.documents import register
 from server.store.federation import outbox, peers
 from server.store.meeting import events
 from tests.server.documents.issuing.office import ISSUED, Person, people_of, tended
-from tests.server.federation.installations import (
+from tests.server.federation.corrections import corrected
+from tests.support.delivery import closed
+from tests.support.handover import SILENT, handed_over, reported
+from tests.support.installations import (
     SESSION,
     Installation,
+    Pair,
     meeting_of,
     ok,
     review,
     send_once,
     signed_post,
 )
-from tests.server.federation.restoring import backed_up, restored
-from tests.server.federation.test_corrections import corrected
-from tests.server.federation.test_delivery import closed
-from tests.server.federation.test_witness import say, told
-from tests.server.oversight.portal.test_handover import SILENT, handed_over, reported
-from tests.server.oversight.portal.test_officer import get_verdict, sentences
+from tests.support.reported import get_verdict, sentences
+from tests.support.restoring import backed_up, restored
+from tests.support.witness import say, told
 from voting.signing import PrivateKey
 
-Pair = tuple[Installation, Installation]
 YEARS = range(2000, 3000)
 
 

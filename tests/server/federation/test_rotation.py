@@ -16,11 +16,10 @@ import httpx
 import pytest
 
 from server.base.fingerprints import fingerprint
-from server.base.keys import FILES, Keyring, KeysUnusable, rotate
+from server.base.keys import Keyring, KeysUnusable, rotate
 from server.demo.log_checks import HistoryChanged, LogVerifier
 from server.http.peer_signatures import signed_headers
 from server.ops.key_rotation import RotationRefused, rotate_key
-from server.ops.lost_keys import replace_lost_keys
 from server.oversight.exports.cell import write_export
 from server.store.accounts import people
 from server.store.database import Database
@@ -28,24 +27,14 @@ from server.store.federation import peer_keys
 from server.store.federation import peers as store
 from server.store.ops import heartbeats
 from server.verify.command import verify
-from tests.server.federation.installations import (
-    SESSION,
-    Installation,
-    introduce,
-    ok,
-    signed_post,
-    until,
-)
-from tests.server.federation.test_worker import START_SECONDS, ended, started
-from tests.server.session.meeting import Meeting, convened
+from tests.server.federation.rotation import keys, new_unsigned_key, tell
+from tests.server.federation.worker_process import START_SECONDS, ended, started
+from tests.support.installations import SESSION, Installation, introduce, ok, signed_post, until
+from tests.support.meeting import Meeting, convened
 from voting.signing import PrivateKey, statement_hash, to_base64url
 from voting.succession import Rotation, successors
 
 NOW = datetime(2026, 11, 22, 12, tzinfo=UTC)
-
-
-def keys(side: Installation) -> Keyring:
-    return Keyring.open(side.config.keys_dir)
 
 
 async def known_key(at: Installation, of: Installation) -> str:
@@ -70,12 +59,6 @@ async def everything(side: Installation) -> Any:
         await read(peer_keys.proposals),
         [await read(peer_keys.keys_of, row.id) for row in await read(store.peers)],
     )
-
-
-async def tell(to: Installation, installation: str, *changes: Rotation) -> httpx.Response:
-    body = {"installation": installation, "rotations": [asdict(one) for one in changes]}
-    async with httpx.AsyncClient() as http:
-        return await http.post(to.url + "/api/peer/key", json=body)
 
 
 async def actions(side: Installation) -> list[str]:
@@ -185,15 +168,6 @@ async def test_an_old_change_told_again_takes_nobody_back(
     for replayed in (first, Rotation.make(name, third, cell.seal, "t")):
         assert (await tell(committee, name, replayed)).json()["code"] == "peer_rotation"
     assert await everything(committee) == before
-
-
-async def new_unsigned_key(side: Installation) -> None:
-    """Its disk is gone with the key files, and nobody had kept them."""
-    await side.stop()
-    for name in FILES:
-        (side.config.keys_dir / name).unlink()
-    assert "Mã đối chiếu" in replace_lost_keys(side.config, datetime.now(UTC))
-    await side.start()
 
 
 async def test_an_unsigned_key_waits_for_its_fingerprint_typed_by_an_administrator(

@@ -32,7 +32,8 @@ from server.store.meeting import events
 from server.store.oversight import register as committee_register
 from server.store.recordings import handovers
 from server.store.tables.main import metadata
-from tests.server.federation.installations import (
+from tests.support.correspondence import exchange, of_cell
+from tests.support.installations import (
     SESSION,
     Installation,
     introduce,
@@ -41,10 +42,9 @@ from tests.server.federation.installations import (
     send_once,
     until,
 )
-from tests.server.oversight.desk.conftest import exchange, of_cell
-from tests.server.oversight.register.conftest import synchronise, with_members
-from tests.server.recordings.retention.conftest import Taping
-from tests.server.session.meeting import Meeting
+from tests.support.meeting import Meeting
+from tests.support.register import synchronise, with_members
+from tests.support.retention import Taping
 
 HILL_SESSION = "sessionofthehill"
 # What must never reach the other committee. The valley's cell is that of the session tests.

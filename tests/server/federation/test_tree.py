@@ -21,7 +21,7 @@ from server.store.federation.routing import cells_of_committee
 from server.store.oversight import register
 from server.store.tables.federation import peer
 from server.worker import Worker
-from tests.server.federation.installations import (
+from tests.support.installations import (
     SESSION,
     Installation,
     introduce,
@@ -31,7 +31,7 @@ from tests.server.federation.installations import (
     send_once,
     signed_post,
 )
-from tests.server.federation.restoring import backed_up, restored
+from tests.support.restoring import backed_up, restored
 
 LENGTH, SECRET = "session.min_minutes", "online.secret_ballot_allowed"
 

@@ -6,37 +6,23 @@ import pytest
 
 from server.base.keys import Keyring
 from server.base.probe_state import ProbeState
-from server.federation.cell.progress import build_live_status, event_payloads, header_of
+from server.federation.cell.progress import header_of
 from server.federation.cell.witness import BadCountersignature
 from server.federation.committee.chain_check import BadHeaders, check_hash_chain
 from server.federation.protocol import statements
-from server.federation.protocol.models import Countersignature, RunningBody
+from server.federation.protocol.models import Countersignature
 from server.ops.condition import evaluate_alarms
 from server.ops.monitoring.health_checks import check_health
 from server.session.log import events as e
-from server.session.log.fold import fold
 from server.store import key_values
 from server.store.database import Connection
 from server.store.federation import peers as store
 from server.store.tables.federation import followed, followed_header
 from server.worker import Worker
-from tests.server.federation.installations import Installation, meeting_of, ok, signed_post, until
-from tests.server.session.meeting import Meeting, at_vote, meeting
+from tests.support.installations import Pair, meeting_of, ok, until
+from tests.support.meeting import at_vote, meeting
+from tests.support.witness import say, told
 from voting.signing import PrivateKey, PublicKey, statement_hash, to_base64url
-
-Pair = tuple[Installation, Installation]
-
-
-def told(m: Meeting, after: int, until: int | None = None) -> RunningBody:
-    headers = [header_of(entry) for entry in m.entries]
-    state = fold("s1", [entry.logged() for entry in m.entries[:until]])
-    assert state
-    return build_live_status(state, headers, event_payloads(m.entries), after, until)
-
-
-async def say(cell_side: Installation, committee: Installation, body: RunningBody):
-    data = body.model_dump_json().encode()
-    return await signed_post(cell_side, committee, "/api/peer/running", data)
 
 
 async def test_a_countersigned_head_enters_the_log_and_the_board(pair: Pair):

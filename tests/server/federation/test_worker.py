@@ -1,9 +1,7 @@
 """The worker as a process: one of several works, and it goes when told to."""
 
 import asyncio
-import os
 import signal
-import sys
 from pathlib import Path
 
 from sqlalchemy import select
@@ -11,7 +9,8 @@ from sqlalchemy import select
 from server.store import leases
 from server.store.database import Database
 from server.store.tables.main import job_lease
-from tests.server.federation.installations import Installation, until
+from tests.server.federation.worker_process import START_SECONDS, ended, started
+from tests.support.installations import Installation, until
 
 
 def holders(database: Database) -> list[str]:
@@ -20,35 +19,8 @@ def holders(database: Database) -> list[str]:
         return list(conn.execute(query).scalars())
 
 
-START_SECONDS = 90  # a guard: a process that starts beside many others
-
 # As long as the demo's supervisor makes them.
 SEAT = "0123456789abcdef.committee/worker"
-
-
-async def started(
-    installation: Installation, role: str = "worker", **more: str
-) -> asyncio.subprocess.Process:
-    config = installation.config
-    env = os.environ | {
-        "CHIBO_DATA": str(config.data_dir),
-        "CHIBO_PORT": str(config.port),
-        "CHIBO_PUBLIC_URL": config.public_url,
-        "LIVEKIT_API_KEY": "key",
-        "LIVEKIT_API_SECRET": "s" * 40,
-        "CHIBO_SERVICE_KEY": "r" * 40,
-        **more,
-    }
-    return await asyncio.create_subprocess_exec(
-        sys.executable, "-m", "server.cli", role, env=env, stderr=asyncio.subprocess.DEVNULL
-    )
-
-
-async def ended(process: asyncio.subprocess.Process | None) -> None:
-    """Gone, and waited for while the event loop lives: else a later test is told of it."""
-    if process is not None and process.returncode is None:
-        process.kill()
-        await process.wait()
 
 
 async def test_the_worker_stops_when_told_and_leaves_its_lease(tmp_path: Path):

@@ -6,7 +6,7 @@ import pytest
 from server.http.openapi import document
 from server.http.web_bundle import Bundle
 from server.routes import ROUTES
-from tests.server.site import Browser, Site
+from tests.support.site import Browser, Site
 
 SCRIPT = "console.log('chào');" * 200
 

@@ -10,9 +10,9 @@ from server.accounts.identity import throttling as slow
 from server.http import client_addresses
 from server.http.rate_limits import ANONYMOUS_RATE, RateLimit
 from signaling.shared.connection_limits import network
-from tests.server.accounts.identity.conftest import MEMBER, SECRETARY, Village
-from tests.server.accounts.identity.conftest import village as village
-from tests.server.site import Site
+from tests.support.site import Site
+from tests.support.village import MEMBER, SECRETARY, Village
+from tests.support.village import village as village
 
 
 @pytest.fixture

@@ -10,8 +10,8 @@ import pytest
 
 from server.http import dispatch
 from signaling.shared.connection_limits import HEADER_TIMEOUT, LimitedConnection
-from tests.server.meeting.live.town import application
-from tests.server.site import Site
+from tests.support.live_session import application
+from tests.support.site import Site
 
 ASKING = b"GET /healthz HTTP/1.1\r\nHost: here\r\n"
 SIGNING_IN = (

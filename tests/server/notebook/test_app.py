@@ -1,9 +1,8 @@
 """Push messages, to a push service on loopback, and what a device may keep for offline reading."""
 
 import base64
-from collections.abc import AsyncIterator
-from dataclasses import dataclass, replace
-from datetime import datetime, timedelta
+from dataclasses import replace
+from datetime import timedelta
 from typing import Any
 
 import jwt
@@ -13,7 +12,6 @@ from cryptography.hazmat.primitives.asymmetric import ec
 from server.accounts.identity.sign_in import NewSignIn, begin
 from server.accounts.messages import push
 from server.accounts.messages.health import failing_channels
-from server.accounts.messages.sender import send_due
 from server.base.errors import BadInput, Conflict
 from server.base.keys import Keyring, new_id, token_hash
 from server.base.settings.push import KNOWN_HOSTS, PushSettings
@@ -23,23 +21,14 @@ from server.store.accounts import accounts, permissions, sign_ins
 from server.store.caller import Principal
 from server.store.meeting.convening import create_document
 from server.store.meeting.rows import DocumentRow
-from tests.server.accounts.messages.push_service import PushService, Subscriber
-from tests.server.conftest import NOW
-from tests.server.meeting.convening.conftest import SESSION, STARTS, Cell, cell, draft_body
-from tests.server.meeting.convening.test_outgoing import Sent, sent
+from tests.server.meeting.convening.outgoing import Sent, sent
+from tests.server.notebook.pushing import Pushes, pushes, sign_in
+from tests.support.convening import SESSION, STARTS, Cell, cell, draft_body
+from tests.support.desk import NOW
+from tests.support.push_service import PushService, Subscriber
 
-__all__ = ["cell", "sent"]
+__all__ = ["cell", "pushes", "sent"]
 KEY = "a" * 64
-
-
-async def sign_in(cell: Cell, n: int) -> str:
-    """The desk's next calls come from a new sign-in of member n."""
-    desk, principal, sign_in_id = cell.desk, cell.become(n), new_id()
-    values = {"id": sign_in_id, "token_hash": sign_in_id, "account_id": principal.account_id}
-    await desk.services.database.write(sign_ins.create, values, desk.now)
-    await desk.services.database.write(sign_ins.complete, sign_in_id, sign_in_id, desk.now)
-    desk.principal = replace(principal, sign_in_id=sign_in_id, complete=True)
-    return sign_in_id
 
 
 async def convene(cell: Cell) -> str:
@@ -54,29 +43,6 @@ async def check(cell: Cell, key: str = KEY) -> Any:
     """As a device asks whose sign-in has expired."""
     cell.desk.principal = Principal("anonymous")
     return await cell.desk("POST", "/api/app/check", {"key": key})
-
-
-@dataclass
-class Pushes:
-    cell: Cell
-    service: PushService
-
-    async def subscribe(self, n: int) -> Subscriber:
-        await sign_in(self.cell, n)
-        phone = Subscriber(self.service)
-        await self.cell.desk("POST", "/api/me/app", phone.choice())
-        return phone
-
-    async def at(self, now: datetime) -> None:
-        await send_due(replace(self.cell.desk.services, clock=lambda: now), "push")
-
-
-@pytest.fixture
-async def pushes(cell: Cell) -> AsyncIterator[Pushes]:
-    async with PushService().open() as service:
-        config = replace(cell.desk.services.config, push=PushSettings((service.origin,)))
-        cell.desk.services = replace(cell.desk.services, config=config)
-        yield Pushes(cell, service)
 
 
 async def test_each_device_gets_summons_and_reminders_without_content(pushes: Pushes) -> None:

@@ -13,8 +13,8 @@ from server.store.meeting import convening, events
 from server.store.notebook.dues import paid_months
 from server.store.notebook.scores import score_prepared
 from server.store.tables import main as t
-from tests.server.conftest import NOW, Desk
-from tests.server.session.working import concluded, full_marks
+from tests.support.desk import NOW, Desk
+from tests.support.working import concluded, full_marks
 
 DUES, SCORE = "/api/cells/{cell_id}/dues/{year}", "/api/sessions/{session_id}/score"
 MEMBERS = {

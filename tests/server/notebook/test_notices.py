@@ -8,14 +8,14 @@ from server.federation.protocol.formats import RELEASE_0_2_0, own_formats
 from server.federation.protocol.notices import NoticeReport
 from server.store.accounts import accounts, people
 from server.store.federation import dispatches
-from tests.server.accounts.messages.post_office import PostOffice
-from tests.server.federation.conftest import cell_side, committee, pair
-from tests.server.federation.installations import ok, send_once, signed_post
-from tests.server.meeting.convening.conftest import cell
-from tests.server.notebook.test_app import Pushes, pushes
+from tests.server.notebook.pushing import Pushes, pushes
 from tests.server.notebook.villagers import MARKUP, Village, new_mail, office, village
-from tests.server.oversight.desk.conftest import Pair, of_cell
-from tests.server.oversight.portal.test_need_to_know import standing
+from tests.server.oversight.portal.grants import standing
+from tests.support.convening import cell
+from tests.support.correspondence import of_cell
+from tests.support.installations import Pair, ok, send_once, signed_post
+from tests.support.peers import cell_side, committee, pair
+from tests.support.post_office import PostOffice
 
 __all__ = ["cell", "cell_side", "committee", "office", "pair", "pushes", "village"]
 SENT, MINE, ABOVE = "/api/cells/a/notices", "/api/me/notices", "/api/officer/notices"

@@ -14,7 +14,6 @@ from server.store.accounts import assignments, audit_log
 from server.store.database import Connection
 from server.store.notebook import opinions as store
 from server.store.tables.federation import metadata, peer
-from tests.server.accounts.messages.post_office import PostOffice
 from tests.server.notebook.villagers import (
     MARKUP,
     Village,
@@ -23,7 +22,8 @@ from tests.server.notebook.villagers import (
     office,
     village,
 )
-from tests.server.oversight.enrolment.conftest import CELL, Committee, MemberPhone, above
+from tests.support.enrolment import CELL, Committee, MemberPhone, above
+from tests.support.post_office import PostOffice
 
 __all__ = ["above", "office", "village"]
 OURS = "/api/cells/a/opinions"

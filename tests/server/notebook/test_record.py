@@ -10,12 +10,11 @@ from server.notebook.record.history import session_decisions
 from server.notebook.record.reading import waiting_requests
 from server.oversight.desk.indexing import Indexer
 from server.store.accounts import people
-from tests.server.conftest import Desk
-from tests.server.meeting.convening import conftest as convening
-from tests.server.meeting.convening.conftest import Cell
-from tests.server.meeting.live.town import SESSION, enter
-from tests.server.notebook.test_tasks import with_tasks
-from tests.server.session import hall
+from tests.server.notebook.assigned_tasks import with_tasks
+from tests.support import convening, hall
+from tests.support.convening import Cell
+from tests.support.desk import Desk
+from tests.support.live_session import SESSION, enter
 
 cell = convening.cell
 RECORD = "/api/members/{member_id}/record"

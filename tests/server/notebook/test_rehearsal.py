@@ -20,8 +20,8 @@ from server.store.meeting import presence, sessions
 from server.store.recordings import retention
 from server.store.tables import main as t
 from server.store.tables.federation import peer
-from tests.server.meeting.live.town import Device, enter
-from tests.server.site import Browser, Site
+from tests.support.live_session import Device, enter
+from tests.support.site import Browser, Site
 from voting.signing import to_base64url
 
 URL = "/api/cells/cell1/rehearsal"

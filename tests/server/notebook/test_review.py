@@ -17,9 +17,9 @@ from server.store.meeting import convening, events
 from server.store.notebook import dues
 from server.store.tables import main as t
 from server.store.tables.review import self_assessment
-from tests.server.conftest import NOW
-from tests.server.meeting.convening.conftest import SESSION, Cell, cell
-from tests.server.session.working import worked
+from tests.support.convening import SESSION, Cell, cell
+from tests.support.desk import NOW
+from tests.support.working import worked
 
 __all__ = ["cell"]
 

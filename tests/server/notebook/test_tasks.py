@@ -7,18 +7,12 @@ import pytest
 
 from server.base.errors import BadInput, NotFound
 from server.notebook.tasks.listing import tasks_in_trouble
-from tests.server.meeting.convening import conftest as convening
-from tests.server.meeting.convening.conftest import SESSION, Cell
-from tests.server.meeting.convening.test_calendar import hold
-from tests.server.meeting.convening.test_kinds import TALK
+from tests.server.meeting.convening.sessions import TALK, hold
+from tests.server.notebook.assigned_tasks import with_tasks
+from tests.support import convening
+from tests.support.convening import SESSION, Cell
 
 cell = convening.cell
-
-
-async def with_tasks(cell: Cell) -> str:
-    """Member 3 has the tasks A and B, due in January. Returns the session that gave them."""
-    tasks = [("give-task", {"person": "p04", "text": x, "due": "2027-01-31"}) for x in "AB"]
-    return (await hold(cell, 1, *tasks, ("petition", {"text": "Sửa cầu"}))).session
 
 
 async def report(cell: Cell, task: str, state: str, text: str = "") -> None:

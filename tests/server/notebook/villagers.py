@@ -12,8 +12,8 @@ from server.accounts.messages.sender import send_due
 from server.base.times import VIETNAM
 from server.store.database import Connection
 from server.store.tables import main as t
-from tests.server.accounts.messages.post_office import PostOffice
-from tests.server.site import Browser, Site
+from tests.support.post_office import PostOffice
+from tests.support.site import Browser, Site
 
 MARKUP = '<img src=x onerror=alert(1)> =HYPERLINK("x") {link}'
 PEOPLE = {"secretary": "a", "sen": "a", "minh": "a", "thinh": "a", "stranger": "b"}

@@ -3,7 +3,7 @@ from pathlib import Path
 
 import pytest
 
-from tests import disks
+from tests.support import disks
 
 
 @pytest.fixture

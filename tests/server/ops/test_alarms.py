@@ -39,13 +39,13 @@ from server.store.database import Connection
 from server.store.tables import federation
 from server.store.tables import main as main_store
 from signaling.shared import overload
-from tests.authority import Authority
-from tests.manual import LANGUAGES, page
-from tests.server.accounts.messages import post_office
-from tests.server.accounts.messages.post_office import PostOffice
 from tests.server.ops.answering import answering
 from tests.server.ops.setup.names import know
-from tests.server.site import Site
+from tests.support import post_office
+from tests.support.authority import Authority
+from tests.support.manual import LANGUAGES, page
+from tests.support.post_office import PostOffice
+from tests.support.site import Site
 
 NOW = dt.datetime(2027, 3, 1, 8, tzinfo=dt.UTC)
 GB = 1024**3

@@ -18,9 +18,9 @@ from server.store.boxes import ballots, secrets
 from server.store.database import Database
 from server.store.federation import receipts
 from server.store.tables.main import account
-from tests.bench.postgres import program as postgres_program
-from tests.conftest import Cluster
-from tests.server.site import Site
+from tests.support.postgres import Cluster
+from tests.support.postgres import program as postgres_program
+from tests.support.site import Site
 
 Pair = tuple[str, str]
 PASSPHRASE = "một câu thật dài để giữ khóa"

@@ -39,7 +39,8 @@ from server.store.federation import attachments, peers
 from server.store.ops.integrity import check_integrity
 from server.verify.chain import read_log
 from server.verify.findings import Findings
-from tests.server.site import Site
+from tests.server.ops.installed import installation
+from tests.support.site import Site
 
 RELEASED = Path(__file__).parent / "released-b18afb3.tar.xz"  # made by that commit's `chibo backup`
 PASSPHRASE = "chibo release check, everybody here is fictional"
@@ -66,18 +67,6 @@ def test_old_ones_become_fewer_and_a_pause_loses_nothing() -> None:
     assert len(stay) <= 7 + 5 + 12
     assert min(stay) < made[-1] - 300 * DAY
     assert backups_to_keep(made[:5], 7) == set(made[:5])
-
-
-def installation(folder: Path) -> Config:
-    return Config.load(
-        {
-            "CHIBO_DATA": str(folder / "data"),
-            "CHIBO_BACKUP_DIR": str(folder / "backups"),
-            "LIVEKIT_API_KEY": "key",
-            "LIVEKIT_API_SECRET": "s" * 40,
-            "CHIBO_SERVICE_KEY": "r" * 40,
-        }
-    )
 
 
 @pytest.fixture(scope="module")

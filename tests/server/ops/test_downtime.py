@@ -4,7 +4,7 @@ from pathlib import Path
 
 from server.ops.monitoring.monitor import Monitor
 from server.store.ops.downtime import Downtime, all_downtimes
-from tests.server.site import Site
+from tests.support.site import Site
 
 
 async def test_a_start_long_after_the_last_sign_of_life_is_downtime(tmp_path: Path) -> None:

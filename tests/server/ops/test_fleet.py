@@ -21,7 +21,7 @@ from server.ops.fleet.reporting import build_report
 from server.ops.monitoring.health_checks import check_health
 from server.store.bodies.tree import create_body, tree_on
 from server.store.federation.health import PeerContact
-from tests.server.federation.installations import Installation, ok, send_once
+from tests.support.installations import Installation, ok, send_once
 
 NOW = datetime(2031, 3, 3, 12, tzinfo=UTC)
 Pair = Callable[..., Awaitable[Any]]

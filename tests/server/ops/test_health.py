@@ -13,9 +13,9 @@ from server.ops.monitoring import health_checks
 from server.store import leases
 from server.store.database import Connection
 from server.store.ops import counts, heartbeats
-from tests.server.federation.installations import until
 from tests.server.ops.answering import answering
-from tests.server.site import Site
+from tests.support.installations import until
+from tests.support.site import Site
 
 
 @pytest.fixture

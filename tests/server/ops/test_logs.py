@@ -2,7 +2,7 @@ import io
 import json
 import logging
 import time
-from collections.abc import AsyncIterator, Iterator
+from collections.abc import AsyncIterator
 from pathlib import Path
 
 import pytest
@@ -12,19 +12,11 @@ from websockets.exceptions import InvalidStatus
 
 from server.base import logs
 from server.federation.protocol.client import PeerRefused
-from tests.server.meeting.live.town import application
-from tests.server.site import PASSWORD, Site
+from tests.server.ops.log_lines import lines
+from tests.support.live_session import application
+from tests.support.site import PASSWORD, Site
 
-
-@pytest.fixture
-def lines() -> Iterator[io.StringIO]:
-    stream, root = io.StringIO(), logging.getLogger()
-    kept, level = root.handlers[:], root.level
-    logs.configure("app", stream)
-    yield stream
-    root.handlers[:] = kept
-    root.setLevel(level)
-    structlog.reset_defaults()
+__all__ = ["lines"]
 
 
 @pytest.fixture

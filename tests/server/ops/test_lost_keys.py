@@ -11,8 +11,8 @@ from server.ops.key_rotation import RotationRefused
 from server.ops.lost_keys import replace_lost_keys
 from server.store.accounts import accounts
 from server.store.ops import heartbeats
-from tests.server.accounts.identity.conftest import ADMINISTRATOR, SECRETARY, Village
-from tests.server.site import PASSWORD
+from tests.support.site import PASSWORD
+from tests.support.village import ADMINISTRATOR, SECRETARY, Village
 
 NEW_PASSWORD = "mat khau moi 2"
 

@@ -1,10 +1,7 @@
 """`chibo serve` as its administrator sees it: ready only when it is, and plain when it cannot."""
 
-import os
 import signal
 import socket
-import subprocess
-import sys
 import time
 from errno import EACCES
 from pathlib import Path
@@ -16,25 +13,8 @@ from server.base.command_errors import explain_error
 from server.ops import launch
 from server.ops.launch import CannotStart, check_ports, plan_from_environment, with_public_media
 from server.ops.setup.checks import check_free_ports
-from tests.ports import free_port
-
-ROOT = Path(__file__).parents[3]
-SOON = 40.0  # seconds; a guard for busy machines. Nothing here waits for a start to time out
-
-
-def serve(folder: Path, **settings: str) -> subprocess.Popen[str]:
-    names = ("CHIBO_PORT", "CHIBO_MEDIA_PORT", "CHIBO_MEDIA_TCP_PORT", "CHIBO_MEDIA_UDP_PORT")
-    kept = {k: v for k, v in os.environ.items() if not k.startswith(("CHIBO_", "LIVEKIT_"))}
-    env = kept | {name: str(free_port()) for name in names}
-    env |= {"CHIBO_MEDIA_WORKERS": "1", "CHIBO_SETTINGS": ""}  # not this machine's own
-    return subprocess.Popen(
-        [sys.executable, "-m", "server.cli", "serve"],
-        cwd=ROOT,
-        env=env | {"CHIBO_DATA": str(folder / "data")} | settings,
-        stdout=subprocess.PIPE,
-        stderr=(folder / "log").open("w"),
-        text=True,
-    )
+from tests.server.ops.serving import SOON, serve
+from tests.support.ports import free_port
 
 
 def refusal(folder: Path, **settings: str) -> str:

@@ -14,9 +14,9 @@ import structlog
 
 from server.config import Config
 from server.meeting.live import hub
-from tests.server.meeting.live.test_socket import stage_of
-from tests.server.meeting.live.town import SERVICE_KEY, Person, heard, inhabited, recorder, settings
-from tests.server.ops.test_logs import lines
+from tests.server.meeting.live.messages import stage_of
+from tests.server.ops.log_lines import lines
+from tests.support.live_session import SERVICE_KEY, Person, heard, inhabited, recorder, settings
 
 __all__ = ["lines"]  # the captured log
 SAID = "Đồng chí Cà Thị Hặc đề nghị hoãn thu quỹ"

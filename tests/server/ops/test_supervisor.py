@@ -23,7 +23,7 @@ from server.ops.supervisor import (
     bind_errno,
     restart_backoff,
 )
-from tests.ports import free_port
+from tests.support.ports import free_port
 
 
 def media(port: int) -> Program:

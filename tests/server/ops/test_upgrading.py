@@ -18,9 +18,9 @@ from server.ops.backup.reader import BackupFailed
 from server.ops.upgrade import UpgradeRefused, require_idle, roll_back_upgrade, upgrade_database
 from server.store import schema
 from server.store.database import Database
-from tests.bench.postgres import program as postgres_program
-from tests.conftest import Cluster
-from tests.server.ops.test_backups import installation
+from tests.server.ops.installed import installation
+from tests.support.postgres import Cluster
+from tests.support.postgres import program as postgres_program
 
 CELL = "INSERT INTO cell (id, name, committee, created_at) VALUES ('c', 'A', '', '2027-01-01')"
 HELD = (

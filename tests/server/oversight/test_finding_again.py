@@ -3,15 +3,11 @@
 from server.base.times import VIETNAM
 from server.store.database import Connection
 from server.store.tables.federation import followed
-from tests.server.federation.conftest import cell_side, committee, pair  # noqa: F401
-from tests.server.federation.installations import (
-    AN_HOUR_AGO,
-    SESSION,
-    Installation,
-    ok,
-    report_delivered,
-)
-from tests.server.federation.test_delivery import closed
+from tests.support.delivery import closed
+from tests.support.installations import AN_HOUR_AGO, SESSION, Installation, ok, report_delivered
+from tests.support.peers import cell_side, committee, pair
+
+__all__ = ["cell_side", "committee", "pair"]
 
 IN_ORDER = ["Chi bộ Ánh", "Chi bộ Đông", "Chi bộ thôn 2", "Chi bộ thôn 10", "Chi bộ Yên"]
 
@@ -24,7 +20,7 @@ def add_cells(conn: Connection) -> None:
 
 
 async def test_downloads_name_their_session_and_cells_are_in_vietnamese_order(
-    pair: tuple[Installation, Installation],  # noqa: F811
+    pair: tuple[Installation, Installation],
 ) -> None:
     cell, upper = pair
     await cell.hold(closed(cell))

@@ -4,7 +4,7 @@ from dataclasses import replace
 
 from server.oversight.register.ruling_grounds import ruling_grounds
 from server.recordings.cameras import large_cameras
-from tests.server.session.meeting import meeting
+from tests.support.meeting import meeting
 from voting.rules import RuleSet, rules_of_log
 
 RULE = "recording.listeners_small"

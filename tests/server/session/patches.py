@@ -8,8 +8,8 @@ from pathlib import Path
 from typing import Any
 
 from server.session.view.patch import diff
-from tests.server.session.meeting import Meeting, meeting
 from tests.server.session.reader import Reader, Showing
+from tests.support.meeting import Meeting, meeting
 from voting.signing import statement_hash
 
 VALUES: dict[str, tuple[Any, Any]] = {

@@ -6,7 +6,7 @@ from typing import Any
 from server.session.view.context import Viewer
 from server.session.view.editions import ViewVersion
 from server.session.view.patch import apply_patch
-from tests.server.session.meeting import Meeting
+from tests.support.meeting import Meeting
 
 
 class Reader:

@@ -16,8 +16,8 @@ from server.verify.session import read_session
 from server.verify.session_times import session_timeline
 from tests.server.documents.issuing.samples import documents
 from tests.server.session.amending import amendment
-from tests.server.session.meeting import Meeting, convened
-from tests.server.verify.evidence import faults, lines
+from tests.support.evidence import faults, lines
+from tests.support.meeting import Meeting, convened
 
 CHANGES = {
     "p03": {"name": "Lò Thị Ngọc"},

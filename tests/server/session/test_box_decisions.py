@@ -11,16 +11,9 @@ from server.session.law.convened import require_convenable
 from server.session.law.refusal import Unlawful
 from server.session.log.decided import elected, live_boxes
 from server.session.view.paper_ballots import matter_offers
-from tests.server.session.ballot_box import (
-    APPROVE,
-    DISAPPROVE,
-    RULING,
-    BoxHall,
-    disciplined,
-    online,
-)
-from tests.server.session.hall import hall, people
-from tests.server.session.meeting import START, convened
+from tests.support.ballot_box import APPROVE, DISAPPROVE, RULING, BoxHall, disciplined, online
+from tests.support.hall import hall, people
+from tests.support.meeting import START, convened
 from voting.matter import Purpose
 from voting.rules import rules_at
 

@@ -12,10 +12,10 @@ from server.session.log import events as e
 from server.session.log.boxes import text_digest
 from server.session.log.decided import live_boxes, voters_now
 from server.session.log.fold import fold
-from tests.server.session.ballot_box import APPROVE, DISAPPROVE, BoxHall, disciplined, online
-from tests.server.session.drafting import TEXT
-from tests.server.session.hall import hall
-from tests.server.session.meeting import at_vote
+from tests.support.ballot_box import APPROVE, DISAPPROVE, BoxHall, disciplined, online
+from tests.support.drafting import TEXT
+from tests.support.hall import hall
+from tests.support.meeting import at_vote
 from voting import belenios
 
 

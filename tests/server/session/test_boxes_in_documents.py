@@ -14,7 +14,7 @@ from server.session.minutes.document import plain
 from server.session.minutes.vote_facts import vote_facts
 from server.session.minutes.vote_wording import vote_paragraphs
 from tests.server.documents.issuing.voted import version_of
-from tests.server.session.ballot_box import APPROVE, DISAPPROVE, BoxHall, disciplined, online
+from tests.support.ballot_box import APPROVE, DISAPPROVE, BoxHall, disciplined, online
 
 OF_PAPER = re.compile("phiếu giấy|phát ra|thu về|ảnh biên bản|ở phòng họp", re.IGNORECASE)
 

@@ -8,8 +8,8 @@ from server.session.law.chair import question_allowed_at
 from server.session.law.leaderless import leaderless_since, leaderless_timeout_events
 from server.session.log import events as e
 from server.session.log.stages import Stage
-from tests.server.session.meeting import START, Meeting, at_vote, convened, meeting
-from tests.server.verify.evidence import faults
+from tests.support.evidence import faults
+from tests.support.meeting import START, Meeting, at_vote, convened, meeting
 from voting.rules import RuleSet
 
 

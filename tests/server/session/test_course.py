@@ -10,8 +10,8 @@ from server.session.law.commands import LAWS
 from server.session.log.stages import ENDED, TRANSITIONS, Stage
 from server.session.log.state import Attendance, ItemStage
 from server.session.view.context import ViewContext
-from tests.server.session.meeting import START, Meeting, at_vote, convened, meeting
-from tests.server.verify.evidence import faults
+from tests.support.evidence import faults
+from tests.support.meeting import START, Meeting, at_vote, convened, meeting
 from voting.rules import RuleSet, rules_at
 
 

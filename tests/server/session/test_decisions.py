@@ -13,10 +13,9 @@ from server.session.law.refusal import Unlawful
 from server.session.log.decided import board_of, elected
 from server.session.minutes.minutes import minutes_to_read_out
 from server.session.view.paper_ballots import matter_offers
-from tests.server.session import test_box_decisions
-from tests.server.session.ballot_box import RULING
-from tests.server.session.hall import Hall, hall, people
-from tests.server.session.meeting import START, Meeting, convened
+from tests.support.ballot_box import RULING
+from tests.support.hall import Hall, hall, people
+from tests.support.meeting import START, Meeting, convened
 from voting.matter import KINDS, Purpose
 from voting.rules import RuleSet, rules_at, rules_of_log
 from voting.rules_ballots import BALLOTS
@@ -29,8 +28,9 @@ def test_the_page_and_these_tests_name_each_other():
     text = PAGE.read_text("utf-8")
     last = re.findall(r"^\|.*\|([^|\n]*)\|$", text, re.MULTILINE)
     rows = [f"test_{cell.strip(' `')}" for cell in last if cell.strip() not in ("test", "---")]
-    names = [*globals(), *vars(test_box_decisions)]
-    assert rows == [name for name in names if name.startswith("test_")][2:]
+    of_boxes = Path(__file__).with_name("test_box_decisions.py").read_text("utf-8")
+    names = [*globals(), *re.findall(r"^def (\w+)", of_boxes, re.MULTILINE)]
+    assert rows == [name for name in names if name.startswith("test_")][1:]
     cautious = {rule.key for rule in BALLOTS if rule.to_be_confirmed and rule.adjustable}
     cautious |= set(RULING)
     assert set(re.findall(r"`([\w.]+)`, cautious", text)) == cautious

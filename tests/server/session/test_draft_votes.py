@@ -16,7 +16,7 @@ from server.session.log.resolution import Part, text_hash
 from server.session.minutes.document import Paragraph, plain
 from server.session.minutes.facts import fold_ended_log
 from tests.server.session.amending import amendment
-from tests.server.session.drafting import (
+from tests.support.drafting import (
     LABOUR,
     LEVY,
     TEXT,
@@ -33,8 +33,8 @@ from tests.server.session.drafting import (
     with_task,
     words,
 )
-from tests.server.session.hall import hall
-from tests.server.session.meeting import Meeting, at_vote
+from tests.support.hall import hall
+from tests.support.meeting import Meeting, at_vote
 
 
 def bar(m: Meeting) -> list[str]:

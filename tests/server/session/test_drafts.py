@@ -12,7 +12,7 @@ from server.session.log import resolution as r
 from server.session.log.resolution import Part
 from server.session.view.drafts import version_view
 from server.session.view.patch import diff
-from tests.server.session.drafting import (
+from tests.support.drafting import (
     LABOUR,
     LEVY,
     TEXT,
@@ -26,8 +26,8 @@ from tests.server.session.drafting import (
     with_task,
     words,
 )
-from tests.server.session.hall import hall
-from tests.server.session.meeting import AGENDA, at_vote, meeting
+from tests.support.hall import hall
+from tests.support.meeting import AGENDA, at_vote, meeting
 
 
 def test_changes_are_shown_against_the_last_version_that_members_could_read() -> None:

@@ -25,13 +25,13 @@ from server.session.log.fold import fold
 from server.session.log.stages import ENDED, TRANSITIONS, Stage
 from server.session.log.state import MotionStage
 from server.session.view.view import view_of
-from tests.server.session.ballot_box import RULING, BoxHall
-from tests.server.session.hall import Hall
-from tests.server.session.meeting import AGENDA, START, Meeting, convened, meeting
 from tests.server.session.reader import Reader, Showing, still
 from tests.server.session.walk import Walk, decided_once
-from tests.server.session.working import BROUGHT, full_marks
-from tests.server.verify.evidence import faults
+from tests.support.ballot_box import RULING, BoxHall
+from tests.support.evidence import faults
+from tests.support.hall import Hall
+from tests.support.meeting import AGENDA, START, Meeting, convened, meeting
+from tests.support.working import BROUGHT, full_marks
 from voting.kinds import PARTIAL, SessionKind
 from voting.signing import PrivateKey, statement_hash
 

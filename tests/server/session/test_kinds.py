@@ -2,23 +2,9 @@
 
 from dataclasses import replace
 
-from server.documents.render.html import render_html
-from server.documents.reports.report import report_document
-from server.session.law.replay import find_breaches
 from server.session.log.attendance import base_now
-from server.session.minutes.facts import fold_ended_log
-from tests.server.session.meeting import AGENDA, Meeting, at_vote, meeting
-from tests.server.verify.evidence import faults
-
-YES = {"p01": "approve", "p02": "approve", "p03": "approve"}
-
-
-def reported(m: Meeting) -> str:
-    """The report of an ended session, in which law and verifier find nothing."""
-    log = [entry.logged() for entry in m.entries]
-    assert faults(m.entries) == []
-    assert list(find_breaches("s1", log)) == []
-    return render_html(report_document(fold_ended_log("s1", log).ended)).decode()
+from tests.server.session.kinds import YES, reported
+from tests.support.meeting import AGENDA, at_vote, meeting
 
 
 def test_one_room_is_held_to_its_close_without_a_recorder() -> None:

@@ -12,8 +12,8 @@ from server.session.law.replay import replay_findings
 from server.session.log import events as e
 from server.session.minutes.minutes import minutes_to_read_out
 from server.verify.command import verify
-from tests.server.session.hall import Hall, classified, confirmation, hall, people, photo
-from tests.server.verify.evidence import faults, forged, lines
+from tests.support.evidence import faults, forged, lines
+from tests.support.hall import Hall, classified, confirmation, hall, people, photo
 from voting.signing import PrivateKey
 
 MARKS = ([8], [6], [5], [2])

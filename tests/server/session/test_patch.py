@@ -9,8 +9,8 @@ from hypothesis import given, settings
 from hypothesis import strategies as st
 
 from server.session.view.patch import UNCHANGED, apply_patch, diff
-from tests.server.session.meeting import at_vote, meeting
 from tests.server.session.reader import Reader, Showing
+from tests.support.meeting import at_vote, meeting
 from voting.signing import statement_hash
 
 VECTORS = json.loads((Path(__file__).parent / "patches.json").read_text("utf-8"))

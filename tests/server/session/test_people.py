@@ -20,8 +20,8 @@ from server.session.log.state import Attendance, Place
 from server.session.minutes.document import time_vi
 from server.session.minutes.minutes import minutes_to_read_out
 from server.session.view.context import ViewContext
-from tests.server.session.meeting import Meeting, at_vote, convened, meeting
-from tests.server.verify.evidence import faults
+from tests.support.evidence import faults
+from tests.support.meeting import Meeting, at_vote, convened, meeting
 
 VOUCHED = "Chủ trì và thư ký thấy mặt, nghe tiếng và xác nhận có mặt"
 

@@ -6,7 +6,7 @@ from server.documents.reports.report import report_document
 from server.session.minutes.document import Document, Paragraph, Table, plain
 from server.session.minutes.facts import SessionFacts, fold_ended_log
 from server.session.minutes.minutes import minutes_document
-from tests.server.session.meeting import Meeting, at_vote, meeting
+from tests.support.meeting import Meeting, at_vote, meeting
 
 THREE_OF_FIVE = {"p01": "approve", "p02": "approve", "p03": "approve"}
 

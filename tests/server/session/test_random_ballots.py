@@ -8,10 +8,10 @@ from hypothesis import given, settings
 from hypothesis import strategies as st
 
 from server.session.log.fold import fold
-from tests.server.session.ballot_box import online
-from tests.server.session.hall import Hall, hall
 from tests.server.session.walk import Walk, decided_once
-from tests.server.verify.evidence import faults
+from tests.support.ballot_box import online
+from tests.support.evidence import faults
+from tests.support.hall import Hall, hall
 from voting.kinds import PARTIAL, SessionKind
 
 

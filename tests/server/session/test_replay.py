@@ -5,18 +5,13 @@ from dataclasses import replace
 
 import pytest
 
-from server.session.law.replay import replay_findings
 from server.session.log import events as e
 from server.session.minutes.minutes import text_hash
 from server.session.minutes.wording_law0 import first_version_minutes
-from tests.server.session.meeting import Meeting, at_vote, convened, meeting
-from tests.server.verify.evidence import lines
+from tests.server.session.replaying import judged
+from tests.support.meeting import Meeting, at_vote, convened, meeting
 
 FORGED = "command-forged"
-
-
-def judged(m: Meeting) -> list[tuple[str, str]]:
-    return [(one.level, one.sentence) for one in replay_findings(lines(m.entries))]
 
 
 def absent_ballot() -> Meeting:

@@ -8,8 +8,8 @@ from server.session.law.replay import find_breaches
 from server.session.log import events as e
 from server.session.log.stages import Stage
 from server.session.view.models import Act
-from tests.server.session.meeting import AGENDA, Meeting, at_vote, convened, meeting
-from tests.server.session.working import full_marks
+from tests.support.meeting import AGENDA, Meeting, at_vote, convened, meeting
+from tests.support.working import full_marks
 
 
 def with_closing(*titles: str, law: int = e.LAW) -> Meeting:

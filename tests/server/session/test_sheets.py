@@ -6,9 +6,9 @@ import pytest
 
 from server.session.law.replay import find_breaches
 from server.session.log import events as e
-from tests.server.session.hall import people, recounted
-from tests.server.session.meeting import Meeting, convened
-from tests.server.verify.evidence import faults
+from tests.support.evidence import faults
+from tests.support.hall import people, recounted
+from tests.support.meeting import Meeting, convened
 
 ROOM = people(4, 8)
 

@@ -9,13 +9,11 @@ from server.base.times import to_text
 from server.recordings.timeline import RecordingClock, showings
 from server.session.law import showing
 from server.session.log import events as e
-from tests.server.session.meeting import AGENDA, START, Meeting, convened
-from tests.server.session.test_replay import judged
-from tests.server.verify.evidence import faults
+from tests.server.session.replaying import judged
+from tests.server.session.showing import REPORT
+from tests.support.evidence import faults
+from tests.support.meeting import AGENDA, START, Meeting, convened
 
-REPORT = e.DocumentLine(
-    id="d1", item_id="i1", name="Báo cáo", pages=3, size=9, sha256="0" * 64, uploaded_at=""
-)
 PLACE = {"document": "d1", "page": 2, "block": 14, "mark": "0a1b"}
 
 

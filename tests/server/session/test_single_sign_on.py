@@ -10,8 +10,8 @@ from server.session.log.chain import Entry
 from server.verify.chain import read_log
 from server.verify.findings import Findings
 from server.verify.session import read_session
-from tests.server.session.meeting import Meeting, convened, meeting
-from tests.server.verify.evidence import faults, forged, lines
+from tests.support.evidence import faults, forged, lines
+from tests.support.meeting import Meeting, convened, meeting
 
 ISSUER = "https://id.example.vn"
 LOCAL, PROVIDER = e.SingleSignOn(ISSUER, "local"), e.SingleSignOn(ISSUER, "provider")

@@ -14,8 +14,8 @@ from server.session.minutes.minutes import minutes_document
 from server.verify.chain import read_log
 from server.verify.findings import Findings
 from server.verify.session import read_session
-from tests.server.session.meeting import Meeting, at_vote, convened, meeting
-from tests.server.verify.evidence import faults, forged, lines
+from tests.support.evidence import faults, forged, lines
+from tests.support.meeting import Meeting, at_vote, convened, meeting
 
 DECISION = "Quyết định 15-QĐ/ĐU ngày 01/12/2026 của Đảng ủy xã Thử"
 SINCE = "2026-12-01"

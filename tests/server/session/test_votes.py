@@ -9,7 +9,7 @@ from server.session.log import events as e
 from server.session.log.attendance import tally_of
 from server.session.log.state import MotionStage
 from server.session.view.motions import MotionVisibility
-from tests.server.session.meeting import at_vote, meeting
+from tests.support.meeting import at_vote, meeting
 from voting.signing import PrivateKey
 
 

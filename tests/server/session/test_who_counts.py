@@ -8,7 +8,7 @@ import pytest
 
 from server.session.law.refusal import Unlawful
 from server.session.log.attendance import base_now, count_attendance
-from tests.server.session.meeting import Meeting, convened
+from tests.support.meeting import Meeting, convened
 from voting.electorate import official_members
 from voting.eligibility import Circumstance, MemberCircumstance, eligibility
 

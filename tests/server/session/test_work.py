@@ -16,10 +16,10 @@ from server.verify.chain import read_log
 from server.verify.documents import wording_faults
 from server.verify.findings import Findings
 from server.verify.source import ZipSource
-from tests.server.session.meeting import at_vote
-from tests.server.session.test_kinds import YES, reported
-from tests.server.session.working import TASK, at_work, concluded, full_marks, worked
-from tests.server.verify.evidence import faults, forged, lines
+from tests.server.session.kinds import YES, reported
+from tests.support.evidence import faults, forged, lines
+from tests.support.meeting import at_vote
+from tests.support.working import TASK, at_work, concluded, full_marks, worked
 
 
 def test_the_minutes_tell_what_became_of_tasks_and_what_follows() -> None:

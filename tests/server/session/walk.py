@@ -13,10 +13,10 @@ from server.session.log import events as e
 from server.session.log.decided import elected, standing_matters, voters_now
 from server.session.log.state import Motion, MotionStage
 from server.session.view.paper_ballots import matter_offers
-from tests.server.session.ballot_box import BoxHall, Marks
-from tests.server.session.hall import confirmation, photo, recounted
-from tests.server.session.meeting import Meeting
-from tests.voting.test_methods import filled_in
+from tests.support.ballot_box import BoxHall, Marks
+from tests.support.hall import confirmation, photo, recounted
+from tests.support.meeting import Meeting
+from tests.voting.filling import filled_in
 from voting.matter import ELECTIONS, LEADERS, Purpose
 from voting.paper import Slip
 

@@ -9,7 +9,7 @@ from server.store.batching import Batcher
 from server.store.changes import current_writer
 from server.store.database import Connection, Database
 from server.store.tables.main import cell
-from tests.server.conftest import NOW
+from tests.support.desk import NOW
 
 
 def add(conn: Connection, name: str) -> str:

@@ -10,9 +10,9 @@ from server.verify.boxes import ballot_file
 from server.verify.chain import read_log
 from server.verify.findings import Findings
 from server.verify.session import read_session
-from tests.server.session.ballot_box import BoxHall, online
-from tests.server.session.hall import people
-from tests.server.verify.evidence import lines
+from tests.support.ballot_box import BoxHall, online
+from tests.support.evidence import lines
+from tests.support.hall import people
 from voting.signing import PrivateKey, canonical_bytes, to_base64url
 
 KEPT = [0, 0, None]  # the third name is struck

@@ -22,8 +22,6 @@ from server.verify.command import main, verify
 from server.verify.coverage import interruption_findings
 from server.verify.findings import Findings
 from server.verify.session_times import session_timeline
-from tests.server.session.ballot_box import BoxHall, online
-from tests.server.session.meeting import Meeting, convened
 from tests.server.verify.box_evidence import (
     KEPT,
     at_election,
@@ -32,7 +30,9 @@ from tests.server.verify.box_evidence import (
     elected,
     exported,
 )
-from tests.server.verify.evidence import forged, lines
+from tests.support.ballot_box import BoxHall, online
+from tests.support.evidence import forged, lines
+from tests.support.meeting import Meeting, convened
 from voting import belenios
 from voting.belenios.ballots import sign_ballot
 from voting.signing import PrivateKey, statement_hash

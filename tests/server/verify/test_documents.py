@@ -7,9 +7,9 @@ import pytest
 from server.documents.reports.bundle import build_signed_report, pack_report, unpack_report
 from server.session.log import events as e
 from server.verify.command import verify
-from tests.server.oversight.portal.test_attachments import resealed, reworded
-from tests.server.session.meeting import Meeting, convened
-from tests.server.verify.test_verify import SEAL
+from tests.server.oversight.portal.resealing import resealed, reworded
+from tests.server.verify.exports import SEAL
+from tests.support.meeting import Meeting, convened
 
 HELD = "Biên bản và báo cáo có đủ kết luận, ý kiến, kết quả và họ tên như nhật ký ghi"
 

@@ -17,9 +17,9 @@ from server.verify.documents import wording_faults
 from server.verify.drafts import adoptions
 from server.verify.findings import Findings
 from server.verify.source import ZipSource
-from tests.server.session.drafting import TEXT, adopt, amend, at_draft, current, debated, seen
-from tests.server.session.meeting import Meeting
-from tests.server.verify.evidence import faults, lines
+from tests.support.drafting import TEXT, adopt, amend, at_draft, current, debated, seen
+from tests.support.evidence import faults, lines
+from tests.support.meeting import Meeting
 
 FORGED = "command-forged"
 DEARER = with_part(TEXT, Part("levy", "point", "Mỗi đảng viên góp 5.000.000 đồng."))

@@ -9,8 +9,8 @@ from pathlib import Path
 import pytest
 
 from server.cli import main
-from tests import belenios_tool
 from tests.server.verify.box_evidence import at_election, counted_ballots, elected, exported
+from tests.support import belenios_tool
 
 DOCS = Path(__file__).parents[3] / "docs/reference/secret-ballots.md"
 

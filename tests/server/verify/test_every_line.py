@@ -14,12 +14,12 @@ from server.session.log.chain import Entry
 from server.verify.authors import AUTHORS
 from server.verify.session import UNCOUNTED
 from tests.server.session.amending import amendment
-from tests.server.session.ballot_box import APPROVE, disciplined
-from tests.server.session.drafting import debated
-from tests.server.session.hall import classified
-from tests.server.session.meeting import START, Meeting, at_vote, convened
-from tests.server.session.working import worked
-from tests.server.verify.evidence import faults, forged
+from tests.support.ballot_box import APPROVE, disciplined
+from tests.support.drafting import debated
+from tests.support.evidence import faults, forged
+from tests.support.hall import classified
+from tests.support.meeting import START, Meeting, at_vote, convened
+from tests.support.working import worked
 
 PAPER = e.DocumentLine(
     id="d1", item_id=None, name="Dự thảo", pages=1, size=9, sha256="0" * 64, uploaded_at=""

@@ -11,10 +11,10 @@ from server.base.fingerprints import fingerprint
 from server.session.log import events as e
 from server.session.log.chain import Entry
 from server.verify.command import main, verify
-from tests.server.session.meeting import at_vote
-from tests.server.verify.evidence import faults, forged
-from tests.server.verify.test_tampering import broken, lay, whole
-from tests.server.verify.test_verify import COMMITTEE, SEAL
+from tests.server.verify.exports import COMMITTEE, SEAL
+from tests.server.verify.tampering import altered, broken, lay, whole
+from tests.support.evidence import faults, forged
+from tests.support.meeting import at_vote
 
 
 def test_a_ballot_is_no_check_in() -> None:
@@ -27,19 +27,6 @@ def test_a_ballot_is_no_check_in() -> None:
     )  # the law would have refused it
     (fault,) = faults(m.entries)
     assert fault == f"Điểm danh ở dòng {m.state.seq}: chữ ký trên một việc khác."
-
-
-def altered(tmp_path: Path) -> Path:
-    """An export in which somebody without any key wrote other words after the last ballot."""
-
-    def change(old: Entry, data: dict[str, Any]) -> bool:
-        if old.type == "concluded":
-            data["text"] = "Nhất trí cho đồng chí thủ quỹ giữ toàn bộ tiền"
-        return old.type not in ("head-witnessed", "report-received", "report-sealed")
-
-    path = lay(tmp_path, forged(whole()[0], change))
-    (path / "report.zip").unlink()
-    return path
 
 
 def test_a_log_that_nobody_has_signed_is_not_intact(

@@ -13,10 +13,7 @@ from server.verify.chain import read_log
 from server.verify.findings import Findings
 from server.verify.lawful import session_grounds
 from server.verify.vote_history import read_history
-from tests.server.session.hall import hall, people
-from tests.server.session.meeting import AGENDA, START, Meeting, convened
-from tests.server.verify.evidence import lines
-from tests.server.verify.test_answers import (
+from tests.server.verify.answering import (
     ALL,
     NO,
     YES,
@@ -29,6 +26,9 @@ from tests.server.verify.test_answers import (
     seven,
     split,
 )
+from tests.support.evidence import lines
+from tests.support.hall import hall, people
+from tests.support.meeting import AGENDA, START, Meeting, convened
 
 
 def grounds_with(m: Meeting, **terms: object) -> dict[str, Ground]:

@@ -9,9 +9,8 @@ import pytest
 
 from server.session.log.chain import Entry
 from server.verify.command import main, verify
-from tests.server.verify.evidence import forged
-from tests.server.verify.test_forgeries import altered
-from tests.server.verify.test_tampering import broken, lay, put, rows, whole
+from tests.server.verify.tampering import altered, broken, lay, put, rows, whole
+from tests.support.evidence import forged
 from voting.signing import canonical_bytes, statement_hash
 
 

@@ -6,8 +6,8 @@ import pytest
 
 from server.session.log import events as e
 from server.session.log.chain import Entry
-from tests.server.session.meeting import Meeting, meeting
-from tests.server.verify.evidence import faults, forged
+from tests.support.evidence import faults, forged
+from tests.support.meeting import Meeting, meeting
 
 
 def at_roll_call() -> Meeting:

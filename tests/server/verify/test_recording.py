@@ -10,8 +10,8 @@ import pytest
 
 from server.session.log.chain import Entry
 from server.verify.command import verify
-from tests.server.verify.evidence import forged
-from tests.server.verify.test_tampering import broken, lay, line_of, put, rows, whole
+from tests.server.verify.tampering import broken, lay, line_of, put, rows, whole
+from tests.support.evidence import forged
 
 MANIFEST, VOICE = "recording/manifest.jsonl", "segments/2.webm"
 FALSE = b"another voice"

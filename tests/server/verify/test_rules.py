@@ -8,8 +8,8 @@ from server.verify.chain import read_log
 from server.verify.findings import Findings
 from server.verify.rules import note_rule_differences
 from server.verify.session import read_session
-from tests.server.session.meeting import START, Meeting, at_vote, convened
-from tests.server.verify.evidence import lines
+from tests.support.evidence import lines
+from tests.support.meeting import START, Meeting, at_vote, convened
 from voting.rules import RuleSet, rules_at, rules_of_log
 from voting.rules_data import LABEL
 from voting.rules_open import OPEN

@@ -4,80 +4,20 @@ Whoever tampers is given what an operator has: they compute hashes and the chain
 the installation's key, but not with keys of members, recorder or upper committee.
 """
 
-import hashlib
 import io
 import json
 import zipfile
 from collections.abc import Callable
-from functools import cache
 from pathlib import Path
-from typing import Any
 
 import pytest
 
-from server.base.times import to_text
-from server.documents.reports.bundle import build_signed_report, pack_report, unpack_report
-from server.federation.protocol import statements
-from server.session.log import events as e
+from server.documents.reports.bundle import unpack_report
 from server.session.log.chain import Entry
-from server.verify.command import verify
-from tests.server.session.meeting import Meeting, convened
-from tests.server.verify.test_verify import (
-    COMMITTEE,
-    RECORDER,
-    SEAL,
-    forged,
-    lines,
-    stated,
-    written,
-)
+from tests.server.verify.exports import SEAL
+from tests.server.verify.tampering import Data, broken, lay, line_of, put, rows, whole
+from tests.support.evidence import forged, lines
 from voting.signing import PrivateKey, canonical_bytes, to_base64url
-
-Data = dict[str, Any]
-
-
-def manifest_heads() -> list[str]:
-    """The chain of the recording that `written` lays down."""
-    heads, prev = [], "0" * 64
-    for n, kind in enumerate(("begin", "segment", "segment")):
-        record: Data = {"seq": n, "prev": prev, "type": kind}
-        if kind == "segment":
-            record["file"] = f"segments/{n}.webm"
-            record["sha256"] = hashlib.sha256(f"media {n}".encode()).hexdigest()
-        prev = hashlib.sha256(json.dumps(record).encode()).hexdigest()
-        heads.append(prev)
-    return heads
-
-
-@cache
-def whole() -> tuple[list[Entry], bytes]:
-    """The log and the sealed report of a session with everything in it."""
-    m = Meeting(convened(official=5, seal=SEAL)).gather().open().roll_call().to_items().to_vote()
-    heads = manifest_heads()
-    point = {"manifest_seq": 3, "manifest_head": heads[2], "nonce": "", "tracks": 1}
-    point |= {"segments": 1, "bytes": 7, "key_id": RECORDER.key_id}
-    digest = hashlib.sha256(stated(heads[2])).hexdigest()
-    m.append([e.Checkpointed(hash=digest, **point)], e.RECORDER)
-    m.voted(p01="approve", p02="approve", p03="approve", p04="disapprove").to_close()
-    package = build_signed_report("s1", m.entries, SEAL)
-    sealed = e.ReportSealed(package.sha256, (), package.key_id, package.signature)
-    m.append([sealed], e.SYSTEM)
-    head = (m.state.seq, m.state.head)
-    said = statements.countersignature("s1", *head, m.now)
-    by_upper = (COMMITTEE.key_id, COMMITTEE.sign(said))
-    m.append([e.HeadWitnessed(*head, to_text(m.now), *by_upper)], e.UPPER)
-    name = "Đảng ủy xã Thử"
-    receipt = statements.receipt("s1", package.sha256, "BN 0001", name, m.now)
-    signed = (COMMITTEE.key_id, COMMITTEE.sign(receipt))
-    got = e.ReportReceived(name, "BN 0001", to_text(m.now), package.sha256, *signed)
-    m.append([got], e.UPPER)
-    end = {"head": heads[2], "segments": 2, "duration_ms": 2000, "bytes": 14}
-    m.append([e.RecordingFinished(**end)], e.RECORDER)
-    return m.entries, pack_report(package, SEAL.public.spki)
-
-
-def line_of(kind: str) -> int:
-    return next(one.seq for one in whole()[0] if one.type == kind)
 
 
 @pytest.fixture
@@ -85,30 +25,11 @@ def evidence(tmp_path: Path) -> Path:
     return lay(tmp_path, whole()[0])
 
 
-def lay(folder: Path, entries: list[Entry]) -> Path:
-    written(folder, entries)
-    (folder / "report.zip").write_bytes(whole()[1])
-    return folder
-
-
-def broken(path: Path) -> list[str]:
-    return [one.sentence for one in verify(path).found if one.level == "broken"]
-
-
 def test_untouched_it_is_intact(evidence: Path) -> None:
     assert broken(evidence) == []
 
 
 # ---- the file changed in place: the first line that does not hold is named
-
-
-def rows(evidence: Path) -> list[Data]:
-    return [json.loads(line) for line in (evidence / "log.jsonl").read_bytes().splitlines()]
-
-
-def put(evidence: Path, changed: list[Data]) -> None:
-    data = b"".join(canonical_bytes(row) + b"\n" for row in changed)
-    (evidence / "log.jsonl").write_bytes(data)
 
 
 def payload(log: list[Data]) -> None:

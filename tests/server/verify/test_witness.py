@@ -8,9 +8,9 @@ from server.session.log.chain import Entry
 from server.verify.chain import read_log
 from server.verify.findings import Findings, Level
 from server.verify.session import check_witness
-from tests.server.verify.evidence import forged, lines
-from tests.server.verify.test_tampering import line_of, whole
-from tests.server.verify.test_verify import COMMITTEE
+from tests.server.verify.exports import COMMITTEE
+from tests.server.verify.tampering import line_of, whole
+from tests.support.evidence import forged, lines
 from voting.signing import PrivateKey
 
 

@@ -5,8 +5,8 @@ from typing import Any
 
 from server.base.times import vietnam_day
 from server.store.accounts.rulings import RuleBook, rules_of_cell
-from tests.server.accounts.bodies.conftest import BODIES, NHUNG, THA, Province, refusal
-from tests.server.site import Browser
+from tests.server.accounts.bodies.province import BODIES, NHUNG, THA, Province, refusal
+from tests.support.site import Browser
 
 LENGTH = "session.min_minutes"
 

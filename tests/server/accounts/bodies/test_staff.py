@@ -3,9 +3,9 @@
 from typing import Any
 
 from server.accounts.identity import access_grants
-from tests.server.accounts.bodies.conftest import BODIES, THA, Province, refusal
-from tests.server.accounts.identity.test_recovery import NEW, token_of
-from tests.server.site import Browser
+from tests.server.accounts.bodies.province import BODIES, THA, Province, refusal
+from tests.server.accounts.identity.links import NEW, token_of
+from tests.support.site import Browser
 
 STAFF = "/api/admin/staff"
 PERSON = {"name": "Điêu Chính Quyết", "phone": "0900000141"}

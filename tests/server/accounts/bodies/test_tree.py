@@ -10,7 +10,7 @@ from server.store.database import Connection
 from server.store.federation.peers import put_code
 from server.store.tables.federation import inbox, peer
 from server.store.tables.oversight import told_cell
-from tests.server.accounts.bodies.conftest import BODIES, NHUNG, THA, Province, refusal
+from tests.server.accounts.bodies.province import BODIES, NHUNG, THA, Province, refusal
 
 
 async def listed(province: Province) -> dict[str, Any]:

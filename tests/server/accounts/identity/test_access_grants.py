@@ -16,15 +16,9 @@ from server.routes import ROUTES
 from server.store.accounts import accounts, people
 from server.store.database import Connection
 from server.store.tables.main import notice
-from tests.server.accounts.identity.conftest import (
-    ADMINISTRATOR,
-    DEPUTY,
-    MEMBER,
-    SECRETARY,
-    Village,
-)
-from tests.server.accounts.identity.test_recovery import NEW, token_of
-from tests.server.site import HASHED, Browser
+from tests.server.accounts.identity.links import NEW, token_of
+from tests.support.site import HASHED, Browser
+from tests.support.village import ADMINISTRATOR, DEPUTY, MEMBER, SECRETARY, Village
 
 STRANGER, COLLEAGUE = "0900000177", "0900000178"
 GIVERS = {

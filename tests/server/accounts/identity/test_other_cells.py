@@ -2,15 +2,9 @@
 
 import pytest
 
-from tests.server.accounts.identity.conftest import (
-    ADMINISTRATOR,
-    DEPUTY,
-    MEMBER,
-    SECRETARY,
-    Village,
-)
-from tests.server.accounts.identity.test_recovery import enrol_app, use
-from tests.server.site import Browser
+from tests.server.accounts.identity.links import enrol_app, use
+from tests.support.site import Browser
+from tests.support.village import ADMINISTRATOR, DEPUTY, MEMBER, SECRETARY, Village
 
 STRANGER = "0900000177"
 NAMES = {ADMINISTRATOR: "Đinh Thị Vân", DEPUTY: "Hà Thị Mến", MEMBER: "Quàng Văn Thịnh"}

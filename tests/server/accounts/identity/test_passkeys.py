@@ -6,9 +6,9 @@ from typing import Any
 from webauthn.helpers import bytes_to_base64url
 
 from server.store.accounts import accounts, factors
-from tests.server.accounts.identity.conftest import ADMINISTRATOR, MEMBER, SECRETARY, Village
-from tests.server.accounts.identity.phone import Phone, options_of
-from tests.server.site import PASSWORD, Browser
+from tests.support.phone import Phone, options_of
+from tests.support.site import PASSWORD, Browser
+from tests.support.village import ADMINISTRATOR, MEMBER, SECRETARY, Village
 
 MAKE, UNLOCK = "/api/sign-in/new-passkey", "/api/sign-in/passkey"
 

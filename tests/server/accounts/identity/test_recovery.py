@@ -1,41 +1,8 @@
 from server.accounts.identity.installation import first_administrator_link
 from server.store.accounts import factors
-from tests.server.accounts.identity.conftest import (
-    ADMINISTRATOR,
-    DEPUTY,
-    MEMBER,
-    SECRETARY,
-    Village,
-)
-from tests.server.site import PASSWORD, Browser
-
-NEW = "mười cây số đường đèo"
-
-
-def token_of(link: str) -> str:
-    address, _, token = link.partition("#")
-    assert address.endswith(("/mot-lan", "/mot-lan?dau-tien"))
-    return token
-
-
-async def use(village: Village, link: str, **more: str) -> int:
-    body = {"token": token_of(link), "new_password": NEW, **more}
-    return (await village.browser()("POST", "/api/one-time-link", body)).status_code
-
-
-async def enrol_app(village: Village, phone: str, password: str = NEW) -> tuple[Browser, list[str]]:
-    """Signs in with only a password and enrols an authenticator app; its recovery codes."""
-    browser = village.browser()
-    body = {"phone": phone, "password": password}
-    step = await browser.ok("POST", "/api/sign-in/password", body)
-    assert step["enrol"]
-    totp = await browser.ok("POST", "/api/sign-in/totp")
-    assert totp["qr_svg"].startswith("<svg")
-    village.secrets[phone] = totp["secret"]
-    code = {"kind": "totp", "code": village.code(phone)}
-    codes = (await browser.ok("POST", "/api/sign-in/totp/confirm", code))["codes"]
-    browser.csrf = (await browser.ok("GET", "/api/me"))["csrf"]
-    return browser, codes
+from tests.server.accounts.identity.links import NEW, enrol_app, token_of, use
+from tests.support.site import PASSWORD
+from tests.support.village import ADMINISTRATOR, DEPUTY, MEMBER, SECRETARY, Village
 
 
 async def test_an_invited_member_sets_a_password_and_enrols_an_app(village: Village) -> None:

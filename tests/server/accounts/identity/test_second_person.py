@@ -9,8 +9,8 @@ from server.store.accounts import assignments, people, permissions
 from server.store.database import Connection
 from server.store.tables.main import role, session
 from server.store.tables.oversight import told_cell
-from tests.server.accounts.identity.conftest import ADMINISTRATOR, MEMBER, SECRETARY, Village
-from tests.server.site import Browser
+from tests.support.site import Browser
+from tests.support.village import ADMINISTRATOR, MEMBER, SECRETARY, Village
 
 APPROVALS, PUPPET = "/api/me/approvals", "0900000150"
 

@@ -8,8 +8,8 @@ import pytest
 from server.accounts.identity import passwords
 from server.store.accounts import accounts, people
 from server.store.database import Connection
-from tests.server.accounts.identity.conftest import MEMBER, SECRETARY, Village
-from tests.server.site import PASSWORD, Browser
+from tests.support.site import PASSWORD, Browser
+from tests.support.village import MEMBER, SECRETARY, Village
 
 
 async def password_given(village: Village, phone: str = SECRETARY) -> Browser:

@@ -18,8 +18,8 @@ from server.store.accounts import accounts, factors
 from server.store.caller import Actor
 from server.store.tables.main import account
 from tests.oidc.provider import OpenIdProvider, openid_provider
-from tests.ports import free_port
-from tests.server.site import ORIGIN, Browser, Site
+from tests.support.ports import free_port
+from tests.support.site import ORIGIN, Browser, Site
 
 pytestmark = pytest.mark.needs("node")
 SEN, CHUNG = "0900000104", "0900000101"

@@ -10,8 +10,8 @@ from server.base.errors import TooMany
 from server.base.keys import Keyring
 from server.store.accounts.people import account_by_phone
 from server.store.database import Connection, Database
-from tests.server.accounts.identity.conftest import SECRETARY, Village
-from tests.server.site import PASSWORD
+from tests.support.site import PASSWORD
+from tests.support.village import SECRETARY, Village
 
 NOW = datetime(2026, 11, 3, 1, 0, tzinfo=UTC)
 

@@ -13,7 +13,7 @@ from server.accounts.messages import sms as sender
 from server.accounts.messages.failures import NotSent, Unconfirmed
 from server.accounts.messages.sms import check_reply, request, send
 from server.base.settings.messages import BadGateway, Gateway
-from tests.server.accounts.messages.sms_gateway import SmsGateway
+from tests.support.sms_gateway import SmsGateway
 
 TRICK = '"}, {number} & to=0900 \\ ü'
 JSON = '{"to": "{number84}", "text": "{text}"}'

@@ -11,8 +11,8 @@ from server.accounts.messages import mail as sender
 from server.accounts.messages.failures import NotSent
 from server.accounts.messages.mail import Mail, SmtpConnection, send
 from server.base.settings.messages import BadMailServer, MailServer, mail_address
-from tests.ports import free_port
-from tests.server.accounts.messages.post_office import PostOffice, certificate
+from tests.support.ports import free_port
+from tests.support.post_office import PostOffice, certificate
 
 FROM = "Chi bộ bản Phiêng Lót <hop@example.vn>"
 MAIL = Mail("sen@example.vn", "Giấy mời họp", "Kính gửi đồng chí Lường Thị Sen.\n")

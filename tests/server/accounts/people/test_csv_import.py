@@ -9,7 +9,7 @@ from hypothesis import strategies as st
 
 from server.accounts.people.lists.cells import CIRCUMSTANCES, FLAGS, KINDS, TEMPORARY
 from server.accounts.people.lists.rows import MAX_LINES, ParsedLine, read_list
-from tests.server.conftest import NOW, Desk
+from tests.support.desk import NOW, Desk
 from voting.eligibility import Circumstance
 
 TODAY = NOW.date()

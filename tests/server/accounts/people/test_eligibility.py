@@ -4,7 +4,7 @@ from typing import Any
 import pytest
 
 from server.base.errors import BadInput
-from tests.server.conftest import Desk
+from tests.support.desk import Desk
 
 Body = Callable[..., dict[str, Any]]
 

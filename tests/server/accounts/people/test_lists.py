@@ -12,7 +12,7 @@ import pytest
 
 from server.accounts.people.lists.legacy_fonts import from_tcvn3, from_vni
 from server.accounts.people.lists.rows import ParsedList, read_list
-from tests.server.conftest import NOW, Desk
+from tests.support.desk import NOW, Desk
 
 PEOPLE = [
     ("Lường Văn Hòa", "0900000401", "official"),

@@ -7,7 +7,7 @@ import pytest
 
 from server.accounts.people.lists import rows
 from server.accounts.people.lists.sheets import sheets_of_text
-from tests.server.conftest import NOW, Desk
+from tests.support.desk import NOW, Desk
 
 OPEN = "Chi bộ bản Nà Lầu"
 HEAD = "Họ tên;Điện thoại;Loại"

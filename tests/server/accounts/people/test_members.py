@@ -7,7 +7,7 @@ import pytest
 from server.base.errors import BadInput, Conflict, NotFound
 from server.store.accounts import accounts, people
 from server.store.caller import Principal
-from tests.server.conftest import NOW, Desk
+from tests.support.desk import NOW, Desk
 
 Body = Callable[..., dict[str, Any]]
 MEMBERS = "/api/cells/{cell_id}/members"

@@ -7,7 +7,7 @@ from functools import cache
 from pathlib import Path
 
 from server.accounts.people.rules_view import format_value, rules_in_force
-from tests.server.conftest import Desk
+from tests.support.desk import Desk
 from voting.rules_data import ENTRIES
 
 ROOT = Path(__file__).parents[4]

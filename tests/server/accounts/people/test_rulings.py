@@ -9,7 +9,7 @@ import pytest
 from server.base.errors import NotFound, Refused
 from server.store.accounts import accounts
 from server.store.caller import Principal
-from tests.server.conftest import Desk
+from tests.support.desk import Desk
 
 RULINGS = "/api/admin/rulings"
 FLOOR = "floor.seconds"

@@ -232,3 +232,9 @@ def running(folder: Path) -> Iterator[Authorities]:
             yield found
         finally:
             server.shutdown()
+
+
+@pytest.fixture(scope="module")
+def authorities(tmp_path_factory):
+    with running(tmp_path_factory.mktemp("authorities")) as found:
+        yield found

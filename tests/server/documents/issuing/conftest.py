@@ -8,17 +8,11 @@ from server.documents.render.pdf import render_pdf
 from server.documents.signatures.authority import CertificateAuthority
 from server.documents.signatures.messages import SignatureExpectations
 from server.session.minutes.minutes import minutes_document
-from tests.server.documents.issuing.authorities import NOW, running
-from tests.server.federation.conftest import cell_side, committee, pair
-from tests.server.session.meeting import at_vote
+from tests.server.documents.issuing.authorities import NOW, authorities
+from tests.support.meeting import at_vote
+from tests.support.peers import cell_side, committee, pair
 
-__all__ = ["cell_side", "committee", "pair"]
-
-
-@pytest.fixture(scope="module")
-def authorities(tmp_path_factory):
-    with running(tmp_path_factory.mktemp("authorities")) as found:
-        yield found
+__all__ = ["authorities", "cell_side", "committee", "pair"]
 
 
 @pytest.fixture(scope="module")

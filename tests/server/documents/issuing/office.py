@@ -14,9 +14,9 @@ from server.store.core import CoreServices
 from server.store.documents import issuing as store
 from server.store.meeting import convening
 from server.store.tables import main as t
-from tests.server.federation.installations import SESSION, Installation, ok, send_once, until
-from tests.server.federation.test_delivery import closed
-from tests.server.session.meeting import Meeting
+from tests.support.delivery import closed
+from tests.support.installations import SESSION, Installation, ok, send_once, until
+from tests.support.meeting import Meeting
 
 PASSWORD = "hoa ban trang 1954"
 ISSUED, RECEIVED = f"/api/sessions/{SESSION}/issued", f"/api/officer/sessions/{SESSION}/issued"

@@ -18,7 +18,7 @@ from server.documents.signatures.messages import Signer
 from server.session.log import events as e
 from server.session.minutes.document import Document
 from server.session.minutes.minutes import minutes_document
-from tests.server.session.meeting import START, Meeting, convened, meeting
+from tests.support.meeting import START, Meeting, convened, meeting
 
 LONG = "Công Tằng Tôn Nữ Nguyễn Thị Hoàng Phương Thảo"
 WRITTEN = 'Làm 300 m mương, #panic("x") <b>&amp; *không* $1$ 🙂.\n- Dòng thứ hai.'

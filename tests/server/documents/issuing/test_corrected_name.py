@@ -8,8 +8,8 @@ from server.documents.issuing.session_documents import load_session_documents
 from server.store.accounts import people
 from tests.server.documents.issuing.authorities import SCRIBE
 from tests.server.documents.issuing.office import ISSUED, by_name, reported
-from tests.server.federation.installations import SESSION
-from tests.server.session import meeting
+from tests.support import meeting
+from tests.support.installations import SESSION
 
 CORRECTED = "Đảng viên 05"  # the name in the certificate `other`
 

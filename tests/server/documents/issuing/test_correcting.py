@@ -9,11 +9,11 @@ from server.federation.cell import formats
 from server.federation.protocol.formats import RELEASE_0_2_0
 from server.session.minutes.document import paragraph
 from tests.server.documents.issuing.office import ISSUED, RECEIVED, by_name, reported, tended
-from tests.server.documents.issuing.test_two_installations import code, headline, said
+from tests.server.documents.issuing.signing import code, headline, said
 from tests.server.documents.issuing.voted import CANAL, adopted
-from tests.server.federation.installations import SESSION, meeting_of, ok, send_once
-from tests.server.session.drafting import LABOUR, LEVY
-from tests.server.session.meeting import Meeting
+from tests.support.drafting import LABOUR, LEVY
+from tests.support.installations import SESSION, meeting_of, ok, send_once
+from tests.support.meeting import Meeting
 
 THIRD_POINT, PATH = "decided.m2.part.canal", f"{ISSUED}/resolution"
 

@@ -9,7 +9,7 @@ from server.base.texts import say
 from server.documents.render.docx import render_docx
 from server.session.minutes.document import paragraph
 from tests.server.documents.issuing.samples import documents, empty
-from tests.server.session.meeting import START
+from tests.support.meeting import START
 
 
 def test_any_text_gives_a_file_and_short_lines_are_not_spread():

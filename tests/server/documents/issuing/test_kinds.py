@@ -13,8 +13,8 @@ from server.documents.render.pdf import render_pdf
 from server.documents.signatures.placement import signature_box
 from server.documents.signatures.visible_text import extract_visible_text
 from tests.server.documents.issuing.samples import LONG, documents, empty, large
-from tests.server.session.hall import classified, hall, people
-from tests.server.session.meeting import START
+from tests.support.hall import classified, hall, people
+from tests.support.meeting import START
 
 WITHIN = (84, 50, 558, 789)  # the margins, in points; page number and footer stand outside
 

@@ -1,7 +1,7 @@
 """A member's list of sessions names the last resolution once she can read it."""
 
 from tests.server.documents.issuing.office import reported
-from tests.server.federation.installations import SESSION, ok
+from tests.support.installations import SESSION, ok
 
 
 async def test_it_is_named_only_when_it_is_signed(pair):

@@ -23,17 +23,14 @@ from tests.server.documents.issuing.office import (
     reported,
     tended,
 )
-from tests.server.federation.installations import SESSION, ok, send_once
+from tests.server.documents.issuing.signing import passes
+from tests.support.installations import SESSION, ok, send_once
 
 
 async def signs(who: Person, name: str):
     last = (await who.documents())[name]["versions"][0]
     body = {"sha256": last["sha256"], "way": "server", "secret": PASSWORD}
     return ok(await who("POST", f"{last['url']}/signature", json=body))
-
-
-async def passes(leader: Person, name: str, person: str):
-    return await leader("POST", f"{ISSUED}/{name}/1/pass", json={"person": person})
 
 
 async def to_sign(who: Person) -> list[list[str]]:

@@ -1,7 +1,7 @@
 """The list of signed documents names what a reader can open, and nothing else."""
 
 from tests.server.documents.issuing.office import Person, reported
-from tests.server.federation.installations import ok
+from tests.support.installations import ok
 
 
 async def listed(who: Person) -> list[str]:

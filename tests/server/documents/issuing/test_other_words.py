@@ -8,7 +8,7 @@ from server.documents.issuing import writing
 from server.documents.issuing.drafting import draft_document
 from server.session.minutes.document import paragraph
 from tests.server.documents.issuing.office import reported
-from tests.server.federation.installations import SESSION, ok
+from tests.support.installations import SESSION, ok
 
 
 async def test_the_command_makes_each_version_anew(pair, monkeypatch, tmp_path, capsys):

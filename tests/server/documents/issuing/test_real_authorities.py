@@ -16,7 +16,7 @@ from server.documents.signatures.trust import TrustStore
 from server.documents.signatures.trust_files import read_trust_folder
 from server.documents.signatures.validation import validate_signatures
 from tests.server.documents.issuing.authorities import CHAIR, ISSUERS, NOW, SCRIBE, refusal
-from tests.server.documents.issuing.test_signatures import another_page
+from tests.server.documents.issuing.signing import another_page
 
 CERTIFIES = {"certify": True, "docmdp_permissions": MDPPerm.FILL_FORMS}
 

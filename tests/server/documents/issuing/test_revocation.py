@@ -19,8 +19,8 @@ from server.documents.signatures.signing import add_archive_timestamp
 from server.documents.signatures.subprocess_main import task_of
 from server.documents.signatures.trust import TrustStore
 from signaling.shared.settings import SettingsReader
-from tests.authority import Authority
 from tests.server.documents.issuing.authorities import NOW, in_years, refusal
+from tests.support.authority import Authority
 from voting.signing import PrivateKey
 
 NOT_FOUND, WEB_PAGE = (404, {}, b"<html>404</html>"), (200, {}, b"<html>Xin chao</html>")

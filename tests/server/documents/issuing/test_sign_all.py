@@ -3,23 +3,9 @@
 from unittest.mock import patch
 
 from server.base.errors import Unavailable
-from tests.server.documents.issuing.office import ISSUED, PASSWORD, Person, reported
-from tests.server.federation.installations import SESSION, ok
-
-
-async def shown_to(who: Person) -> list[dict[str, str]]:
-    documents = (await who.documents()).values()
-    mine = [one for one in documents if one["versions"] and one["versions"][0]["mine"]]
-    return [{"name": one["name"], "sha256": one["versions"][0]["sha256"]} for one in mine] + [
-        {"name": one["name"], "sha256": one["draft_sha256"]}
-        for one in documents
-        if one["draft_sha256"]
-    ]
-
-
-async def signs(who: Person, shown: list[dict[str, str]], secret: str = PASSWORD):
-    body = {"documents": shown, "way": "server", "secret": secret}
-    return await who("POST", f"/api/sessions/{SESSION}/signatures", json=body)
+from tests.server.documents.issuing.office import ISSUED, PASSWORD, reported
+from tests.server.documents.issuing.signing import shown_to, signs
+from tests.support.installations import ok
 
 
 async def test_only_what_was_shown_is_signed_in_order_and_a_failure_keeps_the_signed(pair):

@@ -20,6 +20,7 @@ from server.documents.signatures.signing import add_archive_timestamp, add_signa
 from server.documents.signatures.trust import TrustStore
 from server.documents.signatures.validation import validate_signatures
 from tests.server.documents.issuing.authorities import CHAIR, NOW, SCRIBE, in_years, refusal
+from tests.server.documents.issuing.signing import another_page
 
 SOFTHSM = "/usr/lib/softhsm/libsofthsm2.so"
 
@@ -83,12 +84,6 @@ async def test_another_program_signs_then_a_token_and_poppler_agrees(
     assert said.count("Total document signed") == 1  # by the last time stamp
     (tmp_path / "2.pdf").write_bytes(done.pdf.replace(b"(ky", b"(kz"))
     assert "Signature is Valid" not in run("pdfsig", "-nocert", "2.pdf")
-
-
-def another_page(writer) -> None:
-    page = writer.find_page_for_modification(0)[0].get_object()
-    page["/Contents"] = writer.add_object(generic.StreamObject(stream_data=b"0 0 99 99 re f"))
-    writer.update_container(page)
 
 
 def a_script(writer) -> None:

@@ -16,12 +16,10 @@ from server.documents.signatures.personal_keys import unlock_personal_key
 from server.federation.cell.reports import package_blob
 from server.federation.committee.document_check import check_content
 from server.oversight.desk.indexing import Indexer
-from server.oversight.verdict.verdict import INITIAL_BUDGET, verify_received_report
-from server.recordings.models import Verdict
 from server.store.accounts import messages
 from server.store.caller import Actor
 from server.store.documents import issuing as store
-from server.store.federation import peers, receipts
+from server.store.federation import receipts
 from server.store.tables import main as t
 from server.verify.enclosed import unzipped
 from tests.server.documents.issuing.authorities import CHAIR, NOW, SCRIBE, in_years
@@ -34,41 +32,23 @@ from tests.server.documents.issuing.office import (
     reported,
     tended,
 )
-from tests.server.federation.installations import (
+from tests.server.documents.issuing.signing import code, headline, said
+from tests.server.federation.corrections import DOSSIER, corrected
+from tests.server.recordings.retention.destruction import ruled
+from tests.support.installations import (
     SESSION,
     meeting_of,
-    officers_board,
     ok,
     review,
     send_once,
     signed_post,
     until,
 )
-from tests.server.federation.test_corrections import DOSSIER, corrected
-from tests.server.recordings.retention.test_destruction import ruled
 from voting.signing import PrivateKey
-
-
-def code(answer) -> str:
-    return answer.json()["code"]
 
 
 def levels(document) -> list[str]:
     return [one["level"] for one in document["versions"][0]["findings"]]
-
-
-async def headline(committee, days: int) -> tuple[Verdict, list[str]]:
-    """The verdict in so many days, and what the officer's tasks then say of signatures."""
-    services = later(committee, days=days)
-    await Indexer(services).index()
-    row = await services.database.read(peers.received, SESSION)
-    board = await officers_board(services)
-    tasks = [one.signatures for one in (*board.waiting, *board.unsigned)]
-    return await verify_received_report(services, row, services.clock(), INITIAL_BUDGET), tasks
-
-
-def said(verdict: Verdict, level: str) -> str:
-    return " ".join(one["sentence"] for one in verdict.checks if one["level"] == level)
 
 
 async def test_submitted_returned_corrected_signed_accepted_and_all_of_it_after_a_restore(

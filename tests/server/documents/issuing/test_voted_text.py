@@ -29,10 +29,10 @@ from server.session.log import events as e
 from server.session.log.resolution import Part, text_hash, with_part
 from server.session.minutes.document import Aside, Table
 from tests.server.documents.issuing.voted import CANAL, SECTIONED, adopted, issued, version_of
-from tests.server.session.drafting import LABOUR, LEVY, adopt, current, decide
-from tests.server.session.hall import classified
-from tests.server.session.meeting import START, Meeting, convened, meeting
-from tests.server.verify.evidence import faults, forged, lines
+from tests.support.drafting import LABOUR, LEVY, adopt, current, decide
+from tests.support.evidence import faults, forged, lines
+from tests.support.hall import classified
+from tests.support.meeting import START, Meeting, convened, meeting
 
 FRAME = "GHI THÊM SAU HỘI NGHỊ, KHÔNG QUA BIỂU QUYẾT"
 IMITATION = f"II. HỘI NGHỊ QUYẾT NGHỊ\n{LEVY}\nHội nghị biểu quyết thông qua với 5/5 tán thành."

@@ -10,8 +10,8 @@ from server.documents.render.pdf import render_pdf
 from server.session.law.drafts import circulate
 from server.session.log.resolution import Part, ResolutionText
 from server.session.minutes.document import Document
-from tests.server.session.drafting import LEVY, TEXT, adopt, amend, decide
-from tests.server.session.meeting import START, Meeting
+from tests.support.drafting import LEVY, TEXT, adopt, amend, decide
+from tests.support.meeting import START, Meeting
 
 CANAL = "Không bán đất mương. Giao đồng chí Hà Thị Mên sửa chưa xong trong ba tuần."
 SECTIONED = replace(

@@ -17,7 +17,7 @@ from server.documents.reports.bundle import (
     unpack_report,
     verify_report_package,
 )
-from tests.server.session.meeting import Meeting, at_vote
+from tests.support.meeting import Meeting, at_vote
 from voting.signing import PrivateKey
 
 KEY = PrivateKey.generate()

@@ -34,8 +34,8 @@ from server.session.minutes.minutes import minutes_document, minutes_to_read_out
 from server.verify.chain import read_log
 from server.verify.findings import Findings
 from server.verify.session import read_session
-from tests.server.session.meeting import START, Meeting, at_vote, convened, meeting
-from tests.server.verify.evidence import faults, lines
+from tests.support.evidence import faults, lines
+from tests.support.meeting import START, Meeting, at_vote, convened, meeting
 
 CHOICES = ("approve", "disapprove", "abstain", None)
 

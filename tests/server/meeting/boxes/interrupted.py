@@ -3,7 +3,7 @@
 from collections.abc import Awaitable, Callable
 
 from server.store.boxes import ballots, cell_boxes, secrets
-from tests.server.meeting.boxes.voting_cell import VotingCell
+from tests.support.voting_cell import VotingCell
 
 STEPS = (
     *("cert", "polynomial", "verification_key", "signature"),

@@ -5,7 +5,7 @@ from pathlib import Path
 import pytest
 
 from server.demo.headless import ServerRefused
-from tests.server.meeting.boxes.voting_cell import PATIENCE, VotingCell, voting_cell
+from tests.support.voting_cell import PATIENCE, VotingCell, voting_cell
 
 
 async def report(cell: VotingCell, person: str, held: bool) -> str:

@@ -2,8 +2,8 @@
 
 from pathlib import Path
 
-from tests.server.federation.installations import officers_board, send_once
-from tests.server.meeting.boxes.voting_cell import voting_cell
+from tests.support.installations import officers_board, send_once
+from tests.support.voting_cell import voting_cell
 
 
 async def test_from_the_key_to_the_count(tmp_path: Path) -> None:

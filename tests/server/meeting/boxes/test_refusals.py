@@ -15,8 +15,8 @@ from server.federation.cell import boxes as committee_client
 from server.federation.protocol.formats import RELEASE_0_2_0
 from server.store.boxes import ballots, cell_boxes, secrets
 from server.store.tables.boxes import box_ballot
-from tests.server.federation.installations import Installation, send_once
-from tests.server.meeting.boxes.voting_cell import ALLOWED, VotingCell, rule, voting_cell
+from tests.support.installations import Installation, send_once
+from tests.support.voting_cell import ALLOWED, VotingCell, rule, voting_cell
 from voting import belenios
 
 SLIPS = [[0, 1], [0, 1], [0, 2], [1, None], [0, 1]]

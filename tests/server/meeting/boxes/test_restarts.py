@@ -8,9 +8,9 @@ from pathlib import Path
 from typing import Any
 
 from server.store.database import Database
-from tests.server.federation.installations import Installation
 from tests.server.meeting.boxes.interrupted import Check, interrupted_vote
-from tests.server.meeting.boxes.voting_cell import voting_cell
+from tests.support.installations import Installation
+from tests.support.voting_cell import voting_cell
 
 
 class Died(Exception):

@@ -10,10 +10,10 @@ from server.demo.box_phone import BoxPhone
 from server.demo.headless import HeadlessMember
 from server.federation.cell.witness import LogHeadSender
 from server.store.boxes import secrets
-from tests.server.federation.installations import send_once
-from tests.server.federation.restoring import backed_up
-from tests.server.meeting.boxes.voting_cell import VotingCell, voting_cell
-from tests.server.meeting.live.town import SESSION
+from tests.support.installations import send_once
+from tests.support.live_session import SESSION
+from tests.support.restoring import backed_up
+from tests.support.voting_cell import VotingCell, voting_cell
 
 
 async def witness(cell: VotingCell) -> None:

@@ -18,9 +18,9 @@ from structlog.testing import capture_logs
 from server.demo.headless import HeadlessMember
 from server.store.boxes import ballots, secrets
 from server.store.tables.boxes import box_secret
-from tests.server.federation.installations import Installation, until
-from tests.server.federation.restoring import backed_up
-from tests.server.meeting.boxes.voting_cell import PATIENCE, voting_cell
+from tests.support.installations import Installation, until
+from tests.support.restoring import backed_up
+from tests.support.voting_cell import PATIENCE, voting_cell
 from voting import belenios
 from voting.belenios.group import G, Q, power
 from voting.errors import BoxInvalid

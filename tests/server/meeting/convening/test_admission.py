@@ -9,8 +9,8 @@ import pytest
 
 from server.base.errors import Conflict
 from server.meeting.convening.admission import CapacitySlot, alternative_start_times, has_capacity
-from tests.server.conftest import NOW
-from tests.server.meeting.convening.conftest import SESSION, STARTS, Cell, draft_body
+from tests.support.convening import SESSION, STARTS, Cell, draft_body
+from tests.support.desk import NOW
 
 EVENING = NOW.replace(hour=12, minute=30)  # 19:30 in Vietnam
 HOUR = timedelta(hours=1)

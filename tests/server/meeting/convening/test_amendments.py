@@ -13,9 +13,9 @@ from server.session.law.bodies import Command
 from server.store.accounts import messages
 from server.store.meeting import convening
 from server.store.tables.main import message
-from tests.server.conftest import NOW
-from tests.server.meeting.convening.conftest import SESSION, STARTS, Cell
-from tests.server.meeting.convening.test_changes import held, log_of, move, told
+from tests.server.meeting.convening.changes import held, log_of, move, told
+from tests.support.convening import SESSION, STARTS, Cell
+from tests.support.desk import NOW
 
 __all__ = ["held"]
 MEMBERS = "/api/cells/{cell_id}/members"

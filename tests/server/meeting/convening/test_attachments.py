@@ -7,7 +7,7 @@ import pytest
 
 from server.base.errors import BadInput, Conflict, NotFound
 from server.meeting.convening import attachments
-from tests.server.meeting.convening.conftest import SESSION, STARTS, Cell
+from tests.support.convening import SESSION, STARTS, Cell
 
 Make = Callable[..., bytes]
 DOCUMENT = SESSION + "/documents/{document_id}"

@@ -4,7 +4,7 @@ from collections.abc import Callable
 
 import pytest
 
-from tests.server.meeting.convening.conftest import Cell
+from tests.support.convening import Cell
 
 
 @pytest.mark.parametrize(

@@ -26,9 +26,9 @@ from server.session.log.stages import Stage
 from server.session.log.state import State
 from server.session.view.next_step import next_step
 from server.store.caller import Principal
-from tests.server.meeting.convening.conftest import STARTS, Cell
-from tests.server.meeting.convening.test_kinds import TALK, convened
-from tests.server.verify.evidence import faults
+from tests.server.meeting.convening.sessions import TALK, convened
+from tests.support.convening import STARTS, Cell
+from tests.support.evidence import faults
 from voting.kinds import SessionKind
 
 SEEDS = range(1 if settings().derandomize else 150)

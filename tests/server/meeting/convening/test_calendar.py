@@ -2,16 +2,14 @@
 
 from dataclasses import replace
 from datetime import UTC, datetime, timedelta
-from typing import Any
 
 import pytest
 
 from server.meeting.followup.calendar import CalendarSession, calendar_duties
 from server.meeting.followup.session_summary import Absent, Roll
 from server.oversight.desk.indexing import Indexer
-from server.session.log.state import State
-from tests.server.meeting.convening.conftest import SESSION, STARTS, Cell
-from tests.server.meeting.convening.test_kinds import TALK, convened
+from tests.server.meeting.convening.sessions import TALK, hold
+from tests.support.convening import Cell
 from voting.errors import RuleNotAdjustable
 from voting.rules import RuleSet, rules_at
 
@@ -80,30 +78,6 @@ def test_absent_three_times_running_or_three_months_without_a_reason() -> None:
     assert "An vắng không lý do các tháng 1, 2, 4" in an
     assert "Bình vắng 3 lần liên tiếp" in binh
     assert len(told("absence", at(1).replace(year=2027), *sittings)) == 1
-
-
-async def hold(cell: Cell, month: int, *acts: tuple[str, dict[str, Any]], **more: Any) -> State:
-    """To its close; p07 stays away."""
-    hour = STARTS.replace(year=2027, month=month, day=3)
-    state: State = await convened(cell, starts_at=hour.isoformat(), **more)
-    cell.desk.now = hour
-
-    async def give(command: str, **body: Any) -> State:
-        body["command_id"] = cell.desk.services.new_id()
-        await cell.desk("POST", f"{SESSION}/commands/{command}", body, session_id=state.session)
-        return await cell.desk.services.session.state(state.session)
-
-    await give("open")
-    await give("name-secretary", person="p02")
-    await give("start-roll-call")
-    for person in list(state.members)[:6]:
-        await give("mark-in-room", person=person)
-    for command, body in (("finish-roll-call", {}), ("approve-agenda", {}), *acts):
-        await give(command, **body)
-    await give("postpone-item", item=next(iter(state.items)), reason="Hết giờ")
-    await give("conclude", text="")
-    await give("agree-minutes", minutes_hash=(await give("read-minutes")).minutes_hash)
-    return await give("close")
 
 
 async def test_tasks_come_back_until_they_are_settled(cell: Cell) -> None:

@@ -8,58 +8,24 @@ from typing import Any
 import pytest
 
 from server.base.errors import BadInput, Conflict, NotFound, Refused
-from server.oversight.exports.cell import _exported_entry
 from server.store.accounts import accounts
 from server.store.meeting import convening as store
-from server.store.meeting import events as event_store
-from server.store.tables.federation import outbox, peer
-from server.verify.chain import read_log
-from server.verify.findings import Findings
-from server.verify.session import read_session
-from tests.server.conftest import NOW
-from tests.server.meeting.convening.conftest import SESSION, STARTS, Cell
-from voting.signing import canonical_bytes
+from server.store.tables.federation import outbox
+from tests.server.meeting.convening.changes import (
+    LATER,
+    cancel,
+    held,
+    log_of,
+    move,
+    told,
+)
+from tests.support.convening import SESSION, STARTS, Cell
+from tests.support.desk import NOW
 
-LATER = STARTS + timedelta(days=7)
+__all__ = ["held"]
+
 PAPER = SESSION + "/documents/{document_id}"
 Make = Callable[..., bytes]
-
-
-@pytest.fixture
-async def held(cell: Cell) -> str:
-    """A convened session, to which member 3 has answered."""
-    await cell.desk.services.database.write(a_committee)
-    await cell.authorise()
-    draft = await cell.draft()
-    await cell.desk("POST", SESSION + "/convene", session_id=draft.id)
-    cell.become(3)
-    await cell.desk("GET", SESSION, session_id=draft.id)
-    await cell.desk("POST", SESSION + "/reply", {"coming": True}, session_id=draft.id)
-    cell.become(0)
-    return str(draft.id)
-
-
-def a_committee(conn: Any) -> None:
-    row = {"id": "xã", "kind": "committee", "key_id": "k", "enrolled_at": NOW}
-    conn.execute(peer.insert().values(**row, confirmed_at=NOW))
-
-
-async def move(cell: Cell, session_id: str, to: datetime = LATER, **more: Any) -> Any:
-    body = {"starts_at": to.isoformat(), "place": "Trực tuyến", "reason": "Bão số 12"} | more
-    return await cell.desk("POST", SESSION + "/reschedule", body, session_id=session_id)
-
-
-async def cancel(cell: Cell, session_id: str, reason: str = "Bão số 12") -> Any:
-    return await cell.desk("POST", SESSION + "/cancel", {"reason": reason}, session_id=session_id)
-
-
-async def told(cell: Cell, n: int) -> list[str]:
-    """What member n reads of sessions on their next screen; the deputy reads of the office too."""
-    before = cell.desk.principal
-    cell.become(n)
-    notices = (await cell.desk("GET", "/api/me/notices")).notices
-    cell.desk.principal = before
-    return [notice.text for notice in notices if "nhiệm vụ" not in notice.text]
 
 
 async def to_committee(cell: Cell) -> list[dict[str, Any]]:
@@ -67,16 +33,6 @@ async def to_committee(cell: Cell) -> list[dict[str, Any]]:
         return list(conn.execute(outbox.select().with_only_columns(outbox.c.body)).scalars())
 
     return [json.loads(body) for body in await cell.desk.services.database.read(queued)]
-
-
-async def log_of(cell: Cell, session_id: str) -> list[str]:
-    """Types of the log's lines, after the independent verifier has found nothing wrong in it."""
-    entries = await cell.desk.services.database.read(event_store.entries_after, session_id, 0)
-    findings = Findings()
-    log = read_log([canonical_bytes(_exported_entry(entry)) for entry in entries], findings)
-    assert read_session(log, findings) is not None
-    assert findings.intact, findings.found
-    return [entry.type for entry in entries]
 
 
 async def test_another_hour_summons_everybody_anew(cell: Cell, held: str) -> None:

@@ -8,8 +8,8 @@ from server.base.errors import BadInput, Conflict, NotFound
 from server.session.log import events as e
 from server.store.meeting import convening as store
 from server.store.tables.federation import outbox, peer
-from tests.server.conftest import NOW, Desk
-from tests.server.meeting.convening.conftest import SESSION, STARTS, Cell, draft_body
+from tests.support.convening import SESSION, STARTS, Cell, draft_body
+from tests.support.desk import NOW, Desk
 from voting.rules import rules_at
 
 

@@ -9,8 +9,8 @@ import pytest
 from server.base.errors import BadInput, Conflict, NotFound
 from server.store.accounts import people
 from server.store.attachment_blobs import file_blob, page_blob
-from tests.server.conftest import NOW
-from tests.server.meeting.convening.conftest import SESSION, STARTS, Cell
+from tests.support.convening import SESSION, STARTS, Cell
+from tests.support.desk import NOW
 
 LATER = STARTS + timedelta(days=7)
 Make = Callable[..., bytes]

@@ -8,7 +8,7 @@ import pytest
 
 from server.base.errors import Conflict, NotFound
 from server.store.archive import stored_files
-from tests.server.meeting.convening.conftest import SESSION, STARTS, Cell
+from tests.support.convening import SESSION, STARTS, Cell
 
 MEMBER, MEMBERS = "/api/members/{member_id}", "/api/cells/{cell_id}/members"
 

@@ -14,32 +14,15 @@ from server.store.database import Connection
 from server.store.meeting import convening as store
 from server.store.meeting import drafts as draft_store
 from server.store.meeting import events as event_store
-from tests.server.conftest import NOW
 from tests.server.documents.papers.office_samples import SECRET, word_file
-from tests.server.meeting.convening.conftest import SESSION, STARTS, Cell, draft_body
-from tests.server.meeting.convening.test_changes import cancel, log_of, move
-from tests.server.session.drafting import TEXT, adopt, at_draft
+from tests.server.meeting.convening.changes import cancel, log_of, move
+from tests.server.meeting.convening.drafts import DRAFTS, LABOUR, LEVY, save
+from tests.support.convening import SESSION, STARTS, Cell, draft_body
+from tests.support.desk import NOW
+from tests.support.drafting import TEXT, adopt, at_draft
 
-DRAFTS = f"{SESSION}/drafts"
 COMMENT = DRAFTS + "/{item_id}/comments/{part_id}"
-LEVY, LABOUR = "Mỗi đảng viên góp 500.000 đồng.", "Mỗi đảng viên góp 2 ngày công."
 REPORT, VOTE = draft_body()["items"]
-
-
-def text(cell: Cell, levy: str = LEVY, person: int = 4) -> dict[str, Any]:
-    """An empty `levy` leaves that point out."""
-    points = {"pipe": "Lắp ống nước.", "levy": levy}
-    due = f"{STARTS + timedelta(days=20):%Y-%m-%d}"
-    return {
-        "title": "Nghị quyết tháng 11",
-        "parts": [{"id": id_, "kind": "point", "text": words} for id_, words in points.items()],
-        "tasks": [{"id": "t", "person": cell.members[person].id, "text": "Mua ống", "due": due}],
-    }
-
-
-async def save(cell: Cell, session: str, levy: str = LEVY, **more: Any) -> Any:
-    body = {"text": text(cell, levy)} | more
-    return (await cell.desk("PUT", DRAFTS, body, session_id=session)).drafts[0]
 
 
 async def listed(cell: Cell, session: str) -> Any:

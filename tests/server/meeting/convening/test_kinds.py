@@ -8,17 +8,9 @@ import pytest
 
 from server.base.errors import BadInput, Conflict
 from server.store.meeting import events
-from tests.server.meeting.convening.conftest import SESSION, STARTS, Cell, draft_body
-from tests.server.verify.evidence import faults
-
-TALK = {"kind": "discussion", "title": "Nhiệm vụ tháng tới", "minutes": 30}
-SECRET = {**TALK, "title": "Phương án phòng thủ", "contents": ["state_secret"]}
-
-
-async def convened(cell: Cell, **more: Any) -> Any:
-    draft = await cell.draft(**{"mode": "in_room", "items": [TALK], **more})
-    await cell.desk("POST", f"{SESSION}/convene", session_id=draft.id)
-    return await cell.desk.services.session.state(draft.id)
+from tests.server.meeting.convening.sessions import SECRET, TALK, convened
+from tests.support.convening import SESSION, STARTS, Cell, draft_body
+from tests.support.evidence import faults
 
 
 async def test_one_room_needs_neither_permission_nor_members_far_away(cell: Cell) -> None:

@@ -8,10 +8,8 @@ from typing import Any
 import httpx
 import pytest
 
-from tests.server.site import ORIGIN, Browser, Site
-
-HEADER = "họ tên;điện thoại;loại;hoàn cảnh\n"
-NAMES = ("Lò Văn An", "Vi Thị Bình", "Hà Văn Cường", "Tòng Thị Dung", "Quàng Văn Giang")
+from tests.server.meeting.convening.over_http import HEADER, NAMES, a_cell, a_draft, send
+from tests.support.site import ORIGIN, Browser, Site
 
 
 @pytest.fixture
@@ -25,53 +23,6 @@ async def site(tmp_path: Path, database_url: str) -> AsyncIterator[Site]:
 async def administrator(site: Site) -> Browser:
     await site.person("0911000000", "Quản trị", "administrator")
     return await site.signed_in("0911000000")
-
-
-async def a_cell(site: Site, administrator: Browser) -> tuple[str, Browser, Browser]:
-    """A cell of five from a spreadsheet; its id, its secretary and a member, signed in."""
-    body = {"name": "Chi bộ bản Phiêng Lót", "committee": "Đảng ủy xã Mường Tha"}
-    cell = await administrator.ok("POST", "/api/cells", body)
-    rows = [f"{name};091200000{n};chính thức;lam xa\n" for n, name in enumerate(NAMES)]
-    path = f"/api/cells/{cell['id']}/members"
-    loaded = await administrator.ok("POST", path + "/csv", {"text": HEADER + "".join(rows)})
-    assert loaded["written"] == 5
-    members = (await administrator.ok("GET", path))["members"]
-    ids = {member["name"]: member["id"] for member in members}
-    roles = f"/api/members/{ids['Lò Văn An']}/roles"
-    await administrator.ok("PUT", roles, {"roles": ["secretary"]})
-    for n in (0, 1):
-        await site.person(f"091200000{n}", NAMES[n])
-    secretary = await site.signed_in("0912000000")
-    return cell["id"], secretary, await site.signed_in("0912000001")
-
-
-async def a_draft(site: Site, secretary: Browser, cell_id: str) -> str:
-    now = site.clock()
-    authorisation = {
-        "issuer": "Đảng ủy xã Mường Tha",
-        "number": "12-CV/ĐU",
-        "date": (now - timedelta(days=30)).date().isoformat(),
-        "valid_until": (now + timedelta(days=30)).date().isoformat(),
-    }
-    await secretary.ok("POST", f"/api/cells/{cell_id}/authorisations", authorisation)
-    body = {
-        "title": "Sinh hoạt thường kỳ",
-        "starts_at": (now + timedelta(days=3)).isoformat(),
-        "place": "Trực tuyến",
-        "mode": "online",
-        "items": [{"kind": "report", "title": "Báo cáo tháng", "minutes": 15}],
-    }
-    made = await secretary.ok("POST", f"/api/cells/{cell_id}/sessions", body)
-    return str(made["id"])
-
-
-async def send(browser: Browser, session_id: str, data: bytes, **fields: str) -> httpx.Response:
-    return await browser.http.post(
-        f"/api/sessions/{session_id}/documents",
-        files={"file": ("Báo cáo.pdf", data, "application/pdf")},
-        data=fields,
-        headers={"Origin": ORIGIN, "X-CSRF": browser.csrf},
-    )
 
 
 async def test_from_an_empty_server_to_a_convened_session(

@@ -11,7 +11,7 @@ from server.documents.papers.text_job import PaperTextJob
 from server.store.attachment_blobs import text_blob
 from server.store.meeting import convening
 from tests.server.documents.papers.report import report_pdf, scanned
-from tests.server.meeting.convening.conftest import SESSION, Cell
+from tests.support.convening import SESSION, Cell
 
 PAPER = f"{SESSION}/documents/{{document_id}}"
 

@@ -14,7 +14,7 @@ from server.base.errors import NotFound, Unavailable
 from server.meeting.convening import reading_aloud
 from server.ops.speech_model.fetch_voice import fetch_voice_command
 from server.ops.speech_model.hub import FetchFailed
-from tests.server.meeting.convening.conftest import SESSION, Cell
+from tests.support.convening import SESSION, Cell
 
 PAPER = SESSION + "/documents/{document_id}"
 SPEECH, PASSAGE = PAPER + "/speech", PAPER + "/speech/{number}"

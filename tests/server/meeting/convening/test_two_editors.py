@@ -6,7 +6,7 @@ from typing import Any
 import pytest
 
 from server.base.errors import Conflict
-from tests.server.meeting.convening.conftest import SESSION, STARTS, Cell, draft_body
+from tests.support.convening import SESSION, STARTS, Cell, draft_body
 
 MEMBER = "/api/members/{member_id}"
 

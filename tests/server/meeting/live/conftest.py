@@ -5,7 +5,7 @@ from pathlib import Path
 import pytest
 
 from server.config import Config
-from tests.server.meeting.live.town import settings, settle
+from tests.support.live_session import settings, settle
 
 
 @pytest.fixture

@@ -10,7 +10,7 @@ from server.config import Config
 from server.session.log.chain import GENESIS
 from server.session.log.fold import fold
 from server.store.meeting import events as store
-from tests.server.meeting.live.town import SESSION, settings, settle
+from tests.support.live_session import SESSION, settings, settle
 from voting.signing import statement_hash
 
 NOTES = 8  # by each writer

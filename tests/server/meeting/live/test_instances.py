@@ -15,8 +15,8 @@ from server.http.services import Services
 from server.meeting.live import hub
 from server.store import notifications
 from server.store.database import Connection, Database
-from tests.server.meeting.live.test_socket import chained, stage_of
-from tests.server.meeting.live.town import (
+from tests.server.meeting.live.messages import chained, stage_of
+from tests.support.live_session import (
     Person,
     application,
     heard,

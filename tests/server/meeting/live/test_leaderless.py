@@ -11,8 +11,8 @@ from server.session.law import leaderless
 from server.session.log import events as e
 from server.session.log.stages import ENDED, Stage
 from server.store.tables.main import notice
-from tests.server.meeting.live.town import SESSION
-from tests.server.session.meeting import START, Meeting, at_vote, convened, meeting
+from tests.support.live_session import SESSION
+from tests.support.meeting import START, Meeting, at_vote, convened, meeting
 from voting.rules import RuleSet
 
 MINUTE = 60.0

@@ -20,7 +20,7 @@ from server.meeting.live.context import person_of
 from server.meeting.live.media import AuthorisedDevices, MediaReconciler
 from server.session.log.stages import Stage
 from tests.interop.engine_rig import KEY, SECRET, EngineProcess, running_engine
-from tests.server.meeting.live.town import SESSION, Person, heard, inhabited, recorder, settings
+from tests.support.live_session import SESSION, Person, heard, inhabited, recorder, settings
 
 PATIENCE = 40  # seconds; the keeper looks every 3
 

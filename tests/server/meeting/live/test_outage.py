@@ -21,10 +21,10 @@ from server.session.log import events as e
 from server.session.log.chain import Entry
 from server.store import database
 from server.store.meeting import events
-from tests import disks
-from tests.conftest import Cluster
-from tests.server.meeting.live.town import SESSION, Person, heard, inhabited, recorder, settings
-from tests.server.session.meeting import meeting
+from tests.support import disks
+from tests.support.live_session import SESSION, Person, heard, inhabited, recorder, settings
+from tests.support.meeting import meeting
+from tests.support.postgres import Cluster
 
 PATIENCE = 40.0  # seconds; a guard, not a claim
 Town = dict[str, Person]

@@ -12,7 +12,7 @@ from server.meeting.live.hub import DeviceHeartbeat
 from server.store.database import Database
 from server.store.meeting import presence
 from server.store.meeting.presence import Lease
-from tests.server.meeting.live.town import SESSION
+from tests.support.live_session import SESSION
 
 
 def lease(person: str, device: str, age: float) -> Lease:

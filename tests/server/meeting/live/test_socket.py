@@ -5,9 +5,7 @@ import contextlib
 import sqlite3
 from collections.abc import AsyncIterator
 from contextlib import closing
-from itertools import pairwise
 from pathlib import Path
-from typing import Any
 
 import jwt
 import pytest
@@ -16,8 +14,9 @@ from websockets.exceptions import InvalidStatus
 from server.config import Config
 from server.session.view.patch import apply_patch
 from server.verify.command import verify
-from tests.server.meeting.live.town import SESSION, Person, heard, inhabited, recorder, settings
-from voting.signing import PublicKey, from_base64url, statement_hash
+from tests.server.meeting.live.messages import chained, stage_of
+from tests.support.live_session import SESSION, Person, heard, inhabited, recorder, settings
+from voting.signing import PublicKey, from_base64url
 
 Town = dict[str, Person]
 
@@ -33,23 +32,6 @@ def set_exempt(tmp_path: Path, member_id: str, exempt: bool) -> None:
     """As if the cell's roster had been changed after the convening."""
     with closing(sqlite3.connect(tmp_path / "chibo.db")) as roster, roster:
         roster.execute("update member set exempt = ? where id = ?", (exempt, member_id))
-
-
-def chained(headers: list[dict[str, Any]]) -> None:
-    """Consecutive, linked, each with the hash of its own fields."""
-    for before, after in pairwise(headers):
-        assert after["seq"] == before["seq"] + 1
-        assert after["prev"] == before["hash"]
-    for header in headers:
-        covered = {name: value for name, value in header.items() if name != "hash"}
-        assert statement_hash({"session": SESSION, **covered}) == header["hash"]
-
-
-async def stage_of(person: Person, stage: str) -> dict[str, Any]:
-    async with asyncio.timeout(40):
-        while (view := await person.view())["stage"] != stage:  # noqa: ASYNC110
-            await asyncio.sleep(0.05)
-        return view
 
 
 async def test_a_vote_goes_from_the_waiting_room_to_its_result_over_the_wire(

@@ -1,6 +1,6 @@
 """The cell of the convening tests, and two paired installations."""
 
-from tests.server.federation.conftest import cell_side, committee, pair
-from tests.server.meeting.convening.conftest import cell
+from tests.support.convening import cell
+from tests.support.peers import cell_side, committee, pair
 
 __all__ = ["cell", "cell_side", "committee", "pair"]

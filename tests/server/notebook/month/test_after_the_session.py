@@ -8,12 +8,9 @@ from server.store.federation import dispatches
 from server.store.federation.dispatch_envelopes import sign_dispatch, sign_reply
 from server.store.meeting.convening import change_session
 from tests.server.documents.issuing.office import Person, leaves, reported
-from tests.server.documents.issuing.test_leaving import passes
-from tests.server.documents.issuing.test_sign_all import shown_to, signs
-from tests.server.federation.installations import SESSION, Installation, ok, review, send_once
-from tests.server.federation.test_corrections import NOTE, corrected
-
-Pair = tuple[Installation, Installation]
+from tests.server.documents.issuing.signing import passes, shown_to, signs
+from tests.server.federation.corrections import NOTE, corrected
+from tests.support.installations import SESSION, Pair, ok, review, send_once
 
 
 async def signing(leader: Person) -> tuple[str, str]:

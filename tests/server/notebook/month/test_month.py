@@ -11,10 +11,9 @@ from server.base.errors import BadInput, Conflict, NotFound
 from server.base.times import VIETNAM
 from server.session.log.state import Attendance
 from server.store.tables.main import message
-from tests.server.meeting.convening.conftest import SESSION, STARTS, Cell
-from tests.server.meeting.convening.test_calendar import hold
-from tests.server.meeting.convening.test_drafts import LEVY, save
-from tests.server.meeting.convening.test_kinds import SECRET, TALK, convened
+from tests.server.meeting.convening.drafts import LEVY, save
+from tests.server.meeting.convening.sessions import SECRET, TALK, convened, hold
+from tests.support.convening import SESSION, STARTS, Cell
 
 MONTH = "/api/cells/{cell_id}/month"
 

@@ -1,75 +1,14 @@
 """The cell of the session tests' roster in a database, and its sessions' real logs."""
 
-from dataclasses import dataclass
-from datetime import timedelta
-from typing import Any
-
 import pytest
 
-from server.store.accounts import accounts, people, permissions
-from server.store.caller import Principal
+from server.store.accounts import accounts, people
 from server.store.database import Connection
-from server.store.meeting import events
-from server.store.tables.main import session, summons
-from tests.server.conftest import Desk
-from tests.server.session.hall import Hall
-from tests.server.session.meeting import START
+from tests.server.notebook.roster.cell import TODAY, Cell
+from tests.support.desk import Desk
+from tests.support.meeting import START
 
-TODAY = START + timedelta(days=10)
-DOCUMENT = {"issuer": "Đảng ủy xã Thử", "number": "12-QĐ/ĐU", "date": f"{TODAY:%Y-%m-%d}"}
 NAMES = ["Chung", "Mến", "Quý", "Hoan", "Sen", "Inh", "Pản", "Xôm", "Thịnh", "Ban"]
-
-
-@dataclass
-class Cell:
-    """`member1` is its secretary, `member2` the deputy, and `member10` is probationary."""
-
-    desk: Desk
-
-    async def sign_in(self, n: int) -> None:
-        roles = await self.desk.services.database.read(permissions.roles_held, f"account{n}")
-        self.desk.principal = Principal(
-            "account", f"account{n}", roles=frozenset(roles), stepped_up_at=self.desk.now
-        )
-
-    async def __call__(self, method: str, part: str, body: Any = None, **path: str) -> Any:
-        return await self.desk(
-            method, "/api/cells/{cell_id}/" + part, body, cell_id="cell1", **path
-        )
-
-    async def member(self, n: int) -> Any:
-        listed = await self("GET", "members")
-        return next(one for one in listed.members if one.id == f"member{n}")
-
-    async def save(self, n: int, **fields: Any) -> Any:
-        """Sends only the fields that every release knows, and these."""
-        now = await self.member(n)
-        body = now.model_dump(include={"name", "phone", "kind", "revision"}) | fields
-        return await self.desk("PUT", "/api/members/{member_id}", body, member_id=now.id)
-
-    async def held(self, meeting: Hall) -> None:
-        state = meeting.closed().state
-
-        def write(conn: Connection) -> None:
-            row = {"id": "s1", "cell_id": "cell1", "stage": "draft", "head_seq": 0}
-            row |= {"starts_at": START, "created_at": START, "mode": "hybrid"}
-            conn.execute(session.insert().values(**row, kind=state.convened.kind))
-            for person, one in state.members.items():
-                values = {"session_id": "s1", "member_id": one.line.member_id, "person": person}
-                conn.execute(summons.insert().values(**values, sent_at=START))
-            events.append(conn, "s1", meeting.entries, "closed", state.opened_at, state.ended_at)
-
-        await self.desk.services.database.write(write)
-
-    async def decide(self, n: int, approve: bool = True) -> None:
-        """As the second person."""
-        await self.sign_in(n)
-        (asked,) = (await self.desk("GET", "/api/me/approvals")).approvals
-        path = "/api/me/approvals/{approval_id}"
-        await self.desk("POST", path, {"approve": approve}, approval_id=asked.id)
-
-    async def leaders(self) -> dict[str, list[str]]:
-        return {one.id: one.roles for one in (await self("GET", "members")).members if one.roles}
 
 
 @pytest.fixture

@@ -9,8 +9,8 @@ import pytest
 from server.base.errors import BadInput, Conflict, Forbidden, NotFound
 from server.notebook.month.sources import needs_attention
 from server.store.accounts import permissions
-from tests.server.notebook.roster.conftest import DOCUMENT, TODAY, Cell
-from tests.server.session.hall import hall, people
+from tests.server.notebook.roster.cell import DOCUMENT, TODAY, Cell
+from tests.support.hall import hall, people
 
 AT_FIRST = {"member1": ["secretary"], "member2": ["deputy"]}
 

@@ -8,7 +8,7 @@ from server.base.errors import BadInput
 from server.notebook.month.sources import needs_attention
 from server.notebook.roster.reminders import remind_of_probations
 from server.store.tables.main import notice
-from tests.server.notebook.roster.conftest import Cell
+from tests.server.notebook.roster.cell import Cell
 
 DATES = {"admitted_on": date(1996, 2, 29), "official_on": date(1997, 2, 28)}
 

@@ -5,7 +5,7 @@ import pytest
 from server.ops.onboarding import importing
 from server.ops.onboarding.job import handle_next_list
 from server.store.tables import main as t
-from tests.server.ops.onboarding.conftest import (
+from tests.server.ops.onboarding.province import (
     ADMINISTRATOR,
     AN,
     BINH,

@@ -5,9 +5,9 @@ from typing import Any
 
 import pytest
 
-from tests.server.accounts.bodies.conftest import refusal
-from tests.server.ops.onboarding.conftest import AN, CUC, EM, LIST, NAMES, Province
-from tests.server.site import Browser
+from tests.server.accounts.bodies.province import refusal
+from tests.server.ops.onboarding.province import AN, CUC, EM, LIST, NAMES, Province
+from tests.support.site import Browser
 
 MEMBER = {"name": NAMES[CUC], "phone": CUC, "kind": "official"}
 LEFT = {"left_at": "2020-01-01"}

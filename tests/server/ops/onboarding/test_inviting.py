@@ -1,10 +1,8 @@
 """Invitations to a whole list, by a real mail server, on cards and from the command line."""
 
 import asyncio
-import re
 from collections.abc import Iterator
 from pathlib import Path
-from typing import Any
 
 import pyotp
 import pypdfium2
@@ -15,61 +13,26 @@ from server.accounts.messages import invitations
 from server.accounts.messages.direct import enqueue
 from server.accounts.messages.sender import send_due
 from server.ops.onboarding import inviting
-from tests.server.accounts.messages.post_office import PostOffice
-from tests.server.accounts.messages.sms_gateway import SmsGateway
-from tests.server.ops.onboarding.conftest import AN, BINH, CUC, LIST, Province
+from tests.server.ops.onboarding.inviting import (
+    NEW,
+    invite,
+    office,
+    progress,
+    send_all,
+    settings,
+    stages,
+    token_for,
+    use,
+)
+from tests.server.ops.onboarding.province import AN, BINH, CUC, LIST, Province
+from tests.support.post_office import PostOffice
+from tests.support.sms_gateway import SmsGateway
 
-NEW = "mot mat khau moi 7"
-
-
-@pytest.fixture
-def office() -> Iterator[PostOffice]:
-    with PostOffice().open() as running:
-        yield running
-
-
-@pytest.fixture
-def settings(office: PostOffice) -> dict[str, str]:
-    return {
-        "CHIBO_SMTP_URL": f"smtp://127.0.0.1:{office.port}",
-        "CHIBO_MAIL_FROM": "chibo@example.org",
-    }
-
-
-async def progress(province: Province) -> Any:
-    path = f"/api/admin/bodies/{await province.body_id()}/invitations"
-    return await province.administrator.ok("GET", path)
-
-
-async def stages(province: Province) -> dict[str, int]:
-    return {one["stage"]: one["n"] for one in (await progress(province))["stages"]}
-
-
-async def invite(province: Province, way: str, **more: object) -> Any:
-    province.clock.forward(seconds=1)
-    body = {"way": way, "as_of": province.clock().isoformat(), **more}
-    path = f"/api/admin/bodies/{await province.body_id()}/invitations"
-    return await province.administrator.ok("POST", path, body)
-
-
-async def send_all(province: Province) -> None:
-    while (due := await send_due(province.services, "email")) and due <= province.clock():
-        pass
-
-
-def token_for(office: PostOffice, name: str) -> str:
-    letter = [one for one in office.taken if one["To"] == f"{name}@example.org"][-1]
-    return re.findall(r"/mot-lan#(\w+)", letter.get_content())[0]
+__all__ = ["office", "settings"]
 
 
 def is_stored(token: str, folder: Path) -> bool:
     return any(token.encode() in one.read_bytes() for one in folder.rglob("*") if one.is_file())
-
-
-async def use(province: Province, token: str) -> str:
-    body = {"token": token, "new_password": NEW}
-    answer = await province.browser()("POST", "/api/one-time-link", body)
-    return str(answer.json().get("code", "ok"))
 
 
 class TestOnBothDatabases:

@@ -4,9 +4,7 @@ from typing import Any
 
 import pytest
 
-from tests.server.accounts.messages.post_office import PostOffice
-from tests.server.ops.onboarding.conftest import AN, BINH, CUC, GIANG, LIST, NAMES, Province
-from tests.server.ops.onboarding.test_inviting import (
+from tests.server.ops.onboarding.inviting import (
     invite,
     office,
     send_all,
@@ -15,7 +13,9 @@ from tests.server.ops.onboarding.test_inviting import (
     token_for,
     use,
 )
-from tests.server.site import Browser
+from tests.server.ops.onboarding.province import AN, BINH, CUC, GIANG, LIST, NAMES, Province
+from tests.support.post_office import PostOffice
+from tests.support.site import Browser
 
 __all__ = ["office", "settings"]
 

@@ -7,7 +7,7 @@ from unittest.mock import patch
 import pytest
 
 from server.cli import main
-from tests.ports import free_port
+from tests.support.ports import free_port
 
 
 class Administrator:

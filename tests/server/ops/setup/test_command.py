@@ -23,10 +23,10 @@ from server.ops.setup.checks import check_components
 from server.ops.setup.questions import QUESTIONS
 from server.recordings.storage.disk_space import estimate_bytes
 from server.store.recordings.rows import PlannedSession
-from tests.authority import Authority
-from tests.ports import free_port
 from tests.server.ops.setup.administrator import Administrator
 from tests.server.ops.setup.names import know
+from tests.support.authority import Authority
+from tests.support.ports import free_port
 
 HOST = "hop.example.vn"
 

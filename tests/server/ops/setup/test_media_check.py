@@ -14,10 +14,10 @@ from server.ops.setup import checks, media_check
 from server.ops.setup.media_check import EchoTestResult, run_echo_test
 from server.ops.supervisor import bind_errno
 from server.ops.tls.connection_errors import Unreachable
-from tests import media_engine
-from tests.authority import Authority
-from tests.ports import free_port
 from tests.recording.recorder_rig import own_engine, running, until
+from tests.support import media_engine
+from tests.support.authority import Authority
+from tests.support.ports import free_port
 
 pytestmark = pytest.mark.real_time
 

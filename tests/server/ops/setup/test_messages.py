@@ -11,9 +11,9 @@ from typing import Any
 import pytest
 
 from server.ops.setup import messages, send_check
-from tests.ports import free_port
-from tests.server.accounts.messages.post_office import PostOffice
 from tests.server.ops.setup.administrator import Administrator
+from tests.support.ports import free_port
+from tests.support.post_office import PostOffice
 
 
 @pytest.fixture

@@ -8,7 +8,7 @@ from pathlib import Path
 import pytest
 
 from server.ops.setting_names import INTERNAL, NAMES, SECRETS, closest_setting, is_known_setting
-from tests.manual import LANGUAGES, page
+from tests.support.manual import LANGUAGES, page
 
 ROOT = Path(__file__).parents[4]
 NAME = re.compile(r"(?:CHIBO|LIVEKIT)_[A-Z0-9_]*[A-Z0-9]")

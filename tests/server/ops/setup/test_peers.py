@@ -5,7 +5,7 @@ from pathlib import Path
 
 from server.ops.setup.peers import check_peers
 from server.ops.setup.stored_state import read_stored_status
-from tests.server.federation.installations import Installation, confirm, ok
+from tests.support.installations import Installation, confirm, ok
 
 
 async def test_a_peer_is_good_only_once_both_sides_have_confirmed(tmp_path: Path) -> None:

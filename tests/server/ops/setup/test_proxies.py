@@ -14,10 +14,10 @@ import pytest
 
 from server.cli import main
 from server.ops.supervisor import bind_errno
-from tests.authority import Authority
-from tests.ports import free_port
 from tests.recording.recorder_rig import until
-from tests.server.ops.test_serve import ROOT, SOON, serve
+from tests.server.ops.serving import ROOT, SOON, serve
+from tests.support.authority import Authority
+from tests.support.ports import free_port
 
 EXAMPLES = ROOT / "server/packaging"
 PAPERS = "/api/sessions/any/documents"

@@ -17,11 +17,11 @@ from server.ops.setup.checks import check_components
 from server.ops.supervisor import Supervisor
 from server.store.database import Database
 from server.store.federation import peers
-from tests.authority import Authority
-from tests.https_server import https_server
-from tests.ports import free_port
 from tests.recording.recorder_rig import until
 from tests.server.ops.setup.administrator import Administrator
+from tests.support.authority import Authority
+from tests.support.https_server import https_server
+from tests.support.ports import free_port
 
 
 def config_of(admin: Administrator) -> Config:

@@ -23,8 +23,8 @@ from server.ops.setup import speech
 from server.ops.speech_model import fetch
 from server.ops.speech_model.hub import FetchFailed, Hub
 from server.recordings.recogniser.transducer import read_vocabulary, trial_error
-from tests.authority import Authority
-from tests.https_server import https_server
+from tests.support.authority import Authority
+from tests.support.https_server import https_server
 
 ENCODER = "encoder-epoch-3.int8.onnx"
 FIRST, SECOND = "a" * 40, "b" * 40

@@ -13,9 +13,9 @@ from server.oversight.confirmations.asking import ask_members
 from server.oversight.enrolment.devices import signed_statement
 from server.store.database import Connection
 from server.store.oversight import register
-from tests.server.accounts.messages.post_office import PostOffice
-from tests.server.federation.installations import SESSION, Installation, meeting_of, ok
-from tests.server.session.meeting import Meeting
+from tests.support.installations import SESSION, Installation, meeting_of, ok
+from tests.support.meeting import Meeting
+from tests.support.post_office import PostOffice
 from voting.signing import PrivateKey, statement_hash, to_base64url
 
 DOSSIER = f"/api/officer/sessions/{SESSION}"

@@ -9,8 +9,6 @@ from server.base.keys import Keyring
 from server.http.peer_signatures import signed_headers
 from server.http.routing import Who
 from server.routes import ROUTES
-from tests.server.accounts.messages.post_office import PostOffice
-from tests.server.federation.installations import SESSION, officers_board, ok, review, signed_post
 from tests.server.oversight.confirmations.members import (
     DOSSIER,
     WITNESSES,
@@ -25,8 +23,10 @@ from tests.server.oversight.confirmations.members import (
     third_answer,
     visitor,
 )
-from tests.server.oversight.desk.conftest import exchange, of_cell
-from tests.server.oversight.portal.test_officer import Pair, delivered
+from tests.support.correspondence import exchange, of_cell
+from tests.support.installations import SESSION, Pair, officers_board, ok, review, signed_post
+from tests.support.post_office import PostOffice
+from tests.support.reported import delivered
 
 WORDS = "Tôi không tán thành mà"
 FRESH = {"signature", "checked_at", "challenge", "wanted_since"}  # made anew for every answer

@@ -13,8 +13,6 @@ from server.store.schema import upgrade
 from server.store.tables import confirmations as tables
 from server.store.tables.federation import followed, inbox, peer
 from server.store.tables.register import registered_member
-from tests.server.accounts.messages.post_office import PostOffice
-from tests.server.federation.installations import SESSION, ok
 from tests.server.oversight.confirmations.members import (
     MEMBERS,
     WITNESSES,
@@ -30,7 +28,9 @@ from tests.server.oversight.confirmations.members import (
     visitor,
 )
 from tests.server.oversight.monthly.reports import add_body
-from tests.server.oversight.portal.test_officer import Pair, delivered
+from tests.support.installations import SESSION, Pair, ok
+from tests.support.post_office import PostOffice
+from tests.support.reported import delivered
 
 
 async def test_everybody_gets_one_link_by_day_and_a_reminder_if_silent(

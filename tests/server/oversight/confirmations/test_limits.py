@@ -5,8 +5,6 @@ import pytest
 from server.oversight.confirmations import asking
 from server.store.database import Connection
 from server.store.tables.confirmations import confirmation, confirmation_round
-from tests.server.accounts.messages.post_office import PostOffice
-from tests.server.federation.installations import ok
 from tests.server.oversight.confirmations.members import (
     MEMBERS,
     WITNESSES,
@@ -19,7 +17,9 @@ from tests.server.oversight.confirmations.members import (
     third_answer,
     visitor,
 )
-from tests.server.oversight.portal.test_officer import Pair, delivered
+from tests.support.installations import Pair, ok
+from tests.support.post_office import PostOffice
+from tests.support.reported import delivered
 
 
 async def test_a_corrected_contact_takes_back_its_confirmation_and_no_dispute(

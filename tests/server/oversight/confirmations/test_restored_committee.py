@@ -1,8 +1,5 @@
 """No cell can send the members' answers again, so only the backup keeps them."""
 
-from tests.server.accounts.messages.post_office import PostOffice
-from tests.server.federation.installations import ok
-from tests.server.federation.restoring import backed_up, restored
 from tests.server.oversight.confirmations.members import (
     Phone,
     by_link,
@@ -12,7 +9,10 @@ from tests.server.oversight.confirmations.members import (
     registered,
     visitor,
 )
-from tests.server.oversight.portal.test_officer import Pair, delivered
+from tests.support.installations import Pair, ok
+from tests.support.post_office import PostOffice
+from tests.support.reported import delivered
+from tests.support.restoring import backed_up, restored
 
 
 async def test_earlier_answers_are_kept_and_officers_are_told_that_later_ones_are_lost(

@@ -5,8 +5,8 @@ from dataclasses import replace
 import pytest
 
 from server.oversight.confirmations.statement import statement_of
-from tests.server.session.hall import classified, hall
-from tests.server.session.meeting import AGENDA, at_vote
+from tests.support.hall import classified, hall
+from tests.support.meeting import AGENDA, at_vote
 
 
 def test_a_link_shows_neither_subject_nor_choice_nor_figures() -> None:

@@ -5,7 +5,6 @@ from datetime import UTC, datetime, timedelta
 from server.oversight.confirmations.asking import ask_members
 from server.store.database import Connection
 from server.store.tables.register import registered_member
-from tests.server.federation.installations import ok
 from tests.server.oversight.confirmations.members import (
     MEMBERS,
     Phone,
@@ -15,7 +14,8 @@ from tests.server.oversight.confirmations.members import (
     third_answer,
     visitor,
 )
-from tests.server.oversight.portal.test_officer import Pair, delivered
+from tests.support.installations import Pair, ok
+from tests.support.reported import delivered
 from voting.signing import to_base64url
 
 

@@ -4,8 +4,6 @@ from datetime import UTC, datetime
 
 from server.oversight.confirmations.asking import ask_members
 from server.store.tables.register import registered_member
-from tests.server.accounts.messages.post_office import PostOffice
-from tests.server.federation.installations import ok
 from tests.server.oversight.confirmations.members import (
     MEMBERS,
     WITNESSES,
@@ -17,7 +15,9 @@ from tests.server.oversight.confirmations.members import (
     registered,
     visitor,
 )
-from tests.server.oversight.portal.test_officer import Pair, delivered
+from tests.support.installations import Pair, ok
+from tests.support.post_office import PostOffice
+from tests.support.reported import delivered
 from voting.signing import statement_hash
 
 

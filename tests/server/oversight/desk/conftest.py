@@ -1,54 +1,6 @@
 """Two installations, a session reported from one to the other, and the cell's people."""
 
-from datetime import UTC, datetime
+from tests.support.correspondence import reported
+from tests.support.peers import cell_side, committee, pair
 
-import httpx
-import pytest
-
-from server.oversight.desk.indexing import Indexer
-from server.store.database import Connection
-from server.store.tables.main import member, role, summons
-from tests.server.federation.conftest import cell_side, committee, pair
-from tests.server.federation.installations import SESSION, Installation, meeting_of, send_once
-from tests.server.oversight.portal.test_officer import Pair, delivered
-from tests.server.session.meeting import Meeting
-
-__all__ = ["cell_side", "committee", "pair"]
-OPINION = "Đường ống nước đầu bản bị vỡ"
-DOSSIER = f"/api/officer/sessions/{SESSION}"
-CELL = "/api/officer/cells/installation1/cell1"
-
-
-@pytest.fixture
-async def reported(pair: Pair) -> Meeting:
-    """Four of six came, one of them spoke."""
-    m = meeting_of(pair[0]).gather("p02", "p03", "p04").open().roll_call().to_items().to_vote()
-    m.give("p03", "note", text=OPINION, person="p02", item="i2")
-    m.give("p03", "petition", text="Xin hỗ trợ xi măng")
-    m.voted(p01="approve", p02="approve", p03="approve").to_close()
-    await pair[0].hold(await delivered(pair, m))
-    for side in pair:
-        await Indexer(side.services).index()
-    return m
-
-
-async def of_cell(side: Installation, office: str, person: str = "") -> httpx.AsyncClient:
-    """A member signed in; `person` if summoned to the session."""
-    client, now = await side.officer(office), datetime.now(UTC)
-
-    def write(conn: Connection) -> None:
-        held = conn.execute(role.select().filter_by(role=office, cell_id=None)).one()
-        conn.execute(role.update().filter_by(id=held.id).values(cell_id="cell1"))
-        named = f"member{int(person[1:])}" if person else held.id
-        who = {"id": named, "account_id": held.account_id, "phone": held.id, "kind": "official"}
-        conn.execute(member.insert().values(**who, cell_id="cell1", created_at=now))
-        if person:
-            called = {"session_id": SESSION, "member_id": named, "person": person}
-            conn.execute(summons.insert().values(**called, sent_at=now))
-
-    await side.services.database.write(write)
-    return client
-
-
-async def exchange(side: Installation) -> None:
-    await send_once(side.services, "dispatch_list", "dispatch", "reply")
+__all__ = ["cell_side", "committee", "pair", "reported"]

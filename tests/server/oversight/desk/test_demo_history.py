@@ -4,8 +4,7 @@ from datetime import UTC, datetime
 
 from server.demo.history import MONTHS, seed_history, simulate_sessions, store_sessions
 from server.oversight.desk.indexing import Indexer
-from tests.server.federation.installations import ok, until
-from tests.server.oversight.desk.conftest import Pair
+from tests.support.installations import Pair, ok, until
 
 
 async def test_they_are_reported_and_signed_and_nothing_is_found_wrong(pair: Pair) -> None:

@@ -1,31 +1,18 @@
 """Down to the cell and back, between two installations."""
 
 from datetime import UTC, datetime, timedelta
-from typing import Any
 
-import httpx
 import typst
 from sqlalchemy import func
 
 from server.store.accounts import people
 from server.store.federation import dispatch_envelopes, dispatches
 from server.store.tables.oversight import dispatch
-from tests.server.federation.installations import ok, signed_post
-from tests.server.oversight.desk.conftest import CELL, DOSSIER, Pair, exchange, of_cell
-from tests.server.oversight.portal.test_need_to_know import standing
-from tests.server.session.meeting import Meeting
-
-OURS, REMARKS = "/api/cells/cell1/dispatches", f"{DOSSIER}/dispatches"
-
-
-async def send(officer: httpx.AsyncClient, kind: str, title: str, **more: Any) -> httpx.Response:
-    cells = [{"peer_id": "installation1", "cell_id": "cell1"}]
-    body = {"kind": kind, "title": title, "cells": cells, **more}
-    return await officer.post("/api/officer/dispatches", json=body)
-
-
-async def tasks(officer: httpx.AsyncClient) -> list[str]:
-    return [one["kind"] for one in ok(await officer.get("/api/officer/tasks"))["tasks"]]
+from tests.server.oversight.desk.dispatches import OURS, REMARKS, send, tasks
+from tests.server.oversight.portal.grants import standing
+from tests.support.correspondence import CELL, exchange, of_cell
+from tests.support.installations import Pair, ok, signed_post
+from tests.support.meeting import Meeting
 
 
 async def test_a_finding_is_answered_and_the_conclusion_rests_on_both(

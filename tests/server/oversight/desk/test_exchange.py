@@ -15,16 +15,17 @@ from server.store.federation.dispatch_envelopes import sign_dispatch
 from server.store.tables.fleet import referral
 from server.store.tables.main import role
 from server.store.tables.oversight import dispatch
-from tests.server.federation.conftest import province
-from tests.server.federation.installations import (
+from tests.support.correspondence import DOSSIER, exchange, of_cell
+from tests.support.installations import (
     Installation,
+    Pair,
     ok,
     pair_committees,
     send_once,
     signed_post,
 )
-from tests.server.oversight.desk.conftest import DOSSIER, Pair, exchange, of_cell
-from tests.server.session.meeting import Meeting
+from tests.support.meeting import Meeting
+from tests.support.peers import province
 
 __all__ = ["province"]
 EXCHANGE = "/api/officer/exchange"

@@ -4,10 +4,10 @@ from types import SimpleNamespace
 
 from server.meeting.followup.open_tasks import answers_for
 from server.oversight.desk.indexing import Indexer
-from tests.server.federation.installations import meeting_of, ok
-from tests.server.oversight.desk.conftest import DOSSIER, Pair, exchange, of_cell
-from tests.server.oversight.portal.test_need_to_know import standing
-from tests.server.oversight.portal.test_officer import delivered
+from tests.server.oversight.portal.grants import standing
+from tests.support.correspondence import DOSSIER, exchange, of_cell
+from tests.support.installations import Pair, meeting_of, ok
+from tests.support.reported import delivered
 
 
 async def test_a_petition_comes_back_answered_and_the_calendar_is_for_who_follows(pair: Pair):

@@ -7,11 +7,11 @@ import httpx
 from server.base.times import to_text
 from server.session.log import events as e
 from server.store.attachment_blobs import page_blob, text_blob
-from tests.server.federation.installations import SESSION, meeting_of, ok
-from tests.server.federation.test_witness import say, told
-from tests.server.oversight.desk.conftest import Pair, exchange, of_cell
-from tests.server.session.meeting import Meeting
-from tests.server.session.test_showing import REPORT
+from tests.server.session.showing import REPORT
+from tests.support.correspondence import exchange, of_cell
+from tests.support.installations import SESSION, Pair, meeting_of, ok
+from tests.support.meeting import Meeting
+from tests.support.witness import say, told
 
 
 async def test_only_while_admitted_and_shown_and_never_one_about_people(pair: Pair) -> None:

@@ -11,12 +11,12 @@ from server.meeting.live.media import AuthorisedDevices, may_join_media_room
 from server.meeting.live.service import session_service
 from server.session.log import events as e
 from server.store.tables.main import job_lease
-from tests.server.federation.installations import SESSION, meeting_of, ok
-from tests.server.federation.test_witness import say, told
-from tests.server.oversight.desk.conftest import Pair, exchange, of_cell
-from tests.server.oversight.portal.test_need_to_know import standing
-from tests.server.session.meeting import at_vote
-from tests.server.verify.evidence import faults
+from tests.server.oversight.portal.grants import standing
+from tests.support.correspondence import exchange, of_cell
+from tests.support.evidence import faults
+from tests.support.installations import SESSION, Pair, meeting_of, ok
+from tests.support.meeting import at_vote
+from tests.support.witness import say, told
 
 
 def test_a_guest_is_in_the_media_room_only_while_everybody_is_told() -> None:

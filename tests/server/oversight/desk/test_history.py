@@ -15,11 +15,11 @@ from server.oversight.desk import sheets
 from server.oversight.desk.anomalies import AnomalyThresholds, find_anomalies
 from server.oversight.desk.figures import Kept, compute_figures
 from server.oversight.desk.models import SessionFigures
-from tests.server.federation.installations import ok
-from tests.server.oversight.desk.conftest import CELL, DOSSIER, Pair
-from tests.server.oversight.portal.test_need_to_know import standing
-from tests.server.session.meeting import Meeting
-from tests.server.session.working import worked
+from tests.server.oversight.portal.grants import standing
+from tests.support.correspondence import CELL, DOSSIER
+from tests.support.installations import Pair, ok
+from tests.support.meeting import Meeting
+from tests.support.working import worked
 
 AT = datetime(2026, 3, 3, 12, tzinfo=UTC)
 LIMITS = AnomalyThresholds(attendance=85, fall=15, speakers=20, left=20, absences=3)

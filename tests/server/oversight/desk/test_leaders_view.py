@@ -3,10 +3,10 @@
 from server.federation.peers.formats import remember_formats
 from server.federation.protocol.formats import RELEASE_0_2_0
 from server.store.federation import dispatch_envelopes, peers
-from tests.server.federation.installations import SESSION, ok, signed_post
-from tests.server.oversight.desk.conftest import DOSSIER, Pair, exchange, of_cell
-from tests.server.oversight.desk.test_dispatches import REMARKS, tasks
-from tests.server.session.meeting import Meeting
+from tests.server.oversight.desk.dispatches import REMARKS, tasks
+from tests.support.correspondence import DOSSIER, exchange, of_cell
+from tests.support.installations import SESSION, Pair, ok, signed_post
+from tests.support.meeting import Meeting
 
 ANSWERS, EXPLANATIONS = (f"/api/sessions/{SESSION}/{name}" for name in ("answers", "explanations"))
 WORDS = "Hai đồng chí vắng vì mưa lũ <b>chia cắt</b>."

@@ -3,7 +3,7 @@
 from datetime import date
 
 from server.oversight.desk.figures import compute_figures
-from tests.server.session.meeting import at_vote
+from tests.support.meeting import at_vote
 from voting.rules import rules_at
 
 

@@ -3,10 +3,10 @@
 import json
 
 from server.store.federation import dispatch_envelopes, dispatches
-from tests.server.accounts.identity.phone import Phone
-from tests.server.federation.installations import ok
-from tests.server.oversight.desk.conftest import DOSSIER, Pair, exchange, of_cell
-from tests.server.session.meeting import Meeting
+from tests.support.correspondence import DOSSIER, exchange, of_cell
+from tests.support.installations import Pair, ok
+from tests.support.meeting import Meeting
+from tests.support.phone import Phone
 
 QUESTION, REMARKS = f"{DOSSIER}/signing-question", f"{DOSSIER}/dispatches"
 CONCLUSION = {"kind": "conclusion", "text": "Đạt  yêu cầu. "}

@@ -17,11 +17,11 @@ from server.store.oversight import summaries
 from server.store.oversight.rows import UnsummarisedSession
 from server.store.tables.main import member
 from server.store.tables.oversight import summary
-from tests.server.federation.installations import ok
-from tests.server.oversight.desk.conftest import DOSSIER, OPINION, Pair, of_cell
-from tests.server.oversight.portal.test_need_to_know import CASES, standing
-from tests.server.session.meeting import Meeting, at_vote
-from tests.server.session.working import concluded
+from tests.server.oversight.portal.grants import CASES, standing
+from tests.support.correspondence import DOSSIER, OPINION, of_cell
+from tests.support.installations import Pair, ok
+from tests.support.meeting import Meeting, at_vote
+from tests.support.working import concluded
 
 TEXTS = ("Đảng viên Hoà làm đường", "Đang dạng hóa cây trồng", "Đường làm xong, số 12-NQ/CB 1e5")
 FINDS = {

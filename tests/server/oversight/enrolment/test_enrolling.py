@@ -2,40 +2,16 @@
 
 import re
 from collections.abc import Iterator
-from types import SimpleNamespace
-from typing import Any
 
 import pytest
 
-from server.base.errors import Forbidden
 from server.oversight.enrolment import devices
-from server.oversight.enrolment.models import DeviceProof
 from server.store.accounts import assignments
 from server.store.tables.main import metadata
-from tests.server.accounts.identity.phone import Phone
-from tests.server.accounts.messages.post_office import PostOffice
-from tests.server.oversight.enrolment.conftest import CELL, NAMES, Committee, MemberPhone
-from voting.signing import PrivateKey, statement_hash, to_base64url
-
-OFFER = "/api/enrolment/offer"
-
-
-async def proves(site: Committee, n: int, signer: PrivateKey | Phone, signed: str = "yes") -> bool:
-    """Whether what the signer made of `signed` passes for member n's "yes"."""
-    statement = devices.signed_statement(f"m{n}", "answer", signed)
-    if isinstance(signer, Phone):
-        challenge = to_base64url(bytes.fromhex(statement_hash(statement)))
-        held = [{"id": to_base64url(signer.id)}]
-        options = {"challenge": challenge, "rpId": "localhost", "allowCredentials": held}
-        proof = DeviceProof(credential=signer.unlock(options))
-    else:
-        proof = DeviceProof(signature=signer.sign(statement))
-    call: Any = SimpleNamespace(services=site.services, request=SimpleNamespace(headers={}))
-    try:
-        await devices.verify_proof(call, f"m{n}", "answer", "yes", proof)
-    except Forbidden:
-        return False
-    return True
+from tests.server.oversight.enrolment.proofs import OFFER, proves
+from tests.support.enrolment import CELL, NAMES, Committee, MemberPhone
+from tests.support.phone import Phone
+from tests.support.post_office import PostOffice
 
 
 async def test_a_code_enrols_one_device_once_and_is_not_stored(above: Committee) -> None:

@@ -1,8 +1,8 @@
 """Pressing again, and a message that does not go out, lose nothing."""
 
-from tests.server.accounts.identity.phone import Phone
-from tests.server.oversight.enrolment.conftest import CELL, Committee, MemberPhone
-from tests.server.oversight.enrolment.test_enrolling import OFFER, proves
+from tests.server.oversight.enrolment.proofs import OFFER, proves
+from tests.support.enrolment import CELL, Committee, MemberPhone
+from tests.support.phone import Phone
 
 
 async def test_a_press_after_a_lost_answer_enrols_the_passkey_that_the_phone_kept(

@@ -22,7 +22,7 @@ from server.store.oversight.rows import UnsummarisedSession
 from server.store.tables.federation import followed, inbox, peer
 from server.store.tables.main import account, role
 from server.store.tables.oversight import told_cell, verdict_summary
-from tests.server.federation.installations import Installation, ok
+from tests.support.installations import Installation, ok
 
 MONTH, PEER, PASSWORD = "2025-03", "cells", "hoa ban trang 1954"
 LONG_AGO, ABSENT = datetime(2025, 1, 1, tzinfo=UTC), "Lò Văn Vắng"

@@ -6,7 +6,6 @@ from datetime import date
 from typing import Any
 
 import docx
-import pypdfium2
 import pytest
 
 from server.federation.protocol.chunked_upload import CHUNK_BYTES
@@ -17,17 +16,8 @@ from server.store.database import Connection
 from server.store.tables.assignments import cell_officer
 from server.store.tables.main import sign_in
 from server.store.tables.monthly import monthly_summary
-from tests.server.documents.issuing.authorities import SCRIBE
-from tests.server.documents.issuing.conftest import authorities
-from tests.server.federation.conftest import committee, province
-from tests.server.federation.installations import (
-    Installation,
-    ok,
-    pair_committees,
-    send_once,
-    signed_post,
-    until,
-)
+from tests.server.documents.issuing.authorities import SCRIBE, authorities
+from tests.server.oversight.monthly.pdf_text import text_of
 from tests.server.oversight.monthly.reports import (
     ABSENT,
     LONG_AGO,
@@ -41,6 +31,15 @@ from tests.server.oversight.monthly.reports import (
     sheet_of,
     sign,
 )
+from tests.support.installations import (
+    Installation,
+    ok,
+    pair_committees,
+    send_once,
+    signed_post,
+    until,
+)
+from tests.support.peers import committee, province
 from voting.signing import PrivateKey
 
 __all__ = ["authorities", "committee", "province"]
@@ -56,11 +55,6 @@ def two_cells(conn: Connection, body_id: str = "") -> None:
 def code(answer: Any) -> str:
     assert answer.is_error, answer.text
     return answer.json()["code"]
-
-
-def text_of(pdf: bytes) -> str:
-    pages = (page.get_textpage().get_text_range() for page in pypdfium2.PdfDocument(pdf))
-    return " ".join(" ".join(pages).split())
 
 
 async def test_only_what_the_officer_saw_is_signed_and_the_parent_has_it(committee: Installation):

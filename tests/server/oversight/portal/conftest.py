@@ -1,5 +1,5 @@
 """The two installations of the submission tests."""
 
-from tests.server.federation.conftest import cell_side, committee, pair
+from tests.support.peers import cell_side, committee, pair
 
 __all__ = ["cell_side", "committee", "pair"]

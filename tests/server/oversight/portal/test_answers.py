@@ -4,9 +4,9 @@ from pathlib import Path
 
 from server.session.law.replay import replay_findings
 from server.verify.command import verify
-from tests.server.federation.installations import SESSION
-from tests.server.oversight.portal.test_officer import delivered, get_verdict
-from tests.server.oversight.portal.test_operator import Pair, recorded
+from tests.support.installations import SESSION, Pair
+from tests.support.recorded_report import recorded
+from tests.support.reported import delivered, get_verdict
 
 
 async def test_the_verdict_and_its_export_count_the_same_witnesses(pair: Pair, tmp_path: Path):

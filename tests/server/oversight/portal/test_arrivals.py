@@ -12,7 +12,7 @@ from server.session.log.events import SYSTEM, HeadWitnessed
 from server.store.ops.downtime import Downtime
 from server.verify.chain import VerifiedEntry, read_log
 from server.verify.findings import Finding, Findings
-from tests.server.session.meeting import meeting
+from tests.support.meeting import meeting
 from voting.signing import PrivateKey
 
 MINUTE = timedelta(minutes=1)

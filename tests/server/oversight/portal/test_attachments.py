@@ -1,6 +1,5 @@
 """Whoever has the cell's seal puts it under papers and logs that are not what happened."""
 
-import hashlib
 import json
 from collections.abc import Callable
 from dataclasses import replace
@@ -29,47 +28,20 @@ from server.store.tables.federation import followed_header
 from server.verify.chain import read_log
 from server.verify.findings import Findings
 from tests.server.documents.issuing.samples import OTHER_LAYOUT, set_otherwise
-from tests.server.federation.installations import SESSION, Installation, as_it_ran, ok, signed_post
-from tests.server.federation.test_witness import say
-from tests.server.oversight.portal.test_officer import get_verdict, sentences, told
-from tests.server.oversight.portal.test_operator import held, recorded, without_end
-from tests.server.session.meeting import Meeting, convened
-from tests.server.verify.evidence import forged
+from tests.server.oversight.portal.resealing import Files, resealed, reworded
+from tests.support.evidence import forged
+from tests.support.installations import SESSION, Pair, as_it_ran, ok, signed_post
+from tests.support.meeting import Meeting, convened
+from tests.support.recorded_report import held, recorded, without_end
+from tests.support.reported import get_verdict, sentences
+from tests.support.witness import say, told
 from voting.signing import PrivateKey, canonical_bytes
-
-Pair = tuple[Installation, Installation]
-Files = dict[str, bytes]
 
 
 def with_conclusion(law: int = LAW) -> Meeting:
     m = Meeting(replace(convened(), law=law)).gather().open().roll_call().to_items().item("i1")
     m.give("p01", "finish-item", item="i1", conclusion="Nhất trí.")
     return m.item("i2").voted(p01="approve", p02="approve", p03="approve").to_close()
-
-
-def resealed(
-    package: ReportPackage, files: Files, key: PrivateKey, **told: object
-) -> ReportPackage:
-    """With other files, and a seal that fits them."""
-    files = package.files | files
-    listed = [
-        one | {"sha256": hashlib.sha256(files[one["name"]]).hexdigest()}
-        for one in package.manifest["files"]
-    ]
-    manifest = {**package.manifest, **told, "files": listed}
-    return ReportPackage(manifest, files, key.key_id, key.sign(manifest))
-
-
-def reworded(ending: str) -> Callable[[Files], Files]:
-    def change(files: Files) -> Files:
-        said, instead = "Nhất trí.".encode(), "Giao đất cho ông A.".encode()
-        return {
-            name: data.replace(said, instead)
-            for name, data in files.items()
-            if name.endswith(ending)
-        }
-
-    return change
 
 
 def set_by_another_version(files: Files) -> Files:

@@ -19,18 +19,17 @@ from server.store.federation.restores import Restore
 from server.store.tables.federation import followed
 from server.verify.chain import read_log
 from server.verify.findings import Findings
-from tests.server.federation.installations import SESSION, ok
-from tests.server.oversight.portal.test_handover import (
+from tests.support.handover import (
     OFFICER,
     SILENT,
-    Pair,
     handed_over,
     reported,
     segments,
     stored,
     worker_of,
 )
-from tests.server.oversight.portal.test_officer import get_verdict, sentences
+from tests.support.installations import SESSION, Pair, ok
+from tests.support.reported import get_verdict, sentences
 
 DAMAGED = "1/5 tệp hình, tiếng bị hỏng trong kho của máy này"
 

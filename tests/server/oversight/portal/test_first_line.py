@@ -13,10 +13,10 @@ from server.session.log import events as e
 from server.store.federation.dispatch_models import Dispatch
 from server.verify.chain import VerifiedEntry, read_log
 from server.verify.findings import Findings
-from tests.server.federation.installations import meeting_of
-from tests.server.oversight.portal.test_officer import Pair, delivered, get_verdict, sentences
-from tests.server.session.meeting import AGENDA, START, Meeting, convened
-from tests.server.session.working import BROUGHT, TASK, worked
+from tests.support.installations import Pair, meeting_of
+from tests.support.meeting import AGENDA, START, Meeting, convened
+from tests.support.reported import delivered, get_verdict, sentences
+from tests.support.working import BROUGHT, TASK, worked
 
 GIVEN = replace(BROUGHT[0], id="s1:t2", member_id="member5", text=TASK["text"], due=TASK["due"])
 OPEN = (replace(BROUGHT[1], due="2026-12-20"), BROUGHT[2], GIVEN)

@@ -7,8 +7,8 @@ import pytest
 from server.base.times import to_text
 from server.session.log import events as e
 from server.verify.findings import Finding
-from tests.server.oversight.portal.test_contradictions import found, sentences
-from tests.server.oversight.portal.test_coverage import Room
+from tests.server.oversight.portal.contradictions import found, sentences
+from tests.server.oversight.portal.room import Room
 
 # Start, length and time of writing in ms, of four cameras that began on an overloaded machine.
 RECONNECTS = (

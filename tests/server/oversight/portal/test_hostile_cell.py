@@ -15,10 +15,9 @@ from starlette.responses import Response, StreamingResponse
 
 from server.federation.protocol import client
 from server.store.federation import peers as store
-from tests.server.federation.installations import SESSION, Installation, until
-from tests.server.oversight.portal.test_officer import delivered
+from tests.support.installations import SESSION, Pair, until
+from tests.support.reported import delivered
 
-Pair = tuple[Installation, Installation]
 PATH = f"/api/officer/sessions/{SESSION}/recording"
 Answer = Callable[[Request], Response]
 

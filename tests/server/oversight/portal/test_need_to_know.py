@@ -1,8 +1,7 @@
 """Which officer may see which dossier, and that each look stands in the record."""
 
 import asyncio
-import itertools
-from datetime import UTC, datetime, timedelta
+from datetime import datetime, timedelta
 from typing import Any
 
 import httpx
@@ -13,54 +12,16 @@ from server.base.times import VIETNAM
 from server.http.routing import Who
 from server.routes import ROUTES
 from server.store.database import Connection
-from server.store.tables.assignments import cell_officer, reading_grant
 from server.store.tables.federation import access_line
 from server.store.tables.main import role
-from tests.server.federation.installations import SESSION, Installation, ok
-from tests.server.oversight.portal.test_playback import Pair, media, recorded
-from tests.server.recordings.playback.conftest import Recorded
+from tests.server.oversight.portal.grants import CASES, standing
+from tests.server.oversight.portal.playable import recorded
+from tests.support.installations import SESSION, Installation, Pair, ok
+from tests.support.recorded import Recorded, media
 
 __all__ = ["media", "recorded"]
 OFFICER = f"/api/officer/sessions/{SESSION}"
 READS = [one for one in ROUTES if one.who.name.startswith("READER")]
-GRANTS = ("none", "asked", "refused", "cell", "session", "another session", "ended", "cut short")
-CASES = [
-    *itertools.product(("nobody", "me"), ("none", "asked", "cell", "ended")),
-    *itertools.product(("another",), GRANTS),
-]
-
-
-def ids(conn: Connection) -> dict[str, str]:
-    rows = conn.execute(role.select().order_by(role.c.granted_at)).mappings()
-    return {row["role"]: row["account_id"] for row in rows}
-
-
-async def standing(committee: Installation, assigned: str, grant: str) -> None:
-    """Who follows the cell, and how what the last officer asked for stands."""
-    today, now = datetime.now(VIETNAM).date(), datetime.now(UTC)
-    async with await committee.officer("administrator") as administrator:
-        first = ok(await administrator.get("/api/admin/followers"))["cells"][0]
-    cell = {"peer_id": first["peer_id"], "cell_id": first["cell_id"]}
-
-    def write(conn: Connection) -> None:
-        me = ids(conn)["officer"]
-        conn.execute(cell_officer.delete())
-        conn.execute(reading_grant.delete())
-        if assigned != "nobody":
-            who = me if assigned == "me" else ids(conn)["administrator"]
-            conn.execute(cell_officer.insert().values(**cell, account_id=who, assigned_at=now))
-        if grant == "none":
-            return
-        until = {"asked": None, "refused": None, "ended": today - timedelta(days=1)}
-        of = {"session": SESSION, "another session": "s0"}.get(grant, "")
-        values = {**cell, "id": "g1", "session_id": of, "account_id": me, "asked_at": now}
-        decided = {"decided_at": now, "until": until.get(grant, today)}
-        decided["ended_at"] = now if grant == "cut short" else None
-        conn.execute(
-            reading_grant.insert().values(**values, **({} if grant == "asked" else decided))
-        )
-
-    await committee.services.database.write(write)
 
 
 async def urls(committee: Installation) -> list[tuple[str, str]]:

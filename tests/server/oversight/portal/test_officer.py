@@ -9,7 +9,7 @@ from websockets.asyncio.client import connect
 
 from server.app import utc_now
 from server.base.keys import Keyring, new_id
-from server.documents.reports.bundle import build_signed_report, pack_report, unpack_report
+from server.documents.reports.bundle import pack_report, unpack_report
 from server.http.services import Services
 from server.meeting.convening.views import session_list_item
 from server.store.caller import Principal
@@ -17,52 +17,17 @@ from server.store.database import Connection
 from server.store.federation import peers as store
 from server.store.meeting import convening
 from server.store.tables.main import account, member, role
-from tests.server.federation.installations import (
+from tests.support.installations import (
     SESSION,
-    Installation,
-    as_it_ran,
+    Pair,
     meeting_of,
     ok,
     report_delivered,
     review,
     send_once,
-    signed_post,
 )
-from tests.server.federation.test_witness import say, told
-from tests.server.session.meeting import Meeting
-
-Pair = tuple[Installation, Installation]
-
-
-def closed(cell_side: Installation) -> Meeting:
-    m = meeting_of(cell_side).gather().open().roll_call().to_items().to_vote()
-    return m.voted(p01="approve", p02="approve", p03="approve").to_close()
-
-
-async def delivered(
-    pair: Pair, m: Meeting | None = None, witnessed: bool = True, live: bool = True
-) -> Meeting:
-    """A report at the committee, which had followed the session: `live`, or told of it after."""
-    cell_side, committee = pair
-    m = m or closed(cell_side)
-    if witnessed:
-        ok(await say(cell_side, committee, told(m, 0)))
-    if live:
-        await as_it_ran(committee, m)
-    key = Keyring.open(cell_side.config.keys_dir).seal
-    data = pack_report(build_signed_report(SESSION, m.entries, key), key.public.spki)
-    ok(await signed_post(cell_side, committee, "/api/peer/reports", data))
-    return m
-
-
-def sentences(verdict: dict, level: str = "") -> str:
-    """All of them, or those of one level."""
-    return " ".join(one["sentence"] for one in verdict["checks"] if level in ("", one["level"]))
-
-
-async def get_verdict(committee: Installation) -> dict:
-    async with await committee.officer() as officer:
-        return ok(await officer.get(f"/api/officer/sessions/{SESSION}/verdict"))
+from tests.support.reported import closed, delivered, get_verdict, sentences
+from tests.support.witness import say, told
 
 
 async def test_the_live_board_shows_what_was_heard_by_itself(pair: Pair):

@@ -1,89 +1,21 @@
 """Who runs the cell's server alters its own copy, and hopes that the officer sees nothing."""
 
 import hashlib
-import json
 import shutil
 from collections.abc import Callable
 from pathlib import Path
-from typing import Any
 
 import pytest
 
 from recording import manifest
-from recording.disk import SessionDisk
 from server.federation.protocol.client import PeerClient
 from server.oversight.portal import api
 from server.recordings.committee.evidence import FetchBudget, ManifestCollector
-from server.session.log import events as e
 from server.store.database import Connection
 from server.store.tables.federation import received_file
-from tests.server.federation.installations import SESSION, Installation, as_it_ran, meeting_of, ok
-from tests.server.oversight.portal.test_officer import delivered, get_verdict, sentences
-from tests.server.recordings.playback.conftest import Recorded
-from tests.server.session.meeting import Meeting
-
-Pair = tuple[Installation, Installation]
-Record = dict[str, Any]
-
-
-def recorded(
-    cell_side: Installation,
-    *more: tuple[str, int, str, str, float],
-    seal: Callable[[bytes], bytes] | None = None,
-) -> Meeting:
-    """A session with a recording on the cell's disk, whose heads stand in the log."""
-    m = meeting_of(cell_side).gather().open().roll_call().to_items()
-    assert m.state.waiting_at
-    disk = SessionDisk(cell_side.config.recording_dir, SESSION, SESSION)
-    disk.open()
-    made = Recorded(disk, m.state.waiting_at, {}, seal)
-
-    def segment(track: str, index: int, person: str, source: str, after: float) -> None:
-        data = f"{track} {index}".encode() * 50
-        made.media = {"video": data, "audio": data}
-        made.segment(track, index, person, source, after)
-
-    def checkpoint() -> None:
-        point = e.Checkpointed(
-            hash="0" * 64,
-            key_id="recorder",
-            manifest_seq=disk.seq,
-            manifest_head=disk.head,
-            nonce="",
-            tracks=3,
-            segments=disk.segments,
-            bytes=disk.size,
-        )
-        m.append([point], e.RECORDER)
-
-    m.give("p04", "ask-floor")
-    m.item("i1").give("p01", "give-floor", person="p04")
-    segment("TR_cam1", 0, "p01", "camera", 0)
-    segment("TR_mic1", 0, "p01", "microphone", 0)
-    segment("TR_mic4", 0, "p04", "microphone", 20)
-    for one in more:
-        segment(*one)
-    checkpoint()
-    m.give("p01", "end-floor").give("p01", "finish-item", item="i1", conclusion="Nhất trí.")
-    m.item("i2").voted(p01="approve", p02="approve", p03="approve")
-    segment("TR_mic4", 1, "p04", "microphone", 30)
-    checkpoint()
-    m.to_close()
-    segment("TR_mic1", 1, "p01", "microphone", 40)
-    facts = disk.end(True)
-    finished = {name: facts[name] for name in ("head", "segments", "duration_ms", "bytes")}
-    m.append([e.RecordingFinished(**finished)], e.RECORDER)
-    return m
-
-
-def anew(folder: Path, change: Callable[[list[Record]], list[Record]]) -> None:
-    """The manifest with other records, and its chain computed again."""
-    path = folder / manifest.NAME
-    chain, lines = manifest.Chain(), b""
-    for record in change([json.loads(line) for line in path.read_bytes().splitlines()]):
-        line, chain = chain.line(record)
-        lines += line
-    path.write_bytes(lines)
+from tests.support.installations import SESSION, Pair, as_it_ran, meeting_of, ok
+from tests.support.recorded_report import Record, anew, held, without_end
+from tests.support.reported import delivered, get_verdict, sentences
 
 
 def of_tracks(folder: Path, change: Callable[[Record], Record]) -> None:
@@ -134,16 +66,6 @@ def other_sound(folder: Path) -> None:
             r | told if r.get("file") == "segments/TR_mic4-00001.webm" else r for r in records
         ],
     )
-
-
-def without_end(folder: Path) -> None:
-    """The last words after the last checkpoint, dropped with their file."""
-
-    def change(records: list[Record]) -> list[Record]:
-        return [r for r in records if (r.get("track"), r.get("index")) != ("TR_mic1", 1)]
-
-    anew(folder, change)
-    (folder / "segments/TR_mic1-00001.webm").unlink()
 
 
 def put_in(folder: Path) -> None:
@@ -200,12 +122,6 @@ NAMED_LATER = {
     later: "sửa hình của đồng chí Đảng viên 01",
     without_end: "sửa tiếng của đồng chí Đảng viên 01",
 }
-
-
-async def held(pair: Pair) -> Meeting:
-    m = await delivered(pair, recorded(pair[0]))
-    await pair[0].hold(m)
-    return m
 
 
 async def test_each_forgery_of_a_recording_is_named(pair: Pair, tmp_path: Path):

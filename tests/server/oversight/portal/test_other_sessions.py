@@ -12,7 +12,7 @@ from server.oversight.verdict.other_sessions import (
 from server.session.log import events as e
 from server.verify.chain import VerifiedEntry, read_log
 from server.verify.findings import Findings
-from tests.server.session.meeting import START, Meeting, convened
+from tests.support.meeting import START, Meeting, convened
 
 
 def log(first: e.Convened | None = None, number: int = 1) -> Sequence[VerifiedEntry]:

@@ -11,19 +11,19 @@ from server.store.tables.federation import access_line, inbox
 from server.store.tables.main import account
 from server.store.tables.oversight import passage, summary
 from server.store.tables.recovery import access_head, database_fault, signed_decision
-from tests.server.federation.installations import (
+from tests.support.delivery import closed
+from tests.support.installations import (
     SESSION,
     Installation,
+    Pair,
     ok,
     report_delivered,
     review,
     send_once,
 )
-from tests.server.federation.restoring import backed_up, restored
-from tests.server.federation.test_delivery import closed
-from tests.server.oversight.portal.test_officer import delivered
+from tests.support.reported import delivered
+from tests.support.restoring import backed_up, restored
 
-Pair = tuple[Installation, Installation]
 DOSSIER = f"/api/officer/sessions/{SESSION}"
 
 

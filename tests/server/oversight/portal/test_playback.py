@@ -4,10 +4,8 @@ import hashlib
 from datetime import UTC, datetime
 
 import httpx
-import pytest
 from sqlalchemy import func
 
-from recording.disk import SessionDisk
 from server.accounts.access.audit_models import AccessRecord
 from server.federation.protocol.client import PeerAddress, PeerClient, parse_response
 from server.recordings.models import Recording, SegmentListed, TrackListed
@@ -16,28 +14,12 @@ from server.routes import ROUTES
 from server.store.database import Connection
 from server.store.tables.federation import access_line
 from server.store.tables.main import sign_in
-from tests.server.federation.installations import SESSION, Installation, ok, review
-from tests.server.oversight.portal.test_officer import closed, delivered
-from tests.server.recordings.playback.conftest import Recorded, media
+from tests.server.oversight.portal.playable import recorded
+from tests.support.installations import SESSION, Pair, ok, review
+from tests.support.recorded import Recorded, media
 
-Pair = tuple[Installation, Installation]
 PATH = f"/api/officer/sessions/{SESSION}/recording"
-__all__ = ["media"]
-
-
-@pytest.fixture
-async def recorded(pair: Pair, media: dict[str, bytes]) -> Recorded:
-    """A reported session whose recording lies at the cell."""
-    m = await delivered(pair, closed(pair[0]))
-    await pair[0].hold(m)
-    assert m.state.waiting_at
-    disk = SessionDisk(pair[0].config.recording_dir, SESSION, SESSION)
-    disk.open()
-    made = Recorded(disk, m.state.waiting_at, media)
-    made.segment("TR_cam1", 0, "p01", "camera", 0)
-    made.segment("TR_mic1", 0, "p01", "microphone", 0.2)
-    disk.end(True)
-    return made
+__all__ = ["media", "recorded"]
 
 
 async def test_every_file_comes_whole_and_in_ranges(pair: Pair, recorded: Recorded):

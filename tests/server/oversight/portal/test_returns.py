@@ -11,7 +11,7 @@ from server.oversight.verdict.returns import check_returned_reports
 from server.session.log import events as e
 from server.verify.chain import read_log
 from server.verify.findings import Findings
-from tests.server.session.meeting import meeting
+from tests.support.meeting import meeting
 from voting.signing import PrivateKey
 
 AT = "2026-12-04T01:00:00.000Z"

@@ -13,9 +13,9 @@ from server.oversight.verdict.summaries import VerdictChecker
 from server.store.federation import peers
 from server.store.oversight import verdicts
 from server.store.recordings import received
-from tests.server.federation.installations import SESSION, ok
-from tests.server.oversight.desk.conftest import CELL, DOSSIER, Pair, reported
-from tests.server.session.meeting import Meeting
+from tests.support.correspondence import CELL, DOSSIER, reported
+from tests.support.installations import SESSION, Pair, ok
+from tests.support.meeting import Meeting
 
 __all__ = ["reported"]
 KEY = "installation1", SESSION

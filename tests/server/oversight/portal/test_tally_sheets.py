@@ -2,10 +2,10 @@
 
 from server.base.keys import Keyring
 from server.session.log.events import SheetPhotographed
-from tests.server.federation.installations import AN_HOUR_AGO, SESSION, ok
-from tests.server.federation.test_witness import say, told
-from tests.server.oversight.portal.test_officer import Pair, delivered, get_verdict, sentences
-from tests.server.session.hall import classified
+from tests.support.hall import classified
+from tests.support.installations import AN_HOUR_AGO, SESSION, Pair, ok
+from tests.support.reported import delivered, get_verdict, sentences
+from tests.support.witness import say, told
 
 
 async def test_the_officer_sees_the_sheet_beside_its_figures(pair: Pair):

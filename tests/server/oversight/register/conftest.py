@@ -1,44 +1,5 @@
 """A cell with the members of the session tests' roster, and its committee."""
 
-from datetime import UTC, datetime
-from typing import Any
-
-import httpx
-
-from server.store.accounts import people
-from server.store.database import Connection
-from tests.server.federation.conftest import cell_side, committee, pair
-from tests.server.federation.installations import SESSION, Installation, ok, send_once
+from tests.support.peers import cell_side, committee, pair
 
 __all__ = ["cell_side", "committee", "pair"]
-CELL = "/api/officer/cells/installation1/cell1"
-
-
-async def with_members(side: Installation) -> None:
-    """The sixth is probationary and has a number only for signing in."""
-
-    def write(conn: Connection) -> None:
-        now = datetime.now(UTC)
-        people.create_cell(conn, {"id": "cell1", "name": "Chi bộ bản Thử", "created_at": now})
-        for n in range(1, 7):
-            kind, phone = ("official", f"091200000{n}") if n < 6 else ("probationary", "483920")
-            who = {"id": f"member{n}", "name": f"Đảng viên {n:02}", "kind": kind, "phone": phone}
-            people.create_member(conn, {**who, "cell_id": "cell1", "created_at": now})
-
-    await side.services.database.write(write)
-
-
-async def change(side: Installation, member_id: str, **values: object) -> None:
-    await side.services.database.write(people.change_member, member_id, values)
-
-
-async def synchronise(side: Installation) -> None:
-    await send_once(side.services, "roster_list", "roster", "dispatch_list", "dispatch", "reply")
-
-
-async def page(officer: httpx.AsyncClient) -> Any:
-    return ok(await officer.get(f"{CELL}/register"))
-
-
-async def first_answer(officer: httpx.AsyncClient) -> Any:
-    return ok(await officer.get(f"/api/officer/sessions/{SESSION}/verdict"))["answers"]["lawful"]

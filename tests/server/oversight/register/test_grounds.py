@@ -9,7 +9,7 @@ import pytest
 from server.base.names import is_respelling
 from server.documents.reports.bundle import log_as_jsonl
 from server.federation.committee.register_history import RegisterEntry, Step, compare_members
-from server.federation.protocol.register import RosterMember, RosterStanding
+from server.federation.protocol.register import RosterMember
 from server.oversight.register.permit_grounds import permit_grounds
 from server.oversight.register.roster_grounds import contact_grounds, name_grounds, roster_grounds
 from server.oversight.register.ruling_grounds import ruling_grounds
@@ -19,13 +19,10 @@ from server.store.federation.permits import Permit
 from server.verify.answers import Ground
 from server.verify.chain import read_log
 from server.verify.findings import Findings
-from tests.server.session.meeting import Meeting, convened
+from tests.server.oversight.register.members import MEMBERS
+from tests.support.meeting import Meeting, convened
 
 WEEK = timedelta(days=7)
-MEMBERS = [
-    RosterMember(id=f"member{n}", name=f"Đảng viên {n:02}", standing=RosterStanding(official=n < 6))
-    for n in range(1, 7)
-]
 OTHERS = [MEMBERS[0].model_copy(update={"id": f"other{n}", "name": f"Khác {n}"}) for n in (1, 2)]
 
 

@@ -12,9 +12,8 @@ from server.store.accounts import accounts, people
 from server.store.caller import Actor
 from server.store.database import Connection
 from server.store.notebook.roster import reported_offices
-from tests.server.federation.installations import send_once
-from tests.server.oversight.portal.test_officer import Pair
-from tests.server.oversight.register.conftest import page, synchronise, with_members
+from tests.support.installations import Pair, send_once
+from tests.support.register import page, synchronise, with_members
 
 
 def appoint(conn: Connection, n: int) -> None:

@@ -11,10 +11,9 @@ from server.store import key_values
 from server.store.federation import outbox
 from server.store.oversight import register as store
 from server.store.tables.register import register_entry, registered_cell, registered_member
-from tests.server.federation.installations import ok, signed_post, until
-from tests.server.oversight.portal.test_need_to_know import standing
-from tests.server.oversight.portal.test_officer import Pair
-from tests.server.oversight.register.conftest import CELL, change, page, synchronise, with_members
+from tests.server.oversight.portal.grants import standing
+from tests.support.installations import Pair, ok, signed_post, until
+from tests.support.register import CELL, change, page, synchronise, with_members
 
 WHERE = "installation1", "cell1"
 

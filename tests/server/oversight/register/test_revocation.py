@@ -9,21 +9,15 @@ from server.config import Config
 from server.store.federation import dispatch_envelopes, dispatches
 from server.store.tables.main import sign_in
 from server.store.tables.oversight import dispatch
-from tests.server.federation.installations import ok, until
-from tests.server.meeting.convening.conftest import draft_body
-from tests.server.meeting.live import town
-from tests.server.meeting.live.test_socket import stage_of
-from tests.server.oversight.desk.conftest import exchange, of_cell
-from tests.server.oversight.desk.test_dispatches import send
-from tests.server.oversight.portal.test_need_to_know import standing
-from tests.server.oversight.portal.test_officer import Pair, delivered
-from tests.server.oversight.register.conftest import (
-    CELL,
-    first_answer,
-    page,
-    synchronise,
-    with_members,
-)
+from tests.server.meeting.live.messages import stage_of
+from tests.server.oversight.desk.dispatches import send
+from tests.server.oversight.portal.grants import standing
+from tests.support import live_session
+from tests.support.convening import draft_body
+from tests.support.correspondence import exchange, of_cell
+from tests.support.installations import Pair, ok, until
+from tests.support.register import CELL, first_answer, page, synchronise, with_members
+from tests.support.reported import delivered
 
 NUMBER, REASON = "12-CV/ĐU", {"reason": "Đường vào bản đã thông"}
 UNTIL = f"{datetime.now(UTC) + timedelta(days=90):%F}"
@@ -104,9 +98,12 @@ async def test_a_session_opened_against_a_known_revocation_is_unlawful(pair: Pai
 
 
 async def test_it_blocks_the_opening_and_does_not_end_a_running_session(tmp_path: Path):
-    async with town.inhabited(Config.load(town.settings(tmp_path))) as (people, services):
+    async with live_session.inhabited(Config.load(live_session.settings(tmp_path))) as (
+        people,
+        services,
+    ):
         chair, write, now = people["p01"], services.database.write, services.clock()
-        cell_id = (await services.session.log.state(town.SESSION)).convened.cell_id
+        cell_id = (await services.session.log.state(live_session.SESSION)).convened.cell_id
         said = {"receiver": "", "cell_id": cell_id, "issuer": "", "by": "", "number": NUMBER}
         revoked = dispatch_envelopes.sign_dispatch(services.keys, now, kind="revocation", **said)
 
@@ -115,9 +112,9 @@ async def test_it_blocks_the_opening_and_does_not_end_a_running_session(tmp_path
             return why.get("code") == "authorisation_revoked"
 
         await write(dispatches.put, "committee", revoked, now)
-        with town.recorder(services):
+        with live_session.recorder(services):
             async with chair.live() as socket, people["p03"].live():
-                await town.heard(socket, "snapshot")
+                await live_session.heard(socket, "snapshot")
                 await stage_of(chair, "waiting")
                 await until(blocked)
                 early = await chair.post("commands/open", {"command_id": "too-early"})

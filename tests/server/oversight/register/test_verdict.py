@@ -11,11 +11,11 @@ from server.oversight.desk.indexing import Indexer
 from server.store.database import Connection
 from server.store.federation import dispatches
 from server.store.tables.federation import followed
-from tests.server.federation.installations import AN_HOUR_AGO, SESSION, meeting_of, ok
-from tests.server.federation.test_witness import say, told
-from tests.server.oversight.portal.test_officer import Pair, delivered
-from tests.server.oversight.register.conftest import first_answer
-from tests.server.oversight.register.test_grounds import MEMBERS
+from tests.server.oversight.register.members import MEMBERS
+from tests.support.installations import AN_HOUR_AGO, SESSION, Pair, meeting_of, ok
+from tests.support.register import first_answer
+from tests.support.reported import delivered
+from tests.support.witness import say, told
 
 
 def grounds(answer: Any) -> dict[str, Any]:

@@ -32,7 +32,7 @@ from server.store.tables.opinions import committee_opinion
 from server.store.tables.oversight import petition, summary, told_cell, verdict_summary
 from server.store.tables.register import registered_cell, registered_member
 from tests.server.route_walk import reached
-from tests.server.site import Browser, Site
+from tests.support.site import Browser, Site
 from voting.signing import to_base64url
 
 PEER = "cells"

@@ -13,14 +13,9 @@ from server.store.federation import dispatches
 from server.store.federation.dispatch_envelopes import has_valid_signature, parse_dispatch
 from server.store.federation.dispatch_models import Dispatch
 from server.store.notebook import notices
-from tests.server.oversight.tree.province import (
-    ONLY_PERMISSION,
-    PEER,
-    Province,
-    running_province,
-)
+from tests.server.oversight.tree.province import ONLY_PERMISSION, PEER, Province, running_province
 from tests.server.route_walk import REACHED
-from tests.server.site import Browser
+from tests.support.site import Browser
 
 SEND = "/api/officer/dispatches"
 

@@ -20,14 +20,7 @@ from tests.server.oversight.tree.province import (
     Province,
     running_province,
 )
-from tests.server.route_walk import (
-    NOT_ALLOWED,
-    REACHED,
-    fill,
-    headers_of,
-    status_of,
-    walking,
-)
+from tests.server.route_walk import NOT_ALLOWED, REACHED, fill, headers_of, status_of, walking
 
 pytestmark = pytest.mark.asyncio(loop_scope="module")
 

@@ -11,11 +11,11 @@ import pytest
 
 from server.recordings.films.queue import render_next_film
 from server.store.recordings import films
-from tests.server.federation.installations import SESSION, ok, until
-from tests.server.oversight.portal.test_handover import OFFICER, Pair, handed_over, reported
 from tests.server.recordings.films.watching import beeps, probed
-from tests.server.recordings.playback.conftest import Recorded
-from tests.server.recordings.retention.conftest import leader
+from tests.support.handover import OFFICER, handed_over, reported
+from tests.support.installations import SESSION, Pair, ok, until
+from tests.support.recorded import Recorded
+from tests.support.retention import leader
 from voting.signing import PublicKey
 
 

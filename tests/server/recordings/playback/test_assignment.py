@@ -13,7 +13,7 @@ from server.recordings import assignment
 from server.recordings.assignment import assign_sessions, fair_share
 from server.store.database import Connection, Database
 from server.store.tables.main import job_lease
-from tests.server.conftest import Desk
+from tests.support.desk import Desk
 
 ONE, TWO = "a.recorder/11111111", "b.recorder/22222222"
 ALL = frozenset(f"s{n}" for n in range(4))

@@ -11,9 +11,9 @@ from recording.verify import verify
 from server import cli
 from server.base.errors import Conflict, NotFound
 from server.config import Config, ConfigError
-from tests.server.conftest import Desk
-from tests.server.recordings.playback.conftest import SESSION, Recorded
-from tests.server.recordings.playback.test_player import PATH, served, shown
+from tests.server.recordings.playback.player import PATH, served, shown
+from tests.support.desk import Desk
+from tests.support.recorded import SESSION, Recorded
 
 
 @pytest.fixture

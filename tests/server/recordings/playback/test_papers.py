@@ -5,7 +5,7 @@ from datetime import timedelta
 
 from server.recordings.timeline import RecordingClock, marks
 from server.session.log.events import DocumentLine
-from tests.server.session.meeting import meeting
+from tests.support.meeting import meeting
 
 
 def paper(item: str | None, name: str) -> DocumentLine:

@@ -1,30 +1,16 @@
 import io
 from datetime import timedelta
 
-import httpx
 import pytest
 from PIL import Image
 
 from server.base.errors import NotFound
 from server.recordings.playback.cell import build_recording, open_recording_file
 from server.recordings.timeline import RecordingClock, marks
-from tests.server.conftest import Desk
-from tests.server.recordings.playback.conftest import SESSION, Recorded, StateOf
-from tests.server.session.meeting import Meeting, meeting
-
-PATH = "/api/sessions/{session_id}/recording"
-
-
-async def shown(desk: Desk):  # type: ignore[no-untyped-def]
-    return await desk("GET", PATH, session_id=SESSION)
-
-
-async def served(desk: Desk, file: str, **headers: str):  # type: ignore[no-untyped-def]
-    """The file as a browser gets it."""
-    response = await desk("GET", PATH + "/{file}", session_id=SESSION, file=file)
-    transport = httpx.ASGITransport(app=response)
-    async with httpx.AsyncClient(transport=transport, base_url="http://test") as client:
-        return await client.get("/", headers=headers)
+from tests.server.recordings.playback.player import served, shown
+from tests.support.desk import Desk
+from tests.support.meeting import Meeting, meeting
+from tests.support.recorded import SESSION, Recorded, StateOf
 
 
 async def test_tracks_bear_names_and_lie_on_one_clock(

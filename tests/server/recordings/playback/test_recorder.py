@@ -16,8 +16,8 @@ from server.session.log import events as e
 from server.store.meeting import events, sessions
 from server.store.recordings import status as status_store
 from server.store.tables import main as main_store
-from tests.server.conftest import NOW, Desk
-from tests.server.session.meeting import Meeting, convened
+from tests.support.desk import NOW, Desk
+from tests.support.meeting import Meeting, convened
 
 SESSION = "s1"
 CHECKPOINTS, FINISHED = "/api/recorder/checkpoints", "/api/recorder/finished"

@@ -10,9 +10,9 @@ from server.federation.protocol.statements import countersignature
 from server.session.log import events as e
 from server.store.meeting import events
 from server.store.tables.federation import peer
-from tests.server.conftest import NOW, Desk
-from tests.server.recordings.playback.conftest import SESSION, Recorded
-from tests.server.session.meeting import Meeting
+from tests.support.desk import NOW, Desk
+from tests.support.meeting import Meeting
+from tests.support.recorded import SESSION, Recorded
 from voting.signing import PrivateKey, to_base64url
 
 

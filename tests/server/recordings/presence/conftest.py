@@ -1,3 +1,3 @@
-from tests.server.federation.conftest import cell_side, committee, pair
+from tests.support.peers import cell_side, committee, pair
 
 __all__ = ["cell_side", "committee", "pair"]

@@ -18,8 +18,8 @@ from server.base.scratch import scratch_folder
 from server.recordings.presence.child import measure_folder
 from server.recordings.presence.sample import Measured, sum_up
 from server.recordings.recogniser.interface import Samples, samples_of
+from tests.server.recordings.presence.segments import segment
 from tests.server.recordings.presence.signals import hiss, sound_file
-from tests.server.recordings.presence.test_sample import segment
 
 LENGTH = 10 * RATE
 

@@ -6,11 +6,10 @@ import pytest
 from server.recordings.presence.job import sample_next_recording
 from server.recordings.storage import derived
 from server.store.recordings import samples
-from tests.server.federation.installations import SESSION
-from tests.server.oversight.portal.test_handover import Pair
-from tests.server.oversight.portal.test_officer import get_verdict, sentences
 from tests.server.recordings.presence.signals import hum, picture_file, sitting, sound_file, talk
-from tests.server.recordings.retention.conftest import Taping, reported
+from tests.support.installations import SESSION, Pair
+from tests.support.reported import get_verdict, sentences
+from tests.support.retention import Taping, reported
 
 pytestmark = pytest.mark.needs("landlock")
 

@@ -10,6 +10,7 @@ from server.recordings.presence.child import measure_folder
 from server.recordings.presence.grounds import presence_of, sample_grounds
 from server.recordings.presence.sample import Measured, choose_sample, sum_up
 from server.verify.answers import Presence
+from tests.server.recordings.presence.segments import segment
 from tests.server.recordings.presence.signals import (
     hiss,
     hum,
@@ -19,11 +20,6 @@ from tests.server.recordings.presence.signals import (
     talk,
 )
 from tests.server.recordings.transcription.speaking import clip
-
-
-def segment(person: str, source: str, second: float = 0, size: int = 1000) -> dict:
-    times = {"start_utc_ms": round(second * 1000), "duration_ms": 10_000}
-    return {"participant": f"{person}.0a1b", "source": source, "bytes": size, **times}
 
 
 def examined(folder: Path, source: str, *files: tuple[str, float, bytes]) -> dict[str, str]:

@@ -8,10 +8,10 @@ from pyrage import x25519
 from recording.encryption import encryptor
 from server.recordings.committee import decryption_check
 from server.recordings.keys import session_keys
-from tests.server.federation.installations import SESSION
-from tests.server.oversight.portal.test_handover import OFFICER, Pair
-from tests.server.oversight.portal.test_officer import get_verdict, sentences
-from tests.server.recordings.retention.conftest import Taping, reported
+from tests.support.handover import OFFICER
+from tests.support.installations import SESSION, Pair
+from tests.support.reported import get_verdict, sentences
+from tests.support.retention import Taping, reported
 
 
 async def test_one_file_under_another_key_or_no_key_for_long_is_not_intact(

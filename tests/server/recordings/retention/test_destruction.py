@@ -6,72 +6,37 @@ import zipfile
 from pathlib import Path
 from typing import Any
 
-import httpx
 import pytest
 
 from server.base.errors import Conflict
 from server.recordings.keys import session_keys
 from server.recordings.retention import destruction
-from server.recordings.retention.destruction import RecordingDestroyer, sign_with_key_history
-from server.recordings.retention.rules import FOR_TERM
+from server.recordings.retention.destruction import sign_with_key_history
 from server.recordings.storage import derived
 from server.recordings.storage import segments as storage_segments
 from server.verify.command import verify
 from server.verify.destruction import consent_statement
 from server.verify.recordings import DESTRUCTION
-from tests.server.federation.installations import SESSION, Installation, ok, review, send_once
-from tests.server.oversight.portal.test_handover import OFFICER, Pair, handed_over, segments
-from tests.server.oversight.portal.test_officer import get_verdict, sentences
-from tests.server.recordings.retention.conftest import (
+from tests.server.recordings.retention.destruction import (
+    SEALED,
+    accepted,
+    do,
+    seconded,
+    without_term,
+    worked,
+)
+from tests.support.handover import OFFICER, handed_over, segments
+from tests.support.installations import SESSION, Installation, Pair, ok
+from tests.support.reported import get_verdict, sentences
+from tests.support.retention import (
     LEADER,
     SAID,
     checked_export,
-    escort_of,
     holding,
     leader,
     reported,
     said,
 )
-
-SEALED = b"age-encryption.org"
-
-
-async def accepted(pair: Pair) -> None:
-    async with await pair[1].officer() as officer:
-        ok(await review(officer, True))
-    await send_once(pair[0].services, "review")
-
-
-async def without_term(side: Installation) -> None:
-    await ruled(side, "false", FOR_TERM)
-
-
-async def ruled(side: Installation, value: str, *rules: str) -> None:
-    day = f"{side.services.clock():%Y-%m-%d}"
-    decided = {"settings": [{"key": key, "value": value} for key in rules], "effective_from": day}
-    document = {"issuer": "Đảng ủy xã Thử", "number": "12-QĐ/ĐU", "date": day}
-    async with await side.officer("administrator") as administrator:
-        ok(await administrator.post("/api/admin/rulings", json=decided | document))
-
-
-async def do(who: httpx.AsyncClient, base: str, act: str) -> str:
-    """The state after it, or why not."""
-    answer = (await who.post(f"{base}/keeping", json={"act": act, "reason": "Theo 12-QĐ"})).json()
-    return answer.get("state") or answer["code"]
-
-
-async def seconded(side: Installation) -> None:
-    async with await side.officer("administrator") as administrator:
-        [listed] = ok(await administrator.get("/api/admin/recordings"))["recordings"]
-        path = f"/api/admin/recordings/{listed['session_id']}"
-        ok(await administrator.post(path, json={"act": "approve"}))
-
-
-async def worked(side: Installation, who: httpx.AsyncClient, base: str) -> str:
-    """What they read after the worker's next step."""
-    async with escort_of(side) as escort:
-        await RecordingDestroyer(side.services, escort).step()
-    return " ".join(ok(await who.get(f"{base}/keeping"))["sentences"])
 
 
 async def test_from_the_term_to_the_certificates_on_both_sides(

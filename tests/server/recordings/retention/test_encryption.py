@@ -26,19 +26,12 @@ from server.routes import ROUTES
 from server.store import key_values
 from server.store.blobs import BlobMissing
 from server.store.composition import build_core
-from server.store.federation import outbox, peers
-from tests.server.conftest import Desk
-from tests.server.federation.installations import SESSION, Installation, meeting_of, ok, send_once
-from tests.server.oversight.portal.test_handover import OFFICER, Pair, segments
-from tests.server.oversight.portal.test_officer import get_verdict, sentences
-from tests.server.recordings.retention.conftest import (
-    SAID,
-    Taping,
-    checked_export,
-    holding,
-    reported,
-    said,
-)
+from tests.server.recordings.retention.escrow import escorted
+from tests.support.desk import Desk
+from tests.support.handover import OFFICER, segments
+from tests.support.installations import SESSION, Installation, Pair, meeting_of, ok
+from tests.support.reported import get_verdict, sentences
+from tests.support.retention import SAID, Taping, checked_export, holding, reported, said
 
 VOICE = f"{OFFICER}/recording/TR_mic1-0.webm"
 
@@ -49,13 +42,6 @@ async def heard(side: Installation) -> bool:
         return await reader.read_plaintext("TR_mic1", 0) == SAID + b"TR_mic1-0"
     except Conflict:
         return False
-
-
-async def escorted(cell: Installation) -> None:
-    """As a new worker does, after any backoff has passed."""
-    (committee,) = await cell.services.database.read(peers.committees)
-    await cell.services.database.write(outbox.end_backoff, committee.id, cell.services.clock())
-    await send_once(cell.services, "audit_key", "session_key")
 
 
 def test_a_derived_key_is_written_as_age_writes_it():

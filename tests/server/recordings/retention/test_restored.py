@@ -3,11 +3,7 @@
 from datetime import timedelta
 
 from server.recordings.retention.destruction import RecordingDestroyer
-from tests.server.federation.installations import send_once
-from tests.server.federation.restoring import backed_up, restored
-from tests.server.oversight.portal.test_handover import Pair, handed_over
-from tests.server.recordings.retention.conftest import LEADER, escort_of, holding, leader, reported
-from tests.server.recordings.retention.test_destruction import (
+from tests.server.recordings.retention.destruction import (
     SEALED,
     accepted,
     do,
@@ -15,6 +11,10 @@ from tests.server.recordings.retention.test_destruction import (
     without_term,
     worked,
 )
+from tests.support.handover import handed_over
+from tests.support.installations import Pair, send_once
+from tests.support.restoring import backed_up, restored
+from tests.support.retention import LEADER, escort_of, holding, leader, reported
 
 
 async def test_a_destroyed_recording_that_a_restore_brings_back_is_destroyed_again(pair: Pair):

@@ -10,7 +10,7 @@ from server.store.database import Connection, Database
 from server.store.recordings import retention
 from server.store.recordings import status as status_store
 from server.store.tables import main as main_store
-from tests.server.conftest import NOW
+from tests.support.desk import NOW
 
 
 def seed(conn: Connection) -> None:

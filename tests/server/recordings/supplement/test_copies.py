@@ -28,19 +28,13 @@ from server.routes import ROUTES
 from server.store.recordings import status
 from server.verify.command import verify
 from server.verify.findings import Findings
-from tests.server.federation.installations import SESSION, Installation, introduce, ok, until
-from tests.server.oversight.portal.test_handover import (
-    OFFICER,
-    failures,
-    handed_over,
-    standing,
-    worker_of,
-)
-from tests.server.oversight.portal.test_officer import get_verdict, sentences
-from tests.server.recordings.retention import test_destruction as destruction
-from tests.server.recordings.retention.conftest import LEADER, checked_export, holding, said
-from tests.server.recordings.supplement.conftest import SPEAKER, Turn, counting, encoded, pitch
+from tests.server.recordings.retention import destruction
+from tests.server.recordings.supplement.turn import SPEAKER, Turn, counting, encoded, pitch
 from tests.server.recordings.transcription.speaking import SAID, clip, silence
+from tests.support.handover import OFFICER, failures, handed_over, standing, worker_of
+from tests.support.installations import SESSION, Installation, introduce, ok, until
+from tests.support.reported import get_verdict, sentences
+from tests.support.retention import LEADER, checked_export, holding, said
 from voting.signing import canonical_bytes
 
 UNHEARD = "Lúc đó chi bộ không nghe được."

@@ -11,9 +11,9 @@ from server.recordings.supplement.intake import accept_piece, load_coverage
 from server.recordings.supplement.models import LatePiece
 from server.session.log import events as e
 from server.verify import supplement
-from tests.server.federation.installations import ok
-from tests.server.recordings.supplement.conftest import SPEAKER, Turn, counting, encoded
+from tests.server.recordings.supplement.turn import SPEAKER, Turn, counting, encoded
 from tests.server.recordings.transcription.speaking import silence
+from tests.support.installations import ok
 
 
 async def test_the_device_learns_exactly_what_the_recorder_lacks(turn: Turn) -> None:

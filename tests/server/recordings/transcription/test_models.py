@@ -21,19 +21,12 @@ from server.recordings.recogniser.remote import RemoteRecogniser, build_prompt, 
 from server.recordings.transcription import language_model, model_output, private_http
 from server.recordings.transcription import storage as transcription_storage
 from server.recordings.transcription.models import Advice
-from server.recordings.transcription.transcript import display_lines
 from server.store.recordings import transcripts
-from tests.server.federation.installations import ok, until
-from tests.server.recordings.transcription.conftest import Sitting
+from tests.server.recordings.transcription.sitting import Sitting
 from tests.server.recordings.transcription.speaking import clip
-from tests.server.recordings.transcription.test_names import mend, transcript
+from tests.server.recordings.transcription.transcripts import SAID, SPOKEN, mend, transcript
+from tests.support.installations import ok, until
 
-SPOKEN = (
-    "kính thưa hội nghị tôi không đồng ý chi hai mươi lăm triệu đồng sửa nhà văn hóa xin hết ạ",
-    "việc làm đường giao đồng chí sen phụ trách còn việc thu quỹ giao đồng chí duyên phụ trách",
-)
-TEXT = transcript(*SPOKEN)
-SAID = {one.id: one for one in display_lines(TEXT, TEXT.utterances)}
 SHORTER = "tôi không đồng ý chi hai mươi lăm triệu đồng sửa nhà văn hoá"
 
 

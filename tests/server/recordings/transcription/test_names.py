@@ -3,22 +3,8 @@
 import pytest
 
 from server.recordings.transcription.cues import classify_utterance
-from server.recordings.transcription.models import Transcript, Utterance
-from server.recordings.transcription.names import apply_correction
 from server.recordings.transcription.transcript import display_lines, transcript_digest
-
-ROSTER = ["Lường Thị Sen", "Vi Thị Duyên", "Lò Văn Hoà"]
-
-
-def transcript(*said: str) -> Transcript:
-    same = {"track": "t", "person": "p01", "name": ROSTER[0], "item": None, "sure": [], "to_ms": 9}
-    made = [Utterance(id=n, from_ms=n, text=text, **same) for n, text in enumerate(said)]
-    return Transcript(roster=ROSTER, utterances=made)
-
-
-def mend(text: Transcript, number: int, written: str) -> Transcript:
-    change = {"mended": written, "mended_by": "Thư ký"}
-    return apply_correction(text, text.utterances[number].model_copy(update=change))
+from tests.server.recordings.transcription.transcripts import mend, transcript
 
 
 @pytest.mark.parametrize(

@@ -17,9 +17,8 @@ from server.recordings.recogniser.repeated_decoding import RepeatedDecoding, Tim
 from server.recordings.recogniser.service import TranscriptionService
 from server.recordings.recogniser.voice_activity import detect_speech, has_voice
 from tests.server.recordings.transcription.notebook import Notebook
+from tests.server.recordings.transcription.recognising import BEGIN, catch_up
 from tests.server.recordings.transcription.speaking import SAID, clip, silence, speak, speaking
-
-BEGIN = 1_800_000_000_000
 
 
 @pytest.fixture
@@ -27,14 +26,6 @@ def disk(tmp_path: Path) -> SessionDisk:
     made = SessionDisk(tmp_path, "s1", "s1")
     made.open()
     return made
-
-
-def catch_up(book: Notebook, ears: ModelLoader | None, busy: bool = False) -> None:
-    """By a scribe that has just been started."""
-    scribe = TranscriptionService(book.directory.parent, book, ears, lambda: busy)
-    scribe.poll_jobs()
-    while scribe.transcribe() == 0:
-        pass
 
 
 def test_a_sentence_across_two_segments_comes_once_however_often_the_scribe_dies(

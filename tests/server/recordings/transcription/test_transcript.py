@@ -27,9 +27,9 @@ from server.recordings.transcription.transcript import transcript_digest
 from server.store.accounts import assignments, audit_log
 from server.store.recordings import transcripts
 from server.store.tables import main as main_store
-from tests.server.federation.installations import SESSION, Installation, introduce, ok, until
-from tests.server.recordings.transcription.conftest import Sitting
+from tests.server.recordings.transcription.sitting import Sitting
 from tests.server.recordings.transcription.speaking import SAID, clip, speak
+from tests.support.installations import SESSION, Installation, introduce, ok, until
 from voting.rules import RuleSet, rules_of_log
 
 # Only one step behind: beside other tests, ten would starve it for minutes.

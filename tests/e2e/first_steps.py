@@ -1,0 +1,74 @@
+"""An empty installation, and its first users' browsers."""
+
+import asyncio
+from collections.abc import AsyncIterator
+from contextlib import asynccontextmanager
+from datetime import UTC, datetime
+from pathlib import Path
+
+from playwright.async_api import Browser, Page
+
+from server.accounts.identity.installation import first_administrator_link
+from server.base.keys import Keyring
+from server.config import Config
+from server.store.database import Database
+from server.store.schema import upgrade
+from tests.e2e.eyes import barriers, flaws
+from tests.e2e.screens import NARROWEST, PATIENCE, picture
+from tests.e2e.signing_in import LOCK, UNLOCK
+from tests.support.live_session import application, settings
+from tests.support.stack import ROOT
+
+DESK = {"width": 1280, "height": 800}
+PASSWORD = "hoa ban trắng 1954"
+
+
+@asynccontextmanager
+async def empty(folder: Path, **env: str) -> AsyncIterator[tuple[str, str]]:
+    """The address of a new installation, and the one-time link's own part."""
+    config = Config.load(settings(folder, CHIBO_WEB_DIST=str(ROOT / "web/dist"), **env))
+    database = Database(config.database_url)
+    await asyncio.to_thread(upgrade, database)
+    async with application(config) as address:
+        keys = Keyring.open(config.keys_dir)
+        link = await database.write(first_administrator_link, config, keys, datetime.now(UTC))
+        database.close()
+        assert link is not None
+        yield f"http://localhost:{address.rsplit(':', 1)[1]}", link.partition("/mot-lan")[2]
+
+
+async def enter(browser: Browser, origin: str, link: str, name: str, phone: str) -> Page:
+    """Follows the link, sets the password and signs in with the lock of the own machine."""
+    page = await browser.new_page(viewport=DESK)
+    page.set_default_timeout(PATIENCE)
+    device = await page.context.new_cdp_session(page)
+    await device.send("WebAuthn.enable")
+    await device.send("WebAuthn.addVirtualAuthenticator", {"options": LOCK})
+    await page.goto(f"{origin}/mot-lan{link}")
+    if "dau-tien" in link:
+        await page.get_by_label("Họ và tên").fill(name)
+        await page.get_by_label("Số điện thoại").fill(phone)
+    await page.get_by_label("Mật khẩu mới", exact=True).fill(PASSWORD)
+    await page.get_by_label("Nhập lại").fill(PASSWORD)
+    await page.get_by_role("button", name="Lưu mật khẩu").click()
+    await page.get_by_role("link", name="Đăng nhập").click()
+    await page.get_by_label("Số điện thoại").fill(phone)
+    await page.get_by_label("Mật khẩu", exact=True).fill(PASSWORD)
+    await page.get_by_role("button", name="Đăng nhập").click()
+    await page.get_by_role("button", name=UNLOCK).click()
+    return page
+
+
+async def press(page: Page, *names: str) -> None:
+    for name in names:
+        button = page.get_by_role("button", name=name, exact=True)
+        await button.or_(page.get_by_role("link", name=name, exact=True)).first.click()
+
+
+async def well_made(page: Page, name: str) -> None:
+    """On a narrow phone and on a desk."""
+    for size in (NARROWEST, DESK):
+        await page.set_viewport_size(size)
+        await picture(page, f"{name}-{size['width']}")
+        assert await flaws(page) == []
+    assert await barriers(page) == []

@@ -1,0 +1,33 @@
+"""Attaches a paper to the demo's session and finds it on a page."""
+
+from playwright.async_api import Locator, expect
+
+from server.demo.headless import HeadlessMember
+from tests.e2e.screens import Screen
+from tests.server.documents.papers.report import report_pdf
+from tests.support.drive import PATIENCE
+
+NAME = "Báo cáo tháng 11"
+
+
+def paper(screen: Screen) -> Locator:
+    return screen.page.get_by_role("document", name=NAME)
+
+
+async def marks(screen: Screen, words: str) -> None:
+    marked = paper(screen).locator("[aria-current]")
+    await expect(marked).to_contain_text(words)
+    await expect(marked).to_be_in_viewport()
+
+
+async def attach_report(chair: HeadlessMember) -> str:
+    """To the first item."""
+    answer = await chair.account.http.post(
+        f"/api/sessions/{chair.session_id}/documents",
+        files={"file": (f"{NAME}.pdf", report_pdf(), "application/pdf")},
+        data={"late_reason": "Vừa viết xong.", "item_id": chair.view["items"][0]["item"]["id"]},
+        headers={"x-csrf": chair.account.me["csrf"]},
+    )
+    answer.raise_for_status()
+    await chair.until(lambda view: view["documents"][-1]["name"] == NAME, PATIENCE)
+    return str(chair.view["documents"][-1]["id"])

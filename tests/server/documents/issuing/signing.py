@@ -1,0 +1,53 @@
+"""Steps of signing a document, and what is then said about its signatures."""
+
+from pyhanko.pdf_utils import generic
+
+from server.oversight.desk.indexing import Indexer
+from server.oversight.verdict.verdict import INITIAL_BUDGET, verify_received_report
+from server.recordings.models import Verdict
+from server.store.federation import peers
+from tests.server.documents.issuing.office import ISSUED, PASSWORD, Person, later
+from tests.support.installations import SESSION, officers_board
+
+
+async def passes(leader: Person, name: str, person: str):
+    return await leader("POST", f"{ISSUED}/{name}/1/pass", json={"person": person})
+
+
+async def shown_to(who: Person) -> list[dict[str, str]]:
+    documents = (await who.documents()).values()
+    mine = [one for one in documents if one["versions"] and one["versions"][0]["mine"]]
+    return [{"name": one["name"], "sha256": one["versions"][0]["sha256"]} for one in mine] + [
+        {"name": one["name"], "sha256": one["draft_sha256"]}
+        for one in documents
+        if one["draft_sha256"]
+    ]
+
+
+async def signs(who: Person, shown: list[dict[str, str]], secret: str = PASSWORD):
+    body = {"documents": shown, "way": "server", "secret": secret}
+    return await who("POST", f"/api/sessions/{SESSION}/signatures", json=body)
+
+
+def another_page(writer) -> None:
+    page = writer.find_page_for_modification(0)[0].get_object()
+    page["/Contents"] = writer.add_object(generic.StreamObject(stream_data=b"0 0 99 99 re f"))
+    writer.update_container(page)
+
+
+def code(answer) -> str:
+    return answer.json()["code"]
+
+
+async def headline(committee, days: int) -> tuple[Verdict, list[str]]:
+    """The verdict in so many days, and what the officer's tasks then say of signatures."""
+    services = later(committee, days=days)
+    await Indexer(services).index()
+    row = await services.database.read(peers.received, SESSION)
+    board = await officers_board(services)
+    tasks = [one.signatures for one in (*board.waiting, *board.unsigned)]
+    return await verify_received_report(services, row, services.clock(), INITIAL_BUDGET), tasks
+
+
+def said(verdict: Verdict, level: str) -> str:
+    return " ".join(one["sentence"] for one in verdict.checks if one["level"] == level)

@@ -1,0 +1,23 @@
+"""Answers a returned report with an addendum."""
+
+from typing import Any
+
+from server.session.log import events as e
+from tests.support.installations import SESSION, Installation
+
+DOSSIER = f"/api/officer/sessions/{SESSION}"
+NOTE = "Thiếu phần giao việc cho đồng chí phụ trách"
+TEXT = "Giao đồng chí Đảng viên 03 rà soát danh sách, xong trước ngày 20."
+
+
+async def corrected(cell_side: Installation) -> None:
+    """The secretary writes the addendum, at the end of the log as it now is."""
+    entries = await cell_side.events("report-reviewed")
+    review = entries[-1].event
+    text = e.ReportCorrected(2, review.sha256, TEXT)
+
+    def decided(state: Any, _now: Any) -> list[Any]:
+        return [text]
+
+    log = cell_side.services.session.log
+    await log.append(SESSION, "p03", "command-of-it", cell_side.services.clock(), decided)

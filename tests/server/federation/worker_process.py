@@ -1,0 +1,34 @@
+"""Starts and ends `chibo worker` as a process."""
+
+import asyncio
+import os
+import sys
+
+from tests.support.installations import Installation
+
+START_SECONDS = 90  # a guard: a process that starts beside many others
+
+
+async def started(
+    installation: Installation, role: str = "worker", **more: str
+) -> asyncio.subprocess.Process:
+    config = installation.config
+    env = os.environ | {
+        "CHIBO_DATA": str(config.data_dir),
+        "CHIBO_PORT": str(config.port),
+        "CHIBO_PUBLIC_URL": config.public_url,
+        "LIVEKIT_API_KEY": "key",
+        "LIVEKIT_API_SECRET": "s" * 40,
+        "CHIBO_SERVICE_KEY": "r" * 40,
+        **more,
+    }
+    return await asyncio.create_subprocess_exec(
+        sys.executable, "-m", "server.cli", role, env=env, stderr=asyncio.subprocess.DEVNULL
+    )
+
+
+async def ended(process: asyncio.subprocess.Process | None) -> None:
+    """Gone, and waited for while the event loop lives: else a later test is told of it."""
+    if process is not None and process.returncode is None:
+        process.kill()
+        await process.wait()

@@ -1,0 +1,10 @@
+"""A closed session that assigned tasks."""
+
+from tests.server.meeting.convening.sessions import hold
+from tests.support.convening import Cell
+
+
+async def with_tasks(cell: Cell) -> str:
+    """Member 3 has the tasks A and B, due in January. Returns the session that gave them."""
+    tasks = [("give-task", {"person": "p04", "text": x, "due": "2027-01-31"}) for x in "AB"]
+    return (await hold(cell, 1, *tasks, ("petition", {"text": "Sửa cầu"}))).session

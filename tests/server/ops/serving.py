@@ -1,0 +1,26 @@
+"""Starts `chibo serve` as a process."""
+
+import os
+import subprocess
+import sys
+from pathlib import Path
+
+from tests.support.ports import free_port
+
+ROOT = Path(__file__).parents[3]
+SOON = 40.0  # seconds; a guard for busy machines. Nothing here waits for a start to time out
+
+
+def serve(folder: Path, **settings: str) -> subprocess.Popen[str]:
+    names = ("CHIBO_PORT", "CHIBO_MEDIA_PORT", "CHIBO_MEDIA_TCP_PORT", "CHIBO_MEDIA_UDP_PORT")
+    kept = {k: v for k, v in os.environ.items() if not k.startswith(("CHIBO_", "LIVEKIT_"))}
+    env = kept | {name: str(free_port()) for name in names}
+    env |= {"CHIBO_MEDIA_WORKERS": "1", "CHIBO_SETTINGS": ""}  # not this machine's own
+    return subprocess.Popen(
+        [sys.executable, "-m", "server.cli", "serve"],
+        cwd=ROOT,
+        env=env | {"CHIBO_DATA": str(folder / "data")} | settings,
+        stdout=subprocess.PIPE,
+        stderr=(folder / "log").open("w"),
+        text=True,
+    )

@@ -1,0 +1,11 @@
+"""Sends a recording's key to the committee."""
+
+from server.store.federation import outbox, peers
+from tests.support.installations import Installation, send_once
+
+
+async def escorted(cell: Installation) -> None:
+    """As a new worker does, after any backoff has passed."""
+    (committee,) = await cell.services.database.read(peers.committees)
+    await cell.services.database.write(outbox.end_backoff, committee.id, cell.services.clock())
+    await send_once(cell.services, "audit_key", "session_key")

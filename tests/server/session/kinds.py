@@ -1,0 +1,18 @@
+"""A vote by show of hands, reported from the room."""
+
+from server.documents.render.html import render_html
+from server.documents.reports.report import report_document
+from server.session.law.replay import find_breaches
+from server.session.minutes.facts import fold_ended_log
+from tests.support.evidence import faults
+from tests.support.meeting import Meeting
+
+YES = {"p01": "approve", "p02": "approve", "p03": "approve"}
+
+
+def reported(m: Meeting) -> str:
+    """The report of an ended session, in which law and verifier find nothing."""
+    log = [entry.logged() for entry in m.entries]
+    assert faults(m.entries) == []
+    assert list(find_breaches("s1", log)) == []
+    return render_html(report_document(fold_ended_log("s1", log).ended)).decode()

@@ -1,0 +1,9 @@
+"""Replays a log through the session law."""
+
+from server.session.law.replay import replay_findings
+from tests.support.evidence import lines
+from tests.support.meeting import Meeting
+
+
+def judged(m: Meeting) -> list[tuple[str, str]]:
+    return [(one.level, one.sentence) for one in replay_findings(lines(m.entries))]

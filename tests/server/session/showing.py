@@ -1,0 +1,7 @@
+"""An attachment that the chair can show."""
+
+from server.session.log import events as e
+
+REPORT = e.DocumentLine(
+    id="d1", item_id="i1", name="Báo cáo", pages=3, size=9, sha256="0" * 64, uploaded_at=""
+)

@@ -1,0 +1,87 @@
+"""Sessions for the verdict's three answers, and those answers."""
+
+from collections.abc import Iterable, Mapping
+from dataclasses import replace
+from typing import Any
+
+from server.session.law.replay import replay_findings
+from server.verify.answering import answer
+from server.verify.answers import Answer, Answers, Ground, Outside, Statement
+from server.verify.chain import read_log
+from server.verify.findings import Finding, Findings
+from server.verify.session import read_session
+from tests.support.evidence import lines
+from tests.support.hall import people
+from tests.support.meeting import START, Meeting, convened
+
+ALL = people(1, 7)
+YES, NO = "approve", "disapprove"
+ASKED = Outside(asked=True)
+
+
+def manifest(seen: Iterable[str] = (), heard: Iterable[str] = ()) -> list[dict[str, Any]]:
+    span = {"start_utc_ms": START.timestamp() * 1000 - 600_000, "duration_ms": 600_000}
+    tracks = [(one, {"kind": "video", "source": "camera"}) for one in seen]
+    tracks += [(one, {"kind": "audio", "source": "microphone"}) for one in heard]
+    return [
+        {"type": "segment", "participant": f"{one}.1", **track, **span} for one, track in tracks
+    ]
+
+
+def answers(
+    m: Meeting,
+    outside: Outside | None = ASKED,
+    recording: list[dict[str, Any]] | None = None,
+    more: Iterable[Finding] = (),
+) -> Answers:
+    findings, data = Findings(), lines(m.entries)
+    log = read_log(data.splitlines(), findings)
+    read_session(log, findings)
+    found = [*findings.found, *replay_findings(data), *more]
+    return answer(log, found, outside, manifest(ALL, ALL) if recording is None else recording)
+
+
+def confirmed(*who: str, way: Any = "device") -> Outside:
+    return Outside(statements=dict.fromkeys(who, Statement("confirmed", way)), asked=True)
+
+
+def said(one: Answer, code: str) -> Ground:
+    (ground,) = (ground for ground in one.grounds if ground.code == code)
+    return ground
+
+
+def seven(in_room: Iterable[str] = (), hindered: int = 7, **settings: Any) -> Meeting:
+    """Seven voters at the vote on m1. The last `hindered` are said to be unable to meet."""
+    first = convened(official=7, probationary=0, **settings)
+    roster = [
+        replace(row, circumstance="none") if n < 7 - hindered else row
+        for n, row in enumerate(first.roster)
+    ]
+    claim = replace(first.eligibility, cannot_meet=hindered)
+    m = Meeting(replace(first, roster=tuple(roster), eligibility=claim))
+    remote = [one for one in ALL if one not in in_room]
+    m.gather(*remote).open().give("p01", "start-roll-call")
+    for person in remote:
+        m.check_in(person)
+    for person in in_room:
+        m.give("p03", "mark-in-room", person=person)
+    return m.give("p01", "finish-roll-call").to_items().to_vote()
+
+
+def split(yes: int, of: int = 7) -> dict[str, str]:
+    return {one: YES if n < yes else NO for n, one in enumerate(ALL[:of])}
+
+
+def cast(m: Meeting, choices: Mapping[str, str], on: str = "m1") -> Meeting:
+    for person, choice in choices.items():
+        m.cast(person, choice, on)
+    return m
+
+
+def announced(m: Meeting, motion: str = "m1") -> Meeting:
+    m.give("p01", "close-vote", motion=motion, despite_disconnected=True)
+    return m.give("p01", "announce", motion=motion).to_close()
+
+
+def repeated(m: Meeting, choices: Mapping[str, str]) -> Meeting:
+    return announced(cast(m.give("p01", "repeat-vote", motion="m1"), choices, "m2"), "m2")

@@ -1,0 +1,96 @@
+"""An export with every kind of evidence, and ways to alter it."""
+
+import hashlib
+import json
+from functools import cache
+from pathlib import Path
+from typing import Any
+
+from server.base.times import to_text
+from server.documents.reports.bundle import build_signed_report, pack_report
+from server.federation.protocol import statements
+from server.session.log import events as e
+from server.session.log.chain import Entry
+from server.verify.command import verify
+from tests.server.verify.exports import COMMITTEE, RECORDER, SEAL, stated, written
+from tests.support.evidence import forged
+from tests.support.meeting import Meeting, convened
+from voting.signing import canonical_bytes
+
+Data = dict[str, Any]
+
+
+def manifest_heads() -> list[str]:
+    """The chain of the recording that `written` lays down."""
+    heads, prev = [], "0" * 64
+    for n, kind in enumerate(("begin", "segment", "segment")):
+        record: Data = {"seq": n, "prev": prev, "type": kind}
+        if kind == "segment":
+            record["file"] = f"segments/{n}.webm"
+            record["sha256"] = hashlib.sha256(f"media {n}".encode()).hexdigest()
+        prev = hashlib.sha256(json.dumps(record).encode()).hexdigest()
+        heads.append(prev)
+    return heads
+
+
+@cache
+def whole() -> tuple[list[Entry], bytes]:
+    """The log and the sealed report of a session with everything in it."""
+    m = Meeting(convened(official=5, seal=SEAL)).gather().open().roll_call().to_items().to_vote()
+    heads = manifest_heads()
+    point = {"manifest_seq": 3, "manifest_head": heads[2], "nonce": "", "tracks": 1}
+    point |= {"segments": 1, "bytes": 7, "key_id": RECORDER.key_id}
+    digest = hashlib.sha256(stated(heads[2])).hexdigest()
+    m.append([e.Checkpointed(hash=digest, **point)], e.RECORDER)
+    m.voted(p01="approve", p02="approve", p03="approve", p04="disapprove").to_close()
+    package = build_signed_report("s1", m.entries, SEAL)
+    sealed = e.ReportSealed(package.sha256, (), package.key_id, package.signature)
+    m.append([sealed], e.SYSTEM)
+    head = (m.state.seq, m.state.head)
+    said = statements.countersignature("s1", *head, m.now)
+    by_upper = (COMMITTEE.key_id, COMMITTEE.sign(said))
+    m.append([e.HeadWitnessed(*head, to_text(m.now), *by_upper)], e.UPPER)
+    name = "Đảng ủy xã Thử"
+    receipt = statements.receipt("s1", package.sha256, "BN 0001", name, m.now)
+    signed = (COMMITTEE.key_id, COMMITTEE.sign(receipt))
+    got = e.ReportReceived(name, "BN 0001", to_text(m.now), package.sha256, *signed)
+    m.append([got], e.UPPER)
+    end = {"head": heads[2], "segments": 2, "duration_ms": 2000, "bytes": 14}
+    m.append([e.RecordingFinished(**end)], e.RECORDER)
+    return m.entries, pack_report(package, SEAL.public.spki)
+
+
+def line_of(kind: str) -> int:
+    return next(one.seq for one in whole()[0] if one.type == kind)
+
+
+def lay(folder: Path, entries: list[Entry]) -> Path:
+    written(folder, entries)
+    (folder / "report.zip").write_bytes(whole()[1])
+    return folder
+
+
+def broken(path: Path) -> list[str]:
+    return [one.sentence for one in verify(path).found if one.level == "broken"]
+
+
+def rows(evidence: Path) -> list[Data]:
+    return [json.loads(line) for line in (evidence / "log.jsonl").read_bytes().splitlines()]
+
+
+def put(evidence: Path, changed: list[Data]) -> None:
+    data = b"".join(canonical_bytes(row) + b"\n" for row in changed)
+    (evidence / "log.jsonl").write_bytes(data)
+
+
+def altered(tmp_path: Path) -> Path:
+    """An export in which somebody without any key wrote other words after the last ballot."""
+
+    def change(old: Entry, data: dict[str, Any]) -> bool:
+        if old.type == "concluded":
+            data["text"] = "Nhất trí cho đồng chí thủ quỹ giữ toàn bộ tiền"
+        return old.type not in ("head-witnessed", "report-received", "report-sealed")
+
+    path = lay(tmp_path, forged(whole()[0], change))
+    (path / "report.zip").unlink()
+    return path

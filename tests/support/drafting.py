@@ -1,0 +1,104 @@
+"""A session whose second item has a draft resolution."""
+
+from dataclasses import asdict, replace
+from typing import Any
+
+from server.session.law.drafts import circulate
+from server.session.log.resolution import DraftTask, Part, ResolutionText, with_part
+from tests.support.hall import Hall
+from tests.support.meeting import Meeting, meeting
+
+LEVY = "Mỗi đảng viên góp 500.000 đồng làm đường ống."
+LABOUR = "Mỗi đảng viên góp 2 ngày công làm đường ống."
+TEXT = ResolutionText(
+    "Nghị quyết tháng 12",
+    (
+        Part("pipe", "point", "Lắp xong 400 m ống nước cho khu Nà Lúa."),
+        Part("levy", "point", LEVY),
+        Part("canal", "point", "Sửa xong mương đầu bản. Giao đồng chí Đảng viên 05 phụ trách."),
+    ),
+    (
+        DraftTask("t-pipe", "p04", "Mua ống nước", "2026-12-20"),
+        DraftTask("t-youth", None, "Chi đoàn dọn vệ sinh hằng tuần", None),
+    ),
+)
+
+
+def circulated(text: ResolutionText = TEXT, **settings: Any) -> Meeting:
+    m = meeting(**settings)
+    m.append(circulate(m.state, "p01", "i2", text), "p01")
+    return m
+
+
+def at_draft(text: ResolutionText = TEXT, **settings: Any) -> Meeting:
+    """Everybody here, item 2 current, version 1 of its draft."""
+    return circulated(text, **settings).gather().open().roll_call().to_items().to_vote()
+
+
+def current(m: Meeting) -> ResolutionText:
+    return m.state.drafts["i2"].current.text
+
+
+def words(m: Meeting, part: str) -> str | None:
+    found = current(m).part(part)
+    return found and found.text
+
+
+def holds(m: Meeting) -> None:
+    """Verifier, replay and naive count all find the log as it was written."""
+    Hall.holds(m)
+
+
+def seen(m: Meeting) -> dict[str, Any]:
+    """What a command says of the version on the sender's screen."""
+    return {"item": "i2", "version": m.state.drafts["i2"].current.number}
+
+
+def edited(m: Meeting, part: str, words: str) -> dict[str, Any]:
+    """The body of `edit-draft` that gives one point these words."""
+    return {**seen(m), "text": asdict(with_part(current(m), Part(part, "point", words)))}
+
+
+def with_task(m: Meeting, **change: Any) -> dict[str, Any]:
+    task = replace(TEXT.tasks[0], **change)
+    return {**seen(m), "text": asdict(replace(current(m), tasks=(task,)))}
+
+
+def amend(m: Meeting, person: str = "p04", part: str = "levy", text: str = LABOUR) -> Meeting:
+    return m.give(person, "propose-amendment", **seen(m), action="change", part=part, text=text)
+
+
+def decide(m: Meeting, passes: bool) -> Meeting:
+    """The open vote gets three of five ballots or none, and is announced."""
+    assert m.state.pending
+    motion = m.state.pending.id
+    for person in ("p01", "p02", "p03"):
+        m.cast(person, "approve" if passes else "disapprove", motion)
+    return m.give("p01", "close-vote", motion=motion).give("p01", "announce", motion=motion)
+
+
+def adopt(m: Meeting) -> Meeting:
+    return decide(m.give("p01", "put-draft", **seen(m)), passes=True)
+
+
+def debated() -> Meeting:
+    """Every kind of entry about a draft, up to its adoption as version 6."""
+    m = circulated()
+    m.append(circulate(m.state, "p01", "i1", replace(TEXT, title="Gửi nhầm")), "p01")
+    m.append(circulate(m.state, "p01", "i1", None), "p01")
+    m.gather().open().roll_call().to_items().to_vote()
+    amend(m, "p05", "pipe", "Lắp xong 300 m ống nước.").give(
+        "p03", "take-amendment", amendment="a1"
+    )
+    m.give("p01", "restore-part", **seen(m), part="pipe")
+    m.give("p06", "propose-amendment", **seen(m), action="add", part="canal", text="Trồng cây.")
+    m.give("p06", "withdraw-amendment", amendment="a2")
+    decide(amend(m).give("p01", "put-amendment", amendment="a3"), passes=True)
+    decide(m.give("p01", "put-point", **seen(m), part="canal"), passes=False)
+    m.give(
+        "p03",
+        "edit-draft",
+        **edited(m, "visit", "Thăm hộ nghèo:\n- Bản trên;\n- Bản dưới."),
+        asked_by="p02",
+    )
+    return adopt(m)

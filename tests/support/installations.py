@@ -1,0 +1,314 @@
+"""Real installations on this machine: application over HTTP, database, keys, worker."""
+
+import asyncio
+import contextlib
+import secrets
+from collections.abc import AsyncIterator
+from dataclasses import dataclass, field
+from datetime import UTC, datetime, timedelta
+from pathlib import Path
+from typing import Any
+
+import httpx
+import uvicorn
+from sqlalchemy import select
+
+from server.app import create_app
+from server.base.keys import Keyring, new_id, token_hash
+from server.base.times import from_text
+from server.config import Config
+from server.federation.cell.app_client import AppClient
+from server.federation.outbox import Outbox
+from server.federation.protocol.client import PeerClient
+from server.federation.protocol.models import CellBoard
+from server.http.peer_signatures import signed_headers
+from server.http.routing import Route, Who
+from server.http.services import Services
+from server.outbox_kinds import lanes
+from server.oversight.portal.live_board import current_board
+from server.session.log.state import State
+from server.store.core import CoreServices
+from server.store.database import Connection
+from server.store.documents.reports import unreported
+from server.store.federation import peers as store
+from server.store.inserting import insert_if_absent
+from server.store.meeting import events as event_store
+from server.store.tables.federation import followed, followed_header, key_directory
+from server.store.tables.federation import peer as peer_table
+from server.store.tables.main import account, cell, role, session, sign_in
+from server.worker import Worker
+from tests.support.databases import with_schema
+from tests.support.meeting import Meeting, convened
+from tests.support.ports import free_port
+from voting.signing import to_base64url
+
+SESSION = "s1"  # the id that meetings of the session tests have
+AN_HOUR_AGO = datetime.now(UTC) - timedelta(hours=1)  # one for all: two meetings begin alike
+
+
+@dataclass
+class Installation:
+    """One installation. `stop` and `start` keep its data and address."""
+
+    config: Config
+    port: int
+    services: Services | None = None
+    _server: uvicorn.Server | None = None
+    _task: asyncio.Task[None] | None = None
+    tokens: dict[str, str] = field(default_factory=dict)
+    env: dict[str, str] = field(default_factory=dict)
+
+    @classmethod
+    def prepare(cls, folder: Path, kind: str, name: str, keep_id: str = "") -> "Installation":
+        port = free_port()
+        env = {
+            "CHIBO_DATA": str(folder),
+            "CHIBO_KIND": kind,
+            "CHIBO_NAME": name,
+            "CHIBO_PORT": str(port),
+            "CHIBO_PUBLIC_URL": f"http://127.0.0.1:{port}",
+            "CHIBO_MEDIA_PORT": str(port + 1),  # nobody's: not an engine that runs on this machine
+            "LIVEKIT_API_KEY": "key",
+            "LIVEKIT_API_SECRET": "s" * 40,
+            "CHIBO_SERVICE_KEY": "r" * 40,
+        }
+        config = Config.load(env)
+        Keyring.open(config.keys_dir)
+        if keep_id:
+            (config.keys_dir / "installation.id").write_text(keep_id, "ascii")
+        with_schema(config.database_url)
+        return cls(config, port, env=env)
+
+    @property
+    def url(self) -> str:
+        return self.config.public_url
+
+    async def start(self) -> None:
+        app = create_app(self.config)
+        self.services = app.state.services
+        self._server = uvicorn.Server(
+            uvicorn.Config(app, host="127.0.0.1", port=self.port, log_config=None, lifespan="on")
+        )
+        self._server.install_signal_handlers = lambda: None  # type: ignore[attr-defined]
+        self._task = asyncio.create_task(self._server.serve())
+        server = self._server
+
+        async def started() -> bool:
+            return server.started
+
+        await until(started)
+
+    async def stop(self) -> None:
+        assert self._server
+        assert self._task
+        self._server.should_exit = True
+        await self._task
+
+    async def officer(self, name: str = "officer") -> httpx.AsyncClient:
+        """A client signed in as somebody with that role, second factor just given."""
+        assert self.services
+        token, now = secrets.token_urlsafe(32), datetime.now(UTC)
+        ids = {"account": new_id(), "sign_in": new_id()}
+
+        def write(conn: Connection) -> None:
+            phone = f"09{secrets.randbelow(10**8):08d}"
+            person = {"id": ids["account"], "phone": phone, "name": name, "created_at": now}
+            conn.execute(account.insert().values(**person))
+            held = {"id": new_id(), "account_id": ids["account"], "role": name, "granted_at": now}
+            conn.execute(role.insert().values(**held))
+            times = dict.fromkeys(("created_at", "last_seen_at", "factor_at", "stepped_up_at"), now)
+            conn.execute(
+                sign_in.insert().values(
+                    id=ids["sign_in"],
+                    account_id=ids["account"],
+                    token_hash=token_hash(token),
+                    device="test",
+                    expires_at=now + timedelta(hours=1),
+                    **times,
+                )
+            )
+
+        await self.services.database.write(write)
+        csrf = self.services.keys.mac("csrf", ids["sign_in"].encode())
+        return httpx.AsyncClient(
+            base_url=self.url,
+            cookies={"chibo": token},
+            headers={"origin": self.url, "x-csrf": csrf},
+            timeout=120,  # checking a signature starts a process, which is slow on a busy machine
+        )
+
+    async def hold(self, meeting: Meeting) -> None:
+        """Puts the log of a meeting, as far as it has come, into the database."""
+        assert self.services
+        known = await self.services.database.read(event_store.head, meeting.session_id)
+        lines = meeting.entries[known[0] if known else 0 :]
+        state: State = meeting.state
+
+        def write(conn: Connection) -> None:
+            if known is None:
+                when = from_text(state.convened.starts_at)
+                named = {"id": state.convened.cell_id, "name": state.convened.cell_name}
+                insert_if_absent(conn, cell, {**named, "created_at": when})
+                row = {"id": state.session, "cell_id": named["id"], "title": state.convened.title}
+                more = {"starts_at": when, "mode": "hybrid", "stage": "convened"}
+                conn.execute(session.insert().values(**row, **more, created_at=when))
+            stage = state.stage.value
+            event_store.append(conn, state.session, lines, stage, state.opened_at, state.ended_at)
+
+        await self.services.database.write(write)
+
+    async def events(self, kind: str) -> list[Any]:
+        """Events of that type in the session's log, as logged."""
+        assert self.services
+        lines = await self.services.database.read(event_store.entries_after, SESSION, 0)
+        return [line.logged() for line in lines if line.type == kind]
+
+    @contextlib.asynccontextmanager
+    async def worker(self) -> AsyncIterator[Worker]:
+        assert self.services
+        async with Worker(self.services, lambda: 0.0) as worker:
+            yield worker
+
+
+Pair = tuple[Installation, Installation]  # a cell and its committee
+
+
+def meeting_of(cell_side: Installation, **more: Any) -> Meeting:
+    """A meeting convened by that installation for an hour ago, with its seal."""
+    keys = Keyring.open(cell_side.config.keys_dir)
+    return Meeting(convened(seal=keys.seal, starts_at=AN_HOUR_AGO, **more))
+
+
+async def introduce(one: Installation, other: Installation) -> None:
+    """The same end as `enrol`, written straight into both databases."""
+    for here, there in ((one, other), (other, one)):
+        assert here.services
+        key = Keyring.open(there.config.keys_dir)
+        values = {
+            "id": key.installation_id,
+            "name": there.config.name,
+            "kind": there.config.installation_kind,
+            "url": there.url,
+            "spki": to_base64url(key.seal.public.spki),
+            "key_id": key.seal.key_id,
+            "enrolled_at": datetime.now(UTC),
+            "confirmed_at": datetime.now(UTC),
+        }
+        await here.services.database.write(store.put_peer, values)
+
+
+async def enrol(one: Installation, other: Installation) -> None:
+    """Both administrators: code, address, fingerprints compared, confirmed."""
+    here, there = await one.officer("administrator"), await other.officer("administrator")
+    async with here, there:
+        code = ok(await there.post("/api/admin/peers/code"))["code"]
+        peer = ok(await here.post("/api/admin/peers", json={"url": other.url, "code": code}))
+        theirs = ok(await there.get("/api/admin/peers"))
+        assert peer["fingerprint"] == theirs["ours"]
+        assert theirs["peers"][0]["fingerprint"] == ok(await here.get("/api/admin/peers"))["ours"]
+        ok(await confirm(here, peer))
+        ok(await confirm(there, theirs["peers"][0]))
+
+
+async def pair_committees(lower: Installation, upper: Installation, body_id: str = "") -> str:
+    """`lower` reports to `upper` for that body, or for a new one. Returns the body's id."""
+    here, there = await lower.officer("administrator"), await upper.officer("administrator")
+    async with here, there:
+        code = ok(await there.post("/api/admin/peers/code", params={"body": body_id}))["code"]
+        peer = ok(await here.post("/api/admin/peers", json={"url": upper.url, "code": code}))
+        ok(await confirm(here, peer))
+        joined = ok(await there.get("/api/admin/peers"))["peers"][-1]
+        return str(ok(await confirm(there, joined))["body_id"])
+
+
+def pair_for(conn: Connection, route: Route) -> None:
+    """Makes every peer one of the kind that may call this route."""
+    kinds = {Who.LOWER_COMMITTEE: "lower_committee", Who.WITNESS: "committee"}
+    conn.execute(peer_table.update().values(kind=kinds.get(route.who, "cell")))
+
+
+async def confirm(administrator: httpx.AsyncClient, peer: Any) -> httpx.Response:
+    """They have compared the fingerprint that they see."""
+    path = f"/api/admin/peers/{peer['id']}/confirm"
+    return await administrator.post(path, json={"fingerprint": peer["fingerprint"]})
+
+
+async def review(officer: httpx.AsyncClient, accept: bool, note: str = "") -> httpx.Response:
+    """An officer opens the dossier, and decides about the report that they see."""
+    path = f"/api/officer/sessions/{SESSION}"
+    body = {"sha256": ok(await officer.get(path))["sha256"], "accept": accept, "note": note}
+    return await officer.post(f"{path}/review", json=body)
+
+
+async def as_it_ran(committee: Installation, m: Meeting) -> None:
+    """The committee's own account, as if its clock had run with the meeting's."""
+
+    def write(conn: Connection) -> None:
+        for line in m.entries:
+            for table in (followed_header, key_directory):
+                same = table.c.seq == line.seq
+                conn.execute(table.update().where(same).values(told_at=from_text(line.time)))
+            if line.type == "recording-finished":
+                status = conn.execute(select(followed.c.status)).scalar_one_or_none() or {}
+                status |= {"recorded": {**status.get("recorded", {}), "at": line.time}}
+                if "head" in status["recorded"]:
+                    conn.execute(followed.update().values(status=status))
+
+    await committee.services.database.write(write)
+
+
+def ok(answer: httpx.Response) -> Any:
+    assert answer.is_success, answer.text
+    return answer.json()
+
+
+async def until(check: Any, seconds: float = 40) -> Any:
+    """The first true answer of an asynchronous check. Raises TimeoutError."""
+    async with asyncio.timeout(seconds):
+        while True:
+            if found := await check():
+                return found
+            await asyncio.sleep(0.02)
+
+
+async def signed_post(
+    sender: Installation, receiver: Installation, path: str, body: bytes, **change: str
+) -> httpx.Response:
+    """A signed request as the sender's worker makes it, with headers changed as told."""
+    keys = Keyring.open(sender.config.keys_dir)
+    to = Keyring.open(receiver.config.keys_dir).installation_id
+    headers = signed_headers(keys, to, "POST", path, body, datetime.now(UTC)) | change
+    async with httpx.AsyncClient() as http:
+        return await http.post(receiver.url + path, content=body, headers=headers)
+
+
+async def send_once(services: CoreServices, *names: str) -> None:
+    """One pass of a new worker's outbox over the kinds with these names."""
+    app = AppClient(services.config, services.keys)
+    async with PeerClient(services.keys, lambda: datetime.now(UTC)) as client:
+        every = {one.name: one for lane in lanes(services, client, app).values() for one in lane}
+        await Outbox(services, client, lambda: 0.0, [every[name] for name in names]).send_due()
+    await app.close()
+
+
+async def report_delivered(cell_side: Installation) -> None:
+    """Runs a worker until the report is acknowledged."""
+
+    async def acknowledged() -> bool:
+        return not await cell_side.services.database.read(unreported)
+
+    async with cell_side.worker():
+        await until(acknowledged)
+
+
+async def officers_board(services: Services) -> CellBoard:
+    """As a new officer of the installation's own body sees it."""
+    account_id, now = new_id(), datetime.now(UTC)
+
+    def write(conn: Connection) -> None:
+        conn.execute(account.insert().values(id=account_id, phone=account_id[:15], created_at=now))
+        held = {"id": account_id, "account_id": account_id, "role": "officer", "granted_at": now}
+        conn.execute(role.insert().values(**held))
+
+    await services.database.write(write)
+    return await current_board(services, account_id)

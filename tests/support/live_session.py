@@ -1,0 +1,339 @@
+"""A real installation for tests: a database with a convened session, and the application on it."""
+
+import asyncio
+import contextlib
+import json
+import secrets
+from collections.abc import AsyncIterator, Iterator
+from dataclasses import dataclass, field, replace
+from datetime import UTC, datetime, timedelta
+from pathlib import Path
+from typing import Any
+
+import httpx
+import uvicorn
+from websockets.asyncio.client import ClientConnection, connect
+
+from server.app import build_services, create_app
+from server.app_process import uvicorn_config
+from server.base.keys import token_hash
+from server.base.times import to_text
+from server.config import Config
+from server.http.origin import csrf_token
+from server.http.services import Services
+from server.session.law.checkpoint import Checkpoint
+from server.store.tables.main import account, cell, member, role, session, sign_in, summons
+from tests.support.databases import with_schema
+from tests.support.meeting import convened
+from tests.support.ports import free_port
+from voting.signing import PrivateKey, statement_hash, to_base64url
+
+SERVICE_KEY = "r" * 40
+SESSION = "session1"
+
+
+def settings(folder: Path, database_url: str = "", **more: str) -> dict[str, str]:
+    nowhere = free_port()  # no media engine listens there
+    env = {
+        "CHIBO_DATA": str(folder),
+        "LIVEKIT_API_KEY": "key",
+        "LIVEKIT_API_SECRET": "s" * 40,
+        "CHIBO_SERVICE_KEY": SERVICE_KEY,
+        "LIVEKIT_INTERNAL_URL": f"http://127.0.0.1:{nowhere}",
+    }
+    return env | ({"CHIBO_DATABASE_URL": database_url} if database_url else {}) | more
+
+
+async def settle(config: Config, people: int = 6, **told: Any) -> dict[str, str]:
+    """Schema, people and a convened session; returns each person's sign-in token."""
+    with_schema(config.database_url)
+    services = build_services(config)
+    tokens = {f"p{n:02}": secrets.token_urlsafe(32) for n in range(1, people + 1)}
+    now = datetime.now(UTC)
+    await services.database.write(enter, tokens, now)
+    first = convened(official=people - 1, probationary=1, seal=services.keys.seal, **told)
+    today = now.date()
+    first = replace(
+        first,
+        installation=services.keys.installation_id,
+        starts_at=to_text(now),
+        authorisation=replace(
+            first.authorisation, valid_until=(today + timedelta(days=30)).isoformat()
+        ),
+    )
+    await services.session.convene(SESSION, first, "p01", now)
+    services.database.close()
+    return tokens
+
+
+def enter(
+    conn: Any,
+    tokens: dict[str, str],
+    now: datetime,
+    number: int = 1,
+    first: int = 1,
+    probationary: int = 1,
+) -> None:
+    """A cell with these people signed in, as `convened` lists them, the last ones probationary, and
+    a draft of its session. Its people are numbered from `first` on."""
+    conn.execute(
+        cell.insert().values(id=f"cell{number}", name="Chi bộ", committee="Đảng ủy", created_at=now)
+    )
+    conn.execute(
+        session.insert().values(
+            id=f"session{number}",
+            cell_id=f"cell{number}",
+            title="Sinh hoạt",
+            starts_at=now,
+            place="Trực tuyến",
+            mode="hybrid",
+            stage="draft",
+            created_at=now,
+        )
+    )
+    officials = len(tokens) - probationary
+    for n, (person, token) in enumerate(tokens.items(), first):
+        same = {"name": person, "phone": f"09{n:08}", "created_at": now}
+        conn.execute(account.insert().values(id=f"account{n}", **same))
+        conn.execute(
+            member.insert().values(
+                id=f"member{n}",
+                cell_id=f"cell{number}",
+                account_id=f"account{n}",
+                kind="official" if n < first + officials else "probationary",
+                circumstance="work_far_from_home",
+                **same | {"name": f"Đảng viên {person[1:]}"},
+            )
+        )
+        conn.execute(
+            sign_in.insert().values(
+                id=f"signin{n}",
+                token_hash=token_hash(token),
+                account_id=f"account{n}",
+                created_at=now,
+                last_seen_at=now,
+                expires_at=now + timedelta(days=1),
+                factor_at=now,
+                stepped_up_at=now,
+            )
+        )
+        conn.execute(
+            summons.insert().values(
+                session_id=f"session{number}", member_id=f"member{n}", person=person, sent_at=now
+            )
+        )
+    for n, name in enumerate(("secretary", "deputy")[: len(tokens)], first):
+        conn.execute(
+            role.insert().values(
+                id=f"{name}{number}",
+                account_id=f"account{n}",
+                role=name,
+                cell_id=f"cell{number}",
+                granted_at=now,
+            )
+        )
+
+
+@contextlib.asynccontextmanager
+async def application(config: Config, port: int = 0) -> AsyncIterator[str]:
+    """The application as `chibo app` serves it; gives its address host:port."""
+    app = create_app(config)
+    server = uvicorn.Server(uvicorn_config(app, replace(config, port=port)))
+    task = asyncio.create_task(server.serve())
+    while not server.started:
+        await asyncio.sleep(0.01)
+        if task.done():
+            task.result()
+    port = server.servers[0].sockets[0].getsockname()[1]
+    try:
+        yield f"127.0.0.1:{port}"
+    finally:
+        server.should_exit = True
+        await task
+
+
+@dataclass(kw_only=True)
+class Device:
+    """What a member has signed in with: its key, and what it has seen of the log."""
+
+    id: str  # the member's, in the session
+    token: str
+    address: str
+    csrf: str
+    installation: str
+    session: str = SESSION
+    key: PrivateKey = field(default_factory=PrivateKey.generate)
+    counter: int = 0
+    previous: str | None = None
+    seen: tuple[int, str] = (0, "")
+
+    @property
+    def headers(self) -> dict[str, str]:
+        return {
+            "Cookie": f"chibo={self.token}",
+            "Origin": f"http://{self.address}",
+            "X-CSRF": self.csrf,
+        }
+
+    def check_in(self) -> dict[str, Any]:
+        statement = self._signed("check-in")
+        return {"statement": statement, "signature": self.key.sign(statement)}
+
+    def ballot(self, motion: dict[str, Any], choice: str) -> dict[str, Any]:
+        statement = self._signed(
+            "ballot",
+            motion=motion["id"],
+            motion_hash=motion["hash"],
+            rule_version=motion["rule_version"],
+            choice=choice,
+            previous=self.previous,
+        )
+        self.previous = statement_hash(statement)
+        return {"ballot": statement, "signature": self.key.sign(statement)}
+
+    def _signed(self, purpose: str, **more: Any) -> dict[str, Any]:
+        self.counter += 1
+        return {
+            "purpose": purpose,
+            "installation": self.installation,
+            "session": self.session,
+            "member": self.id,
+            "device": self.key.key_id,
+            "counter": self.counter,
+            "seen_seq": self.seen[0],
+            "seen_head": self.seen[1],
+            **more,
+        }
+
+
+@dataclass(kw_only=True)
+class Person(Device):
+    """A member who asks the application."""
+
+    n: int
+    seal: str  # SPKI of the installation's key
+    http: httpx.AsyncClient
+
+    async def post(self, path: str, body: dict[str, Any]) -> httpx.Response:
+        url = f"http://{self.address}/api/sessions/{SESSION}/{path}"
+        return await self.http.post(url, json=body, headers=self.headers)
+
+    async def give(self, command: str, **body: Any) -> dict[str, Any]:
+        """A command that must be acknowledged."""
+        body.setdefault("command_id", secrets.token_hex(8))
+        response = await self.post(f"commands/{command}", body)
+        assert response.status_code == 200, response.text
+        answer: dict[str, Any] = response.json()
+        return answer
+
+    async def view(self) -> dict[str, Any]:
+        url = f"http://{self.address}/api/sessions/{SESSION}/view"
+        response = await self.http.get(url, headers=self.headers)
+        assert response.status_code == 200, response.text
+        view: dict[str, Any] = response.json()
+        self.seen = (view["head"]["seq"], view["head"]["hash"])
+        return view
+
+    async def sessions(self) -> list[dict[str, Any]]:
+        url = f"http://{self.address}/api/sessions"
+        response = await self.http.get(url, headers=self.headers)
+        assert response.status_code == 200, response.text
+        listed: list[dict[str, Any]] = response.json()["sessions"]
+        return listed
+
+    def live(self, after: tuple[int, str] | None = None) -> Any:
+        query = f"?after={after[0]}&hash={after[1]}" if after else ""
+        return connect(
+            f"ws://{self.address}/api/sessions/{SESSION}/live{query}",
+            additional_headers={"Cookie": f"chibo={self.token}"},
+            origin=f"http://{self.address}",  # type: ignore[arg-type]
+            proxy=None,
+        )
+
+    async def certify(self) -> None:
+        spki = to_base64url(self.key.public.spki)
+        response = await self.post("device-keys", {"spki": spki, "label": "máy thử"})
+        assert response.status_code == 200, response.text
+
+    async def attend(self) -> None:
+        """Checks in, on a device that is certified and has seen the log."""
+        await self.certify()
+        await self.view()
+        await self.give("check-in", **self.check_in())
+
+
+async def heard(socket: ClientConnection, kind: str, patience: float = 40) -> dict[str, Any]:
+    """The next message of that kind."""
+    async with asyncio.timeout(patience):
+        while True:
+            message: dict[str, Any] = json.loads(await socket.recv())
+            if message["kind"] == kind:
+                return message
+
+
+@contextlib.asynccontextmanager
+async def persons(
+    services: Services, tokens: dict[str, str], address: str
+) -> AsyncIterator[dict[str, Person]]:
+    async with httpx.AsyncClient(trust_env=False) as http:
+        yield _persons(services, tokens, address, http)
+
+
+def _persons(
+    services: Services, tokens: dict[str, str], address: str, http: httpx.AsyncClient
+) -> dict[str, Person]:
+    return {
+        person: Person(
+            id=person,
+            token=token,
+            address=address,
+            csrf=csrf_token(services.keys, f"signin{n}"),
+            installation=services.keys.installation_id,
+            n=n,
+            seal=to_base64url(services.keys.seal.public.spki),
+            http=http,
+        )
+        for n, (person, token) in enumerate(tokens.items(), 1)
+    }
+
+
+@contextlib.asynccontextmanager
+async def inhabited(config: Config) -> AsyncIterator[tuple[dict[str, Person], Services]]:
+    """The application on a new installation, and a device for each of its people."""
+    tokens = await settle(config)
+    services = build_services(config)
+    async with application(config) as address, persons(services, tokens, address) as people:
+        yield people, services
+    services.database.close()
+
+
+@contextlib.contextmanager
+def recorder(services: Services) -> Iterator[asyncio.Task[None]]:
+    """Statements of a recorder that has everything on disk, each second."""
+
+    async def speak() -> None:
+        seq = 0
+        while True:
+            seq += 1
+            said = Checkpoint(
+                session_id=SESSION,
+                seq=seq,
+                head="0" * 64,
+                tracks=[],
+                gaps=[],
+                segments=0,
+                bytes=0,
+                disk_free=10**10,
+                state="recording",
+                problem="",
+                checkpoint_nonce="",
+                time_ms=0,
+            )
+            await services.session.record_checkpoint(SESSION, said, "key", datetime.now(UTC))
+            await asyncio.sleep(1)
+
+    task = asyncio.create_task(speak())
+    try:
+        yield task
+    finally:
+        task.cancel()

@@ -1,0 +1,20 @@
+"""The operating manual, for the tests that hold it to the program."""
+
+import re
+from pathlib import Path
+
+ROOT = Path(__file__).parents[2]
+ENGLISH = ROOT / "docs/operating"
+VIETNAMESE = ENGLISH / "vi"
+LANGUAGES = {"en": ENGLISH, "vi": VIETNAMESE}
+CODE_BLOCK = re.compile(r"^ *```\n(.*?)^ *```$", re.M | re.S)
+
+
+def page(language: str, name: str) -> str:
+    return (LANGUAGES[language] / name).read_text("utf-8")
+
+
+def install_commands() -> list[str]:
+    """The commands that install a server, without their `sudo`."""
+    section = page("en", "install.md").partition("\n## Install on a server\n")[2]
+    return [line.removeprefix("sudo ") for line in CODE_BLOCK.findall(section)[0].splitlines()]

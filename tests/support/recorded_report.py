@@ -1,0 +1,92 @@
+"""A recorded session between two installations, and altered copies of its recording."""
+
+import json
+from collections.abc import Callable
+from pathlib import Path
+from typing import Any
+
+from recording import manifest
+from recording.disk import SessionDisk
+from server.session.log import events as e
+from tests.support.installations import SESSION, Installation, Pair, meeting_of
+from tests.support.meeting import Meeting
+from tests.support.recorded import Recorded
+from tests.support.reported import delivered
+
+Record = dict[str, Any]
+
+
+def recorded(
+    cell_side: Installation,
+    *more: tuple[str, int, str, str, float],
+    seal: Callable[[bytes], bytes] | None = None,
+) -> Meeting:
+    """A session with a recording on the cell's disk, whose heads stand in the log."""
+    m = meeting_of(cell_side).gather().open().roll_call().to_items()
+    assert m.state.waiting_at
+    disk = SessionDisk(cell_side.config.recording_dir, SESSION, SESSION)
+    disk.open()
+    made = Recorded(disk, m.state.waiting_at, {}, seal)
+
+    def segment(track: str, index: int, person: str, source: str, after: float) -> None:
+        data = f"{track} {index}".encode() * 50
+        made.media = {"video": data, "audio": data}
+        made.segment(track, index, person, source, after)
+
+    def checkpoint() -> None:
+        point = e.Checkpointed(
+            hash="0" * 64,
+            key_id="recorder",
+            manifest_seq=disk.seq,
+            manifest_head=disk.head,
+            nonce="",
+            tracks=3,
+            segments=disk.segments,
+            bytes=disk.size,
+        )
+        m.append([point], e.RECORDER)
+
+    m.give("p04", "ask-floor")
+    m.item("i1").give("p01", "give-floor", person="p04")
+    segment("TR_cam1", 0, "p01", "camera", 0)
+    segment("TR_mic1", 0, "p01", "microphone", 0)
+    segment("TR_mic4", 0, "p04", "microphone", 20)
+    for one in more:
+        segment(*one)
+    checkpoint()
+    m.give("p01", "end-floor").give("p01", "finish-item", item="i1", conclusion="Nhất trí.")
+    m.item("i2").voted(p01="approve", p02="approve", p03="approve")
+    segment("TR_mic4", 1, "p04", "microphone", 30)
+    checkpoint()
+    m.to_close()
+    segment("TR_mic1", 1, "p01", "microphone", 40)
+    facts = disk.end(True)
+    finished = {name: facts[name] for name in ("head", "segments", "duration_ms", "bytes")}
+    m.append([e.RecordingFinished(**finished)], e.RECORDER)
+    return m
+
+
+def anew(folder: Path, change: Callable[[list[Record]], list[Record]]) -> None:
+    """The manifest with other records, and its chain computed again."""
+    path = folder / manifest.NAME
+    chain, lines = manifest.Chain(), b""
+    for record in change([json.loads(line) for line in path.read_bytes().splitlines()]):
+        line, chain = chain.line(record)
+        lines += line
+    path.write_bytes(lines)
+
+
+def without_end(folder: Path) -> None:
+    """The last words after the last checkpoint, dropped with their file."""
+
+    def change(records: list[Record]) -> list[Record]:
+        return [r for r in records if (r.get("track"), r.get("index")) != ("TR_mic1", 1)]
+
+    anew(folder, change)
+    (folder / "segments/TR_mic1-00001.webm").unlink()
+
+
+async def held(pair: Pair) -> Meeting:
+    m = await delivered(pair, recorded(pair[0]))
+    await pair[0].hold(m)
+    return m

@@ -1,0 +1,46 @@
+"""A session that was witnessed and delivered, and the officer's verdict on it."""
+
+from server.base.keys import Keyring
+from server.documents.reports.bundle import build_signed_report, pack_report
+from tests.support.installations import (
+    SESSION,
+    Installation,
+    Pair,
+    as_it_ran,
+    meeting_of,
+    ok,
+    signed_post,
+)
+from tests.support.meeting import Meeting
+from tests.support.witness import say, told
+
+
+def closed(cell_side: Installation) -> Meeting:
+    m = meeting_of(cell_side).gather().open().roll_call().to_items().to_vote()
+    return m.voted(p01="approve", p02="approve", p03="approve").to_close()
+
+
+async def delivered(
+    pair: Pair, m: Meeting | None = None, witnessed: bool = True, live: bool = True
+) -> Meeting:
+    """A report at the committee, which had followed the session: `live`, or told of it after."""
+    cell_side, committee = pair
+    m = m or closed(cell_side)
+    if witnessed:
+        ok(await say(cell_side, committee, told(m, 0)))
+    if live:
+        await as_it_ran(committee, m)
+    key = Keyring.open(cell_side.config.keys_dir).seal
+    data = pack_report(build_signed_report(SESSION, m.entries, key), key.public.spki)
+    ok(await signed_post(cell_side, committee, "/api/peer/reports", data))
+    return m
+
+
+def sentences(verdict: dict, level: str = "") -> str:
+    """All of them, or those of one level."""
+    return " ".join(one["sentence"] for one in verdict["checks"] if level in ("", one["level"]))
+
+
+async def get_verdict(committee: Installation) -> dict:
+    async with await committee.officer() as officer:
+        return ok(await officer.get(f"/api/officer/sessions/{SESSION}/verdict"))

@@ -1,0 +1,41 @@
+"""A real backup of a running installation, and its restore onto an empty disk."""
+
+import asyncio
+import shutil
+from datetime import UTC, datetime, timedelta, tzinfo
+from pathlib import Path
+from unittest.mock import patch
+
+from server.ops.backup import backup
+from server.ops.backup.restored_copy import take_over
+from tests.support.installations import Installation
+
+BEFORE_THE_SESSION = timedelta(hours=2)  # the meetings of these tests began an hour ago
+
+
+async def backed_up(site: Installation, ago: timedelta = BEFORE_THE_SESSION) -> Path:
+    """A backup of what is there now, dated that long ago."""
+
+    class Earlier(datetime):
+        @classmethod
+        def now(cls, tz: tzinfo | None = None) -> datetime:  # type: ignore[override]
+            return datetime.now(tz) - ago
+
+    target = site.config.data_dir.with_suffix(".tar")
+    target.unlink(missing_ok=True)
+    with patch.object(backup, "datetime", Earlier):
+        await asyncio.to_thread(backup.make_backup, site.config, target, None)
+    return target
+
+
+async def restored(site: Installation, source: Path) -> str:
+    """The manual's steps, with the keys copied by hand. Returns what `chibo take-over` says."""
+    config, keys = site.config, source.with_suffix(".keys")
+    await site.stop()
+    shutil.copytree(config.keys_dir, keys, dirs_exist_ok=True)
+    shutil.rmtree(config.data_dir)
+    backup.restore_backup(config, source, None)
+    shutil.copytree(keys, config.keys_dir)
+    said = take_over(config, datetime.now(UTC))
+    await site.start()
+    return said

@@ -1,0 +1,168 @@
+"""A sealed recording with the recorder's statements, reported to the committee."""
+
+import hashlib
+import json
+from collections.abc import AsyncIterator
+from contextlib import asynccontextmanager
+from dataclasses import fields
+from datetime import datetime
+from pathlib import Path
+
+import httpx
+
+from recording.disk import SessionDisk
+from recording.encryption import encryptor
+from recording.signing import Signer
+from server.base.times import to_text
+from server.federation.protocol.client import PeerClient
+from server.recordings.cell.key_escrow import KeyEscrowSender
+from server.recordings.keys import session_keys
+from server.session.log import events as e
+from server.store.database import Connection
+from server.store.meeting import sessions
+from server.store.recordings import handovers
+from server.store.recordings import status as status_store
+from server.store.tables import main as main_store
+from server.store.tables.main import role
+from server.verify.command import verify
+from server.verify.findings import Findings
+from tests.support.installations import (
+    SESSION,
+    Installation,
+    Pair,
+    as_it_ran,
+    meeting_of,
+    ok,
+    until,
+)
+from tests.support.meeting import Meeting
+from tests.support.recorded import Recorded
+from tests.support.witness import say, told
+
+LEADER = f"/api/sessions/{SESSION}"
+SAID = b"what was said "
+
+
+class Taping:
+    """A session that is being recorded. `TR_cam5` is a picture that the rules leave at the cell."""
+
+    def __init__(self, cell: Installation, meeting: Meeting, recipient: str) -> None:
+        self.cell = cell
+        self.signer = Signer.load(cell.config.recorder_spki_file.with_suffix(".pem"))
+        self.meeting = meeting.gather().open().roll_call().to_items().item("i1")
+        self.disk = SessionDisk(cell.config.recording_dir, SESSION, SESSION, recipient)
+        self.disk.open()
+        self.made = Recorded(self.disk, self.meeting.state.waiting_at, {}, encryptor(recipient))
+
+    @classmethod
+    async def begun(cls, cell: Installation) -> "Taping":
+        # Its log follows at the end: the application would add to that of a running session.
+        await cell.hold(meeting := meeting_of(cell))
+        found = cls(cell, meeting, await session_keys.recipient_for(cell.services, SESSION))
+        found.segment("TR_cam1", 0)
+        found.segment("TR_mic1", 0)
+        found.segment("TR_cam5", 0)
+        await found.checkpoint()
+        return found
+
+    def segment(self, track: str, index: int) -> None:
+        self.made.media = dict.fromkeys(("audio", "video"), SAID + f"{track}-{index}".encode())
+        source = "camera" if "cam" in track else "microphone"
+        self.made.segment(track, index, f"p0{track[-1]}", source, 20 * index)
+
+    async def checkpoint(self) -> None:
+        disk, now = self.disk, self.cell.services.clock()
+        said = {"session_id": SESSION, "seq": disk.seq, "head": disk.head}
+        body = json.dumps(said | {"state": "recording", "tracks": [], "disk_free": 2**40})
+        digest, key_id = hashlib.sha256(body.encode()).hexdigest(), self.signer.key_id
+        at = {"manifest_seq": disk.seq, "manifest_head": disk.head, "segments": disk.segments}
+        point = e.Checkpointed(
+            hash=digest, key_id=key_id, nonce="", tracks=3, bytes=disk.size, **at
+        )
+        self.meeting.append([point], e.RECORDER)
+        signed = {"key_id": key_id, "signature": self.signer.headers(body.encode())["X-Signature"]}
+        write = self.cell.services.database.write
+        await write(sessions.add_checkpoint, said | signed | {"body": body, "received_at": now})
+        await write(status_store.begin, SESSION, now)
+
+    async def end(self) -> None:
+        """The last file is finished after the close, so that no report's log names it."""
+        m = self.meeting.give("p01", "finish-item", item="i1", conclusion="Nhất trí.")
+        m.item("i2").voted(p01="approve", p02="approve", p03="approve")
+        m.to_close()
+        self.segment("TR_mic1", 1)
+        facts = self.disk.end(True)
+        told = {name: value for name, value in facts.items() if name != "session_id"}
+        m.append([e.RecordingFinished(**told)], e.RECORDER)
+        await self.cell.hold(m)
+        body = json.dumps(facts).encode()
+        bearer = f"Bearer {self.cell.config.recorder_service_key.value}"
+        headers = {"authorization": bearer, "content-type": "application/json"}
+        async with httpx.AsyncClient(headers=headers | self.signer.headers(body)) as http:
+            ok(await http.post(f"{self.cell.url}/api/recorder/finished", content=body))
+
+
+async def reported(pair: Pair, taping: Taping | None = None) -> None:
+    """The cell's real worker has delivered report, key and files."""
+    cell = pair[0]
+    taping = taping or await Taping.begun(cell)
+    signed = ok(await say(*pair, told(taping.meeting, 0)))
+    seen = {one.name: signed[one.name] for one in fields(e.HeadWitnessed)}
+    seen["received_at"] = to_text(datetime.fromisoformat(seen["received_at"]))
+    taping.meeting.append([e.HeadWitnessed(**seen)], e.UPPER)
+    await taping.end()
+    ok(await say(*pair, told(taping.meeting, 0)))
+    await as_it_ran(pair[1], taping.meeting)
+
+    async def done() -> bool:
+        row = await cell.services.database.read(handovers.get_handover, SESSION)
+        return row.state == "done" and bool(await cell.events("report-received"))
+
+    async with cell.worker():
+        await until(done, 90)
+
+
+@asynccontextmanager
+async def escort_of(side: Installation) -> AsyncIterator[KeyEscrowSender]:
+    async with PeerClient(side.services.keys, side.services.clock) as client:
+        yield KeyEscrowSender(side.services, client)
+
+
+async def leader(cell: Installation, name: str = "secretary") -> httpx.AsyncClient:
+    client = await cell.officer(name)
+
+    def seat(conn: Connection) -> None:
+        cell_id = conn.execute(main_store.cell.select()).one().id
+        new = (role.c.role == name) & role.c.cell_id.is_(None)
+        account = conn.execute(role.select().where(new)).one().account_id
+        conn.execute(role.update().where(new).values(cell_id=cell_id))
+        who = {"id": account, "account_id": account, "name": name, "phone": account}
+        conn.execute(
+            main_store.member.insert().values(
+                **who, cell_id=cell_id, created_at=cell.services.clock(), kind="official"
+            )
+        )
+
+    await cell.services.database.write(seat)
+    return client
+
+
+async def checked_export(client: httpx.AsyncClient, base: str, folder: Path) -> Findings:
+    taken = await client.get(f"{base}/export?recording=1")
+    assert taken.is_success, taken.text
+    (folder / "export.zip").write_bytes(taken.content)
+    return verify(folder / "export.zip")
+
+
+def said(found: Findings, level: str) -> str:
+    return " ".join(one.sentence for one in found.found if one.level == level)
+
+
+def holding(side: Installation, data: bytes) -> list[str]:
+    """The files of that installation in which those bytes stand."""
+    files = (path for path in side.config.data_dir.rglob("*") if path.is_file())
+    return [
+        path.name
+        for path in files
+        if not path.name.startswith("chibo.db") and data in path.read_bytes()
+    ]

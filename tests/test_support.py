@@ -1,0 +1,45 @@
+"""Shared test code lives in `tests/support`, or in a plain module beside its feature's tests."""
+
+import ast
+import re
+from functools import cache
+from pathlib import Path
+
+TESTS = Path(__file__).parent
+IMPORT = re.compile(r"^ *((?:from [\w.]+ )?import (?:\([^)]*\)|[\w., ]+))(?:#.*)?$", re.MULTILINE)
+
+
+def imported_names(source: str) -> list[str]:
+    """Dotted names. Only the import statements are parsed: whole files would take seconds."""
+    return [
+        f"{node.module}.{alias.name}" if isinstance(node, ast.ImportFrom) else alias.name
+        for statement in IMPORT.findall(source)
+        if "test" in statement
+        for node in ast.parse(statement).body
+        for alias in node.names
+    ]
+
+
+@cache
+def imports() -> list[tuple[str, str]]:
+    return [
+        (str(path.relative_to(TESTS)), name)
+        for path in sorted(TESTS.rglob("*.py"))
+        for name in imported_names(path.read_text("utf-8"))
+    ]
+
+
+def test_each_form_of_import_is_found():
+    source = "import tests.a  # why\nif True:\n    from tests.b import (\n c,\n d as e,\n)\n"
+    assert imported_names(source) == ["tests.a", "tests.b.c", "tests.b.d"]
+
+
+def test_nothing_imports_a_test_module_or_a_conftest():
+    forbidden = re.compile(r"(tests\.(\w+\.)*)?(test_|conftest)")
+    assert [(file, name) for file, name in imports() if forbidden.match(name)] == []
+
+
+def test_the_support_package_imports_no_other_test_code():
+    names = [name for file, name in imports() if file.startswith("support/")]
+    assert names
+    assert [name for name in names if re.match(r"tests\.(?!support\b)", name)] == []
