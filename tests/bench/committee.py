@@ -26,9 +26,10 @@ from server.store.tables.oversight import summary, verdict_summary
 from tests.bench.processes import machine_seconds, memory_megabytes, processor_seconds
 from tests.bench.province_senders import Line, Original, Sender
 from tests.bench.results import percentile
-from tests.support.installations import Installation, until
+from tests.support.installations import Installation
 from tests.support.ports import free_port
 from tests.support.postgres import private_cluster
+from tests.support.waiting import until
 from voting.signing import to_base64url
 
 NAME = "committee"

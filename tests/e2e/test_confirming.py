@@ -14,9 +14,10 @@ from tests.e2e.screens import DESKTOP, PHONE, Screen, chromium
 from tests.e2e.seating import seated
 from tests.server.oversight.confirmations.mailing import committee, office
 from tests.server.oversight.confirmations.members import MEMBERS, held, listed
-from tests.support.installations import Pair, ok, until
+from tests.support.installations import Pair, ok
 from tests.support.peers import cell_side, pair
 from tests.support.post_office import PostOffice
+from tests.support.waiting import until
 
 __all__ = ["cell_side", "committee", "office", "pair"]
 pytestmark = pytest.mark.browser

@@ -29,7 +29,8 @@ from tests.server.documents.issuing.authorities import Authorities, running
 from tests.server.documents.issuing.office import tended
 from tests.server.documents.issuing.voted import SECTIONED
 from tests.server.federation.corrections import corrected
-from tests.support.installations import SESSION, Installation, introduce, ok, review, until
+from tests.support.installations import SESSION, Installation, introduce, ok, review
+from tests.support.waiting import until
 
 pytestmark = [pytest.mark.browser, pytest.mark.asyncio(loop_scope="module")]
 PAGE = Path(__file__).parents[2] / "docs/reference/dossier-format.md"

@@ -22,10 +22,10 @@ from tests.e2e.screens import DESKTOP, PATIENCE, Screen, chromium
 from tests.e2e.sentences import LENGTH, WINDOW, microphone, sentences_in
 from tests.e2e.thin_line import phone_behind
 from tests.support.drive import give, join_headless, start_roll_call
-from tests.support.headless_session import until
 from tests.support.proof import OFFICER, audited_at_committee, check_verified
 from tests.support.relay import Relay, relay
 from tests.support.stack import Stack
+from tests.support.waiting import until
 
 pytestmark = [pytest.mark.browser, pytest.mark.timeout(1000)]
 

@@ -14,8 +14,9 @@ from tests.e2e.seating import seated
 from tests.server.oversight.monthly.pdf_text import text_of
 from tests.server.oversight.monthly.reports import PASSWORD, officer_of
 from tests.support.drive import give, press_next, run_session, start_roll_call
-from tests.support.installations import Installation, enrol, ok, pair_committees, until
+from tests.support.installations import Installation, enrol, ok, pair_committees
 from tests.support.peers import cell_side, committee, province
+from tests.support.waiting import until
 
 __all__ = ["cell_side", "committee", "province"]
 pytestmark = pytest.mark.browser

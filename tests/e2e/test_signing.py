@@ -16,8 +16,9 @@ from tests.server.documents.issuing.authorities import authorities
 from tests.server.documents.issuing.office import ISSUED, PASSWORD, Person, leaves, reported, tended
 from tests.server.documents.issuing.voted import CANAL, adopted
 from tests.support.drafting import LABOUR, LEVY
-from tests.support.installations import SESSION, meeting_of, ok, until
+from tests.support.installations import SESSION, meeting_of, ok
 from tests.support.peers import cell_side, committee, pair
+from tests.support.waiting import until
 
 __all__ = ["authorities", "cell_side", "committee", "pair"]
 pytestmark = pytest.mark.browser

@@ -15,8 +15,8 @@ from tests.e2e.meeting import CALM, CHAIR, DEPUTY
 from tests.e2e.screens import PHONE, Screen, chromium
 from tests.server.recordings.transcription.speaking import SAID, voice
 from tests.support.drive import press_next
-from tests.support.installations import until
 from tests.support.stack import Stack
+from tests.support.waiting import until
 
 pytestmark = [pytest.mark.browser, pytest.mark.long, pytest.mark.timeout(400)]
 # `make words` has no other interface, and Chromium would find no way for media.

@@ -14,8 +14,8 @@ from tests.e2e.papers import attach_report, marks, paper
 from tests.e2e.screens import PHONE, Screen, chromium
 from tests.e2e.thin_line import LISTEN, SPEAKER, WIDTHS, behind_relay
 from tests.support.drive import PATIENCE, press_next
-from tests.support.headless_session import until
 from tests.support.stack import Stack, started
+from tests.support.waiting import until
 
 pytestmark = [pytest.mark.browser, pytest.mark.timeout(600)]
 

@@ -13,8 +13,9 @@ from sqlalchemy import select
 from server.demo.run import make_plans
 from server.store.database import Connection, Database
 from server.store.tables.main import job_lease
-from tests.support.headless_session import Meeting, until
+from tests.support.headless_session import Meeting
 from tests.support.stack import Stack
+from tests.support.waiting import until
 
 BOUND = 60.0  # seconds; for a machine that does other work, never a target
 UPPER_APP = "upper app"  # the upper committee's application
@@ -50,7 +51,8 @@ async def kill_and_watch(meeting: Meeting, role: str, during: str) -> Outcome:
         meeting.stack.kill("app" if role == UPPER_APP else role, _installation(role))
 
         async def since(holds: Callable[[], object], otherwise: str) -> float:
-            return await until(holds, BOUND, f"{role} killed: {otherwise}") - begun
+            await until(holds, BOUND, f"{role} killed: {otherwise}")
+            return time.monotonic() - begun
 
         outcome.back = await since(_answers(meeting.stack, role, logged), "it is not back")
         match role:

@@ -13,8 +13,9 @@ import httpx
 
 from server.app import build_services
 from tests.server.meeting.boxes.interrupted import STEPS, Check, interrupted_vote
-from tests.support.installations import Installation, until
+from tests.support.installations import Installation
 from tests.support.voting_cell import PATIENCE, voting_cell
+from tests.support.waiting import until
 
 ROLES = ("app", "worker", "upper app")
 

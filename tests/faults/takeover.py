@@ -15,9 +15,10 @@ from random import Random
 from recording.playback import timeline
 from server.demo.headless import HeadlessMember
 from tests.support.drive import run_session
-from tests.support.headless_session import gathered, until
+from tests.support.headless_session import gathered
 from tests.support.proof import audited_at_committee, check_verified
 from tests.support.stack import ROOT, Stack
+from tests.support.waiting import until
 
 PATIENCE = 120.0  # seconds
 

@@ -10,8 +10,9 @@ from recording import journal, manifest
 from tests.bench.crowd import crowd
 from tests.bench.recorded import Record, recording
 from tests.bench.scenery import painted
-from tests.recording.recorder_rig import assert_decodes_fully, own_engine, running, until
+from tests.recording.recorder_rig import assert_decodes_fully, own_engine, running
 from tests.support.starving import starved
+from tests.support.waiting import until_blocking
 
 
 async def recorded_in(record: Record, width: int) -> None:
@@ -22,7 +23,7 @@ async def recorded_in(record: Record, width: int) -> None:
             return False
         return any(one and one.head.width == width for one in found)
 
-    await asyncio.to_thread(until, so, what=f"no picture is {width} wide")
+    await asyncio.to_thread(until_blocking, so, what=f"no picture is {width} wide")
 
 
 @pytest.mark.parametrize("slow", ["engine", pytest.param("recorder", marks=pytest.mark.long)])

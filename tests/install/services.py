@@ -10,8 +10,6 @@ import re
 import shutil
 import subprocess
 import sys
-import time
-from collections.abc import Callable
 from pathlib import Path
 
 import yaml
@@ -19,6 +17,7 @@ import yaml
 from tests.install.machine import BUILD, PATIENCE
 from tests.support.authority import Authority
 from tests.support.postgres import program
+from tests.support.waiting import until_blocking
 
 PACKAGING = BUILD.parent / "server/packaging"
 VALUES = {"DOMAIN": "hop.example.vn", "ADDRESS": "10.77.0.1", "SECRET": "5e" * 32}
@@ -48,11 +47,11 @@ def main(folder: Path) -> None:
     start("livekit", ["livekit-server"])
     start("coturn", ["turnserver", "-n", *services["coturn"]["command"]])
     start("caddy", ["sh", "-c", with_certificate(services["caddy"]["entrypoint"][-1], folder)])
-    until(lambda: healthy("postgres"))
+    until_blocking(lambda: healthy("postgres"), PATIENCE, pause=0.5)
     subprocess.run(["createdb", "--host", data, "--username=chibo", "chibo"], check=True)
     services["chibo"]["environment"] |= {"CHIBO_DATA": str(folder / "chibo"), "CHIBO_SETTINGS": ""}
     start("chibo", [*CHIBO, "serve"])
-    until(lambda: healthy("chibo"))
+    until_blocking(lambda: healthy("chibo"), PATIENCE, pause=0.5)
     env = os.environ | services["chibo"]["environment"]
     subprocess.run([*CHIBO, "check"], env=env)
     relay = ["turnutils_uclient", "-y", "-n", "2", "-u", "somebody", "-W", VALUES["SECRET"]]
@@ -91,13 +90,6 @@ def with_certificate(command: str, folder: Path) -> str:
     (folder / "example").write_text(example.replace("# yours\n", f"\ntls {certificate} {key}\n"))
     command = command.replace("/example", str(folder / "example"))
     return command.replace("/etc/caddy/Caddyfile", str(folder / "Caddyfile"))
-
-
-def until(holds: Callable[[], bool]) -> None:
-    deadline = time.monotonic() + PATIENCE
-    while not holds():
-        assert time.monotonic() < deadline
-        time.sleep(0.5)
 
 
 if __name__ == "__main__":

@@ -181,7 +181,7 @@ class Scripted(Protocol):
     async def evaluate(self, expression: str, arg: Any = None) -> Any: ...
 
 
-async def until(page: Scripted, condition: str, seconds: float = PATIENCE) -> Any:
+async def page_until(page: Scripted, condition: str, seconds: float = PATIENCE) -> Any:
     """Polls a JavaScript expression until it is true."""
     deadline = asyncio.get_running_loop().time() + seconds
     while asyncio.get_running_loop().time() < deadline:

@@ -3,7 +3,6 @@
 from __future__ import annotations
 
 import asyncio
-from collections.abc import Callable
 
 import numpy as np
 from livekit import rtc
@@ -11,13 +10,6 @@ from livekit import rtc
 from signaling.client.interface import RemoteTrack
 
 WIDTH, HEIGHT = 320, 180
-
-
-async def until(condition: Callable[[], object], seconds: float = 60) -> None:
-    deadline = asyncio.get_running_loop().time() + seconds
-    while not condition():
-        assert asyncio.get_running_loop().time() < deadline, "never happened"
-        await asyncio.sleep(0.02)
 
 
 class Watcher:

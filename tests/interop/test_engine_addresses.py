@@ -20,12 +20,13 @@ from tests.interop.engine_rig import (
     EngineProcess,
     free_port,
     page_server,
+    page_until,
     running_engine,
     sees_and_hears,
     token,
 )
-from tests.interop.engine_rig import until as page_until
-from tests.interop.sdk_rig import Counter, until
+from tests.interop.sdk_rig import Counter
+from tests.support.waiting import until
 
 EXTERNAL, OTHER = "127.0.0.2", "127.0.0.3"  # addresses of the router in front of the engine
 
@@ -52,7 +53,7 @@ async def test_ipv6_and_ipv4_clients_meet_in_one_room(tmp_path: Path) -> None:
             await client.start()
         for name, (_, counter) in made.items():
             for other in set(made) - {name}:
-                await until(lambda c=counter, o=other: c.packets.get(o, 0) > 10)
+                await until(lambda c=counter, o=other: c.packets.get(o, 0) > 10, 60)
         for client, _ in made.values():
             await client.stop()
 
@@ -64,7 +65,7 @@ async def test_an_engine_on_the_ipv6_loopback_alone_serves_it(tmp_path: Path) ->
         made = clients(tmp_path, "six", {"lan": engine.url, "minh": engine.url})
         for client, _ in made.values():
             await client.start()
-        await until(lambda: made["minh"][1].packets.get("lan", 0) > 10)
+        await until(lambda: made["minh"][1].packets.get("lan", 0) > 10, 60)
         for client, _ in made.values():
             await client.stop()
     finally:

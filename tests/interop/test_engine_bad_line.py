@@ -14,9 +14,9 @@ from tests.interop.engine_rig import (
     CHROMIUM,
     CHROMIUM_ARGUMENTS,
     page_server,
+    page_until,
     running_engine,
     sees_and_hears,
-    until,
 )
 from tests.support.ports import free_port
 from tests.support.relay import Relay, relay
@@ -70,9 +70,9 @@ async def test_a_squeeze_shrinks_the_picture_and_its_end_brings_it_back() -> Non
 async def test_repetitions_come_with_the_loss_and_are_understood() -> None:
     async with watching() as room:
         minh = room.minh
-        await until(minh, sees_and_hears("lan"))
+        await page_until(minh, sees_and_hears("lan"))
         plain = await minh.evaluate("soundPacket('lan')")
         room.line.down.loss = 0.15
-        await until(minh, f"soundPacket('lan').then(size => size > 1.2 * {plain})")
+        await page_until(minh, f"soundPacket('lan').then(size => size > 1.2 * {plain})")
         loud = await minh.evaluate("received().then(r => r.lan.energy)")
-        await until(minh, f"received().then(r => r.lan.energy > 1.2 * {loud})")
+        await page_until(minh, f"received().then(r => r.lan.energy > 1.2 * {loud})")

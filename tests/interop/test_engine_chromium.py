@@ -18,12 +18,12 @@ from tests.interop.engine_rig import (
     CHROMIUM,
     CHROMIUM_ARGUMENTS,
     EngineProcess,
+    page_until,
     rooms_by_worker,
     running_engine,
     running_workers,
     sees_and_hears,
     token,
-    until,
     worker_pids,
 )
 
@@ -86,10 +86,10 @@ async def test_two_pages_see_and_hear_each_other(
     room = f"two-{single}"
     lan = await joined(browser, page_url, engine, room, "lan", single=single)
     minh = await joined(browser, page_url, engine, room, "minh", single=single)
-    await until(lan, sees_and_hears("minh"))
-    await until(minh, sees_and_hears("lan"))
-    begun = await until(minh, "events.find(e => e.name === 'begin').at")
-    first = await until(minh, "events.find(e => e.name === 'firstFrame')?.at")
+    await page_until(lan, sees_and_hears("minh"))
+    await page_until(minh, sees_and_hears("lan"))
+    begun = await page_until(minh, "events.find(e => e.name === 'begin').at")
+    first = await page_until(minh, "events.find(e => e.name === 'firstFrame')?.at")
     print(f"first frame {first - begun:.0f} ms after join")
     if single:  # the engine begins, and is not talked down to the costlier cipher browsers prefer
         assert await minh.evaluate("secured()") == ["server", "SRTP_AEAD_AES_256_GCM"]
@@ -115,10 +115,10 @@ async def test_late_joiner_gets_more_tracks_than_its_first_offer_has_sections(
         await members[name].start()
     late = await joined(browser, page_url, engine, "late", "tuan", publish=False)
     for name in names:
-        await until(late, sees_and_hears(name, 5))
+        await page_until(late, sees_and_hears(name, 5))
     await members["lan"].stop()
-    await until(late, "room.remoteParticipants.size === 4")
-    await until(late, "document.querySelectorAll('video').length === 4")
+    await page_until(late, "room.remoteParticipants.size === 4")
+    await page_until(late, "document.querySelectorAll('video').length === 4")
     again = SyntheticMember(
         engine.url,
         token("lan", "late"),
@@ -127,7 +127,7 @@ async def test_late_joiner_gets_more_tracks_than_its_first_offer_has_sections(
         muted=False,
     )
     await again.start()
-    await until(late, sees_and_hears("lan", 5))
+    await page_until(late, sees_and_hears("lan", 5))
     for member in [again, *(members[name] for name in names[1:])]:
         await member.stop()
 
@@ -137,8 +137,8 @@ async def test_pictures_and_sound_come_over_tcp_where_udp_is_blocked(
 ) -> None:
     lan = await joined(browser, page_url, engine, "tcp", "lan", tcp_only=True)
     minh = await joined(browser, page_url, engine, "tcp", "minh", tcp_only=True)
-    await until(lan, sees_and_hears("minh"))
-    await until(minh, sees_and_hears("lan"))
+    await page_until(lan, sees_and_hears("minh"))
+    await page_until(minh, sees_and_hears("lan"))
 
 
 async def test_mute_unsubscribe_and_unpublish_reach_the_other_side(
@@ -146,27 +146,27 @@ async def test_mute_unsubscribe_and_unpublish_reach_the_other_side(
 ) -> None:
     lan = await joined(browser, page_url, engine, "control", "lan")
     minh = await joined(browser, page_url, engine, "control", "minh", publish=False)
-    await until(minh, sees_and_hears("lan", 3))
+    await page_until(minh, sees_and_hears("lan", 3))
     await lan.evaluate("room.localParticipant.setMicrophoneEnabled(false)")
-    await until(minh, "events.some(e => e.name === 'trackMuted')")
+    await page_until(minh, "events.some(e => e.name === 'trackMuted')")
     before = await minh.evaluate("received().then(r => r.lan.energy)")
     await lan.evaluate("room.localParticipant.setMicrophoneEnabled(true)")
-    await until(minh, f"received().then(r => r.lan.energy > {before})")
+    await page_until(minh, f"received().then(r => r.lan.energy > {before})")
     await lan.evaluate("room.localParticipant.setCameraEnabled(false)")
     await lan.evaluate("room.localParticipant.setCameraEnabled(true)")
     frames = await minh.evaluate("received().then(r => r.lan.frames)")
-    await until(minh, f"received().then(r => r.lan.frames > {frames} + 3)")
+    await page_until(minh, f"received().then(r => r.lan.frames > {frames} + 3)")
     await minh.evaluate("subscribed('lan', false)")
-    await until(minh, "document.querySelectorAll('video').length === 0")
+    await page_until(minh, "document.querySelectorAll('video').length === 0")
     await minh.evaluate("subscribed('lan', true)")
-    await until(minh, sees_and_hears("lan", 3))
+    await page_until(minh, sees_and_hears("lan", 3))
     await lan.evaluate(
         "room.localParticipant.unpublishTrack("
         "room.localParticipant.getTrackPublication('camera').track)"
     )
-    await until(minh, "document.querySelectorAll('video').length === 0")
+    await page_until(minh, "document.querySelectorAll('video').length === 0")
     await lan.evaluate("publish(true, false)")
-    await until(minh, sees_and_hears("lan", 3))
+    await page_until(minh, sees_and_hears("lan", 3))
 
 
 @pytest.mark.parametrize("codec", ["vp8", "h264"])
@@ -176,13 +176,13 @@ async def test_a_viewer_gets_the_layer_it_asks_for(
     room = f"layers-{codec}"
     await joined(browser, page_url, open_engine, room, "lan", codec=codec, width=640, height=360)
     minh = await joined(browser, page_url, open_engine, room, "minh", publish=False)
-    await until(minh, "received().then(r => r.lan?.width === 640)")
+    await page_until(minh, "received().then(r => r.lan?.width === 640)")
     assert await minh.evaluate("codecs('lan')") == f"video/{codec.upper()}"
     for quality, width in ((0, 320), (2, 640), (0, 320)):
         await minh.evaluate(f"quality('lan', {quality})")
-        await until(minh, f"received().then(r => r.lan.width === {width})")
+        await page_until(minh, f"received().then(r => r.lan.width === {width})")
         frames = await minh.evaluate("received().then(r => r.lan.frames)")
-        await until(minh, f"received().then(r => r.lan.frames > {frames} + 10)")
+        await page_until(minh, f"received().then(r => r.lan.frames > {frames} + 10)")
     assert await minh.evaluate("received().then(r => r.lan.lost)") == 0
 
 
@@ -193,18 +193,18 @@ async def test_a_publisher_pauses_the_layers_that_nobody_takes(
         browser, page_url, engine, "dynacast", "lan", width=640, height=360, dynacast=True
     )
     minh = await joined(browser, page_url, engine, "dynacast", "minh", publish=False)
-    await until(minh, "received().then(r => r.lan?.width === 640)")
+    await page_until(minh, "received().then(r => r.lan?.width === 640)")
     await minh.evaluate("quality('lan', 0)")
-    await until(lan, "layersOn() === 'true,false'")
-    await until(minh, "received().then(r => r.lan.width === 320)")
+    await page_until(lan, "layersOn() === 'true,false'")
+    await page_until(minh, "received().then(r => r.lan.width === 320)")
     await minh.evaluate("subscribed('lan', false)")
-    await until(lan, "layersOn() === 'false,false'")
+    await page_until(lan, "layersOn() === 'false,false'")
     await minh.evaluate("subscribed('lan', true)")
-    await until(lan, "layersOn().startsWith('true')")
-    await until(minh, sees_and_hears("lan", 3))
+    await page_until(lan, "layersOn().startsWith('true')")
+    await page_until(minh, sees_and_hears("lan", 3))
     await minh.evaluate("quality('lan', 2)")
-    await until(lan, "layersOn() === 'true,true'")
-    await until(minh, "received().then(r => r.lan.width === 640)")
+    await page_until(lan, "layersOn() === 'true,true'")
+    await page_until(minh, "received().then(r => r.lan.width === 640)")
 
 
 @pytest.mark.parametrize("single", [True, False], ids=["single", "dual"])
@@ -214,14 +214,14 @@ async def test_media_goes_on_after_the_signalling_socket_was_lost(
     room = f"resume-{single}"
     lan = await joined(browser, page_url, engine, room, "lan", single=single)
     minh = await joined(browser, page_url, engine, room, "minh", single=single)
-    await until(lan, sees_and_hears("minh", 3))
-    await until(minh, sees_and_hears("lan", 3))
+    await page_until(lan, sees_and_hears("minh", 3))
+    await page_until(minh, sees_and_hears("lan", 3))
     for page in (lan, minh):
         await page.evaluate("room.simulateScenario('signal-reconnect')")
-        await until(page, "events.some(e => e.name.match(/[rR]econnected/))")
+        await page_until(page, "events.some(e => e.name.match(/[rR]econnected/))")
     for page, other in ((lan, "minh"), (minh, "lan")):
         frames = await page.evaluate(f"received().then(r => r.{other}.frames)")
-        await until(page, f"received().then(r => r.{other}.frames > {frames} + 5)")
+        await page_until(page, f"received().then(r => r.{other}.frames > {frames} + 5)")
         assert not await page.evaluate("events.some(e => e.name === 'participantDisconnected')")
 
 
@@ -231,15 +231,15 @@ async def test_pages_find_back_by_themselves_after_the_engine_was_killed(
     with running_engine() as engine:
         lan = await joined(browser, page_url, engine, "crash", "lan", drawn=True)
         minh = await joined(browser, page_url, engine, "crash", "minh", drawn=True)
-        await until(minh, sees_and_hears("lan", 3))
-        await until(lan, sees_and_hears("minh", 3))
+        await page_until(minh, sees_and_hears("lan", 3))
+        await page_until(lan, sees_and_hears("minh", 3))
         engine.kill()
-        await until(minh, "events.some(e => e.name.match(/econnecting/))")
+        await page_until(minh, "events.some(e => e.name.match(/econnecting/))")
         engine.start()
         began = asyncio.get_running_loop().time()
-        await until(minh, "events.some(e => e.name === 'reconnected')")
-        await until(minh, sees_and_hears("lan", 3))
-        await until(lan, sees_and_hears("minh", 3))
+        await page_until(minh, "events.some(e => e.name === 'reconnected')")
+        await page_until(minh, sees_and_hears("lan", 3))
+        await page_until(lan, sees_and_hears("minh", 3))
         print(f"media back {asyncio.get_running_loop().time() - began:.1f} s after the restart")
         assert engine.stop() < 10
 
@@ -251,18 +251,18 @@ async def test_pages_of_a_killed_worker_find_back_and_others_notice_nothing(
         lan = await joined(browser, page_url, engine, "north", "lan", drawn=True)
         hit = rooms_by_worker(engine).index(1)
         minh = await joined(browser, page_url, engine, "north", "minh", publish=False)
-        await until(minh, sees_and_hears("lan", 3))
+        await page_until(minh, sees_and_hears("lan", 3))
         hoa = await joined(browser, page_url, engine, "south", "hoa")
         tu = await joined(browser, page_url, engine, "south", "tu", publish=False)
-        await until(tu, sees_and_hears("hoa", 3))
+        await page_until(tu, sees_and_hears("hoa", 3))
         assert rooms_by_worker(engine) == [1, 1]
         began = asyncio.get_running_loop().time()
         os.kill(worker_pids(engine)[hit], signal.SIGKILL)
-        await until(minh, "events.some(e => e.name === 'reconnected')")
-        await until(minh, sees_and_hears("lan", 3))
+        await page_until(minh, "events.some(e => e.name === 'reconnected')")
+        await page_until(minh, sees_and_hears("lan", 3))
         print(f"pictures back {asyncio.get_running_loop().time() - began:.1f} s after the kill")
         frames = await tu.evaluate("received().then(r => r.hoa.frames)")
-        await until(tu, f"received().then(r => r.hoa.frames > {frames} + 5)")
+        await page_until(tu, f"received().then(r => r.hoa.frames > {frames} + 5)")
         for page in (hoa, tu):
             assert not await page.evaluate("events.some(e => e.name.match(/econnecting/))")
         assert await lan.evaluate("events.some(e => e.name.match(/econnecting/))")
@@ -275,13 +275,13 @@ async def test_sound_is_sent_with_its_repetitions_and_heard_without(
     room = f"red-{single}"
     lan = await joined(browser, page_url, engine, room, "lan", single=single)
     minh = await joined(browser, page_url, engine, room, "minh", single=single, red=False)
-    await until(lan, sees_and_hears("minh"))
-    await until(minh, sees_and_hears("lan"))
+    await page_until(lan, sees_and_hears("minh"))
+    await page_until(minh, sees_and_hears("lan"))
     assert await minh.evaluate("takenSound('lan')") == 63
     assert await lan.evaluate("takenSound('minh')") == 111
     # Nobody needs repetitions on a good line; what was lost while joining may have asked for some.
     plain = await lan.evaluate("soundPacket('minh')")
-    await until(minh, f"soundPacket('lan').then(size => size < 1.3 * {plain})")
+    await page_until(minh, f"soundPacket('lan').then(size => size < 1.3 * {plain})")
     # As loud as the plain one: what was taken from redundant packets was understood.
     lan_heard, minh_heard = [
         await page.evaluate(f"received().then(r => r.{who}.energy)")
@@ -296,7 +296,7 @@ async def test_other_codecs_pass_where_they_are_enabled(
 ) -> None:
     await joined(browser, page_url, open_engine, codec, "lan", codec=codec)
     minh = await joined(browser, page_url, open_engine, codec, "minh", publish=False)
-    await until(minh, "received().then(r => r.lan?.frames > 3)")
+    await page_until(minh, "received().then(r => r.lan?.frames > 3)")
     assert await minh.evaluate("codecs('lan')") == f"video/{codec.upper()}"
     described = await minh.evaluate("connections[0].remoteDescription.sdp")
     # Without it the receiver of a layered codec cannot tell what it may do without.

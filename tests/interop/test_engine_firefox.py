@@ -14,10 +14,10 @@ from signaling.sfu import addresses
 from tests.interop.engine_rig import (
     EngineProcess,
     free_port,
+    page_until,
     running_engine,
     sees_and_hears,
     token,
-    until,
 )
 from tests.interop.firefox import Firefox, FirefoxPage, firefox
 from tests.support.relay import relay
@@ -48,12 +48,12 @@ async def test_firefox_sends_and_gets_pictures_and_sound_on_one_machine(
     room = f"fox-{single}"
     lan = await joined(browser, page_url, engine, room, "lan", single)
     minh = await joined(browser, page_url, engine, room, "minh", single)
-    await until(lan, sees_and_hears("minh"))
-    await until(minh, sees_and_hears("lan"))
+    await page_until(lan, sees_and_hears("minh"))
+    await page_until(minh, sees_and_hears("lan"))
     await minh.evaluate("room.simulateScenario('signal-reconnect')")
-    await until(minh, "events.some(e => e.name.match(/[rR]econnected/))")
+    await page_until(minh, "events.some(e => e.name.match(/[rR]econnected/))")
     frames = await minh.evaluate("received().then(r => r.lan.frames)")
-    await until(minh, f"received().then(r => r.lan.frames > {frames} + 5)")
+    await page_until(minh, f"received().then(r => r.lan.frames > {frames} + 5)")
     for page in (lan, minh):
         await page.evaluate("room.disconnect()")
 
@@ -76,11 +76,11 @@ async def test_media_come_by_udp_though_tcp_answers_sooner(
             way = "([host, port]) => { relayHost = host; relayPort = port; keepTcp = true }"
             await page.evaluate(way, [own, line.port])
             await page.evaluate("a => join(...a)", [engine.url, token("minh", "far"), {}])
-            await until(page, "received().then(r => r.lan?.frames > 10)")
+            await page_until(page, "received().then(r => r.lan?.frames > 10)")
             by_udp = line.down.octets
             before = await page.evaluate("received().then(r => r.lan.bytes)")
             enough = before + 20_000
-            after = await until(
+            after = await page_until(
                 page, f"received().then(r => r.lan.bytes > {enough} && r.lan.bytes)"
             )
             assert line.down.octets - by_udp > (after - before) / 2

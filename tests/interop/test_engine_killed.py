@@ -3,10 +3,9 @@ sound again, with one process and with workers under a control process, whose me
 
 from __future__ import annotations
 
-import asyncio
 import contextlib
 import time
-from collections.abc import AsyncIterator, Callable
+from collections.abc import AsyncIterator
 from pathlib import Path
 
 import httpx
@@ -19,6 +18,7 @@ from signaling.client.interface import QuietHandler, RemoteTrack
 from signaling.client.member import SyntheticMember
 from tests.support.media_engine import settings, token
 from tests.support.ports import free_port
+from tests.support.waiting import until
 
 BOUND = 60.0  # seconds; a guard: the aim is one and a half on a machine that does nothing else
 VIEWERS = 3
@@ -35,14 +35,6 @@ class Viewer(QuietHandler):
 
     def since(self, moment: float) -> bool:
         return len(self.last) == 2 and min(self.last.values()) > moment
-
-
-async def until(condition: Callable[[], object]) -> float:
-    deadline = time.monotonic() + BOUND
-    while not condition():
-        assert time.monotonic() < deadline, "never happened"
-        await asyncio.sleep(0.01)
-    return time.monotonic()
 
 
 @contextlib.asynccontextmanager
@@ -81,12 +73,13 @@ async def test_media_flows_again_after_the_engine_was_killed(tmp_path: Path, wor
             client = HeadlessClient(url, token(f"viewer{number}", "r"), viewer)
             await client.start()
             stack.push_async_callback(client.stop)
-        await until(lambda: all(viewer.since(0) for viewer in viewers))
+        await until(lambda: all(viewer.since(0) for viewer in viewers), BOUND)
         # One that had run for less would be restarted with a pause.
-        await until(lambda: time.monotonic() - engine.started_at > STEADY_SECONDS)
+        await until(lambda: time.monotonic() - engine.started_at > STEADY_SECONDS, BOUND)
         assert engine.process is not None
         engine.process.kill()
         killed = time.monotonic()
-        await until(lambda: engine.restarts == 1)
-        back = await until(lambda: all(viewer.since(killed + 0.2) for viewer in viewers))
+        await until(lambda: engine.restarts == 1, BOUND)
+        await until(lambda: all(viewer.since(killed + 0.2) for viewer in viewers), BOUND)
+        back = time.monotonic()
         print(f"{workers} worker(s): picture and sound back {back - killed:.2f} s after kill -9")

@@ -22,14 +22,14 @@ from tests.interop.engine_rig import (
     EngineProcess,
     Scripted,
     page_server,
+    page_until,
     sees_and_hears,
     token,
-    until,
 )
 from tests.interop.firefox import firefox
 from tests.interop.pion_rig import PionClient, media
 from tests.interop.sdk_rig import Counter, Speaker
-from tests.interop.sdk_rig import until as happens
+from tests.support.waiting import until
 
 pytestmark = pytest.mark.browser
 
@@ -48,7 +48,7 @@ async def page_joined(page: Any, page_url: str, engine: EngineProcess, identity:
 
 async def page_perceives(page: Scripted, others: set[str]) -> None:
     for identity in sorted(others):
-        await until(page, sees_and_hears(identity, 5))
+        await page_until(page, sees_and_hears(identity, 5))
 
 
 async def pion_receives(client: PionClient, others: set[str], text: str) -> None:
@@ -120,18 +120,18 @@ async def test_everybody_sees_and_hears_everybody(engine: EngineProcess, tmp_pat
                     vendor=True,
                 )
                 others = len(REAL) + HEADLESS - 1
-                assert await until(early, f"room.remoteParticipants.size === {others}")
+                assert await page_until(early, f"room.remoteParticipants.size === {others}")
                 await page_perceives(early, everybody - {"chromium"})
                 await page_perceives(late, everybody - {"firefox"})
                 for who in everybody - {"sdk"}:
-                    await happens(lambda who=who: sdk.frames.get(who, 0) > 5)
-                    await happens(lambda who=who: sdk.loudness.get(who, 0) > 500)
+                    await until(lambda who=who: sdk.frames.get(who, 0) > 5, 60)
+                    await until(lambda who=who: sdk.loudness.get(who, 0) > 500, 60)
                 for name, (_, counter) in members.items():
                     for who in everybody - {name}:
-                        await happens(lambda c=counter, w=who: c.packets.get(w, 0) > 30)
+                        await until(lambda c=counter, w=who: c.packets.get(w, 0) > 30, 60)
                 await takes_all(vendor, 2 * (len(everybody) - 1))
                 vendor.say("xin chào")
-                await until(early, "events.some(e => e.name === 'dataReceived')")
+                await page_until(early, "events.some(e => e.name === 'dataReceived')")
                 await pion_receives(pion, everybody - {"pion"}, "xin chào")
                 await chromium.close()
     finally:

@@ -24,11 +24,12 @@ from tests.interop.engine_rig import (
     KEY,
     SECRET,
     EngineProcess,
+    page_until,
     sees_and_hears,
     token,
 )
-from tests.interop.engine_rig import until as page_until
-from tests.interop.sdk_rig import Counter, Speaker, Watcher, until
+from tests.interop.sdk_rig import Counter, Speaker, Watcher
+from tests.support.waiting import until
 
 pytestmark = [pytest.mark.browser, pytest.mark.asyncio(loop_scope="module")]
 
@@ -148,12 +149,12 @@ async def test_own_name_metadata_and_attributes_change_only_with_the_right(
     await lan.room.local_participant.set_attributes({"hand": "up"})
     await lan.room.local_participant.set_metadata("speaking")
     seen = minh.room.remote_participants
-    await until(lambda: seen["lan"].attributes.get("hand") == "up")
-    await until(lambda: seen["lan"].metadata == "speaking")
+    await until(lambda: seen["lan"].attributes.get("hand") == "up", 60)
+    await until(lambda: seen["lan"].metadata == "speaking", 60)
     await minh.room.local_participant.set_metadata("chair")  # the SDK hides the refusal
     await minh.room.local_participant.set_name("chair")
     await lan.room.local_participant.set_attributes({"hand": ""})
-    await until(lambda: "hand" not in seen["lan"].attributes)
+    await until(lambda: "hand" not in seen["lan"].attributes, 60)
     assert lan.room.remote_participants["minh"].metadata == ""
     assert lan.room.remote_participants["minh"].name == "minh"
     for member in (lan, minh):
@@ -181,7 +182,7 @@ async def test_data_is_lossy_or_reliable_and_for_all_or_for_some(engine: EngineP
             break
     await send(b"last")
     for name in ("minh", "hoa"):
-        await until(lambda name=name: (b"last", "lan") in got[name])
+        await until(lambda name=name: (b"last", "lan") in got[name], 60)
         assert (b"lossy", "lan") in got[name]
     assert b"for hoa" not in dict(got["minh"])
     assert not got["lan"]
@@ -200,7 +201,7 @@ async def test_a_revoked_publisher_is_cut_off_though_it_goes_on_sending(
     publisher.publish_video(assets.read(tmp_path / "card"))
     for client in (watcher, publisher):
         await client.start()
-    await until(lambda: counter.packets.get("lan", 0) > 10)
+    await until(lambda: counter.packets.get("lan", 0) > 10, 60)
     await service.room.update_participant(
         api.UpdateParticipantRequest(
             room="revoked",
@@ -240,12 +241,12 @@ async def test_everybody_is_told_why_it_is_over(
     lan.room.on("participant_disconnected", lambda who: gone.append(who.disconnect_reason))
     await lan.room.connect(engine.url, token("lan", "over"))
     await minh.room.connect(engine.url, token("minh", "over"))
-    await until(lambda: "minh" in lan.room.remote_participants)
+    await until(lambda: "minh" in lan.room.remote_participants, 60)
     await minh.close()
-    await until(lambda: gone)
+    await until(lambda: gone, 60)
     assert gone == [rtc.DisconnectReason.CLIENT_INITIATED]
     await service.room.delete_room(api.DeleteRoomRequest(room="over"))
-    await until(lambda: ended)
+    await until(lambda: ended, 60)
     assert ended == [rtc.DisconnectReason.ROOM_DELETED]
     await lan.close()
 
@@ -301,11 +302,11 @@ async def test_a_publisher_chooses_who_may_take_its_tracks_and_may_change_its_mi
         allow_all_participants=False, participant_permissions=[only_hoa]
     )
     await lan.publish()
-    await until(lambda: hoa.frames.get("lan", 0) > 3 and hoa.loudness.get("lan"))
+    await until(lambda: hoa.frames.get("lan", 0) > 3 and hoa.loudness.get("lan"), 60)
     assert not minh.subscribed
     lan.room.local_participant.set_track_subscription_permissions(
         allow_all_participants=True, participant_permissions=[]
     )
-    await until(lambda: minh.frames.get("lan", 0) > 3)
+    await until(lambda: minh.frames.get("lan", 0) > 3, 60)
     for member in (lan, minh, hoa):
         await member.close()

@@ -8,7 +8,8 @@ from recording import synthetic
 from signaling.client import assets
 from signaling.client.client import HeadlessClient
 from tests.interop.engine_rig import EngineProcess, token
-from tests.interop.sdk_rig import Counter, Speaker, Watcher, until
+from tests.interop.sdk_rig import Counter, Speaker, Watcher
+from tests.support.waiting import until
 
 
 async def test_early_and_late_joiners_see_and_hear_each_other(engine: EngineProcess) -> None:
@@ -17,11 +18,11 @@ async def test_early_and_late_joiners_see_and_hear_each_other(engine: EngineProc
     await minh.room.connect(engine.url, token("minh", "three"))
     await lan.publish()
     await minh.publish()
-    await until(lambda: lan.frames.get("minh", 0) > 5 and minh.frames.get("lan", 0) > 5)
+    await until(lambda: lan.frames.get("minh", 0) > 5 and minh.frames.get("lan", 0) > 5, 60)
     await late.room.connect(engine.url, token("late", "three"))
     for name in ("lan", "minh"):
-        await until(lambda name=name: late.frames.get(name, 0) > 5)
-        await until(lambda name=name: late.loudness.get(name, 0) > 2000)
+        await until(lambda name=name: late.frames.get(name, 0) > 5, 60)
+        await until(lambda name=name: late.loudness.get(name, 0) > 2000, 60)
     for member in (lan, minh, late):
         await member.close()
 
@@ -45,10 +46,10 @@ async def test_twenty_five_participants_get_twelve_pictures_each(
     publishers = {f"m{index}" for index in range(12)}
     for index, counter in enumerate(counters):
         others = publishers - {f"m{index}"}
-        await until(lambda c=counter, o=others: all(c.packets.get(who, 0) > 5 for who in o))
+        await until(lambda c=counter, o=others: all(c.packets.get(who, 0) > 5 for who in o), 60)
     await late.room.connect(engine.url, token("late", "full"))
     for watcher in (early, late):
-        await until(lambda w=watcher: all(w.frames.get(who, 0) > 2 for who in publishers))
+        await until(lambda w=watcher: all(w.frames.get(who, 0) > 2 for who in publishers), 60)
     for client in clients:
         await client.stop()
     await early.close()
@@ -68,7 +69,7 @@ async def test_a_hidden_recorder_is_seen_by_nobody_and_gets_restricted_tracks(
         engine.url, token("rec", "record", hidden=True, recorder=True, can_publish=False)
     )
     await lan.publish()
-    await until(lambda: recorder.frames.get("lan", 0) > 3 and recorder.loudness.get("lan"))
+    await until(lambda: recorder.frames.get("lan", 0) > 3 and recorder.loudness.get("lan"), 60)
     assert "rec" not in lan.room.remote_participants
     assert not minh.subscribed
     for member in (lan, minh, recorder):

@@ -16,15 +16,9 @@ from tests.bench import speech
 from tests.bench.engines import ENGINES
 from tests.bench.watching import PLAIN_SOUND
 from tests.interop.engine_rig import CHROMIUM, CHROMIUM_ARGUMENTS, page_server
-from tests.recording.recorder_rig import (
-    application,
-    assert_decodes_fully,
-    recorder,
-    running,
-    token,
-    until,
-)
+from tests.recording.recorder_rig import application, assert_decodes_fully, recorder, running, token
 from tests.support.relay import relay
+from tests.support.waiting import until_blocking
 
 LOST = 0.2  # of the packets on the way to the engine and back
 
@@ -74,7 +68,9 @@ async def test_speech_that_a_browser_repeats_is_recorded_plain_and_whole(
                 line.up.loss = line.down.loss = 0.0
                 await browser.close()
             app.jobs.clear()
-            await asyncio.to_thread(until, lambda: bool(app.finished), what="no end was reported")
+            await asyncio.to_thread(
+                until_blocking, lambda: bool(app.finished), what="no end was reported"
+            )
     assert repeats, "the browser was to send its sound redundantly"
     directory = tmp_path / "recordings" / "s1"
     assert verify(directory) is None

@@ -3,13 +3,14 @@
 from __future__ import annotations
 
 import asyncio
-from collections.abc import AsyncIterator, Callable, Coroutine
+from collections.abc import AsyncIterator, Coroutine
 
 import aiohttp
 import pytest
 from livekit import api, rtc
 
 from tests.interop.engine_rig import KEY, SECRET, EngineProcess, token
+from tests.support.waiting import until
 
 
 @pytest.fixture
@@ -17,13 +18,6 @@ async def service(engine: EngineProcess) -> AsyncIterator[api.LiveKitAPI]:
     client = api.LiveKitAPI(engine.http, KEY, SECRET)
     yield client
     await client.aclose()
-
-
-async def until(condition: Callable[[], object], seconds: float = 60) -> None:
-    deadline = asyncio.get_running_loop().time() + seconds
-    while not condition():
-        assert asyncio.get_running_loop().time() < deadline, "never happened"
-        await asyncio.sleep(0.02)
 
 
 async def join(
@@ -125,9 +119,9 @@ async def test_a_removed_participant_is_told_so_and_a_revoked_token_is_no_use(
     await service.room.remove_participant(
         api.RoomParticipantIdentity(room="expulsion", identity="lan", revoke_token_ts=2_000_000_000)
     )
-    await until(lambda: "disconnected" in names(seen))
+    await until(lambda: "disconnected" in names(seen), 60)
     assert dict(seen)["disconnected"] == rtc.DisconnectReason.PARTICIPANT_REMOVED
-    await until(lambda: "participant_disconnected" in names(others))
+    await until(lambda: "participant_disconnected" in names(others), 60)
     async with aiohttp.ClientSession() as session:
         answer = await session.get(engine.http + "/rtc/v1/validate", params={"access_token": old})
         assert answer.status == 401
@@ -141,15 +135,15 @@ async def test_a_mute_by_the_server_reaches_publisher_and_subscribers_but_no_unm
     lan, _ = await join(engine, "muting", "lan")
     minh, seen = await join(engine, "muting", "minh")
     publication = await microphone(lan)
-    await until(lambda: "track_subscribed" in names(seen))
+    await until(lambda: "track_subscribed" in names(seen), 60)
     answer = await service.room.mute_published_track(
         api.MuteRoomTrackRequest(
             room="muting", identity="lan", track_sid=publication.sid, muted=True
         )
     )
     assert answer.track.muted
-    await until(lambda: "track_muted" in names(seen))
-    await until(lambda: publication.muted)
+    await until(lambda: "track_muted" in names(seen), 60)
+    await until(lambda: publication.muted, 60)
     with pytest.raises(api.TwirpError) as caught:
         await service.room.mute_published_track(
             api.MuteRoomTrackRequest(
@@ -167,7 +161,7 @@ async def test_revoked_publishing_rights_stop_the_track_at_once(
     lan, _mine = await join(engine, "rights", "lan")
     minh, seen = await join(engine, "rights", "minh")
     await microphone(lan)
-    await until(lambda: "track_subscribed" in names(seen))
+    await until(lambda: "track_subscribed" in names(seen), 60)
     await service.room.update_participant(
         api.UpdateParticipantRequest(
             room="rights",
@@ -175,7 +169,7 @@ async def test_revoked_publishing_rights_stop_the_track_at_once(
             permission=api.ParticipantPermission(can_subscribe=True, can_publish=False),
         )
     )
-    await until(lambda: "track_unsubscribed" in names(seen))
+    await until(lambda: "track_unsubscribed" in names(seen), 60)
     await is_refused(service, "rights", microphone(lan))
     await lan.disconnect()
     await minh.disconnect()
@@ -217,7 +211,7 @@ async def test_data_goes_to_those_named_and_from_nobody_without_the_right(
     def texts(seen: list[tuple[str, object]]) -> list[bytes]:
         return [packet.data for name, packet in seen if name == "data_received"]
 
-    await until(lambda: b"for lan" in texts(from_lan) and b"from lan" in texts(from_minh))
+    await until(lambda: b"for lan" in texts(from_lan) and b"from lan" in texts(from_minh), 60)
     assert b"for lan" not in texts(from_minh)
     assert b"from minh" not in texts(from_lan)
     await lan.disconnect()
@@ -235,8 +229,8 @@ async def test_metadata_of_room_and_participant_reach_everybody(
     await service.room.update_participant(
         api.UpdateParticipantRequest(room="metadata", identity="minh", metadata="floor")
     )
-    await until(lambda: lan.metadata == "agenda 2")
-    await until(lambda: lan.remote_participants["minh"].metadata == "floor")
+    await until(lambda: lan.metadata == "agenda 2", 60)
+    await until(lambda: lan.remote_participants["minh"].metadata == "floor", 60)
     assert "room_metadata_changed" in names(seen)
     await lan.disconnect()
     await minh.disconnect()
@@ -247,7 +241,7 @@ async def test_a_second_join_of_the_same_identity_replaces_the_first(
 ) -> None:
     first, seen = await join(engine, "twice", "lan")
     second, _ = await join(engine, "twice", "lan")
-    await until(lambda: "disconnected" in names(seen))
+    await until(lambda: "disconnected" in names(seen), 60)
     assert dict(seen)["disconnected"] == rtc.DisconnectReason.DUPLICATE_IDENTITY
     assert second.isconnected()
     await second.disconnect()

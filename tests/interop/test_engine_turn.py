@@ -26,10 +26,10 @@ from tests.interop.engine_rig import (
     EngineProcess,
     free_port,
     page_server,
+    page_until,
     running_engine,
     sees_and_hears,
     token,
-    until,
 )
 from tests.interop.pion_rig import run
 
@@ -109,16 +109,16 @@ async def test_media_pass_through_the_relay(
     with page_server() as url:
         lan = await joined(chromium, url, engine, way, "lan", relayed=way)
         minh = await joined(chromium, url, engine, way, "minh")
-        await until(lan, sees_and_hears("minh", 5))
-        await until(minh, sees_and_hears("lan", 5))
+        await page_until(lan, sees_and_hears("minh", 5))
+        await page_until(minh, sees_and_hears("lan", 5))
         (path,) = await lan.evaluate("paths()")
         assert (path["type"], path["relay"]) == ("relay", way)
         (direct,) = await minh.evaluate("paths()")
         assert direct["type"] != "relay"
         await lan.evaluate("room.simulateScenario('signal-reconnect')")
-        await until(lan, "events.some(e => e.name.match(/[rR]econnected/))")
+        await page_until(lan, "events.some(e => e.name.match(/[rR]econnected/))")
         frames = await lan.evaluate("received().then(r => r.minh.frames)")
-        await until(lan, f"received().then(r => r.minh.frames > {frames} + 5)")
+        await page_until(lan, f"received().then(r => r.minh.frames > {frames} + 5)")
         for page in (lan, minh):
             await page.close()
 

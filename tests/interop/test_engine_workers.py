@@ -40,6 +40,7 @@ from tests.interop.engine_rig import (
     worker_pids,
 )
 from tests.support.starving import starved
+from tests.support.waiting import until
 
 BOUND = 60.0  # seconds; for a machine that does other work, never a target
 SILENCE = 2.0  # four times what a room may notice of another's worker, if the machine has time
@@ -87,20 +88,12 @@ async def meeting(
     await member.start()
     await client.start()
     try:
-        await until(lambda: watcher.since(0))
+        await until(lambda: watcher.since(0), BOUND)
         watcher.longest = 0.0
         yield watcher
     finally:
         await client.stop()
         await member.stop()
-
-
-async def until(condition: object, seconds: float = BOUND) -> float:
-    deadline = time.monotonic() + seconds
-    while not condition():  # type: ignore[operator]
-        assert time.monotonic() < deadline, "never happened"
-        await asyncio.sleep(0.01)
-    return time.monotonic()
 
 
 @pytest.fixture(scope="module")
@@ -182,9 +175,10 @@ async def test_a_killed_worker_takes_only_its_own_rooms_along(
         for time_killed in (1, 2):  # the second is the replacement of the first
             os.kill(pid, signal.SIGKILL)
             began = time.monotonic()
-            await until(lambda: len(hit.closed) == time_killed)  # noqa: B023
+            await until(lambda: len(hit.closed) == time_killed, BOUND)  # noqa: B023
             lost = time.monotonic()
-            back = await until(lambda: hit.since(lost))  # noqa: B023
+            await until(lambda: hit.since(lost), BOUND)  # noqa: B023
+            back = time.monotonic()
             print(f"media back {back - began:.2f} s after kill -9 of the worker")
             outage = max(outage, back - began)
             (pid,) = set(worker_pids(engine)) - {other}
@@ -261,7 +255,7 @@ async def test_no_process_outlives_a_killed_control_process(engine: EngineProces
     family = [*children(engine.process.pid), *worker_pids(engine)]
     assert len(family) == 3
     engine.kill()
-    await until(lambda: not any(runs(pid) for pid in family))
+    await until(lambda: not any(runs(pid) for pid in family), BOUND)
 
 
 async def test_everybody_is_told_to_come_back_when_the_engine_stops(
@@ -307,7 +301,7 @@ async def test_a_worker_that_hangs_is_replaced(
         os.kill(worker_with_a_room(engine), signal.SIGSTOP)
         await until(lambda: bool(hit.closed), 2 * BOUND)
         lost = time.monotonic()
-        await until(lambda: hit.since(lost))
+        await until(lambda: hit.since(lost), BOUND)
 
 
 async def test_a_worker_without_its_port_is_missed_by_nobody_and_without_any_there_is_no_engine(

@@ -14,8 +14,9 @@ from server.recordings.transcription import language_model, model_output, privat
 from server.recordings.transcription.spelling import syllables
 from tests.server.recordings.transcription.sitting import Sitting
 from tests.server.recordings.transcription.transcripts import SAID, SPOKEN
-from tests.support.installations import ok, until
+from tests.support.installations import ok
 from tests.support.ports import free_port
+from tests.support.waiting import until
 
 VITAL = (("không đồng ý", "hai mươi lăm triệu"), ("đồng chí Sen", "đồng chí Duyên"))
 

@@ -11,7 +11,7 @@ import subprocess
 import sys
 import threading
 import time
-from collections.abc import Callable, Iterator
+from collections.abc import Iterator
 from dataclasses import dataclass, field
 from pathlib import Path
 from typing import Any
@@ -22,6 +22,7 @@ import httpx
 from tests.support import media_engine
 from tests.support.media_engine import KEY, SECRET
 from tests.support.ports import free_port
+from tests.support.waiting import until_blocking
 
 ROOT = Path(__file__).parents[2]
 SERVICE_KEY = "service-key-for-tests"
@@ -39,13 +40,6 @@ def token(identity: str, room: str = "room", *, recorder: bool = False) -> str:
         hidden=recorder,
         recorder=recorder,
     )
-
-
-def until(condition: Callable[[], bool], seconds: float = PATIENCE, what: str = "") -> None:
-    deadline = time.monotonic() + seconds
-    while not condition():
-        assert time.monotonic() < deadline, what or "the condition was never met"
-        time.sleep(0.05)
 
 
 @dataclass
@@ -68,7 +62,7 @@ class Process:
                 stderr=log,
             )
         if self.url:
-            until(self._answers, PATIENCE, f"{self.command[0]} did not start")
+            until_blocking(self._answers, PATIENCE, f"{self.command[0]} did not start")
 
     def _answers(self) -> bool:
         assert self.child is not None
@@ -218,7 +212,9 @@ class Application:
     def ask(self, nonce: str) -> dict[str, Any]:
         """Wants a checkpoint now, as at the opening of a vote."""
         self.jobs[0]["checkpoint_nonce"] = nonce
-        until(lambda: self._answer_to(nonce) is not None, PATIENCE, "no checkpoint when asked")
+        until_blocking(
+            lambda: self._answer_to(nonce) is not None, PATIENCE, "no checkpoint when asked"
+        )
         answer = self._answer_to(nonce)
         assert answer is not None
         return answer

@@ -1,6 +1,5 @@
 """The direct feed between a real engine and a real client."""
 
-import asyncio
 import itertools
 import time
 from pathlib import Path
@@ -18,6 +17,7 @@ from signaling.sfu.send_history import SendHistory
 from signaling.sfu.tracks import UpTrack
 from signaling.wire import feed
 from tests.recording.recorder_rig import PATIENCE, own_engine, running, token
+from tests.support.waiting import until
 
 SECOND = 1_000_000_000
 
@@ -39,13 +39,6 @@ class Taker(QuietHandler):
         self.ended = True
 
 
-async def until(condition) -> None:
-    deadline = time.monotonic() + PATIENCE
-    while not condition():
-        assert time.monotonic() < deadline
-        await asyncio.sleep(0.05)
-
-
 @pytest.mark.parametrize("native", ["0", "1"], ids=["python", "native"])
 async def test_only_a_recorder_gets_the_feed_and_it_is_complete_to_the_last_packet(
     flash_and_beep: tuple[Path, Path], tmp_path: Path, native: str
@@ -61,9 +54,11 @@ async def test_only_a_recorder_gets_the_feed_and_it_is_complete_to_the_last_pack
         ]
         for client in (*clients, speaker):
             await client.start()
-        await until(lambda: recorder.reports and member.singly and len(recorder.batched) > 50)
+        await until(
+            lambda: recorder.reports and member.singly and len(recorder.batched) > 50, PATIENCE
+        )
         await speaker.stop()
-        await until(lambda: recorder.ended and member.ended)
+        await until(lambda: recorder.ended and member.ended, PATIENCE)
         for client in clients:
             await client.stop()
     assert (recorder.singly, member.batched) == ([], [])

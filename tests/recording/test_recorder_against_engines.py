@@ -29,8 +29,8 @@ from tests.recording.recorder_rig import (
     recorder,
     running,
     token,
-    until,
 )
+from tests.support.waiting import until_blocking
 
 pytestmark = [pytest.mark.interop, pytest.mark.timeout(300)]
 
@@ -92,7 +92,7 @@ def story(
             publisher = Publisher(engine.url, flash_and_beep)
             app.wait_for_fresh(2)
             manifest = folder / "recordings" / "s1" / "manifest.jsonl"
-            until(lambda: kinds_cut(manifest) == {"video", "audio"}, 60, "nothing was cut")
+            until_blocking(lambda: kinds_cut(manifest) == {"video", "audio"}, 60, "nothing was cut")
             asked = app.ask("vote-1")
             newest = max(track["last_written_ms"] for track in asked["tracks"])
             process.kill()
@@ -106,7 +106,7 @@ def story(
             app.jobs.clear()
             publisher.stop()
             app.refuse = False
-            until(lambda: bool(app.finished), what="the end was not reported")
+            until_blocking(lambda: bool(app.finished), otherwise="the end was not reported")
             assert process.terminate() == 0
         directory = folder / "recordings" / "s1"
         yield Story(

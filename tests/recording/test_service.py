@@ -27,8 +27,8 @@ from tests.recording.recorder_rig import (
     application,
     recorder,
     running,
-    until,
 )
+from tests.support.waiting import until_blocking
 
 NOWHERE = Process([], "ws://127.0.0.1:9", Path())
 
@@ -50,7 +50,7 @@ def test_a_session_that_ended_while_the_recorder_was_dead_is_finished(
     disk.apply([Begin(head, b""), Append(head, data, 1)])
     disk.leave()  # as its recorder did by dying
     with running(recorder(tmp_path, app.url)) as process:
-        until(lambda: bool(app.finished))
+        until_blocking(lambda: bool(app.finished))
         assert process.terminate() == 0
     (told,) = app.finished
     assert (told["session_id"], told["segments"]) == ("s1", 1)
@@ -59,7 +59,7 @@ def test_a_session_that_ended_while_the_recorder_was_dead_is_finished(
 
     with running(recorder(tmp_path, app.url)) as process:
         seen = app.polls
-        until(lambda: app.polls > seen + 2)
+        until_blocking(lambda: app.polls > seen + 2)
         process.terminate()
     assert len(app.finished) == 1, "an acknowledged end is not told again"
 
@@ -73,7 +73,7 @@ def test_a_recorder_that_cannot_record_says_why(app: Application, tmp_path: Path
     app.add("broken", NOWHERE)
     app.add("lonely", NOWHERE)
     with running(recorder(tmp_path, app.url)) as process:
-        until(lambda: {c["session_id"] for c in app.checkpoints} == {"broken", "lonely"})
+        until_blocking(lambda: {c["session_id"] for c in app.checkpoints} == {"broken", "lonely"})
         process.terminate()
     problems = {c["session_id"]: c["problem"] for c in app.checkpoints if c["state"] == "waiting"}
     assert problems["broken"] == "manifest.jsonl line 1 is out of sequence"
@@ -87,14 +87,14 @@ def test_a_recorder_leaves_the_sessions_of_another_alone_until_that_one_is_gone(
     disk.open()
     app.elsewhere = ["s1"]
     with running(recorder(tmp_path, app.url)) as process:
-        until(lambda: app.polls > 3)
+        until_blocking(lambda: app.polls > 3)
         app.elsewhere = []  # the session has ended; its recorder is still at it
         seen = app.polls
-        until(lambda: app.polls > seen + 2)
+        until_blocking(lambda: app.polls > seen + 2)
         assert not app.finished
         assert not timeline(disk.directory).ended
         disk.leave()  # dead
-        until(lambda: bool(app.finished))
+        until_blocking(lambda: bool(app.finished))
         process.terminate()
     assert timeline(disk.directory).ended
 
@@ -132,7 +132,7 @@ async def test_a_gap_is_told_when_it_ends_not_at_the_next_checkpoint(
             known = app.checkpoints[-1] if app.checkpoints else {"state": "", "gaps": []}
             return known["state"], [gap["reason"] for gap in known["gaps"]]
 
-        await asyncio.to_thread(until, lambda: last() == (state, list(gaps)))
+        await asyncio.to_thread(until_blocking, lambda: last() == (state, list(gaps)))
 
     track = RemoteTrack("TR_1", "audio", "microphone", "an", "PA_1", "audio/opus", 1, False)
     voice = Publication(assets.read(flash_and_beep[1]), "microphone", muted=False)
@@ -176,7 +176,7 @@ async def test_statements_go_on_while_the_application_is_slow_to_give_jobs(
     app.add("s1", NOWHERE)
     recorder = service.Recorder(config, Slow(config, Signer.load(config.key_file)))
     recording = asyncio.create_task(recorder.serve(stop))
-    await asyncio.to_thread(until, lambda: len(app.checkpoints) >= 4)
+    await asyncio.to_thread(until_blocking, lambda: len(app.checkpoints) >= 4)
     assert app.polls == 1
     stop.set()
     await recording

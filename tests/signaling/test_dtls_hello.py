@@ -19,7 +19,8 @@ from signaling import flights
 from signaling.dtls import MAX_QUEUED, Handshake, RecordChannel
 from signaling.sfu.mux import Mux
 from signaling.sfu.peer import Peer
-from tests.signaling.wire import Wire, reach, until
+from tests.signaling.wire import Wire, reach
+from tests.support.waiting import until
 
 CLIENT_HELLO, SERVER_HELLO = 1, 2
 HEADER = 12  # bytes of a handshake message before its body, RFC 6347 §4.2.2
@@ -188,7 +189,7 @@ async def shaken(order: Order = ORDERS["in order"]) -> list[bytes]:
     client.start([server.fingerprint], client=True)
     reach(server, to_client)
     reach(client, to_server)
-    await until(lambda: server.connected and client.connected)
+    await until(lambda: server.connected and client.connected, 20)
     for peer in (server, client):
         await peer.close()
     return to_server.seen

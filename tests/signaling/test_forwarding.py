@@ -4,7 +4,7 @@ from __future__ import annotations
 
 import asyncio
 import time
-from collections.abc import AsyncIterator, Callable
+from collections.abc import AsyncIterator
 
 import pytest
 
@@ -15,16 +15,10 @@ from signaling.sfu.tracks import UpTrack
 from signaling.sfu.uplink import Source, Uplink
 from signaling.wire import rtcp, rtp
 from tests.signaling.srtp_clients import Member
+from tests.support.waiting import until
 
 pytestmark = [pytest.mark.real_time, pytest.mark.usefixtures("media_path")]
 PICTURE = b"\x90\x80\x05\x00picture"
-
-
-async def until(condition: Callable[[], object], seconds: float = 20) -> None:
-    deadline = time.monotonic() + seconds
-    while not condition():
-        assert time.monotonic() < deadline, "never happened"
-        await asyncio.sleep(0.005)
 
 
 class Hall:
@@ -46,7 +40,7 @@ class Hall:
     async def arrive(self, participant: Member) -> None:
         self.participants.append(participant)
         participant.check()
-        await until(lambda: participant.peer.ice.path is not None)
+        await until(lambda: participant.peer.ice.path is not None, 20)
         participant.begin()
 
     async def subscriber(self) -> tuple[Member, Downlink]:
@@ -88,7 +82,7 @@ async def gathered(participant: Member, count: int) -> list[rtp.Packet]:
         found.extend(participant.received())
         return len(found) >= count
 
-    await until(enough)
+    await until(enough, 20)
     packets = [rtp.parse(data) for data in found]
     return [packet for packet in packets if packet is not None]
 
@@ -118,7 +112,7 @@ async def test_a_lost_packet_is_sent_again_and_a_receiver_that_missed_it_accepts
     participant, downlink = await hall.subscriber()
     hall.publish(10)
     kept: list[bytes] = []
-    await until(lambda: kept.extend(participant.received(lambda data: data)) or len(kept) == 10)
+    await until(lambda: kept.extend(participant.received(lambda data: data)) or len(kept) == 10, 20)
     lost = kept.pop(3)
     for data in kept:
         participant.rx.unprotect(data)
@@ -126,7 +120,7 @@ async def test_a_lost_packet_is_sent_again_and_a_receiver_that_missed_it_accepts
     assert down is not None
     downlink.on_rtcp(rtcp.Nack(down.ssrc, (4,)), time.monotonic())
     again: list[bytes] = []
-    await until(lambda: again.extend(participant.received(lambda data: data)) or again)
+    await until(lambda: again.extend(participant.received(lambda data: data)) or again, 20)
     assert again == [lost]
     packet = rtp.parse(participant.rx.unprotect(again[0]))
     assert packet is not None
@@ -143,7 +137,7 @@ async def test_forged_and_replayed_packets_are_counted_and_go_nowhere(hall: Hall
     for _ in range(2):
         hall.publisher.sock.send(protected)
     assert [item.seq for item in await gathered(participant, 1)] == [2]
-    await until(lambda: hall.publisher.peer.rejected == 2)
+    await until(lambda: hall.publisher.peer.rejected == 2, 20)
     await asyncio.sleep(0.05)
     assert not participant.received()
 
@@ -159,7 +153,7 @@ async def test_a_subscriber_that_moves_is_followed_and_one_that_left_gets_nothin
     participant.sock.setblocking(False)
     participant.sock.connect((hall.host, hall.port))
     participant.check()
-    await until(lambda: participant.peer.ice.path is not path)
+    await until(lambda: participant.peer.ice.path is not path, 20)
     hall.publish(1)
     assert [packet.seq for packet in await gathered(participant, 1)] == [2]
     with pytest.raises(BlockingIOError):
@@ -185,7 +179,7 @@ async def test_a_subscriber_on_tcp_gets_the_same(hall: Hall) -> None:
     participant.sock = type("", (), {"send": check.append, "close": lambda self: None})()
     participant.check()
     writer.write(framed(check[0]))
-    await until(lambda: participant.peer.ice.path is not None)
+    await until(lambda: participant.peer.ice.path is not None, 20)
     assert not isinstance(participant.peer.ice.path, UdpPath)
     hall.participants.append(participant)
     participant.begin()
@@ -211,6 +205,6 @@ async def test_a_publisher_that_mutes_is_silent_at_once(hall: Hall) -> None:
     hall.camera.set_muted(True, time.monotonic())
     before = hall.camera.layers[0].last_packet
     hall.publish(5)
-    await until(lambda: hall.camera.layers[0].last_packet != before)
+    await until(lambda: hall.camera.layers[0].last_packet != before, 20)
     await asyncio.sleep(0.05)
     assert not participant.received()

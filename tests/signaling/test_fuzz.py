@@ -43,7 +43,8 @@ from signaling.sfu.uplink import MAX_SSRCS, Source, Uplink
 from signaling.twirp import METHODS, STATUS
 from signaling.wire import rtcp, rtp
 from tests.signaling.offers import OFFER
-from tests.signaling.wire import Wire, connect, until
+from tests.signaling.wire import Wire, connect
+from tests.support.waiting import until
 
 pytestmark = pytest.mark.usefixtures("media_path")
 
@@ -297,7 +298,7 @@ async def test_damaged_dtls_records_neither_crash_nor_queue_up(seed: int) -> Non
     media: list[bytes] = []
     client.on_message = lambda label, data: got.append(data)
     client.on_rtp = lambda data, now: media.append(data)
-    await until(lambda: "_reliable" in server._channels)
+    await until(lambda: "_reliable" in server._channels, 20)
     for number in range(20):
         server.send_message("_reliable", b"%d" % number)
         for first in (20, 22, 23, 63):
@@ -308,7 +309,7 @@ async def test_damaged_dtls_records_neither_crash_nor_queue_up(seed: int) -> Non
                 client.ice.on_media(noise, time.monotonic())
         server.send_rtp(rtp.build(rtp.Packet(96, 0, number, number, 5, {}, b"picture")))
         await asyncio.sleep(0.01)
-    await until(lambda: len(media) == 20 and len(got) == 20)
+    await until(lambda: len(media) == 20 and len(got) == 20, 20)
     assert got == [b"%d" % number for number in range(20)]
     assert client.connected
     assert server.connected
@@ -401,13 +402,13 @@ async def test_strangers_on_tcp_wait_in_a_short_queue_and_are_closed() -> None:
     server = TcpServer(mux, time.monotonic)
     port = await server.bind("127.0.0.1", 0)
     opened = [await asyncio.open_connection("127.0.0.1", port) for _ in range(MAX_UNKNOWN + 20)]
-    await until(lambda: sum(r.at_eof() or r.exception() is not None for r, _ in opened) == 20)
-    await until(lambda: len(server.links) == MAX_UNKNOWN)
+    await until(lambda: sum(r.at_eof() or r.exception() is not None for r, _ in opened) == 20, 20)
+    await until(lambda: len(server.links) == MAX_UNKNOWN, 20)
     assert len(server.unknown) == MAX_UNKNOWN
     noise = random.Random(1)
     for _, writer in opened:
         writer.write(b"\x00\x20" + b"\x80" + noise.randbytes(31))
-    await until(lambda: not server.links)
+    await until(lambda: not server.links, 20)
     for _, writer in opened:
         writer.close()
     server.close()

@@ -6,9 +6,8 @@ from __future__ import annotations
 import asyncio
 import contextlib
 import gc
-import time
 from collections import Counter
-from collections.abc import AsyncIterator, Callable
+from collections.abc import AsyncIterator
 
 import pytest
 from livekit import api
@@ -30,6 +29,7 @@ from signaling.sfu.send_history import SendHistory
 from signaling.sfu.tracks import UpTrack
 from signaling.sfu.uplink import Uplink
 from signaling.single_process import Server, server
+from tests.support.waiting import until
 
 pytestmark = [pytest.mark.real_time, pytest.mark.usefixtures("media_path")]
 
@@ -66,7 +66,7 @@ def sound() -> Asset:
 async def engine() -> AsyncIterator[Server]:
     made = server(MediaConfig(KEY, SECRET, port=0, udp_port=0, tcp_port=0))
     serving = asyncio.create_task(made.serve())
-    await until(lambda: made.started)
+    await until(lambda: made.started, 30)
     try:
         yield made
     finally:
@@ -84,13 +84,6 @@ def client(made: Server, identity: str, handler: Hearer) -> HeadlessClient:
     return found
 
 
-async def until(condition: Callable[[], object], seconds: float = 30) -> None:
-    deadline = time.monotonic() + seconds
-    while not condition():
-        assert time.monotonic() < deadline, "never happened"
-        await asyncio.sleep(0.01)
-
-
 def held(collect: bool = True) -> Counter[str]:
     if collect:
         gc.collect()
@@ -101,7 +94,7 @@ async def come_and_go(made: Server, steady: Hearer) -> None:
     hearer = Hearer()
     guest = client(made, "guest", hearer)
     await guest.start()
-    await until(lambda: "steady" in hearer.heard and "guest" in steady.heard)
+    await until(lambda: "steady" in hearer.heard and "guest" in steady.heard, 30)
     await guest.stop()
     steady.heard.clear()
 
@@ -112,13 +105,13 @@ async def test_nothing_of_those_who_left_is_kept(media_path: str) -> None:
         steady = client(made, "steady", hearer)
         await steady.start()
         await come_and_go(made, hearer)  # what is made once and kept is made now
-        await until(lambda: held()["Connection"] == 1)
+        await until(lambda: held()["Connection"] == 1, 30)
         before = held()
         assert before["UpTrack"] == 2, before
         for _ in range(TURNS):
             await come_and_go(made, hearer)
-        with contextlib.suppress(AssertionError):
-            await until(lambda: held() == before)
+        with contextlib.suppress(TimeoutError):
+            await until(lambda: held() == before, 30)
         assert held() == before
         await steady.stop()
 
@@ -135,7 +128,7 @@ async def test_what_left_is_swept_away_soon(
         gc.disable()
         try:
             await come_and_go(made, hearer)
-            await until(lambda: held(collect=False)["Connection"] == 1)
+            await until(lambda: held(collect=False)["Connection"] == 1, 30)
         finally:
             gc.enable()
         await steady.stop()

@@ -6,7 +6,7 @@ import asyncio
 import os
 import socket
 import time
-from collections.abc import AsyncIterator, Callable
+from collections.abc import AsyncIterator
 
 import pytest
 from aioice import stun as reference
@@ -17,6 +17,7 @@ from signaling.sfu.ice import CONSENT, MAX_ADDRESSES, IceLite
 from signaling.sfu.mux import Mux
 from signaling.sfu.native import NativeTransport
 from signaling.sfu.tcp import TcpServer
+from tests.support.waiting import until
 
 pytestmark = pytest.mark.usefixtures("media_path")
 
@@ -50,13 +51,6 @@ class Client:
     async def silence(self) -> None:
         with pytest.raises(TimeoutError):
             await self.receive(0.05)
-
-
-async def until(condition: Callable[[], object], seconds: float = 20) -> None:
-    deadline = time.monotonic() + seconds
-    while not condition():
-        assert time.monotonic() < deadline, "never happened"
-        await asyncio.sleep(0.005)
 
 
 def check(ufrag: str, password: str) -> bytes:
@@ -112,7 +106,7 @@ async def test_a_packet_is_dated_by_when_it_came_however_late_it_is_read(
     sent = time.monotonic()
     client.send(b"\x80" * 40)
     time.sleep(0.1)  # noqa: ASYNC251  # the engine has no processor
-    await until(lambda: got)
+    await until(lambda: got, 20)
     assert 0.09 < agent.native.waited <= time.monotonic() - sent
 
 
@@ -311,7 +305,7 @@ async def test_a_port_is_heard_while_it_is_busy_and_after_it_fell_quiet(
                 sent.append(b"\x80" * 12 + len(sent).to_bytes(2, "big"))
                 client.send(sent[-1])
             await asyncio.sleep(pause)
-        await until(lambda: len(got) == len(sent))
+        await until(lambda: len(got) == len(sent), 20)
     assert got == sent
 
 
@@ -329,11 +323,11 @@ async def test_one_datagram_that_fails_does_not_deafen_a_busy_port(mux: tuple[Mu
     for number in range(200):
         client.send(b"\x16" * 40 if number % 3 == 0 else b"\x80" * 40)
         await asyncio.sleep(0.0005)
-    await until(lambda: len(got) > 60)
+    await until(lambda: len(got) > 60, 20)
     await asyncio.sleep(0.1)  # a failure costs the rest of its batch, so the burst must be over
     before = len(got)
     client.send(b"\x80" * 40)
-    await until(lambda: len(got) > before)
+    await until(lambda: len(got) > before, 20)
 
 
 async def test_ice_over_tcp_frames_both_ways(mux: tuple[Mux, int]) -> None:
@@ -350,12 +344,12 @@ async def test_ice_over_tcp_frames_both_ways(mux: tuple[Mux, int]) -> None:
         await writer.drain()
     size = int.from_bytes(await reader.readexactly(2), "big")
     assert reference.parse_message(await reader.readexactly(size))
-    await until(lambda: len(got) == 2)
+    await until(lambda: len(got) == 2, 20)
     assert agent.path is not None
     agent.path.send(b"media")
     assert await reader.readexactly(7) == b"\x00\x05media"
     writer.close()
-    await until(lambda: not server.links)
+    await until(lambda: not server.links, 20)
     assert not mux[0]._by_address
     server.close()
 

@@ -11,7 +11,8 @@ from signaling import flights
 from signaling.sfu.mux import Mux
 from signaling.sfu.peer import Peer
 from signaling.wire import rtp
-from tests.signaling.wire import Wire, connect, reach, until
+from tests.signaling.wire import Wire, connect, reach
+from tests.support.waiting import until
 
 pytestmark = pytest.mark.usefixtures("media_path")
 
@@ -24,7 +25,7 @@ async def test_media_is_protected_and_replays_are_refused() -> None:
     client.on_rtp = lambda data, now: got.append(data)
     packet = rtp.build(rtp.Packet(96, 0, 7, 9, 11, {}, b"picture"))
     server.send_rtp(packet)
-    await until(lambda: got == [packet])
+    await until(lambda: got == [packet], 20)
     wire = next(data for data in to_client.seen if 127 < data[0] < 192)
     assert b"picture" not in wire
     to_client.deliver(wire)
@@ -45,7 +46,7 @@ async def test_a_retransmission_is_accepted_by_a_receiver_that_missed_it() -> No
     to_client.lose = lambda data: False
     server.send_rtp(second)
     server.send_rtp(first)
-    await until(lambda: got == [second, first])
+    await until(lambda: got == [second, first], 20)
     for peer in (server, client):
         await peer.close()
 
@@ -65,7 +66,7 @@ async def test_the_handshake_survives_loss() -> None:
     client.on_rtp = lambda data, now: got.append(data)
     packet = rtp.build(rtp.Packet(96, 0, 7, 9, 11, {}, b"picture"))
     server.send_rtp(packet)
-    await until(lambda: got == [packet])  # both derived the same keys
+    await until(lambda: got == [packet], 20)  # both derived the same keys
     for peer in (server, client):
         await peer.close()
 
@@ -97,10 +98,12 @@ async def test_who_sends_first_sends_media_before_the_last_word_of_the_other() -
     server.on_rtp = lambda data, now: got.append(data)
     packet = rtp.build(rtp.Packet(96, 0, 7, 9, 11, {}, b"picture"))
     client.send_rtp(packet)
-    await until(lambda: got == [packet])
+    await until(lambda: got == [packet], 20)
     assert not any(data[0] == flights.APPLICATION for data in to_server.seen)
     to_client.lose = lambda data: False
-    await until(lambda: client.send_message("_reliable", b"up"))  # that waits for DTLS as a whole
+    await until(
+        lambda: client.send_message("_reliable", b"up"), 20
+    )  # that waits for DTLS as a whole
     for peer in (server, client):
         await peer.close()
 
@@ -110,10 +113,10 @@ async def test_data_channels_opened_by_us_carry_messages_both_ways() -> None:
     got: list[tuple[str, bytes]] = []
     server.on_message = lambda label, data: got.append((label, data))
     client.on_message = lambda label, data: got.append((label, data))
-    await until(lambda: client.send_message("_reliable", b"up"))
-    await until(lambda: ("_reliable", b"up") in got)
+    await until(lambda: client.send_message("_reliable", b"up"), 20)
+    await until(lambda: ("_reliable", b"up") in got, 20)
     assert server.send_message("_reliable", b"down")
-    await until(lambda: ("_reliable", b"down") in got)
+    await until(lambda: ("_reliable", b"down") in got, 20)
     assert not server.send_message("unknown", b"x")
     for peer in (server, client):
         await peer.close()
@@ -128,7 +131,7 @@ async def test_the_wrong_certificate_is_refused() -> None:
     client.start([server.fingerprint], client=True)
     reach(server, Wire(client))
     reach(client, Wire(server))
-    await until(lambda: closed)
+    await until(lambda: closed, 20)
     assert not server.connected
     for peer in (server, client):
         await peer.close()
@@ -145,7 +148,7 @@ async def test_who_sends_first_has_no_keys_for_the_wrong_certificate() -> None:
     client.start([("sha-256", ":".join(["00"] * 32))], client=True)
     reach(server, Wire(client))
     reach(client, Wire(server))
-    await until(lambda: closed)
+    await until(lambda: closed, 20)
     assert not connected
     for peer in (server, client):
         await peer.close()
@@ -155,7 +158,7 @@ async def test_a_goodbye_is_noticed() -> None:
     server, client, _, _ = await connect()
     gone: list[bool] = []
     server.on_closed = lambda: gone.append(True)
-    await until(lambda: client.secured)  # until then a goodbye would have no keys to go under
+    await until(lambda: client.secured, 20)  # until then a goodbye would have no keys to go under
     await client.close()
-    await until(lambda: gone)
+    await until(lambda: gone, 20)
     await server.close()

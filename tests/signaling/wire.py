@@ -10,6 +10,7 @@ from signaling.sfu import stun
 from signaling.sfu.addresses import HOST_UDP
 from signaling.sfu.mux import Mux
 from signaling.sfu.peer import Peer
+from tests.support.waiting import until
 
 
 class Wire:
@@ -42,13 +43,6 @@ def reach(peer: Peer, way: Wire) -> None:
     peer.ice.checked(way, way, check, time.monotonic())
 
 
-async def until(condition: Callable[[], object], seconds: float = 20) -> None:
-    deadline = time.monotonic() + seconds
-    while not condition():
-        assert time.monotonic() < deadline, "never happened"
-        await asyncio.sleep(0.005)
-
-
 async def connect(
     lose: Callable[[bytes], bool] = lambda data: False,
     lose_up: Callable[[bytes], bool] = lambda data: False,
@@ -66,5 +60,5 @@ async def connect(
     assert not to_server.seen  # the client keeps silent until ICE knows an address
     reach(server, to_client)
     reach(client, to_server)
-    await until(lambda: server.connected and client.connected)
+    await until(lambda: server.connected and client.connected, 20)
     return server, client, to_client, to_server

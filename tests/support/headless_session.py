@@ -17,6 +17,7 @@ from signaling.client.client import HeadlessClient
 from signaling.client.interface import QuietHandler, RemoteTrack
 from signaling.client.member import SyntheticMember
 from tests.support.stack import Stack
+from tests.support.waiting import until
 
 CHAIR, SECRETARY = "Lò Văn Chung", "Vi Thị Duyên"
 OTHERS = (
@@ -165,16 +166,3 @@ async def _enter(stack: Stack, name: str, leaving: AsyncExitStack) -> Keeper:
     leaving.push_async_callback(member.leave)
     await member.join()
     return member
-
-
-async def until(holds: Any, seconds: float, otherwise: str) -> float:
-    """Looks 50 times a second. Returns the monotonic time at which it held."""
-    end = time.monotonic() + seconds
-    while time.monotonic() < end:
-        found = holds()
-        if asyncio.iscoroutine(found):
-            found = await found
-        if found:
-            return time.monotonic()
-        await asyncio.sleep(0.02)
-    raise TimeoutError(f"{otherwise} within {seconds} s")

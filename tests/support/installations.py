@@ -40,6 +40,7 @@ from server.worker import Worker
 from tests.support.databases import with_schema
 from tests.support.meeting import Meeting, convened
 from tests.support.ports import free_port
+from tests.support.waiting import until
 from voting.signing import to_base64url
 
 SESSION = "s1"  # the id that meetings of the session tests have
@@ -260,15 +261,6 @@ async def as_it_ran(committee: Installation, m: Meeting) -> None:
 def ok(answer: httpx.Response) -> Any:
     assert answer.is_success, answer.text
     return answer.json()
-
-
-async def until(check: Any, seconds: float = 40) -> Any:
-    """The first true answer of an asynchronous check. Raises TimeoutError."""
-    async with asyncio.timeout(seconds):
-        while True:
-            if found := await check():
-                return found
-            await asyncio.sleep(0.02)
 
 
 async def signed_post(

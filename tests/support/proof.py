@@ -10,8 +10,9 @@ from collections.abc import Sequence
 from pathlib import Path
 from typing import Any
 
-from tests.support.headless_session import Keeper, until
+from tests.support.headless_session import Keeper
 from tests.support.stack import OFFICER, ROOT, Stack
+from tests.support.waiting import until
 
 
 class Lost(AssertionError):

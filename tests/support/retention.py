@@ -26,17 +26,10 @@ from server.store.tables import main as main_store
 from server.store.tables.main import role
 from server.verify.command import verify
 from server.verify.findings import Findings
-from tests.support.installations import (
-    SESSION,
-    Installation,
-    Pair,
-    as_it_ran,
-    meeting_of,
-    ok,
-    until,
-)
+from tests.support.installations import SESSION, Installation, Pair, as_it_ran, meeting_of, ok
 from tests.support.meeting import Meeting
 from tests.support.recorded import Recorded
+from tests.support.waiting import until
 from tests.support.witness import say, told
 
 LEADER = f"/api/sessions/{SESSION}"

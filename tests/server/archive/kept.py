@@ -22,10 +22,11 @@ from server.store.recordings import status as status_store
 from tests.server.documents.issuing.office import Person, people_of
 from tests.server.documents.issuing.voted import due_soon
 from tests.server.recordings.retention.destruction import seconded, without_term
-from tests.support.installations import SESSION, Installation, meeting_of, ok, send_once, until
+from tests.support.installations import SESSION, Installation, meeting_of, ok, send_once
 from tests.support.meeting import Meeting
 from tests.support.recorded import Recorded
 from tests.support.retention import escort_of
+from tests.support.waiting import until
 
 PAPER: bytes = typst.compile("Kế hoạch kéo ống nước".encode())
 

@@ -1,8 +1,8 @@
 """A secret vote on both real servers, up to the committee's receipt for its report."""
 
 from server.store.documents import reports
-from tests.support.installations import until
 from tests.support.voting_cell import VotingCell
+from tests.support.waiting import until
 
 
 async def secret_vote_reported(held: VotingCell) -> None:

@@ -21,7 +21,8 @@ from tests.server.archive.paths import CHECKS, OURS, THEIRS, faults
 from tests.server.documents.issuing.office import ISSUED, tended
 from tests.server.recordings.retention.destruction import ruled
 from tests.server.recordings.retention.escrow import escorted
-from tests.support.installations import SESSION, ok, review, send_once, until
+from tests.support.installations import SESSION, ok, review, send_once
+from tests.support.waiting import until
 
 KINDS = ("documents", "papers")
 

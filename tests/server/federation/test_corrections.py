@@ -17,16 +17,9 @@ from server.store.meeting import events as event_store
 from server.verify.command import verify
 from tests.server.federation.corrections import DOSSIER, NOTE, TEXT, corrected
 from tests.support.delivery import closed, deliver, package_of
-from tests.support.installations import (
-    SESSION,
-    Pair,
-    ok,
-    report_delivered,
-    review,
-    send_once,
-    until,
-)
+from tests.support.installations import SESSION, Pair, ok, report_delivered, review, send_once
 from tests.support.meeting import Meeting, meeting
+from tests.support.waiting import until
 from voting.signing import PublicKey, from_base64url
 
 

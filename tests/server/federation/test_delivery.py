@@ -34,9 +34,9 @@ from tests.support.installations import (
     ok,
     review,
     signed_post,
-    until,
 )
 from tests.support.meeting import START
+from tests.support.waiting import until
 from voting.signing import PrivateKey, PublicKey, canonical_bytes, from_base64url, to_base64url
 
 

@@ -27,9 +27,9 @@ from tests.support.installations import (
     officers_board,
     ok,
     signed_post,
-    until,
 )
 from tests.support.meeting import START
+from tests.support.waiting import until
 from voting.signing import PrivateKey, PublicKey, to_base64url
 
 

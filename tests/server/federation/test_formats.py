@@ -24,9 +24,9 @@ from tests.support.installations import (
     ok,
     send_once,
     signed_post,
-    until,
 )
 from tests.support.meeting import Meeting
+from tests.support.waiting import until
 from voting.signing import statement_hash
 
 FORMATS, CHUNKS = "/api/peer/formats", "/api/peer/parcels/"

@@ -33,9 +33,9 @@ from tests.support.installations import (
     ok,
     review,
     signed_post,
-    until,
 )
 from tests.support.meeting import Meeting
+from tests.support.waiting import until
 from tests.support.witness import say, told
 from voting.signing import PrivateKey
 

@@ -8,7 +8,8 @@ from server.store.documents import register
 from server.store.federation import peers as store
 from server.verify.command import verify
 from tests.support.delivery import closed
-from tests.support.installations import AN_HOUR_AGO, SESSION, Installation, Pair, until
+from tests.support.installations import AN_HOUR_AGO, SESSION, Installation, Pair
+from tests.support.waiting import until
 from voting.rules import rules_at
 
 KINDS = ("minutes", "resolution", "report")

@@ -32,7 +32,8 @@ from server.store.federation import outbox as store
 from server.store.ops import counts
 from server.store.tables.main import session
 from tests.support.delivery import closed
-from tests.support.installations import SESSION, Installation, Pair, meeting_of, ok, until
+from tests.support.installations import SESSION, Installation, Pair, meeting_of, ok
+from tests.support.waiting import until
 
 
 class Rig:

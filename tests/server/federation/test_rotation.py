@@ -29,8 +29,9 @@ from server.store.ops import heartbeats
 from server.verify.command import verify
 from tests.server.federation.rotation import keys, new_unsigned_key, tell
 from tests.server.federation.worker_process import START_SECONDS, ended, started
-from tests.support.installations import SESSION, Installation, introduce, ok, signed_post, until
+from tests.support.installations import SESSION, Installation, introduce, ok, signed_post
 from tests.support.meeting import Meeting, convened
+from tests.support.waiting import until
 from voting.signing import PrivateKey, statement_hash, to_base64url
 from voting.succession import Rotation, successors
 

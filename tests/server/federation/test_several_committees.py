@@ -33,18 +33,11 @@ from server.store.oversight import register as committee_register
 from server.store.recordings import handovers
 from server.store.tables.main import metadata
 from tests.support.correspondence import exchange, of_cell
-from tests.support.installations import (
-    SESSION,
-    Installation,
-    introduce,
-    meeting_of,
-    ok,
-    send_once,
-    until,
-)
+from tests.support.installations import SESSION, Installation, introduce, meeting_of, ok, send_once
 from tests.support.meeting import Meeting
 from tests.support.register import synchronise, with_members
 from tests.support.retention import Taping
+from tests.support.waiting import until
 
 HILL_SESSION = "sessionofthehill"
 # What must never reach the other committee. The valley's cell is that of the session tests.

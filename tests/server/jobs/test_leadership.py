@@ -19,7 +19,7 @@ from server.store.core import CoreServices
 from server.store.database import Connection
 from server.store.tables.main import job_lease
 from server.worker import Worker
-from tests.support.installations import until
+from tests.support.waiting import until
 
 # A backup that does not end, with a child as `pg_dump` would be. Both note their process ids.
 ENDLESS_BACKUP = """

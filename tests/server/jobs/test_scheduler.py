@@ -23,7 +23,7 @@ from server.store.database import Connection, Database
 from server.store.ops import jobs as store
 from server.store.ops.jobs import JobStatus
 from server.store.tables.main import cell
-from tests.support.installations import until
+from tests.support.waiting import until
 
 QUIET = 0.4  # seconds in which a needless run would have happened
 

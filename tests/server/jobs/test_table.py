@@ -17,8 +17,8 @@ from server.store.ops import jobs as store
 from server.store.oversight import verdicts
 from server.store.tables.main import metadata
 from server.worker import Worker
-from tests.support.installations import until
 from tests.support.site import Site
+from tests.support.waiting import until
 
 
 async def test_every_job_has_a_title_and_is_woken_by_what_is_published(tmp_path: Path) -> None:

@@ -14,8 +14,8 @@ from server.store import leases
 from server.store.database import Connection
 from server.store.ops import counts, heartbeats
 from tests.server.ops.answering import answering
-from tests.support.installations import until
 from tests.support.site import Site
+from tests.support.waiting import until
 
 
 @pytest.fixture

@@ -15,8 +15,9 @@ from server.store.documents import issuing as store
 from server.store.meeting import convening
 from server.store.tables import main as t
 from tests.support.delivery import closed
-from tests.support.installations import SESSION, Installation, ok, send_once, until
+from tests.support.installations import SESSION, Installation, ok, send_once
 from tests.support.meeting import Meeting
+from tests.support.waiting import until
 
 PASSWORD = "hoa ban trang 1954"
 ISSUED, RECEIVED = f"/api/sessions/{SESSION}/issued", f"/api/officer/sessions/{SESSION}/issued"

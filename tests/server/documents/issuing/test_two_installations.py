@@ -35,15 +35,8 @@ from tests.server.documents.issuing.office import (
 from tests.server.documents.issuing.signing import code, headline, said
 from tests.server.federation.corrections import DOSSIER, corrected
 from tests.server.recordings.retention.destruction import ruled
-from tests.support.installations import (
-    SESSION,
-    meeting_of,
-    ok,
-    review,
-    send_once,
-    signed_post,
-    until,
-)
+from tests.support.installations import SESSION, meeting_of, ok, review, send_once, signed_post
+from tests.support.waiting import until
 from voting.signing import PrivateKey
 
 

@@ -18,9 +18,10 @@ from structlog.testing import capture_logs
 from server.demo.headless import HeadlessMember
 from server.store.boxes import ballots, secrets
 from server.store.tables.boxes import box_secret
-from tests.support.installations import Installation, until
+from tests.support.installations import Installation
 from tests.support.restoring import backed_up
 from tests.support.voting_cell import PATIENCE, voting_cell
+from tests.support.waiting import until
 from voting import belenios
 from voting.belenios.group import G, Q, power
 from voting.errors import BoxInvalid

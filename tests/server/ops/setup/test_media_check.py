@@ -14,10 +14,11 @@ from server.ops.setup import checks, media_check
 from server.ops.setup.media_check import EchoTestResult, run_echo_test
 from server.ops.supervisor import bind_errno
 from server.ops.tls.connection_errors import Unreachable
-from tests.recording.recorder_rig import own_engine, running, until
+from tests.recording.recorder_rig import own_engine, running
 from tests.support import media_engine
 from tests.support.authority import Authority
 from tests.support.ports import free_port
+from tests.support.waiting import until_blocking
 
 pytestmark = pytest.mark.real_time
 
@@ -43,7 +44,7 @@ def engine_with(folder: Path, **settings: str) -> Iterator[int]:
     process = own_engine(folder)
     port = int(process.environment["CHIBO_MEDIA_PORT"])
     with running(replace(process, url="", environment=process.environment | settings)):
-        until(lambda: bind_errno("127.0.0.1", port))
+        until_blocking(lambda: bind_errno("127.0.0.1", port))
         yield port
 
 

@@ -14,10 +14,10 @@ import pytest
 
 from server.cli import main
 from server.ops.supervisor import bind_errno
-from tests.recording.recorder_rig import until
 from tests.server.ops.serving import ROOT, SOON, serve
 from tests.support.authority import Authority
 from tests.support.ports import free_port
+from tests.support.waiting import until_blocking
 
 EXAMPLES = ROOT / "server/packaging"
 PAPERS = "/api/sessions/any/documents"
@@ -86,7 +86,7 @@ def running(site: Site, *command: str, **env: str) -> Iterator[None]:
     with (site.folder / f"{command[0]}.log").open("w") as log:
         process = subprocess.Popen(command, env=os.environ | env, stdout=log, stderr=log)
     try:
-        until(lambda: process.poll() is not None or bind_errno("127.0.0.1", site.front))
+        until_blocking(lambda: process.poll() is not None or bind_errno("127.0.0.1", site.front))
         assert process.poll() is None, Path(log.name).read_text()
         yield
     finally:

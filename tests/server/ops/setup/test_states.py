@@ -17,11 +17,11 @@ from server.ops.setup.checks import check_components
 from server.ops.supervisor import Supervisor
 from server.store.database import Database
 from server.store.federation import peers
-from tests.recording.recorder_rig import until
 from tests.server.ops.setup.administrator import Administrator
 from tests.support.authority import Authority
 from tests.support.https_server import https_server
 from tests.support.ports import free_port
+from tests.support.waiting import until_blocking
 
 
 def config_of(admin: Administrator) -> Config:
@@ -59,7 +59,7 @@ async def test_ports_of_a_server_that_is_starting_are_not_another_programs(
     await supervisor.start()
     try:
         child = supervisor.children[0]
-        await asyncio.to_thread(until, lambda: child.process is not None)
+        await asyncio.to_thread(until_blocking, lambda: child.process is not None)
         process = child.process
         assert process is not None
         os.kill(process.pid, signal.SIGSTOP)

@@ -4,7 +4,8 @@ from datetime import UTC, datetime
 
 from server.demo.history import MONTHS, seed_history, simulate_sessions, store_sessions
 from server.oversight.desk.indexing import Indexer
-from tests.support.installations import Pair, ok, until
+from tests.support.installations import Pair, ok
+from tests.support.waiting import until
 
 
 async def test_they_are_reported_and_signed_and_nothing_is_found_wrong(pair: Pair) -> None:

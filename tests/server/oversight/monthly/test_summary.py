@@ -31,15 +31,9 @@ from tests.server.oversight.monthly.reports import (
     sheet_of,
     sign,
 )
-from tests.support.installations import (
-    Installation,
-    ok,
-    pair_committees,
-    send_once,
-    signed_post,
-    until,
-)
+from tests.support.installations import Installation, ok, pair_committees, send_once, signed_post
 from tests.support.peers import committee, province
+from tests.support.waiting import until
 from voting.signing import PrivateKey
 
 __all__ = ["authorities", "committee", "province"]

@@ -37,9 +37,10 @@ from tests.support.handover import (
     stored,
     worker_of,
 )
-from tests.support.installations import SESSION, Pair, ok, until
+from tests.support.installations import SESSION, Pair, ok
 from tests.support.recorded_report import recorded
 from tests.support.reported import get_verdict, sentences
+from tests.support.waiting import until
 
 PAGE = ("TR_page", 0, "p05", "screen_share", 12)
 

@@ -15,8 +15,9 @@ from starlette.responses import Response, StreamingResponse
 
 from server.federation.protocol import client
 from server.store.federation import peers as store
-from tests.support.installations import SESSION, Pair, until
+from tests.support.installations import SESSION, Pair
 from tests.support.reported import delivered
+from tests.support.waiting import until
 
 PATH = f"/api/officer/sessions/{SESSION}/recording"
 Answer = Callable[[Request], Response]

@@ -12,8 +12,9 @@ from server.store.federation import outbox
 from server.store.oversight import register as store
 from server.store.tables.register import register_entry, registered_cell, registered_member
 from tests.server.oversight.portal.grants import standing
-from tests.support.installations import Pair, ok, signed_post, until
+from tests.support.installations import Pair, ok, signed_post
 from tests.support.register import CELL, change, page, synchronise, with_members
+from tests.support.waiting import until
 
 WHERE = "installation1", "cell1"
 

@@ -15,9 +15,10 @@ from tests.server.oversight.portal.grants import standing
 from tests.support import live_session
 from tests.support.convening import draft_body
 from tests.support.correspondence import exchange, of_cell
-from tests.support.installations import Pair, ok, until
+from tests.support.installations import Pair, ok
 from tests.support.register import CELL, first_answer, page, synchronise, with_members
 from tests.support.reported import delivered
+from tests.support.waiting import until
 
 NUMBER, REASON = "12-CV/ĐU", {"reason": "Đường vào bản đã thông"}
 UNTIL = f"{datetime.now(UTC) + timedelta(days=90):%F}"

@@ -13,9 +13,10 @@ from server.recordings.films.queue import render_next_film
 from server.store.recordings import films
 from tests.server.recordings.films.watching import beeps, probed
 from tests.support.handover import OFFICER, handed_over, reported
-from tests.support.installations import SESSION, Pair, ok, until
+from tests.support.installations import SESSION, Pair, ok
 from tests.support.recorded import Recorded
 from tests.support.retention import leader
+from tests.support.waiting import until
 from voting.signing import PublicKey
 
 

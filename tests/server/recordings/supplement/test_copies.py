@@ -32,9 +32,10 @@ from tests.server.recordings.retention import destruction
 from tests.server.recordings.supplement.turn import SPEAKER, Turn, counting, encoded, pitch
 from tests.server.recordings.transcription.speaking import SAID, clip, silence
 from tests.support.handover import OFFICER, failures, handed_over, standing, worker_of
-from tests.support.installations import SESSION, Installation, introduce, ok, until
+from tests.support.installations import SESSION, Installation, introduce, ok
 from tests.support.reported import get_verdict, sentences
 from tests.support.retention import LEADER, checked_export, holding, said
+from tests.support.waiting import until
 from voting.signing import canonical_bytes
 
 UNHEARD = "Lúc đó chi bộ không nghe được."

@@ -25,7 +25,8 @@ from server.store.recordings import transcripts
 from tests.server.recordings.transcription.sitting import Sitting
 from tests.server.recordings.transcription.speaking import clip
 from tests.server.recordings.transcription.transcripts import SAID, SPOKEN, mend, transcript
-from tests.support.installations import ok, until
+from tests.support.installations import ok
+from tests.support.waiting import until
 
 SHORTER = "tôi không đồng ý chi hai mươi lăm triệu đồng sửa nhà văn hoá"
 

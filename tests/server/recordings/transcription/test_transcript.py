@@ -29,7 +29,8 @@ from server.store.recordings import transcripts
 from server.store.tables import main as main_store
 from tests.server.recordings.transcription.sitting import Sitting
 from tests.server.recordings.transcription.speaking import SAID, clip, speak
-from tests.support.installations import SESSION, Installation, introduce, ok, until
+from tests.support.installations import SESSION, Installation, introduce, ok
+from tests.support.waiting import until
 from voting.rules import RuleSet, rules_of_log
 
 # Only one step behind: beside other tests, ten would starve it for minutes.
