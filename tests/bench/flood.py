@@ -24,8 +24,9 @@ from server.session.log.fold import fold
 from server.store.meeting import events as store
 from tests.bench.results import percentile
 from tests.bench.wire import Ballot, Listener, Statements, post
-from tests.support.live_session import SERVICE_KEY, SESSION, Person, persons, settings, settle
+from tests.support.live_session import SESSION, Person, persons, settle
 from tests.support.postgres import private_cluster
+from tests.support.settings import SERVICE_KEY, settings
 from tests.support.stack import ROOT, free_ports
 
 NAME = "flood"

@@ -16,7 +16,8 @@ from server.store.schema import upgrade
 from tests.e2e.eyes import barriers, flaws
 from tests.e2e.screens import NARROWEST, PATIENCE, picture
 from tests.e2e.signing_in import LOCK, UNLOCK
-from tests.support.live_session import application, settings
+from tests.support.live_session import application
+from tests.support.settings import settings
 from tests.support.stack import ROOT
 
 DESK = {"width": 1280, "height": 800}

@@ -26,9 +26,10 @@ from tests.e2e.screens import chromium, without_media
 from tests.interop.firefox import firefox
 from tests.support.convening import draft_body
 from tests.support.databases import with_schema
-from tests.support.live_session import application, enter, settings
+from tests.support.live_session import application, enter
 from tests.support.ports import free_port
 from tests.support.push_service import PushService
+from tests.support.settings import settings
 from tests.support.stack import ROOT
 
 TITLE, WORDS = "Sinh hoạt chi bộ thường kỳ", "Chi bộ đã sửa xong mương đầu bản"

@@ -26,6 +26,7 @@ from tests.e2e.screens import Screen, chromium, picture
 from tests.support import live_session
 from tests.support.evidence import faults
 from tests.support.hall import people
+from tests.support.settings import settings
 
 pytestmark = [pytest.mark.browser, pytest.mark.timeout(600)]
 
@@ -113,7 +114,7 @@ class Sitting:
 @asynccontextmanager
 async def sitting(folder: Path, agenda: dict[str, str], **told: str) -> AsyncIterator[Sitting]:
     """At the first item of that agenda: what is put, by its kind."""
-    config = Config.load(live_session.settings(folder))
+    config = Config.load(settings(folder))
     items = tuple(
         AgendaLine(
             id=f"i{n}", number=n, kind="vote", title=put, minutes=20, motion=put, decision=of

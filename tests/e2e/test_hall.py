@@ -19,6 +19,7 @@ from tests.e2e.screens import ARTEFACTS, DESKTOP, PHONE, Screen, chromium
 from tests.support import live_session
 from tests.support.evidence import faults
 from tests.support.hall import people
+from tests.support.settings import settings
 
 pytestmark = [pytest.mark.browser, pytest.mark.timeout(300)]
 
@@ -54,7 +55,7 @@ class Room:
 @pytest.fixture
 async def room(tmp_path: Path) -> AsyncIterator[Room]:
     """21 official members and a probationary one, in one room, at the roll call."""
-    config = Config.load(live_session.settings(tmp_path))
+    config = Config.load(settings(tmp_path))
     tokens = await live_session.settle(config, 22, items=ITEMS, mode="in_room")
     async with AsyncExitStack() as stack:
         services = build_services(config)

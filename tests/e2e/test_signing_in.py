@@ -15,7 +15,8 @@ from server.store.database import Connection, Database
 from server.store.schema import upgrade
 from tests.e2e.screens import PATIENCE, chromium
 from tests.e2e.signing_in import NAME, PASSWORD, PHONE, UNLOCK, add_lock, give_password
-from tests.support.live_session import SESSION, application, settings, settle
+from tests.support.live_session import SESSION, application, settle
+from tests.support.settings import settings
 from tests.support.stack import ROOT
 
 

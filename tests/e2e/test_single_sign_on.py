@@ -20,6 +20,7 @@ from tests.e2e.signing_in import PASSWORD, give_password
 from tests.oidc.provider import openid_provider
 from tests.support import live_session
 from tests.support.ports import free_port
+from tests.support.settings import settings
 from tests.support.stack import ROOT
 
 PHONE, ACCOUNT = "0900000004", "account4"
@@ -57,7 +58,7 @@ async def test_a_member_links_signs_on_and_checks_in_and_faults_lock_nobody_out(
             "CHIBO_OIDC_SECOND_FACTOR": "on",
             "CHIBO_OIDC_AMR": "otp",
         }
-        config = Config.load(live_session.settings(tmp_path, **env))
+        config = Config.load(settings(tmp_path, **env))
         tokens, services = await live_session.settle(config), build_services(config)
         write, secret = services.database.write, codes.new_secret()
         card = iter(codes.card_codes(secret))

@@ -10,6 +10,7 @@ from server.app import build_services
 from server.config import Config
 from tests.support.databases import with_schema
 from tests.support.desk import NOW, Desk
+from tests.support.settings import SECRETS
 
 
 @pytest.fixture
@@ -23,9 +24,7 @@ def desk(tmp_path: Path, desk_url: str) -> Iterator[Desk]:
     env = {
         "CHIBO_DATABASE_URL": desk_url,
         "CHIBO_DATA": str(tmp_path),
-        "LIVEKIT_API_KEY": "key",
-        "LIVEKIT_API_SECRET": "s" * 40,
-        "CHIBO_SERVICE_KEY": "r" * 40,
+        **SECRETS,
     }
     config = Config.load(env)
     with_schema(config.database_url)

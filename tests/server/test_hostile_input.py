@@ -21,6 +21,7 @@ from server.http.routing import PEERS, Route
 from server.routes import ROUTES
 from tests.server.hostile_target import Target
 from tests.support import live_session
+from tests.support.settings import settings as environment
 
 EXAMPLES = 8  # per route
 # Signing out, or changing one's password, would only make every later answer a 401.
@@ -101,7 +102,7 @@ def test_an_installation_that_signs_its_nonsense_is_heard_and_refused(target: Ta
 async def test_no_message_makes_a_live_socket_fail(tmp_path: Path, query: str) -> None:
     """Whatever a device says, its own socket lives on, and so do the others."""
     async with (
-        live_session.inhabited(Config.load(live_session.settings(tmp_path))) as (people, _),
+        live_session.inhabited(Config.load(environment(tmp_path))) as (people, _),
         people["p02"].live() as other,
     ):
         await live_session.heard(other, "snapshot")

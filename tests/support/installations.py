@@ -14,7 +14,7 @@ import uvicorn
 from sqlalchemy import select
 
 from server.app import create_app
-from server.base.keys import Keyring, new_id, token_hash
+from server.base.keys import Keyring, new_id
 from server.base.times import from_text
 from server.config import Config
 from server.federation.cell.app_client import AppClient
@@ -35,11 +35,13 @@ from server.store.inserting import insert_if_absent
 from server.store.meeting import events as event_store
 from server.store.tables.federation import followed, followed_header, key_directory
 from server.store.tables.federation import peer as peer_table
-from server.store.tables.main import account, cell, role, session, sign_in
+from server.store.tables.main import account, cell, session
 from server.worker import Worker
 from tests.support.databases import with_schema
 from tests.support.meeting import Meeting, convened
+from tests.support.people import add_role, add_sign_in
 from tests.support.ports import free_port
+from tests.support.settings import SECRETS
 from tests.support.waiting import until
 from voting.signing import to_base64url
 
@@ -69,9 +71,7 @@ class Installation:
             "CHIBO_PORT": str(port),
             "CHIBO_PUBLIC_URL": f"http://127.0.0.1:{port}",
             "CHIBO_MEDIA_PORT": str(port + 1),  # nobody's: not an engine that runs on this machine
-            "LIVEKIT_API_KEY": "key",
-            "LIVEKIT_API_SECRET": "s" * 40,
-            "CHIBO_SERVICE_KEY": "r" * 40,
+            **SECRETS,
         }
         config = Config.load(env)
         Keyring.open(config.keys_dir)
@@ -115,19 +115,9 @@ class Installation:
             phone = f"09{secrets.randbelow(10**8):08d}"
             person = {"id": ids["account"], "phone": phone, "name": name, "created_at": now}
             conn.execute(account.insert().values(**person))
-            held = {"id": new_id(), "account_id": ids["account"], "role": name, "granted_at": now}
-            conn.execute(role.insert().values(**held))
-            times = dict.fromkeys(("created_at", "last_seen_at", "factor_at", "stepped_up_at"), now)
-            conn.execute(
-                sign_in.insert().values(
-                    id=ids["sign_in"],
-                    account_id=ids["account"],
-                    token_hash=token_hash(token),
-                    device="test",
-                    expires_at=now + timedelta(hours=1),
-                    **times,
-                )
-            )
+            add_role(conn, ids["account"], name, now)
+            lasts = timedelta(hours=1)
+            add_sign_in(conn, ids["account"], token, now, lasts, id=ids["sign_in"], device="test")
 
         await self.services.database.write(write)
         csrf = self.services.keys.mac("csrf", ids["sign_in"].encode())
@@ -299,8 +289,7 @@ async def officers_board(services: Services) -> CellBoard:
 
     def write(conn: Connection) -> None:
         conn.execute(account.insert().values(id=account_id, phone=account_id[:15], created_at=now))
-        held = {"id": account_id, "account_id": account_id, "role": "officer", "granted_at": now}
-        conn.execute(role.insert().values(**held))
+        add_role(conn, account_id, "officer", now)
 
     await services.database.write(write)
     return await current_board(services, account_id)

@@ -7,7 +7,6 @@ import secrets
 from collections.abc import AsyncIterator, Iterator
 from dataclasses import dataclass, field, replace
 from datetime import UTC, datetime, timedelta
-from pathlib import Path
 from typing import Any
 
 import httpx
@@ -16,32 +15,18 @@ from websockets.asyncio.client import ClientConnection, connect
 
 from server.app import build_services, create_app
 from server.app_process import uvicorn_config
-from server.base.keys import token_hash
 from server.base.times import to_text
 from server.config import Config
 from server.http.origin import csrf_token
 from server.http.services import Services
 from server.session.law.checkpoint import Checkpoint
-from server.store.tables.main import account, cell, member, role, session, sign_in, summons
+from server.store.tables.main import account, cell, member, session, summons
 from tests.support.databases import with_schema
 from tests.support.meeting import convened
-from tests.support.ports import free_port
+from tests.support.people import add_role, add_sign_in
 from voting.signing import PrivateKey, statement_hash, to_base64url
 
-SERVICE_KEY = "r" * 40
 SESSION = "session1"
-
-
-def settings(folder: Path, database_url: str = "", **more: str) -> dict[str, str]:
-    nowhere = free_port()  # no media engine listens there
-    env = {
-        "CHIBO_DATA": str(folder),
-        "LIVEKIT_API_KEY": "key",
-        "LIVEKIT_API_SECRET": "s" * 40,
-        "CHIBO_SERVICE_KEY": SERVICE_KEY,
-        "LIVEKIT_INTERNAL_URL": f"http://127.0.0.1:{nowhere}",
-    }
-    return env | ({"CHIBO_DATABASE_URL": database_url} if database_url else {}) | more
 
 
 async def settle(config: Config, people: int = 6, **told: Any) -> dict[str, str]:
@@ -105,33 +90,14 @@ def enter(
                 **same | {"name": f"Đảng viên {person[1:]}"},
             )
         )
-        conn.execute(
-            sign_in.insert().values(
-                id=f"signin{n}",
-                token_hash=token_hash(token),
-                account_id=f"account{n}",
-                created_at=now,
-                last_seen_at=now,
-                expires_at=now + timedelta(days=1),
-                factor_at=now,
-                stepped_up_at=now,
-            )
-        )
+        add_sign_in(conn, f"account{n}", token, now, timedelta(days=1), id=f"signin{n}")
         conn.execute(
             summons.insert().values(
                 session_id=f"session{number}", member_id=f"member{n}", person=person, sent_at=now
             )
         )
     for n, name in enumerate(("secretary", "deputy")[: len(tokens)], first):
-        conn.execute(
-            role.insert().values(
-                id=f"{name}{number}",
-                account_id=f"account{n}",
-                role=name,
-                cell_id=f"cell{number}",
-                granted_at=now,
-            )
-        )
+        add_role(conn, f"account{n}", name, now, id=f"{name}{number}", cell_id=f"cell{number}")
 
 
 @contextlib.asynccontextmanager

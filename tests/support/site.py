@@ -20,7 +20,7 @@ from server.http.services import Services
 from server.store.accounts import accounts, people
 from server.store.database import Connection
 from tests.support.databases import with_schema
-from tests.support.ports import free_port
+from tests.support.settings import settings
 
 PASSWORD = "mat khau de thu 1"
 # Cheap on purpose: hundreds of sign-ins, none of them of a real person.
@@ -66,19 +66,8 @@ class Site:
     """`secrets` holds the authenticator secret of everybody that `person` made."""
 
     def __init__(self, folder: Path, database_url: str = "", **env: str) -> None:
-        nowhere = free_port()  # no media engine listens there
-        self.config = Config.load(
-            {
-                "CHIBO_DATA": str(folder),
-                "CHIBO_DATABASE_URL": database_url,
-                "LIVEKIT_API_KEY": "key",
-                "LIVEKIT_API_SECRET": "s" * 40,
-                "CHIBO_SERVICE_KEY": "r" * 40,
-                "CHIBO_WEB_DIST": str(folder / "dist"),
-                "LIVEKIT_INTERNAL_URL": f"http://127.0.0.1:{nowhere}",
-                **env,
-            }
-        )
+        env = {"CHIBO_WEB_DIST": str(folder / "dist")} | env
+        self.config = Config.load(settings(folder, database_url, **env))
         self.clock = Clock()
         with_schema(self.config.database_url)
         self.app: Starlette = create_app(self.config, self.clock)

@@ -11,7 +11,8 @@ import pytest
 from server.config import Config
 from server.demo.log_checks import HistoryChanged, LogVerifier
 from server.session.view.patch import apply_patch
-from tests.support.live_session import SESSION, Person, heard, inhabited, recorder, settings
+from tests.support.live_session import SESSION, Person, heard, inhabited, recorder
+from tests.support.settings import settings
 from voting.signing import PrivateKey, statement_hash
 
 Message = dict[str, Any]

@@ -5,6 +5,7 @@ import os
 import sys
 
 from tests.support.installations import Installation
+from tests.support.settings import SECRETS
 
 START_SECONDS = 90  # a guard: a process that starts beside many others
 
@@ -17,9 +18,7 @@ async def started(
         "CHIBO_DATA": str(config.data_dir),
         "CHIBO_PORT": str(config.port),
         "CHIBO_PUBLIC_URL": config.public_url,
-        "LIVEKIT_API_KEY": "key",
-        "LIVEKIT_API_SECRET": "s" * 40,
-        "CHIBO_SERVICE_KEY": "r" * 40,
+        **SECRETS,
         **more,
     }
     return await asyncio.create_subprocess_exec(

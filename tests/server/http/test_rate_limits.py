@@ -27,7 +27,8 @@ from server.http.rate_limits import (
 )
 from server.http.socket_guard import MAX_SOCKETS
 from server.routes import ROUTES
-from tests.support.live_session import SESSION, Person, heard, inhabited, settings
+from tests.support.live_session import SESSION, Person, heard, inhabited
+from tests.support.settings import settings
 
 Town = dict[str, Person]
 

@@ -18,7 +18,8 @@ from server.http.sockets import CLOSING
 from server.meeting.live import socket as live_socket
 from server.store.database import Connection
 from server.store.tables.main import account, member, role, sign_in
-from tests.support.live_session import SESSION, Person, heard, inhabited, settings, settle
+from tests.support.live_session import SESSION, Person, heard, inhabited, settle
+from tests.support.settings import settings
 from tests.support.waiting import until
 
 SOON = 5  # seconds; the guard looks every second, and used to every thirty

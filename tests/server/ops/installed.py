@@ -3,6 +3,7 @@
 from pathlib import Path
 
 from server.config import Config
+from tests.support.settings import SECRETS
 
 
 def installation(folder: Path) -> Config:
@@ -10,8 +11,6 @@ def installation(folder: Path) -> Config:
         {
             "CHIBO_DATA": str(folder / "data"),
             "CHIBO_BACKUP_DIR": str(folder / "backups"),
-            "LIVEKIT_API_KEY": "key",
-            "LIVEKIT_API_SECRET": "s" * 40,
-            "CHIBO_SERVICE_KEY": "r" * 40,
+            **SECRETS,
         }
     )

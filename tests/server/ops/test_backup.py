@@ -20,6 +20,7 @@ from server.store.federation import receipts
 from server.store.tables.main import account
 from tests.support.postgres import Cluster
 from tests.support.postgres import program as postgres_program
+from tests.support.settings import SECRETS
 from tests.support.site import Site
 
 Pair = tuple[str, str]
@@ -132,9 +133,7 @@ def fresh_config(folder: Path) -> Config:
     return Config.load(
         {
             "CHIBO_DATA": str(folder),
-            "LIVEKIT_API_KEY": "key",
-            "LIVEKIT_API_SECRET": "s" * 40,
-            "CHIBO_SERVICE_KEY": "r" * 40,
+            **SECRETS,
         }
     )
 

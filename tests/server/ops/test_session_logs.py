@@ -16,7 +16,8 @@ from server.config import Config
 from server.meeting.live import hub
 from tests.server.meeting.live.messages import stage_of
 from tests.server.ops.log_lines import lines
-from tests.support.live_session import SERVICE_KEY, Person, heard, inhabited, recorder, settings
+from tests.support.live_session import Person, heard, inhabited, recorder
+from tests.support.settings import SERVICE_KEY, settings
 
 __all__ = ["lines"]  # the captured log
 SAID = "Đồng chí Cà Thị Hặc đề nghị hoãn thu quỹ"

@@ -5,7 +5,8 @@ from pathlib import Path
 import pytest
 
 from server.config import Config
-from tests.support.live_session import settings, settle
+from tests.support.live_session import settle
+from tests.support.settings import settings
 
 
 @pytest.fixture

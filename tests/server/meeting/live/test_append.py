@@ -10,7 +10,8 @@ from server.config import Config
 from server.session.log.chain import GENESIS
 from server.session.log.fold import fold
 from server.store.meeting import events as store
-from tests.support.live_session import SESSION, settings, settle
+from tests.support.live_session import SESSION, settle
+from tests.support.settings import settings
 from voting.signing import statement_hash
 
 NOTES = 8  # by each writer

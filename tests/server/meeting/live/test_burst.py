@@ -17,8 +17,9 @@ from server.session.log.events import Removed
 from server.store.database import Connection
 from server.store.meeting.presence import remind
 from server.store.tables.main import sign_in
-from tests.support.live_session import enter, settings, settle
+from tests.support.live_session import enter, settle
 from tests.support.meeting import convened
+from tests.support.settings import settings
 
 
 def sign_out(conn: Connection, sign_in_id: str) -> None:

@@ -22,8 +22,9 @@ from server.store.tables.main import account, role, sign_in
 from server.verify.chain import read_log
 from server.verify.findings import Findings
 from server.verify.session import read_session
-from tests.support.live_session import SESSION, Person, inhabited, settings
+from tests.support.live_session import SESSION, Person, inhabited
 from tests.support.meeting import Meeting, at_vote
+from tests.support.settings import settings
 from voting.signing import PrivateKey, canonical_bytes, statement_hash, to_base64url
 
 # ---- the law

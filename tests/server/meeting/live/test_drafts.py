@@ -9,7 +9,8 @@ import httpx
 from server.config import Config
 from server.session.log.resolution import MAX_CHARACTERS, MAX_PARTS, Part
 from tests.support.drafting import TEXT
-from tests.support.live_session import SESSION, Person, inhabited, recorder, settings
+from tests.support.live_session import SESSION, Person, inhabited, recorder
+from tests.support.settings import settings
 
 
 async def until_ready_to_open(chair: Person) -> None:

@@ -12,7 +12,8 @@ from server.app import build_services
 from server.config import Config
 from server.meeting.live import hub, long_poll
 from server.ops.monitoring import health_checks
-from tests.support.live_session import SESSION, application, persons, settings, settle
+from tests.support.live_session import SESSION, application, persons, settle
+from tests.support.settings import settings
 
 
 async def test_a_held_poll_ends_when_the_first_member_arrives_at_any_instance(

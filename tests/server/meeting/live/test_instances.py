@@ -16,15 +16,8 @@ from server.meeting.live import hub
 from server.store import notifications
 from server.store.database import Connection, Database
 from tests.server.meeting.live.messages import chained, stage_of
-from tests.support.live_session import (
-    Person,
-    application,
-    heard,
-    persons,
-    recorder,
-    settings,
-    settle,
-)
+from tests.support.live_session import Person, application, heard, persons, recorder, settle
+from tests.support.settings import settings
 
 LISTENERS = "FROM pg_stat_activity WHERE datname = current_database() AND query LIKE 'LISTEN%'"
 

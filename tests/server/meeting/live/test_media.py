@@ -20,7 +20,8 @@ from server.meeting.live.context import person_of
 from server.meeting.live.media import AuthorisedDevices, MediaReconciler
 from server.session.log.stages import Stage
 from tests.interop.engine_rig import KEY, SECRET, EngineProcess, running_engine
-from tests.support.live_session import SESSION, Person, heard, inhabited, recorder, settings
+from tests.support.live_session import SESSION, Person, heard, inhabited, recorder
+from tests.support.settings import settings
 
 PATIENCE = 40  # seconds; the keeper looks every 3
 

@@ -22,9 +22,10 @@ from server.session.log.chain import Entry
 from server.store import database
 from server.store.meeting import events
 from tests.support import disks
-from tests.support.live_session import SESSION, Person, heard, inhabited, recorder, settings
+from tests.support.live_session import SESSION, Person, heard, inhabited, recorder
 from tests.support.meeting import meeting
 from tests.support.postgres import Cluster
+from tests.support.settings import settings
 
 PATIENCE = 40.0  # seconds; a guard, not a claim
 Town = dict[str, Person]

@@ -6,7 +6,8 @@ from pathlib import Path
 import typst
 
 from server.config import Config
-from tests.support.live_session import SESSION, Person, heard, inhabited, recorder, settings
+from tests.support.live_session import SESSION, Person, heard, inhabited, recorder
+from tests.support.settings import settings
 
 PRIVATE = ("Đi chữa bệnh", "Ghi chú của thư ký", "Lời nhắn riêng", "Hồ sơ khác")
 

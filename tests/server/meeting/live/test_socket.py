@@ -15,7 +15,8 @@ from server.config import Config
 from server.session.view.patch import apply_patch
 from server.verify.command import verify
 from tests.server.meeting.live.messages import chained, stage_of
-from tests.support.live_session import SESSION, Person, heard, inhabited, recorder, settings
+from tests.support.live_session import SESSION, Person, heard, inhabited, recorder
+from tests.support.settings import settings
 from voting.signing import PublicKey, from_base64url
 
 Town = dict[str, Person]

@@ -14,7 +14,8 @@ from server.config import Config
 from server.session.law.case import Events
 from server.session.log import events as e
 from server.session.log.state import State
-from tests.support.live_session import SESSION, settings
+from tests.support.live_session import SESSION
+from tests.support.settings import settings
 
 
 async def write(folder: Path, url: str, name: str, count: int) -> None:

@@ -18,6 +18,7 @@ from tests.support.correspondence import exchange, of_cell
 from tests.support.installations import Pair, ok
 from tests.support.register import CELL, first_answer, page, synchronise, with_members
 from tests.support.reported import delivered
+from tests.support.settings import settings
 from tests.support.waiting import until
 
 NUMBER, REASON = "12-CV/ĐU", {"reason": "Đường vào bản đã thông"}
@@ -99,7 +100,7 @@ async def test_a_session_opened_against_a_known_revocation_is_unlawful(pair: Pai
 
 
 async def test_it_blocks_the_opening_and_does_not_end_a_running_session(tmp_path: Path):
-    async with live_session.inhabited(Config.load(live_session.settings(tmp_path))) as (
+    async with live_session.inhabited(Config.load(settings(tmp_path))) as (
         people,
         services,
     ):

@@ -14,6 +14,7 @@ from server.config import Config, ConfigError
 from tests.server.recordings.playback.player import PATH, served, shown
 from tests.support.desk import Desk
 from tests.support.recorded import SESSION, Recorded
+from tests.support.settings import SECRETS
 
 
 @pytest.fixture
@@ -91,9 +92,7 @@ async def test_without_the_key_or_with_another_the_reason_is_said(
 def test_a_recipient_that_is_none_stops_the_start(tmp_path: Path, keys: tuple[Path, str]) -> None:
     env = {
         "CHIBO_DATA": str(tmp_path),
-        "LIVEKIT_API_KEY": "key",
-        "LIVEKIT_API_SECRET": "s" * 40,
-        "CHIBO_SERVICE_KEY": "r" * 40,
+        **SECRETS,
     }
     assert Config.load(env).recording_recipient == ""
     assert Config.load(env | {"CHIBO_RECORDING_RECIPIENT": keys[1]}).recording_recipient == keys[1]

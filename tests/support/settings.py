@@ -1,0 +1,18 @@
+"""The settings that every installation of the tests shares."""
+
+from pathlib import Path
+
+from tests.support.ports import free_port
+
+SERVICE_KEY = "r" * 40
+SECRETS = {
+    "LIVEKIT_API_KEY": "key",
+    "LIVEKIT_API_SECRET": "s" * 40,
+    "CHIBO_SERVICE_KEY": SERVICE_KEY,
+}
+
+
+def settings(folder: Path, database_url: str = "", **more: str) -> dict[str, str]:
+    """The environment of an installation in `folder` whose media engine does not answer."""
+    env = {"CHIBO_DATA": str(folder), "LIVEKIT_INTERNAL_URL": f"http://127.0.0.1:{free_port()}"}
+    return SECRETS | env | ({"CHIBO_DATABASE_URL": database_url} if database_url else {}) | more
