@@ -12,7 +12,7 @@ from server.demo.headless import Account, HeadlessMember, ServerRefused
 from server.session.log.stages import RUNNING
 from tests.bench.commune import Commune
 from tests.bench.wire import Listener
-from tests.support.drive import PATIENCE, step
+from tests.support.drive import PATIENCE, RECORDER_BEHIND, step
 from tests.support.live_session import Device
 from voting.signing import to_base64url
 
@@ -203,7 +203,7 @@ class Sitting:
                 ack = await self.chair.command(act["command"], **{**act["body"], **more})
                 break
             except ServerRefused as refused:  # the recorder fell silent in between
-                if "record" not in refused.code or time.monotonic() - begun > PATIENCE:
+                if refused.code not in RECORDER_BEHIND or time.monotonic() - begun > PATIENCE:
                     raise
                 await asyncio.sleep(PAUSE)
         if code != "open":  # the recorder joins before that

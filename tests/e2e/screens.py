@@ -14,6 +14,7 @@ from playwright.async_api import (
     CDPSession,
     Locator,
     Page,
+    Response,
     async_playwright,
     expect,
 )
@@ -21,6 +22,7 @@ from playwright.async_api import TimeoutError as Unfinished
 
 from tests.e2e.eyes import barriers, flaws
 from tests.support.chromium import LEAN
+from tests.support.drive import RECORDER_BEHIND
 from tests.support.stack import DemoPerson, Stack, next_codes
 
 CHROMIUM = "/usr/bin/chromium"
@@ -186,8 +188,11 @@ class Screen:
             await code.fill(self.stack.code(self.person.name))
             async with self.page.expect_response(path) as answered:
                 await self.press(act)
-            if (await answered.value).ok:
+            response = await answered.value
+            if response.ok:
                 break
+            refusal = await response.json()
+            assert refusal["code"] == "wrong_code", refusal  # this period's code was used already
             await next_codes()
         await expect(code).to_be_hidden()
 
@@ -239,8 +244,22 @@ class Screen:
     async def press_step(self, person: str = "") -> str:
         """Presses the next lawful step and answers its dialog, if it asks. Returns its label.
 
-        A step can be refused between two looks at it, so it is pressed again as a person would.
+        The recorder can fall behind between the look and the press. The step is then pressed
+        again, as a person would. Any other refusal fails the test.
         """
+        refusals: list[Response] = []
+
+        def note(response: Response) -> None:
+            if "/commands/" in response.url and not response.ok:
+                refusals.append(response)
+
+        self.page.on("response", note)
+        try:
+            return await self._press_step(person, refusals)
+        finally:
+            self.page.remove_listener("response", note)
+
+    async def _press_step(self, person: str, refusals: list[Response]) -> str:
         button = self.step_bar().locator(".step")
         for _ in range(20):
             try:
@@ -262,6 +281,10 @@ class Screen:
                 answered = await self._answered(label, "dialog[open] [role=alert]")
             if answered == "done":
                 return label
+            assert refusals, f"{label}: {await self.page.get_by_role('alert').all_inner_texts()}"
+            refusal = await refusals[-1].json()
+            assert refusal["code"] in RECORDER_BEHIND, f"{label} was refused: {refusal}"
+            refusals.clear()
             if answered == "asked":  # and refused there
                 await self.page.keyboard.press("Escape")
             await self.page.wait_for_timeout(1000)  # reads the reason, then presses again

@@ -10,6 +10,14 @@ from tests.support.stack import Stack
 
 Hook = Callable[[HeadlessMember], Awaitable[None]]
 PATIENCE = 60.0  # seconds; a guard, not a claim
+# Refusals that end by themselves once the recorder has caught up. A driver retries no others.
+RECORDER_BEHIND = {
+    "camera_not_recorded",
+    "voice_not_recorded",
+    "recorder_absent",
+    "recorder_not_recording",
+    "recorder_silent",
+}
 
 
 async def join_headless(stack: Stack, name: str, leaving: AsyncExitStack) -> HeadlessMember:
