@@ -6,6 +6,7 @@ import json
 import os
 import socket
 import ssl
+import time
 import urllib.error
 import urllib.request
 from collections.abc import Awaitable, Callable, Mapping
@@ -50,7 +51,8 @@ from voting.signing import PrivateKey, to_base64url
 
 T = TypeVar("T")
 log = structlog.get_logger()
-START_SECONDS = 60.0  # a cold start on a slow disk
+REPORT_EVERY = 30.0  # seconds between two lines about a start that is not complete
+PROBE_SECONDS = 10.0  # for the answer to a probe, also on a busy machine
 API_KEY = "chibo"
 FORBIDDEN = (errno.EACCES, errno.EPERM)  # to open a port below 1024
 
@@ -181,7 +183,7 @@ def readiness_probe(url: str, checks: tuple[str, ...]) -> Probe:
     """Ready when the application's /readyz says "ok" to each of the checks."""
 
     def ask() -> bool:
-        readiness = fetch_readiness(url, 3)
+        readiness = fetch_readiness(url, PROBE_SECONDS)
         return readiness is not None and all(
             readiness["checks"].get(check) == "ok" for check in checks
         )
@@ -196,7 +198,7 @@ def unresponsive_probe(url: str) -> Probe:
     """A probe that is true when the process does not answer /healthz at all."""
 
     async def hangs() -> bool:
-        return await asyncio.to_thread(_body, f"{url}/healthz", 3) is None
+        return await asyncio.to_thread(_body, f"{url}/healthz", PROBE_SECONDS) is None
 
     return hangs
 
@@ -205,7 +207,7 @@ def missing_heartbeat_probe(url: str, check: str) -> Probe:
     """A probe that is true when /readyz has the database up but this process away."""
 
     async def hangs() -> bool:
-        readiness = await asyncio.to_thread(fetch_readiness, url, 3, "?processes=1")
+        readiness = await asyncio.to_thread(fetch_readiness, url, PROBE_SECONDS, "?processes=1")
         checks = readiness["checks"] if readiness else {}
         return checks.get("database") == "ok" and checks.get(check) == "away"
 
@@ -285,7 +287,8 @@ async def run_until_stopped(
 ) -> int:
     """Starts everything, says so, and stays until SIGINT or SIGTERM. The exit status.
 
-    Raises CannotStart when a process does not come up.
+    It waits for the processes as long as they live, then runs `after`. Raises CannotStart when a
+    process keeps exiting at its start, and whatever `after` raises; everything is stopped first.
     """
     check_ports(plans)
     stop = stop_event()
@@ -293,24 +296,35 @@ async def run_until_stopped(
     await supervisor.start()
 
     async def starting() -> None:
-        await supervisor.wait_until_ready(START_SECONDS)
-        await asyncio.gather(supervisor.kill_hung_children(), *([after()] if after else []))
+        await supervisor.wait_until_ready()
+        if after:
+            await after()
 
-    start_task, stop_requested = asyncio.create_task(starting()), asyncio.create_task(stop.wait())
+    stop_requested = asyncio.create_task(stop.wait())
+    work = (starting(), _report_awaited(supervisor), supervisor.kill_hung_children())
+    pending: set[asyncio.Task[Any]] = {stop_requested, *map(asyncio.create_task, work)}
     try:
-        await asyncio.wait((start_task, stop_requested), return_when=asyncio.FIRST_COMPLETED)
-        if start_task.done():
-            await start_task
-        await stop_requested
+        while stop_requested in pending:
+            done, pending = await asyncio.wait(pending, return_when=asyncio.FIRST_COMPLETED)
+            for task in done:
+                task.result()
     except NotHealthy as error:
-        code = "gave_up" if error.ended else "too_slow"
-        message = say(f"serve.{code}", names=str(error), seconds=int(START_SECONDS))
-        raise CannotStart(message) from None
+        raise CannotStart(say("serve.gave_up", names=str(error))) from None
     finally:
-        start_task.cancel()
-        await asyncio.gather(start_task, return_exceptions=True)
+        for task in pending:
+            task.cancel()
+        await asyncio.gather(*pending, return_exceptions=True)
         await supervisor.stop()
     return 0
+
+
+async def _report_awaited(supervisor: Supervisor) -> None:
+    """Prints now and then which processes are not ready, until all are."""
+    begun = time.monotonic()
+    await asyncio.sleep(REPORT_EVERY)
+    while names := ", ".join(supervisor.awaited):
+        print(say("serve.waiting", names=names, seconds=int(time.monotonic() - begun)), flush=True)
+        await asyncio.sleep(REPORT_EVERY)
 
 
 def serve() -> tuple[list[Plan], str | None]:

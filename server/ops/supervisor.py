@@ -8,6 +8,7 @@ supervisor itself is killed, the kernel signals them.
 
 import asyncio
 import errno
+import math
 import os
 import secrets
 import signal
@@ -17,6 +18,7 @@ import tempfile
 import time
 from collections.abc import Awaitable, Callable, Mapping
 from dataclasses import dataclass, field
+from pathlib import Path
 from typing import BinaryIO
 
 import structlog
@@ -29,9 +31,10 @@ log = structlog.get_logger()
 STOP_SECONDS = 4.0  # from SIGTERM to SIGKILL; all are signalled at once
 FIRST_BACKOFF, MAX_BACKOFF = 0.1, 10.0  # seconds before a restart; doubled while it keeps dying
 STEADY_SECONDS = 10.0  # a child that lived this long is restarted without any delay
-PROBE_EVERY = 0.1
+PROBE_EVERY, PROBE_AT_LEAST_EVERY = 0.1, 2.0  # seconds; rarer as a start takes longer
 WATCH_EVERY, HUNG = 15.0, 3  # probe interval in seconds; failures in a row that mean a hang
 MAX_FAILED_STARTS = 3  # failed starts of a child before giving up
+START_CPU_SECONDS = 60.0  # a start takes about 3; a process that has used this many is looping
 
 # Ourselves; -P: not what happens to be called `server` in the folder where we were started.
 CHIBO = (sys.executable, "-P", "-m", "server.cli")
@@ -71,6 +74,7 @@ class Child:
     process: asyncio.subprocess.Process | None = None
     started_at: float = 0.0
     restarts: int = 0
+    last_ready: int | None = None  # `restarts` when it was last seen ready
     task: asyncio.Task[None] | None = field(default=None, repr=False)
     held: list[socket.socket] = field(default_factory=list, repr=False)
 
@@ -78,7 +82,7 @@ class Child:
 class Supervisor:
     """Owns the child processes.
 
-    Call `start`, `wait_until_ready`, `kill_hung_children` and `stop`, in this order.
+    Call `start` first and `stop` last. `wait_until_ready` and `kill_hung_children` may overlap.
     """
 
     def __init__(self, programs: list[Program], output: BinaryIO | None = None) -> None:
@@ -96,18 +100,25 @@ class Supervisor:
         for child in self.children:
             child.task = asyncio.create_task(self._keep(child), name=child.program.name)
 
-    async def wait_until_ready(self, within: float) -> None:
+    @property
+    def awaited(self) -> list[str]:
+        """The names of the children that have never been ready."""
+        return [child.program.name for child in self.children if child.last_ready is None]
+
+    async def wait_until_ready(self, within: float = math.inf) -> None:
         """Returns when every child is ready. Raises NotHealthy with the names of the others."""
-        deadline = time.monotonic() + within
+        begun = time.monotonic()
         waiting = list(self.children)
         allowed = {child.program.name: child.restarts + MAX_FAILED_STARTS for child in waiting}
         while waiting:
-            waiting = [child for child in waiting if not await child.program.ready()]
+            waiting = [child for child in waiting if not await _probe_readiness(child)]
             if ended := [c for c in waiting if c.restarts >= allowed[c.program.name]]:
                 raise NotHealthy([child.program.name for child in ended], ended=True)
-            if waiting and time.monotonic() > deadline:
+            waited = time.monotonic() - begun
+            if waiting and waited > within:
                 raise NotHealthy([child.program.name for child in waiting], ended=False)
-            await asyncio.sleep(PROBE_EVERY if waiting else 0)
+            pause = min(max(PROBE_EVERY, waited / 30), PROBE_AT_LEAST_EVERY)
+            await asyncio.sleep(pause if waiting else 0)
 
     async def kill_hung_children(self) -> None:
         """Kills children that hang, until it is cancelled."""
@@ -196,19 +207,48 @@ class Supervisor:
         )
 
 
+async def _probe_readiness(child: Child) -> bool:
+    restarts = child.restarts
+    if ready := await child.program.ready():
+        child.last_ready = restarts
+    return ready
+
+
+def cpu_seconds(pid: int) -> float:
+    """The processor time that a process has used, or 0 if the system does not say."""
+    try:
+        fields = Path(f"/proc/{pid}/stat").read_bytes().rpartition(b")")[2].split()
+    except OSError:
+        return 0.0
+    return sum(map(int, fields[11:13])) / os.sysconf("SC_CLK_TCK")  # utime and stime, proc(5)
+
+
 async def _watch(child: Child) -> None:
     """Kills the child after several failed probes in a row.
 
     It counts probes, not seconds, so that a pause of the whole machine is not taken for a
-    hang.
+    hang. Nor is a slow start: probes count only once the child has been ready, and not while a
+    restarted process is still computing.
     """
-    failed_probes = 0
+    failed_probes, probe_took = 0, 0.0
     while child.program.hangs is not None:
         process = child.process
-        await asyncio.sleep(WATCH_EVERY)
-        failed_probes = (
-            failed_probes + 1 if await child.program.hangs() and child.process is process else 0
-        )
+        used = cpu_seconds(process.pid) if process else 0.0
+        await asyncio.sleep(max(WATCH_EVERY - probe_took, WATCH_EVERY / 3))
+        if process is None or child.last_ready is None:
+            failed_probes = 0
+            continue
+        asked = time.monotonic()
+        failed = await child.program.hangs()
+        probe_took = time.monotonic() - asked
+        if child.process is not process:  # the answer may be about its predecessor
+            failed = False
+        elif child.last_ready != child.restarts:
+            if not failed:
+                await _probe_readiness(child)
+            elif used < cpu_seconds(process.pid) < START_CPU_SECONDS:
+                failed = False
+        failed_probes = failed_probes + 1 if failed else 0
         if failed_probes >= HUNG:
             log.error("hangs", child=child.program.name)
             _send_signal(child, signal.SIGKILL)

@@ -1,4 +1,4 @@
-"""Real child processes: the media engine, which starts fastest, under the real supervisor."""
+"""Real child processes: a minimal HTTP server or the media engine, under the real supervisor."""
 
 import asyncio
 import os
@@ -24,6 +24,16 @@ from server.ops.supervisor import (
     restart_backoff,
 )
 from tests.support.ports import free_port
+from tests.support.waiting import until_blocking
+
+HTTP_SERVER = r"""
+import contextlib, os, socket
+server = socket.create_server(("127.0.0.1", int(os.environ["CHIBO_MEDIA_PORT"])))
+while True:
+    with server.accept()[0] as client, contextlib.suppress(OSError):
+        client.recv(4096)
+        client.sendall(b"HTTP/1.0 200 OK\r\n\r\n")
+"""
 
 
 def media(port: int) -> Program:
@@ -47,7 +57,8 @@ def media(port: int) -> Program:
 
 
 @pytest.fixture
-async def supervisor(tmp_path: Path) -> AsyncIterator[Supervisor]:
+async def supervisor(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> AsyncIterator[Supervisor]:
+    monkeypatch.setattr("server.ops.supervisor.CHIBO", (sys.executable, "-S", "-c", HTTP_SERVER))
     with (tmp_path / "log").open("wb") as log:
         made = Supervisor([media(free_port())], log)
         await made.start()
@@ -81,6 +92,7 @@ async def test_so_does_one_that_hangs(
     first, watching = child.process, asyncio.create_task(supervisor.kill_hung_children())
     await asyncio.sleep(1)
     assert first.returncode is None
+    monkeypatch.setattr(launch, "PROBE_SECONDS", 0.1)
     first.send_signal(signal.SIGSTOP)
     assert await asyncio.wait_for(first.wait(), 30) == -signal.SIGKILL
     watching.cancel()
@@ -165,30 +177,24 @@ def test_children_end_when_the_supervisor_is_killed(tmp_path: Path) -> None:
     port = free_port()
     code = (
         "import asyncio\n"
-        "from tests.server.ops.test_supervisor import media\n"
-        "from server.ops.supervisor import Supervisor\n"
+        "from server.ops.supervisor import Program, Supervisor\n"
         "async def main():\n"
-        f"    supervisor = Supervisor([media({port})])\n"
+        f"    supervisor = Supervisor([Program('media', ('media',), {media(port).env}, None)])\n"
         "    await supervisor.start()\n"
-        "    await supervisor.wait_until_ready(60)\n"
-        "    print('up', flush=True)\n"
         "    await asyncio.Event().wait()\n"
         "asyncio.run(main())\n"
     )
     parent = subprocess.Popen(
         [sys.executable, "-c", code],
-        stdout=subprocess.PIPE,
         stderr=(tmp_path / "log").open("wb"),
         env={**os.environ, "PYTHONPATH": str(Path(__file__).parents[3])},
     )
-    assert parent.stdout is not None
-    assert parent.stdout.readline() == b"up\n"
-    parent.kill()
-    parent.wait()
-    deadline = time.monotonic() + 40
-    while not is_free(port):
-        assert time.monotonic() < deadline, "the child outlived its supervisor"
-        time.sleep(0.05)
+    try:
+        until_blocking(lambda: not is_free(port))
+    finally:
+        parent.kill()
+        parent.wait()
+    until_blocking(lambda: is_free(port), 40, "the child did not end with its supervisor")
 
 
 def is_free(port: int) -> bool:
