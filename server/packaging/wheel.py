@@ -69,6 +69,8 @@ def make_pages(web: Path) -> Path:
     """The folder of the built pages. Ends with a sentence when they cannot be built."""
     built = web / "dist/index.html"
     sources = [path for part in ("src", "public", "scripts") for path in (web / part).rglob("*")]
+    types = web / "src/lib/api/schema.ts"  # written by every type check, and not in the bundle
+    sources = [path for path in sources if path not in (types, types.parent)]
     sources += [web / "index.html", web / "package-lock.json", web / "vite.config.ts"]
     sources += web.parent.glob("requirements.txt")
     if built.exists() and built.stat().st_mtime >= max(path.stat().st_mtime for path in sources):
