@@ -28,23 +28,27 @@ GO_FLAGS := -gcflags=all=-dwarf=false -ldflags='-s -w'
 PYTEST := $(BIN)/pytest -q
 
 help:
-	@echo 'make run       chạy thử trên máy này (chibo demo --year)'
-	@echo 'make test      kiểm tra nhanh, chỉ cần những gì make run cần'
-	@echo 'make test-all  make test, rồi PostgreSQL, trình duyệt, LiveKit, proxy, S3, sự cố'
-	@echo 'make lint types web unit                   từng phần của make test'
-	@echo 'make postgres programs browser interop faults-short   từng phần của make test-rest, phần còn lại của make test-all'
-	@echo 'make fuzz bench faults ahead soak          dữ liệu ngẫu nhiên mới, đo, làm hỏng, đồng hồ chạy trước, chạy dài'
-	@echo 'make long                                  những kiểm tra mất nhiều phút, không nằm trong make test-all'
-	@echo 'make honest                                buổi họp trung thực gặp sự cố không bị coi là sai lệch'
-	@echo 'make guide                                 chụp lại hình của sách hướng dẫn'
-	@echo 'make wheel                                 tệp cài đặt cho máy khác, vào build/'
-	@echo 'make packages                              cài lên một Debian trống, nâng cấp, quay lại'
-	@echo 'make pdfa                                  kiểm tra PDF/A của từng loại văn bản bằng veraPDF'
-	@echo 'make words                                 chép lời khi không có mạng, với sherpa-onnx và một mô hình ngôn ngữ thật'
-	@echo 'make lock                                  ghim lại các thư viện Python'
+	echo 'make run        start the demo on this machine'
+	echo 'make test       lint, types, the fast tests and one recorded session'
+	echo 'make test-all   also PostgreSQL, browsers, LiveKit, proxies, S3 and faults'
+	echo 'make long       wide matrices and real-time waits'
+	echo 'make fuzz       the tests with random inputs, on new inputs'
+	echo 'make ahead      the tests with the clock set ahead'
+	echo 'make faults     sessions in which processes are killed'
+	echo 'make honest     honest sessions with mishaps, which the verdict must accept'
+	echo 'make soak       long, ahead, fuzz and honest, then an hour of media and faults'
+	echo 'make bench      the benchmarks'
+	echo 'make packages   install, upgrade and roll back on a bare Debian'
+	echo 'make pdfa       check each kind of document with veraPDF'
+	echo 'make words      transcription with real models and without a network'
+	echo 'make guide      take the pictures of the guide again'
+	echo 'make wheel      build the installable file, into build/'
+	echo 'make lock       pin the Python libraries again'
+	echo 'make clean      delete what was installed and built'
+	echo 'docs/development/testing.md lists the parts of make test and make test-all.'
 
 run: .venv/installed web/dist/index.html native
-	echo 'Khởi động; các địa chỉ sẽ hiện ở dưới...'
+	echo 'Starting; the addresses will appear below...'
 	exec $(BIN)/chibo demo --year $(ARGS)
 
 # Runs make once for each quoted list of targets. All of them run, so that one run reports every
@@ -57,8 +61,8 @@ code=0
 for targets in $(1); do
 	SECONDS=0
 	$(MAKE) --no-print-directory --jobs 2 --keep-going --assume-old=native $$targets ||
-		{ code=1; echo "HỎNG  make $$targets" >> build/failed; }
-	echo "make $$targets: $$SECONDS giây"
+		{ code=1; echo "FAILED  make $$targets" >> build/failed; }
+	echo "make $$targets: $$SECONDS s"
 done
 [ ! -e build/failed ] || { echo; cat build/failed; } >&2
 exit $$code
@@ -92,7 +96,7 @@ wheel: .venv/bin/python web/dist/index.html
 
 # The C part of the media engine; without a compiler it says so and Python does the same work.
 native: .venv/installed
-	compgen -G 'signaling/native/_media-*' > /dev/null || echo '[5/5] Biên dịch phần hình tiếng...'
+	compgen -G 'signaling/native/_media-*' > /dev/null || echo '[5/5] Compiling the media engine...'
 	$(BIN)/python -m signaling.native.build
 
 lint: .venv/installed-dev
@@ -220,14 +224,14 @@ clean:
 # The libraries, pinned by hash. The package itself is a link to this folder: a .pth file and the
 # `chibo` script, so that nothing is built or downloaded for it.
 .venv/bin/python:
-	@$(PYTHON) -c 'import sys; sys.exit(sys.version_info < (3, 11))' 2>/dev/null || {
-		echo "Cần Python 3.11 trở lên; '$(PYTHON)' là $$($(PYTHON) --version 2>&1 || true)." >&2
-		echo "Nếu máy có bản khác: make run PYTHON=python3.12" >&2
+	$(PYTHON) -c 'import sys; sys.exit(sys.version_info < (3, 11))' 2>/dev/null || {
+		found=$$($(PYTHON) --version 2>&1) || found='not installed'
+		echo "chibo needs Python 3.11 or newer, but $(PYTHON) is $$found: name another, as in 'make run PYTHON=python3.12'." >&2
 		exit 1
 	}
-	echo '[1/5] Tạo môi trường Python...'
+	echo '[1/5] Creating the Python environment...'
 	$(PYTHON) -m venv .venv || {
-		echo "Không tạo được môi trường Python. Trên Debian, Ubuntu: apt install python3-venv" >&2
+		echo "Python cannot create an environment; on Debian or Ubuntu, run: apt install python3-venv" >&2
 		exit 1
 	}
 
@@ -245,7 +249,7 @@ endef
 
 # Installs the libraries of a file, and prints a dot for each.
 define INSTALL
-echo '[2/5] Cài thư viện Python (một đến hai phút)...'
+echo '[2/5] Installing the Python libraries (one or two minutes)...'
 $(BIN)/pip --disable-pip-version-check install --require-hashes -r $(1) |
 	while read -r word _; do [ "$$word" != Collecting ] || printf .; done
 echo
@@ -264,15 +268,15 @@ endef
 web/node_modules/.installed: web/package-lock.json
 	node -e 'const [major, minor] = process.versions.node.split(".").map(Number);
 		process.exit(major > 22 || minor >= { 20: 19, 22: 12 }[major] ? 0 : 1)' 2>/dev/null || {
-		echo "Cần Node.js 20.19+ hoặc 22.12+ và npm: https://nodejs.org" >&2
+		echo "chibo needs Node.js 20.19+ or 22.12+, and npm: https://nodejs.org" >&2
 		exit 1
 	}
-	echo '[3/5] Cài thư viện giao diện...'
+	echo '[3/5] Installing the web libraries...'
 	cd web && npm ci --no-audit --no-fund --loglevel=error
 	touch node_modules/.installed
 
 web/dist/index.html: web/node_modules/.installed web/package.json requirements.txt $(WEB_SOURCES) | .venv/bin/python
-	echo '[4/5] Dựng giao diện...'
+	echo '[4/5] Building the pages...'
 	cd web && npm run --silent build
 	touch dist/index.html
 
@@ -283,7 +287,7 @@ build/livekit-server:
 		GOBIN=$(CURDIR)/build go install $(GO_FLAGS) github.com/livekit/livekit-server/cmd/server@$(LIVEKIT_VERSION)
 		mv build/server build/livekit-server
 	else
-		echo 'Không có Go nên không dựng được LiveKit; các kiểm tra đối chiếu cần nó sẽ báo thiếu.' >&2
+		echo 'Building LiveKit needs Go; the tests that use it will report it missing.' >&2
 	fi
 
 # Publishers and subscribers of the media bench, compiled so that they cost less than the server.
@@ -292,7 +296,7 @@ build/bench-load: $(wildcard tests/bench/load/*.go) tests/bench/load/go.sum
 	if command -v go > /dev/null; then
 		cd tests/bench/load && go build $(GO_FLAGS) -o $(CURDIR)/build/bench-load .
 	else
-		echo 'Không có Go nên không dựng được bên tạo tải; các phép đo hình tiếng sẽ báo thiếu.' >&2
+		echo 'Building the load generator needs Go; the media benchmarks will report it missing.' >&2
 	fi
 
 # A client on pion, as the Go SDK and LiveKit's own tools are; joins the mixed rooms of the tests.
@@ -301,7 +305,7 @@ build/pion-client: $(wildcard tests/interop/pion/*)
 	if command -v go > /dev/null; then
 		cd tests/interop/pion && go build $(GO_FLAGS) -o $(CURDIR)/build/pion-client .
 	else
-		echo 'Không có Go nên không dựng được máy khách pion; các kiểm tra cần nó sẽ báo thiếu.' >&2
+		echo 'Building the pion client needs Go; the tests that use it will report it missing.' >&2
 	fi
 
 # The independent verifier of secret ballots. It is AGPL: tests run it, and nothing ships it.
@@ -317,10 +321,10 @@ build/minio:
 		mv build/minio-server/bin/minio $@
 		rm -r build/minio-server
 	elif command -v go > /dev/null; then
-		echo 'Dựng MinIO để thử kho S3, chỉ một lần, mất vài phút...'
+		echo 'Building MinIO for the S3 tests (once, a few minutes)...'
 		GOBIN=$(CURDIR)/build go install $(GO_FLAGS) github.com/minio/minio@$(MINIO_VERSION)
 	else
-		echo 'Không có micromamba hay Go để lấy MinIO; các kiểm tra kho S3 sẽ báo thiếu.' >&2
+		echo 'Getting MinIO needs micromamba or Go; the S3 tests will report it missing.' >&2
 	fi
 
 .PHONY: system

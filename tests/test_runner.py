@@ -41,8 +41,8 @@ def test_only_what_depends_on_real_time_is_forgiven_and_all_is_named(
     done = run_tests(tmp_path)
     assert done.returncode == code, done.stdout
     assert (tmp_path / "build/failed").read_text().splitlines() == [
-        "CHẬP CHỜN (đạt khi chạy riêng)  e2e/test_e2e.py::test_it: AssertionError: the cause",
-        "HỎNG  voting/test_voting.py::test_it: AssertionError: the cause",
+        "FLAKY (passed alone)  e2e/test_e2e.py::test_it: AssertionError: the cause",
+        "FAILED  voting/test_voting.py::test_it: AssertionError: the cause",
     ][: len(folders)]
 
 

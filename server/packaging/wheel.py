@@ -77,13 +77,13 @@ def make_pages(web: Path) -> Path:
         return built.parent
     if not shutil.which("npm") or not node_is_supported():
         sys.exit(
-            "Cần Node.js 20.19+ hoặc 22.12+ và npm để dựng giao diện: https://nodejs.org. Máy này "
-            "không cài được thì chạy `make wheel` ở máy khác, rồi cài tệp .whl đã dựng."
+            "Building the pages needs Node.js 20.19+ or 22.12+ and npm (https://nodejs.org). "
+            "Install them, or run `make wheel` on another machine and install that file."
         )
     env = os.environ | {"PYTHON": sys.executable}  # its pip fetches for web/scripts/wheels.js
     for command in (["ci", "--no-audit", "--no-fund"], ["run", "build"]):
         if subprocess.run(["npm", *command], cwd=web, env=env).returncode:
-            sys.exit(f"Không dựng được giao diện: `npm {command[0]}` hỏng, lý do ở các dòng trên.")
+            sys.exit(f"The pages were not built: `npm {command[0]}` failed, as shown above.")
     return built.parent
 
 

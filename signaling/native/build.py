@@ -28,9 +28,9 @@ def missing() -> str:
     if not sys.platform.startswith("linux"):
         return "Linux (recvmmsg, sendmmsg)"
     if shutil.which(_compiler()[0]) is None:
-        return "trình biên dịch C (Debian, Ubuntu: apt install gcc libc6-dev)"
+        return "a C compiler (Debian, Ubuntu: apt install gcc libc6-dev)"
     if not Path(sysconfig.get_path("include"), "Python.h").exists():
-        return "tệp tiêu đề của Python (Debian, Ubuntu: apt install python3-dev)"
+        return "Python's headers (Debian, Ubuntu: apt install python3-dev)"
     return ""
 
 
@@ -76,19 +76,19 @@ def main(arguments: Sequence[str] = ()) -> int:
     if "--check" in arguments:
         build(target, SANITIZERS)
         print("LD_PRELOAD=$(cc -print-file-name=libasan.so) ASAN_OPTIONS=detect_leaks=0 pytest …")
-        print(f"Sau đó xóa {target}")
+        print(f"Afterwards delete {target}")
         return 0
     if target.exists():
         return 0
     lacking = missing()
     if lacking:
-        print(f"Chưa có {lacking}: máy chủ hình tiếng chạy bằng Python, chậm hơn nhưng đủ dùng.")
+        print(f"Without {lacking}, the media engine uses its slower Python path.")
         return 0
     try:
         build(target)
     except subprocess.CalledProcessError as error:
         reason = next((line for line in error.stderr.splitlines() if "error" in line), "")
-        print(f"Không biên dịch được phần hình tiếng, chạy bằng Python: {reason}", file=sys.stderr)
+        print(f"Compiling failed, so the media engine uses Python: {reason}", file=sys.stderr)
         return 0
     for old in target.parent.glob("*.so"):
         if old != target:

@@ -17,7 +17,7 @@ function pip(...given) {
   const pythons = [at('../.venv/bin/python'), process.env.PYTHON, 'python3'];
   const python = pythons.find((one) => one && run(one, ['--version']).status === 0);
   if (python && run(python, given, 'inherit').status === 0) return;
-  console.error('Không tải được thư viện cho trang kiểm tra hồ sơ: cần Python có pip, và mạng.');
+  console.error('Downloading the libraries of the verifier page needs pip and a network.');
   process.exit(1);
 }
 
