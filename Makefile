@@ -6,6 +6,10 @@ SHELL := /bin/bash
 .DEFAULT_GOAL := help
 .PHONY: help run test test-all test-rest wheel native lint types web unit postgres programs browser interop fuzz bench faults faults-short ahead long soak packages lock clean
 
+ifneq ($(shell uname -s),Linux)
+$(error chibo runs only on Linux: use WSL 2 on Windows, or a Linux virtual machine on macOS)
+endif
+
 # Kept, also where the machine is told not to: compiling everything at each start doubles the tests.
 export PYTHONDONTWRITEBYTECODE :=
 
