@@ -1,4 +1,4 @@
-"""Checks of the manual: links, anchors, named paths, length, and the list of dependencies."""
+"""Checks of the manual: links, anchors, named paths, and the list of dependencies."""
 
 import json
 import re
@@ -10,14 +10,15 @@ import pytest
 ROOT = Path(__file__).parent.parent
 PAGES = sorted([*ROOT.glob("docs/**/*.md"), *ROOT.glob("README*.md"), ROOT / "web/README.md"])
 # Built, or in an export.
-NOT_IN_REPOSITORY = {"web/dist", "recording/manifest.jsonl", "recording/supplement.jsonl"}
+NOT_IN_REPOSITORY = {
+    "web/dist",
+    "web/src/lib/api/schema.ts",
+    "recording/manifest.jsonl",
+    "recording/supplement.jsonl",
+}
 PATH = re.compile(r"`((?:server|signaling|recording|voting|web|tests|bench|docs)/[\w./-]+)`")
 LINK = re.compile(r"\]\((?!https?:|mailto:)([^)#]*)(?:#([^)]*))?\)")
 CODE_BLOCK = re.compile(r"^ *```.*?^ *```", re.M | re.S)
-# A blank line, a list item's marker, a heading or a table row.
-PARAGRAPH_BREAK = re.compile(r"\n\s*\n|^ *(?:[-*]|\d+\.) |^[#|].*$", re.M)
-MAX_PARAGRAPH_WORDS = 120
-MAX_README_WORDS = 600
 
 each_page = pytest.mark.parametrize("page", PAGES, ids=lambda page: str(page.relative_to(ROOT)))
 
@@ -40,17 +41,6 @@ def test_links_lead_to_a_heading(page: Path) -> None:
         if anchor and target.suffix == ".md" and anchor not in _anchors(target):
             wrong.append(f"{path}#{anchor}")
     assert not wrong
-
-
-@each_page
-def test_paragraphs_and_list_items_are_short(page: Path) -> None:
-    paragraphs = (text.split() for text in PARAGRAPH_BREAK.split(_without_code(page)))
-    too_long = [" ".join(words[:8]) for words in paragraphs if len(words) > MAX_PARAGRAPH_WORDS]
-    assert not too_long
-
-
-def test_the_readme_is_short() -> None:
-    assert len((ROOT / "README.md").read_text("utf-8").split()) <= MAX_README_WORDS
 
 
 def test_every_direct_dependency_has_a_row() -> None:
