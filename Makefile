@@ -4,7 +4,7 @@ SHELL := /bin/bash
 .ONESHELL:
 .SILENT:
 .DEFAULT_GOAL := help
-.PHONY: help run test test-all test-rest wheel native lint types web unit postgres programs browser interop fuzz bench faults faults-short ahead long soak packages lock clean
+.PHONY: help run dev test test-all test-rest wheel native lint types web unit postgres programs browser interop fuzz bench faults faults-short ahead long soak packages lock clean
 
 ifneq ($(shell uname -s),Linux)
 $(error chibo runs only on Linux: use WSL 2 on Windows, or a Linux virtual machine on macOS)
@@ -33,6 +33,7 @@ PYTEST := $(BIN)/pytest -q
 
 help:
 	echo 'make run        start the demo on this machine'
+	echo 'make dev        the demo, reloading the server and the pages when their sources change'
 	echo 'make test       lint, types, the fast tests and one recorded session'
 	echo 'make test-all   also PostgreSQL, browsers, LiveKit, proxies, S3 and faults'
 	echo 'make long       wide matrices and real-time waits'
@@ -54,6 +55,14 @@ help:
 run: .venv/installed web/dist/index.html native
 	echo 'Starting; the addresses will appear below...'
 	exec $(BIN)/chibo demo --year $(ARGS)
+
+# Vite takes the demo's usual addresses, so the installations listen on another loopback address.
+dev: .venv/installed-dev web/dist/index.html native
+	export CHIBO_HOST=127.0.0.2
+	(cd web && exec node scripts/dev.js) &
+	trap "kill $$! 2> /dev/null || true" EXIT
+	$(BIN)/watchfiles --target-type command --sigint-timeout 60 '$(BIN)/chibo demo $(ARGS)' \
+		server signaling recording voting
 
 # Runs make once for each quoted list of targets. All of them run, so that one run reports every
 # failure; build/failed collects the failures, and is printed at the end.
