@@ -13,10 +13,11 @@ endif
 # Kept, also where the machine is told not to: compiling everything at each start doubles the tests.
 export PYTHONDONTWRITEBYTECODE :=
 
+# The pinned libraries have wheels for these versions.
+SUPPORTED := import sys; assert (3, 11) <= sys.version_info < (3, 15)
 # The system's own where it has all that is needed: servers run on it, and one compiled by hand
 # (pyenv) lacks its optimisations.
-FIT := import ensurepip, os, sys, sysconfig; assert sys.version_info >= (3, 11); \
-	os.stat(sysconfig.get_path("include") + "/Python.h")
+FIT := $(SUPPORTED); import ensurepip, os, sysconfig; os.stat(sysconfig.get_path("include") + "/Python.h")
 PYTHON ?= $(shell /usr/bin/python3 -c '$(FIT)' 2>/dev/null && echo /usr/bin/python3 || echo python3)
 MINUTES ?= 30
 BIN := .venv/bin
@@ -237,9 +238,9 @@ clean:
 # The libraries, pinned by hash. The package itself is a link to this folder: a .pth file and the
 # `chibo` script, so that nothing is built or downloaded for it.
 .venv/bin/python:
-	$(PYTHON) -c 'import sys; sys.exit(sys.version_info < (3, 11))' 2>/dev/null || {
+	$(PYTHON) -c '$(SUPPORTED)' 2>/dev/null || {
 		found=$$($(PYTHON) --version 2>&1) || found='not installed'
-		echo "chibo needs Python 3.11 or newer, but $(PYTHON) is $$found: name another, as in 'make run PYTHON=python3.12'." >&2
+		echo "chibo needs Python 3.11 to 3.14, but $(PYTHON) is $$found: name another, as in 'make run PYTHON=python3.12'." >&2
 		exit 1
 	}
 	echo '[1/5] Creating the Python environment...'
