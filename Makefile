@@ -48,6 +48,7 @@ help:
 	echo 'make pdfa       check each kind of document with veraPDF'
 	echo 'make words      transcription with real models and without a network'
 	echo 'make guide      take the pictures of the guide again'
+	echo 'make picture    take the picture of the README again'
 	echo 'make wheel      build the installable file, into build/'
 	echo 'make lock       pin the Python libraries again'
 	echo 'make clean      delete what was installed and built'
@@ -175,10 +176,15 @@ ahead: system .venv/installed-dev native
 	done
 
 # The guide's pictures, from the real screens.
-.PHONY: guide
+.PHONY: guide picture
 guide: system .venv/installed-dev web/dist/index.html native
 	tests/run tests/e2e/test_two_months.py
 	cp artifacts/guide/*.webp docs/guide/images/
+
+# The README's picture, from the chair's tour.
+picture: system .venv/installed-dev web/dist/index.html native
+	tests/run tests/e2e/test_tour.py -k chair
+	cp artifacts/tour/session.webp docs/images/session.webp
 
 # Honest sessions with mishaps: the verdict must wrong none.
 .PHONY: honest
