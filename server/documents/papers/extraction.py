@@ -10,7 +10,8 @@ from weakref import WeakKeyDictionary
 
 from server.base.threads import in_thread_pool
 from server.documents.papers import extraction_subprocess
-from server.documents.papers.piped import pack, run_piped
+from server.documents.papers.piped import run_piped
+from server.documents.papers.piped_child import pack
 from server.documents.papers.text import PaperText, UnreadableText
 
 TIMEOUT = 300.0  # seconds of wall clock

@@ -5,7 +5,7 @@ import math
 import sys
 from typing import Any
 
-from server.documents.papers.piped import set_resource_limits, unpack
+from server.documents.papers.piped_child import set_resource_limits, unpack
 
 CPU = 60  # seconds; a page of text takes about 0.04
 

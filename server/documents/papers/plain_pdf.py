@@ -5,7 +5,8 @@ import sys
 from datetime import UTC, datetime
 
 from server.base.errors import BadInput
-from server.documents.papers.piped import run_piped, set_resource_limits
+from server.documents.papers.piped import run_piped
+from server.documents.papers.piped_child import set_resource_limits
 from server.documents.papers.text import PaperText
 from server.documents.render.glyphs import printable
 from server.documents.render.pdf import HERE, typeset

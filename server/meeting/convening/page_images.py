@@ -6,7 +6,8 @@ A crash of the subprocess does not affect the server.
 import json
 
 from server.base.errors import BadInput, TooLarge
-from server.documents.papers.piped import pack, run_piped, unpack
+from server.documents.papers.piped import run_piped
+from server.documents.papers.piped_child import pack, unpack
 from server.meeting.convening import pictures, render_subprocess
 
 MAX_PDF = pictures.MAX_PDF  # bytes, of all files of an attachment

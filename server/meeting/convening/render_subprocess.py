@@ -19,7 +19,7 @@ import pypdfium2
 import pypdfium2.raw
 from PIL import Image
 
-from server.documents.papers.piped import pack, set_resource_limits, unpack
+from server.documents.papers.piped_child import pack, set_resource_limits, unpack
 from server.meeting.convening.pictures import (
     MAX_PAGES,
     RejectedFile,
