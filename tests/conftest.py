@@ -19,9 +19,10 @@ from hypothesis import HealthCheck, core, settings
 from hypothesis.vendor.pretty import RepresentationPrinter
 from structlog.dev import ConsoleRenderer, plain_traceback
 
+import server.store.database
 from server.http.web_bundle import Bundle
 from server.store.database import SQLITE_PRAGMAS, Database
-from tests.support.databases import with_schema
+from tests.support.databases import engine_with_shared_cache, with_schema
 from tests.support.postgres import Cluster
 
 NUMBERS = count(1)
@@ -44,6 +45,9 @@ os.environ["CHIBO_SCRIBE"] = "off"  # where it is not the subject, it only takes
 # Only a power failure tells these from the real ones. Processes that tests start keep those.
 SQLITE_PRAGMAS["synchronous"] = "OFF"
 os.fsync = lambda descriptor: None
+
+# SQL statements are compiled once in each process.
+server.store.database.sqlite_engine = engine_with_shared_cache
 
 # The built pages are read once in each process, not once for each application.
 LOAD_BUNDLE = Bundle.load

@@ -5,11 +5,33 @@ import shutil
 import tempfile
 from functools import cache
 from pathlib import Path
+from typing import Any
 
-from sqlalchemy.engine import make_url
+from sqlalchemy.engine import Engine, make_url
+from sqlalchemy.util import LRUCache
 
-from server.store.database import Database
+from server.store.database import Database, sqlite_engine
 from server.store.schema import upgrade
+
+
+class CompiledStatements(LRUCache):
+    """SQLAlchemy's cache, but keyed by the dialect's name instead of each engine's own dialect."""
+
+    def get(self, key: Any, default: Any = None) -> Any:
+        return super().get((key[0].name, *key[1:]), default)
+
+    def __setitem__(self, key: Any, compiled: Any) -> None:
+        super().__setitem__((key[0].name, *key[1:]), compiled)
+
+
+COMPILED = CompiledStatements(3000)
+
+
+def engine_with_shared_cache(url: str) -> Engine:
+    """The product's SQLite engine. Each test has new ones, which would compile all SQL again."""
+    engine = sqlite_engine(url)
+    engine.update_execution_options(compiled_cache=COMPILED)
+    return engine
 
 
 @cache
