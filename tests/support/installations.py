@@ -1,6 +1,5 @@
 """Real installations on this machine: application over HTTP, database, keys, worker."""
 
-import asyncio
 import contextlib
 import secrets
 from collections.abc import AsyncIterator
@@ -38,6 +37,7 @@ from server.store.tables.federation import peer as peer_table
 from server.store.tables.main import account, cell, session
 from server.worker import Worker
 from tests.support.databases import with_schema
+from tests.support.http_server import HttpServer
 from tests.support.meeting import Meeting, convened
 from tests.support.people import add_role, add_sign_in
 from tests.support.ports import free_port
@@ -56,8 +56,7 @@ class Installation:
     config: Config
     port: int
     services: Services | None = None
-    _server: uvicorn.Server | None = None
-    _task: asyncio.Task[None] | None = None
+    _server: HttpServer | None = None
     tokens: dict[str, str] = field(default_factory=dict)
     env: dict[str, str] = field(default_factory=dict)
 
@@ -87,23 +86,14 @@ class Installation:
     async def start(self) -> None:
         app = create_app(self.config)
         self.services = app.state.services
-        self._server = uvicorn.Server(
+        self._server = HttpServer(
             uvicorn.Config(app, host="127.0.0.1", port=self.port, log_config=None, lifespan="on")
         )
-        self._server.install_signal_handlers = lambda: None  # type: ignore[attr-defined]
-        self._task = asyncio.create_task(self._server.serve())
-        server = self._server
-
-        async def started() -> bool:
-            return server.started
-
-        await until(started)
+        await self._server.start()
 
     async def stop(self) -> None:
         assert self._server
-        assert self._task
-        self._server.should_exit = True
-        await self._task
+        await self._server.stop()
 
     async def officer(self, name: str = "officer") -> httpx.AsyncClient:
         """A client signed in as somebody with that role, second factor just given."""

@@ -10,7 +10,6 @@ from datetime import UTC, datetime, timedelta
 from typing import Any
 
 import httpx
-import uvicorn
 from websockets.asyncio.client import ClientConnection, connect
 
 from server.app import build_services, create_app
@@ -22,6 +21,7 @@ from server.http.services import Services
 from server.session.law.checkpoint import Checkpoint
 from server.store.tables.main import account, cell, member, session, summons
 from tests.support.databases import with_schema
+from tests.support.http_server import HttpServer
 from tests.support.meeting import convened
 from tests.support.people import add_role, add_sign_in
 from voting.signing import PrivateKey, statement_hash, to_base64url
@@ -104,18 +104,12 @@ def enter(
 async def application(config: Config, port: int = 0) -> AsyncIterator[str]:
     """The application as `chibo app` serves it; gives its address host:port."""
     app = create_app(config)
-    server = uvicorn.Server(uvicorn_config(app, replace(config, port=port)))
-    task = asyncio.create_task(server.serve())
-    while not server.started:
-        await asyncio.sleep(0.01)
-        if task.done():
-            task.result()
-    port = server.servers[0].sockets[0].getsockname()[1]
+    server = HttpServer(uvicorn_config(app, replace(config, port=port)))
+    port = await server.start()
     try:
         yield f"127.0.0.1:{port}"
     finally:
-        server.should_exit = True
-        await task
+        await server.stop()
 
 
 @dataclass(kw_only=True)
