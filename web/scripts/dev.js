@@ -26,6 +26,7 @@ for (const port of [CHIBO_PORT || 8000, CHIBO_COMMITTEE_PORT || 8001].map(Number
   const server = await createServer({
     cacheDir: `node_modules/.vite/${port}`,
     clearScreen: false,
+    logLevel: 'error',
     plugins: [redirects(target)],
     server: { host: '127.0.0.1', port, strictPort: true, proxy },
   });
