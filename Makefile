@@ -4,7 +4,7 @@ SHELL := /bin/bash
 .ONESHELL:
 .SILENT:
 .DEFAULT_GOAL := help
-.PHONY: help run dev test test-all test-rest wheel native lint types web unit postgres programs browser interop fuzz bench faults faults-short ahead long soak packages lock clean
+.PHONY: help run dev test test-all test-rest wheel native lint types web web-format unit slow postgres programs integration browser media slice interop fuzz bench faults faults-short ahead long soak packages lock clean
 
 ifneq ($(shell uname -s),Linux)
 $(error chibo runs only on Linux: use WSL 2 on Windows, or a Linux virtual machine on macOS)
@@ -37,7 +37,7 @@ help:
 	echo 'make dev        the demo, reloading the server and the pages when their sources change'
 	echo 'make test       lint, types, the fast tests and one recorded session'
 	echo 'make test-all   also PostgreSQL, browsers, LiveKit, proxies, S3 and faults'
-	echo 'make long       wide matrices and real-time waits'
+	echo 'make long       wide matrices and real-time waits; SLICE=n runs one of $(words $(SLICES)) slices'
 	echo 'make fuzz       the tests with random inputs, on new inputs'
 	echo 'make ahead      the tests with the clock set ahead'
 	echo 'make faults     sessions in which processes are killed'
@@ -85,19 +85,20 @@ endef
 
 # The static checks compute while the tests of `unit` wait.
 FAST_PARTS := 'unit lint types web'
-OTHER_PARTS := 'postgres programs' browser interop faults-short
+OTHER_PARTS := 'integration web-format' browser media interop faults-short
+SLICES := $(shell sed -n 's/^\[long-\([0-9]*\)\]$$/\1/p' tests/tiers.toml)
 
 # Needs only what `make run` needs, and no root.
 test: .venv/installed-dev web/dist/index.html native
-	$(call RUN_PARTS,$(FAST_PARTS))
+	+$(call RUN_PARTS,$(FAST_PARTS))
 
 # Installs system packages if run as root on Debian or Ubuntu, and builds the Go programs.
 test-all: tools .venv/installed-dev web/dist/index.html native
-	$(call RUN_PARTS,$(FAST_PARTS) $(OTHER_PARTS))
+	+$(call RUN_PARTS,$(FAST_PARTS) $(OTHER_PARTS))
 
 # `make test-all` without `make test`.
 test-rest: tools .venv/installed-dev web/dist/index.html native
-	$(call RUN_PARTS,$(OTHER_PARTS))
+	+$(call RUN_PARTS,$(OTHER_PARTS))
 
 # The outside programs that tests start. `make test` needs none of them.
 .PHONY: tools
@@ -122,16 +123,20 @@ lint: .venv/installed-dev
 types: .venv/installed-dev
 	$(BIN)/mypy
 
-# tests/parts.py says which test is in which part. Tests often wait, so that there are more
-# processes than cores; the tests of a file share their fixtures.
-unit: .venv/installed-dev web/dist/index.html native
-	tests/run --part unit --numprocesses 3 --dist loadfile --no-loadscope-reorder
+# tests/parts.py says which test is in which part. The tests of a file share their fixtures.
+BY_FILE := --dist loadfile --no-loadscope-reorder
+unit slow: .venv/installed-dev web/dist/index.html native
+	tests/run --part $@ --numprocesses 2 $(BY_FILE)
 
 postgres: .venv/installed-dev
-	tests/run --part postgres --numprocesses 2 --dist loadfile
+	tests/run --part $@ --numprocesses 2 $(BY_FILE)
 
 programs: .venv/installed-dev web/dist/index.html native build/livekit-server build/belenios-tool
-	tests/run --part programs --numprocesses 2 --dist loadfile --no-loadscope-reorder
+	tests/run --part $@ --numprocesses 2 $(BY_FILE)
+
+# Three parts with one collection. These tests often wait, so there are more processes than cores.
+integration: .venv/installed-dev web/dist/index.html native build/livekit-server build/belenios-tool
+	tests/run --part slow --part postgres --part programs --numprocesses 3 $(BY_FILE)
 
 # Inputs that no run has drawn before; what they find names the seed that finds it again.
 fuzz: .venv/installed-dev
@@ -139,25 +144,45 @@ fuzz: .venv/installed-dev
 		$$(grep -rlE 'hypothesis|random.Random' tests --include='test_*.py' | grep -vE 'tests/(e2e|interop|bench|faults)/')
 
 interop: .venv/installed-dev build/livekit-server build/pion-client build/minio
-	tests/run --numprocesses 2 --dist loadfile --part interop
+	tests/run --part $@ --numprocesses 2 --dist loadfile
 
-# Browsers that send or play pictures need the machine; the others run two at a time.
-WITH_MEDIA := $(patsubst %,tests/e2e/test_%.py,camera in_step real_use thin_line whole_path)
 browser: .venv/installed-dev web/dist/index.html native build/belenios-tool
-	code=0
-	tests/run --numprocesses 2 --dist loadfile --part browser $(addprefix --ignore=,$(WITH_MEDIA)) || code=1
-	tests/run --part browser $(WITH_MEDIA) || code=1
-	exit $$code
+	tests/run --part $@ --numprocesses 2 $(BY_FILE)
 
-# The tests that take minutes each, one at a time.
+# Browsers that send or play pictures need the whole machine.
+media: .venv/installed-dev web/dist/index.html native build/livekit-server build/minio
+	tests/run --part $@
+
+# Every slice, or only SLICE=n.
 long: tools .venv/installed-dev web/dist/index.html native
-	tests/run --part long
+	+$(call RUN_PARTS,$(addprefix long-,$(or $(SLICE),$(SLICES))))
+	$(if $(filter-out $(SLICES),$(SLICE)),$(error SLICE must be one of $(SLICES)))
 
+$(addprefix long-,$(SLICES)):
+	tests/run --part $@ --numprocesses auto $(BY_FILE)
+
+# Prints the slice that CI runs on this commit. A shallow clone cannot count commits.
+slice:
+	if [ "$$(git rev-parse --is-shallow-repository)" = true ]; then
+		number=0x$$(git rev-parse --short=8 HEAD)
+	else
+		number=$$(git rev-list --count HEAD)
+	fi
+	echo $$((number % $(words $(SLICES)) + 1))
+
+# Prettier takes most of a minute for all files, so here it reads only those changed lately.
 web: web/node_modules/.installed .venv/installed-dev web/dist/index.html
 	cd web
-	npm run --silent check
+	npm run --silent types
+	npm run --silent lint
+	{ git diff -z --name-only --relative --diff-filter=d HEAD~10 &&
+		git ls-files -z --others --exclude-standard || printf .; } 2> /dev/null |
+		xargs --null --no-run-if-empty npx prettier --cache --check --ignore-unknown
 	npm test --silent
 	npm run --silent size
+
+web-format: web/node_modules/.installed
+	cd web && npx prettier --cache --check .
 
 bench: .venv/installed-dev web/dist/index.html build/belenios-tool build/livekit-server build/bench-load native
 	$(BIN)/python -m tests.bench $(ARGS)
@@ -200,7 +225,7 @@ soak: long ahead fuzz honest web/dist/index.html build/bench-load
 
 # On a bare Debian of its own, under systemd and without a network; as root, some minutes.
 packages: system .venv/installed-dev wheel build/debian build/libraries build/livekit-server
-	$(PYTEST) tests/install
+	tests/run --part $@
 
 build/debian: tests/install/make-debian
 	rm -rf $@

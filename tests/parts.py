@@ -1,15 +1,17 @@
 """A pytest plugin that divides the suite into parts; every test belongs to exactly one.
 
-`--part NAME` selects a part. The marker `long` decides first, then a test's folder, then its other
-markers. A test with none of these is in `unit`, the part of `make test`, and cannot start a program
-that `make run` does not need.
+`--part NAME` selects a part. A test's folder and markers say what it needs,
+and `tiers.toml` moves the costly tests to a later tier. What remains is `unit`, the part of
+`make test`. A test that declares no needs cannot start a program that `make run` does not need.
 """
 
 import os
+import re
 import shutil
 import subprocess
 import sys
 import tempfile
+import tomllib
 from collections.abc import Generator
 from pathlib import Path
 from typing import Any
@@ -35,7 +37,10 @@ MARKER_OF_FIXTURE = {
     "small_disk": ("needs", "root"),
     "root_folder": ("needs", "root"),
 }
-PARTS = ("unit", "postgres", "programs", "long", *PART_OF_FOLDER.values())
+TABLE = tomllib.loads((TESTS / "tiers.toml").read_text("utf-8"))
+SECTION_OF_ROW = {row: name for name, section in TABLE.items() for row in section["tests"]}
+LISTED_PARTS = tuple(name for name in TABLE if name != "default")
+PARTS = ("unit", "postgres", "programs", *PART_OF_FOLDER.values(), *LISTED_PARTS)
 
 # What a test in `unit` may start besides Python: what every Linux system has, and the C compiler
 # that `make run` uses if there is one. Without a compiler the tests of the native code are skipped.
@@ -49,6 +54,7 @@ START_PROGRAM = subprocess.Popen.__init__
 
 def pytest_addoption(parser: pytest.Parser) -> None:
     parser.addoption("--part", action="append", choices=PARTS, help="run this part; repeatable")
+    parser.addoption("--list-parts", type=Path, help="write each test's part and name to this file")
 
 
 def pytest_configure(config: pytest.Config) -> None:
@@ -66,21 +72,52 @@ def part_of_folder(path: Path) -> str | None:
     return next(inside, None)
 
 
-def part_of(item: pytest.Item) -> str:
-    if item.get_closest_marker("long"):
-        return "long"
+def default_part(item: pytest.Item) -> str:
     marked = (part for name, part in PART_OF_MARKER.items() if item.get_closest_marker(name))
     return part_of_folder(item.path) or next(marked, "unit")
 
 
+def row_of(name: str) -> str:
+    """The most specific row of the table that covers a test or file, or an empty string."""
+    name = name.removeprefix("tests/")
+    prefixes = [name[: found.start()] for found in re.finditer(r"/|::|\[|$", name)]
+    return next((prefix for prefix in reversed(prefixes) if prefix in SECTION_OF_ROW), "")
+
+
+def part_of(item: pytest.Item) -> str:
+    section, default = SECTION_OF_ROW.get(row_of(item.nodeid), "default"), default_part(item)
+    if section == "default" or (section == "slow" and default != "unit"):
+        return default
+    return section
+
+
+def possible_parts(file: Path) -> set[str]:
+    """The parts in which a file can have tests, as far as is known without importing it."""
+    name = str(file.relative_to(TESTS))
+    sections = {section for row, section in SECTION_OF_ROW.items() if row.startswith(f"{name}::")}
+    sections.add(SECTION_OF_ROW.get(row_of(name), "default"))
+    parts, folder = sections - {"default"}, part_of_folder(file)
+    if sections & {"default", "slow"}:
+        parts |= {folder} if folder else set(PART_OF_MARKER.values())
+    if "default" in sections and not folder:
+        parts.add("unit")
+    return parts
+
+
 def pytest_ignore_collect(collection_path: Path, config: pytest.Config) -> bool | None:
     """Saves importing the files that cannot hold a test of the selected parts."""
-    selected = set(config.getoption("part") or PARTS)
-    if "long" in selected:
+    selected = config.getoption("part")
+    if not selected or not collection_path.is_relative_to(TESTS):
         return None
-    if part := part_of_folder(collection_path):
-        return part not in selected or None
-    return selected <= set(PART_OF_FOLDER.values()) or None
+    files = collection_path.rglob("test_*.py") if collection_path.is_dir() else [collection_path]
+    return all(possible_parts(file).isdisjoint(selected) for file in files) or None
+
+
+@pytest.hookimpl(optionalhook=True, tryfirst=True)
+def pytest_xdist_auto_num_workers(config: pytest.Config) -> int | None:
+    """With `--numprocesses auto`, a slice gets the number of processes that the table gives it."""
+    sections = (TABLE.get(part, {}) for part in config.getoption("part") or ())
+    return min((each["processes"] for each in sections if "processes" in each), default=None)
 
 
 def pytest_itemcollected(item: pytest.Function) -> None:
@@ -91,6 +128,8 @@ def pytest_itemcollected(item: pytest.Function) -> None:
 
 @pytest.hookimpl(trylast=True)
 def pytest_collection_modifyitems(config: pytest.Config, items: list[pytest.Item]) -> None:
+    if listing := config.getoption("list_parts"):
+        listing.write_text("".join(f"{part_of(item)} {item.nodeid}\n" for item in items))
     if selected := config.getoption("part"):
         config.hook.pytest_deselected(items=[i for i in items if part_of(i) not in selected])
         items[:] = [item for item in items if part_of(item) in selected]
@@ -106,9 +145,9 @@ def pytest_runtest_setup(item: pytest.Item) -> None:
 
 @pytest.hookimpl(wrapper=True)
 def pytest_runtest_protocol(item: pytest.Item) -> Generator[None, object, object]:
-    """For a test in `unit`, PATH holds only the basic programs, and starting another one fails."""
+    """A test without declared needs sees only the basic programs; starting another fails."""
     with pytest.MonkeyPatch.context() as patch:
-        if part_of(item) == "unit":
+        if default_part(item) == "unit":
             patch.setenv("PATH", item.config.stash[BASIC_PATH])
             patch.setattr(subprocess.Popen, "__init__", start_basic_program)
         return (yield)

@@ -58,15 +58,6 @@ def test_a_skipped_test_fails_only_in_ci(tmp_path: Path, ci: str, code: int) -> 
     assert "no disk" in done.stdout
 
 
-@pytest.mark.parametrize(("part", "ran"), [("unit", "test_short"), ("long", "test_long")])
-def test_a_long_test_runs_only_in_its_own_part(tmp_path: Path, part: str, ran: str) -> None:
-    source = "import pytest\ndef test_short(): pass\n@pytest.mark.long\ndef test_long(): pass"
-    (tmp_path / "test_it.py").write_text(source)
-    done = run_tests(tmp_path, "-rp", "-p", "tests.parts", "--part", part)
-    assert f"PASSED test_it.py::{ran}" in done.stdout
-    assert "1 passed, 1 deselected" in done.stdout
-
-
 PROGRAMS = """
 import pytest, shutil, subprocess
 

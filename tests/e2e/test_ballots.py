@@ -236,7 +236,6 @@ async def discipline_called_ordinary(s: Sitting) -> None:
     await s.chair.look("ballots-ordinary")
 
 
-@pytest.mark.long
 async def test_a_hybrid_congress(tmp_path: Path) -> None:
     agenda = {
         "elect_committee": "Bầu chi ủy nhiệm kỳ mới",

@@ -4,7 +4,6 @@ import re
 from datetime import UTC, datetime
 from pathlib import Path
 
-import pytest
 from playwright.async_api import expect
 
 from server.accounts.bodies import cells, editing, rules
@@ -13,8 +12,6 @@ from server.store.caller import Actor
 from server.store.database import Connection, Database
 from tests.e2e.first_steps import empty, enter, press, well_made
 from tests.e2e.screens import chromium
-
-pytestmark = pytest.mark.long
 
 
 def database_in(folder: Path) -> Database:

@@ -67,7 +67,6 @@ async def prepare(chair: Screen, path: str) -> None:
     await page.goto(urljoin(page.url, f"{path}/chu-tri"))
 
 
-@pytest.mark.long
 async def test_last_months_task_is_brought_back_and_scored(stack: Stack) -> None:
     account = await stack.account(CHAIR)
     await last_month(account)

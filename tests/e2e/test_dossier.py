@@ -36,10 +36,7 @@ pytestmark = [pytest.mark.browser, pytest.mark.asyncio(loop_scope="module")]
 PAGE = Path(__file__).parents[2] / "docs/reference/dossier-format.md"
 TABLE = PAGE.read_text().partition("| row |")[2]
 ROWS = re.findall(r"^\| `(.+?)` \| (.+?) \| .+? \| (\w+) \| (.+) \|$", TABLE, re.M)
-CASES = [  # every fourth row runs in continuous integration
-    pytest.param(*row, id=row[0], marks=pytest.mark.long if n % 4 else ())
-    for n, row in enumerate(ROWS)
-]
+CASES = [pytest.param(*row, id=row[0]) for row in ROWS]
 EVERY = DEEDS | SIGNED
 signatures = cache(lambda trust, *given: verify_dossier_document(*given, datetime.now(UTC), trust))
 

@@ -101,10 +101,11 @@ OF_MEMBERS = {name for name, (path, *_) in SCREENS.items() if path.endswith(("/"
     ("look", "names", "more"),
     [
         (on_a_phone, OF_MEMBERS, ()),
-        pytest.param(on_a_phone, SCREENS.keys() - OF_MEMBERS, (), marks=pytest.mark.long),
-        pytest.param(on_a_desk, SCREENS.keys(), (), marks=pytest.mark.long),
-        pytest.param(large, SCREENS.keys(), (LARGE_LETTERS,), marks=pytest.mark.long),
+        (on_a_phone, SCREENS.keys() - OF_MEMBERS, ()),
+        (on_a_desk, SCREENS.keys(), ()),
+        (large, SCREENS.keys(), (LARGE_LETTERS,)),
     ],
+    ids=["members-phone", "others-phone", "desk", "large"],
 )
 async def test_every_screen_fits_and_every_button_can_be_pressed(
     look: Callable[[Page, str], Awaitable[list[str]]], names: set[str], more: tuple[str, ...]

@@ -120,9 +120,7 @@ async def firefox_page() -> AsyncIterator[Any]:
 
 
 @pytest.mark.usefixtures("loudspeaker")
-@pytest.mark.parametrize(
-    "opened", [chromium_page, pytest.param(firefox_page, marks=pytest.mark.long)]
-)
+@pytest.mark.parametrize("opened", [chromium_page, firefox_page])
 async def test_flash_and_beep_come_together(
     opened: Callable[[], AbstractAsyncContextManager[Any]], tmp_path: Path
 ) -> None:

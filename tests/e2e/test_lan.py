@@ -22,7 +22,9 @@ from tests.support.authority import pinned
 from tests.support.stack import ROOT, free_ports
 
 NOT_NEEDED = ("recorder", "worker")
-CHROMIUM = next(filter(None, map(shutil.which, ("chromium", "chromium-browser", "google-chrome"))))
+CHROMIUM = (
+    shutil.which("chromium") or shutil.which("chromium-browser") or shutil.which("google-chrome")
+)
 FAKE_CAMERA = ("--use-fake-device-for-media-stream", "--use-fake-ui-for-media-stream")
 ASK_CAMERA = """async () => {
   if (!isSecureContext || !navigator.mediaDevices) return 'no camera here';

@@ -282,7 +282,6 @@ async def is_asked_to_repeat_a_drop_after_the_chairs_mute(turn: Turn, console: S
     await sen.picture("189-not-kept")
 
 
-@pytest.mark.long
 async def test_every_sentence_arrives_once_through_outages_of_2_30_and_120_seconds(
     turn: Turn, stack: Stack, tmp_path: Path
 ) -> None:

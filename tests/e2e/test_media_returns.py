@@ -27,7 +27,7 @@ from tests.e2e.screens import DESKTOP, PATIENCE, PHONE, Screen, chromium
 from tests.support.stack import ROOT, Stack
 from tests.support.starving import starved
 
-pytestmark = [pytest.mark.browser, pytest.mark.long, pytest.mark.timeout(400)]
+pytestmark = [pytest.mark.browser, pytest.mark.timeout(400)]
 
 MICROPHONE = re.compile("^Tiếng")
 REMOTE = """() => [...document.querySelectorAll('video')]

@@ -31,7 +31,6 @@ async def offer(screen: Screen, name: str, data: bytes) -> None:
     await screen.press("Xem trước")
 
 
-@pytest.mark.long
 async def test_office_files_are_previewed_then_published_or_discarded(stack: Stack) -> None:
     async with chromium() as browser:
         chung = await Screen.open(stack, browser, "Lò Văn Chung", PHONE)

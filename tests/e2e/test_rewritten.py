@@ -70,7 +70,6 @@ async def steady_words(page: Page) -> str:
     return words
 
 
-@pytest.mark.long
 async def test_every_stage_of_a_session_keeps_its_own_words(visits: tuple[Browser, str]) -> None:
     browser, url = visits
     stages = [path for path, *presses in SCREENS.values() if "/phien/" in path and not presses]

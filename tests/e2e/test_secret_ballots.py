@@ -35,7 +35,7 @@ from tests.support.drive import (
 from tests.support.proof import audited_at_committee
 from tests.support.stack import ROOT
 
-pytestmark = [pytest.mark.browser, pytest.mark.long, pytest.mark.timeout(900)]
+pytestmark = [pytest.mark.browser, pytest.mark.timeout(900)]
 
 AT_SCREENS = (CHAIR, SEN, LOI)
 OTHERS = [one.name for one in PEOPLE[:16] if one.name not in AT_SCREENS]  # of twenty; 11 decide

@@ -223,7 +223,6 @@ async def test_from_the_close_to_everything_signed_takes_at_most_six_presses(pai
     assert ok(await scribe("GET", ISSUED))["due_at"] is None
 
 
-@pytest.mark.long
 async def test_a_document_that_changes_is_shown_again_before_it_is_signed(pair):
     chair, _, scribe, _ = await reported(pair[0])
     ok(await chair.sign("report"))

@@ -86,7 +86,6 @@ async def test_a_chair_who_sees_only_the_speaker_is_heard(stack: Stack) -> None:
         await expect(chair.button(re.compile("^Tiếng"))).to_contain_text("đang bật")
 
 
-@pytest.mark.long
 async def test_a_member_hears_follows_the_paper_and_votes(stack: Stack) -> None:
     ports = stack.media_port, int(stack.env["CHIBO_MEDIA_UDP_PORT"])
     async with behind_relay(stack, *ports) as session:

@@ -49,7 +49,7 @@ from tests.e2e.screens import ARTEFACTS, DESKTOP, PHONE, Screen
 from tests.support.drive import everyone, refused
 from tests.support.stack import ROOT, Stack
 
-pytestmark = [pytest.mark.browser, pytest.mark.long, pytest.mark.timeout(900)]
+pytestmark = [pytest.mark.browser, pytest.mark.timeout(900)]
 
 HOAN = "Lò Thị Hoan"
 TURN = 12  # s

@@ -26,7 +26,7 @@ async def recorded_in(record: Record, width: int) -> None:
     await asyncio.to_thread(until_blocking, so, what=f"no picture is {width} wide")
 
 
-@pytest.mark.parametrize("slow", ["engine", pytest.param("recorder", marks=pytest.mark.long)])
+@pytest.mark.parametrize("slow", ["engine", "recorder"])
 async def test_a_camera_is_recorded_small_and_then_large_again(slow: str, tmp_path: Path) -> None:
     engine = own_engine(tmp_path)
     engine.environment["CHIBO_MEDIA_WORKERS"] = "1"

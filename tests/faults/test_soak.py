@@ -10,7 +10,6 @@ GROWTH = 16.0  # megabytes in which caches and rings may settle
 
 
 @pytest.mark.timeout(400)
-@pytest.mark.long
 def test_pictures_move_and_memory_stays_while_people_come_and_go(
     monkeypatch: pytest.MonkeyPatch,
 ) -> None:

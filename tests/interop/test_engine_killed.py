@@ -57,7 +57,7 @@ async def supervised(port: int, workers: str) -> AsyncIterator[Child]:
         await supervisor.stop()
 
 
-@pytest.mark.parametrize("workers", [pytest.param("1", marks=pytest.mark.long), "2"])
+@pytest.mark.parametrize("workers", ["1", "2"])
 async def test_media_flows_again_after_the_engine_was_killed(tmp_path: Path, workers: str) -> None:
     card, hum = tmp_path / "card", tmp_path / "hum"
     synthetic.portrait(card, "An", 120, seconds=2)

@@ -11,7 +11,6 @@ from server.base.settings.transcription import ModelUnavailable
 from server.config import Config
 from server.recordings.recogniser.captioning import LiveCaptioner
 from server.recordings.recogniser.model_cache import ModelLoader
-from tests.models import transducer
 from tests.server.recordings.transcription.notebook import Notebook
 from tests.server.recordings.transcription.recognising import BEGIN, catch_up
 from tests.server.recordings.transcription.speaking import SAID, clip, silence, speak, speaking
@@ -23,6 +22,7 @@ def ears_of(folder: Path) -> ModelLoader:
 
 @pytest.fixture(scope="module")
 def folder(tmp_path_factory: pytest.TempPathFactory) -> Path:
+    transducer = pytest.importorskip("tests.models.transducer", reason="run by `make words`")
     return transducer.write(tmp_path_factory.mktemp("models") / "vi")
 
 

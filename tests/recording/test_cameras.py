@@ -26,7 +26,6 @@ def test_speaking_into_any_device_keeps_the_camera_large_through_a_pause() -> No
     assert choice.small(TRACKS, [], HOLD_NS) == {"an-camera", "binh-camera"}
 
 
-@pytest.mark.long
 @pytest.mark.interop
 @pytest.mark.timeout(180)
 @pytest.mark.parametrize("engine", ENGINES)

@@ -93,7 +93,6 @@ async def test_a_stored_digest_gives_way_to_a_new_dispatch(
     assert older == dispatch_envelopes.digest(ids[:1])
 
 
-@pytest.mark.long
 @pytest.mark.timeout(900)
 async def test_the_polls_of_3000_cells_take_little_time(pair: Pair, client: PeerClient) -> None:
     below, above = (side.services for side in pair)

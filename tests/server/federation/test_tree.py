@@ -299,7 +299,6 @@ class Altered(m.TreeAnswer):
         super().__init__(**fields | {"body": fields["body"].replace('"value":100', '"value":10')})
 
 
-@pytest.mark.long
 async def test_either_side_may_be_restored(cells: Site, commune: Site) -> None:
     school = await commune.add(commune.root, "base", "Đảng ủy Trường học", "TH")
     cell = await cells.add_cell(
@@ -316,7 +315,7 @@ async def test_either_side_may_be_restored(cells: Site, commune: Site) -> None:
         assert await commune.body_of(cell, cells) == school
 
 
-@pytest.mark.parametrize("first", [pytest.param("roster", marks=pytest.mark.long), "head"])
+@pytest.mark.parametrize("first", ["roster", "head"])
 async def test_a_cell_is_placed_before_the_committee_gets_anything_of_it(
     cells: Site, commune: Site, first: str
 ) -> None:
@@ -343,7 +342,6 @@ async def test_a_cell_is_placed_before_the_committee_gets_anything_of_it(
     assert await commune.read(store.body_of_cell, (cells.root, cell), ALWAYS) == school
 
 
-@pytest.mark.long
 async def test_secret_ballots_need_no_second_entry_and_the_alarm_goes_by_each_cells_body(
     cells: Site, commune: Site
 ) -> None:
@@ -368,7 +366,6 @@ async def test_secret_ballots_need_no_second_entry_and_the_alarm_goes_by_each_ce
     assert await alarmed()
 
 
-@pytest.mark.long
 async def test_a_commune_keeps_its_own_moves_and_takes_over_the_provinces_merger(
     cells: Site, commune: Site, top: Site
 ) -> None:

@@ -208,7 +208,6 @@ async def test_a_large_list_waits_for_the_end_of_a_session_on_sqlite(
     assert "sau khi họp xong" in sentence
 
 
-@pytest.mark.long
 async def test_the_job_checks_and_imports_in_a_process_of_its_own(province: Province) -> None:
     browser = province.administrator
     sent = await browser.ok("POST", "/api/admin/list", files={"file": ("a.csv", LIST.encode())})

@@ -6,7 +6,6 @@ from datetime import date
 from typing import Any
 
 import docx
-import pytest
 
 from server.federation.protocol.chunked_upload import CHUNK_BYTES
 from server.oversight.monthly import views
@@ -200,7 +199,6 @@ async def refuses_forgeries(lower: Installation, upper: Installation, sealed: by
         assert code(refused) == "summary_unusable"
 
 
-@pytest.mark.long
 async def test_a_summary_waits_for_the_province_and_pages_that_differ_are_pointed_out(
     committee: Installation, province: Installation
 ):
@@ -238,7 +236,6 @@ async def test_a_summary_waits_for_the_province_and_pages_that_differ_are_pointe
     assert "chưa đối chiếu được" in newest["findings"][-1]["sentence"]
 
 
-@pytest.mark.long
 async def test_the_officers_own_program_signs_and_an_unknown_authority_is_named(
     committee: Installation, province: Installation, authorities
 ):

@@ -177,7 +177,6 @@ async def test_the_committee_does_not_trust_the_cells_server(
     assert await refusal(true) == "supplement_changed"
 
 
-@pytest.mark.long
 async def test_a_supplement_waits_for_an_older_committee(
     turn: Turn, committee: Installation, monkeypatch: pytest.MonkeyPatch
 ) -> None:
