@@ -10,7 +10,6 @@ from server.base.revisions import require_revision, revision_of
 from server.base.threads import in_thread_pool
 from server.base.times import VIETNAM
 from server.documents.issuing.files import TYPES
-from server.documents.render.docx import render_docx
 from server.documents.render.pdf import render_pdf
 from server.http.call import Call
 from server.notebook.review import assessments, summary
@@ -24,7 +23,15 @@ from server.store.notebook.member_records import log_reading
 
 YEARS_BACK = 10
 LATEST_DEADLINE = timedelta(days=366)
-_RENDERERS = {"docx": render_docx, "pdf": render_pdf}
+
+
+def _render_docx(document: Document, at: datetime) -> bytes:
+    from server.documents.render.docx import render_docx  # slow to import, and seldom needed
+
+    return render_docx(document, at)
+
+
+_RENDERERS = {"docx": _render_docx, "pdf": render_pdf}
 
 
 def _subject(call: Call) -> tuple[str, int]:

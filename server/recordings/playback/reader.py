@@ -8,7 +8,6 @@ import hashlib
 from collections.abc import Awaitable, Callable, Mapping, Sequence
 from dataclasses import dataclass, field
 
-from recording import late_audio
 from recording.errors import BadSegment
 from recording.playback import Timeline
 from server.base.errors import Conflict, NotFound
@@ -94,6 +93,8 @@ def playable_file(record: Record, data: bytes, identities: Sequence[str]) -> byt
     clear = verify_and_decrypt(record, data, identities)
     if not is_late(record):
         return clear
+    from recording import late_audio  # PyAV is slow to import, and the worker seldom needs it
+
     try:
         sound = late_audio.read_samples(clear, record["statement"]["format"], record["duration_ms"])
     except BadSegment:
