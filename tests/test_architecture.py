@@ -38,7 +38,6 @@ def modules() -> Iterator[tuple[str, Path]]:
             yield name.removesuffix(".__init__"), path
 
 
-@cache
 def nodes(path: Path) -> list[ast.AST]:
     return list(ast.walk(ast.parse(path.read_text())))
 
@@ -119,6 +118,9 @@ def test_private_names_of_the_media_libraries_stay_in_one_module() -> None:
         for imported in imports(path):
             if imported.startswith("aiortc.") or inside(imported, "pylibsrtp._binding"):
                 wrong.append(f"{name} imports {imported}")
+        source = path.read_text()
+        if not any(word in source for word in private):
+            continue
         wrong += [
             f"{name} line {node.lineno} uses {node.attr}"
             for node in nodes(path)
@@ -136,4 +138,6 @@ def test_the_worker_starts_without_the_application() -> None:
         [sys.executable, "-c", listing], cwd=ROOT, check=True, capture_output=True, text=True
     ).stdout.split()
     assert "server.federation.cell.reports" in loaded
-    assert not {"server.routes", "server.meeting.live.service", "livekit", "psycopg"} & set(loaded)
+    assert not {"server.routes", "server.meeting.live.service", "livekit", "psycopg", "av"} & set(
+        loaded
+    )

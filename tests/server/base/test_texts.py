@@ -2,6 +2,7 @@
 
 import ast
 import re
+from functools import cache
 from pathlib import Path
 
 import pytest
@@ -14,6 +15,7 @@ REFUSALS = ("BadInput", "NotSignedIn", "Forbidden", "NotFound", "Conflict", "Too
 REFUSALS += ("Unavailable",)
 
 
+@cache
 def raised() -> list[tuple[str, str, set[str]]]:
     """(file, code, parameters) of every refusal written out in the server's source."""
     found = []
