@@ -23,7 +23,7 @@ async def recorded_in(record: Record, width: int) -> None:
             return False
         return any(one and one.head.width == width for one in found)
 
-    await asyncio.to_thread(until_blocking, so, what=f"no picture is {width} wide")
+    await asyncio.to_thread(until_blocking, so, otherwise=f"no picture is {width} wide")
 
 
 @pytest.mark.parametrize("slow", ["engine", "recorder"])

@@ -69,7 +69,7 @@ async def test_speech_that_a_browser_repeats_is_recorded_plain_and_whole(
                 await browser.close()
             app.jobs.clear()
             await asyncio.to_thread(
-                until_blocking, lambda: bool(app.finished), what="no end was reported"
+                until_blocking, lambda: bool(app.finished), otherwise="no end was reported"
             )
     assert repeats, "the browser was to send its sound redundantly"
     directory = tmp_path / "recordings" / "s1"
