@@ -92,7 +92,7 @@ def _sitting(name: str, hue: int, seconds: int) -> Iterator[Image.Image]:
         for eye in (x - 24, x + 24):
             draw.ellipse((eye - 5, y + 138, eye + 5, y + 148), fill="#2a211b")
         draw.arc((x - 20, y + 168, x + 20, y + 194), 25, 155, fill="#7c4630", width=5)
-        yield image.resize((WIDTH, HEIGHT))
+        yield image.reduce(2)
 
 
 def _encode_video(images: list[Image.Image], bit_rate: int) -> Asset:
@@ -100,6 +100,7 @@ def _encode_video(images: list[Image.Image], bit_rate: int) -> Asset:
     context.width, context.height, context.pix_fmt = WIDTH, HEIGHT, "yuv420p"
     context.time_base, context.framerate = Fraction(1, FPS), Fraction(FPS)
     context.bit_rate = bit_rate
+    context.thread_count = 1  # libvpx's threads spin while they wait, which a busy machine prolongs
     context.options = {
         "deadline": "good",
         "cpu-used": "4",
