@@ -46,7 +46,8 @@ def check_against_other_sessions(
 ) -> Iterator[Finding]:
     for other in beside.others:
         message = _finding_text("other", title=other.title, at=stamp_vi(other.starts_at))
-        yield Finding("note" if other.stage in BROKEN_OFF else "unchecked", message)
+        level: Level = "note" if other.stage in BROKEN_OFF else "unchecked"
+        yield Finding(level, message, code="same_day")
     if not beside.earlier or log[0].data is None:
         return
     if whole := next((one for one in beside.earlier if session_kind(one) not in PARTIAL), None):
