@@ -8,6 +8,7 @@ import asyncio
 import gc
 import json
 import os
+import platform
 import select
 import signal
 import sys
@@ -20,6 +21,7 @@ from server.ops.fleet.arguments import add_actions
 from server.ops.onboarding.flags import add_import_flags, add_invite_flags
 
 PROGRAM = "Sinh hoạt chi bộ trực tuyến"
+LINUX_ONLY = "The server needs Linux: use WSL 2 on Windows, or a Linux virtual machine on macOS."
 # New objects between garbage collections. Most of a request's are gone by then, and collecting
 # more often slows down the imports.
 GC_THRESHOLD = 20_000
@@ -50,6 +52,9 @@ def _run(argv: Sequence[str] | None) -> int:
     from server.ops.settings_file import apply
 
     options = parser(sys.argv[1:] if argv is None else argv).parse_args(argv)
+    if options.run in (demo, serve) and platform.system() != "Linux":
+        print(f"chibo: {LINUX_ONLY}", file=sys.stderr)
+        return 1
     os.umask(0o077)  # what we write holds people's opinions and keys
     if options.run is not media:  # which needs short pauses
         gc.set_threshold(GC_THRESHOLD)
@@ -99,6 +104,12 @@ def parser(argv: Sequence[str] = ()) -> argparse.ArgumentParser:
         "--history", action="store_true", help="thêm một chi bộ đã họp cả năm"
     )
     demo_command.add_argument("--year", action="store_true", help="chi bộ đã có một năm sinh hoạt")
+    demo_command.add_argument(
+        "--tour", action="store_true", help="như --year, thêm buổi họp mẫu và đảng viên mô phỏng"
+    )
+    demo_command.add_argument(
+        "--once", action="store_true", help="họp một buổi mẫu, kiểm tra hồ sơ rồi thoát"
+    )
     demo_command.add_argument("--lan", action="store_true", help="cho điện thoại cùng mạng vào họp")
     setup_command = add("setup", setup, "chuẩn bị chạy thật: hỏi vài điều, ghi tệp thiết đặt")
     if "setup" in argv:  # its questions load what no other command needs
@@ -318,15 +329,11 @@ def check(options: argparse.Namespace) -> int:
 
 
 def demo(options: argparse.Namespace) -> int:
-    from server.demo.run import run_demo
+    from dataclasses import fields
 
-    return run_demo(
-        fresh=options.fresh,
-        members=options.members,
-        lan=options.lan,
-        history=options.history,
-        year=options.year,
-    )
+    from server.demo.run import Options, run_demo
+
+    return run_demo(Options(*(getattr(options, field.name) for field in fields(Options))))
 
 
 def migrate(options: argparse.Namespace) -> int:

@@ -26,6 +26,7 @@ from server.archive.disposal import Disposal, DisposalBody
 from server.base.model import Done
 from server.base.threads import in_thread_pool
 from server.demo import api as demo
+from server.demo import models as demo_models
 from server.documents.issuing import api as issuing
 from server.documents.issuing import models as v
 from server.documents.papers.text import PaperText
@@ -212,7 +213,10 @@ def _document() -> bytes:
 ROUTES: list[Route] = [
     # identity
     Route("GET", "/api/installation", None, i.Installation, Who.ANYONE, identity.installation),
-    Route("GET", "/api/demo/people", None, i.DemoPeople, Who.ANYONE, demo.demo_people),
+    Route("GET", "/api/demo/people", None, demo_models.DemoPeople, Who.ANYONE, demo.demo_people),
+    Route("POST", "/api/demo/sign-in", demo_models.DemoSignInBody, Done, Who.ANYONE, demo.sign_in_as),
+    Route("POST", "/api/demo/tour", demo_models.DemoTourBody, demo_models.DemoTour, Who.ANYONE, demo.request_tour),
+    Route("GET", "/api/demo/tour", None, demo_models.DemoTour, Who.ANYONE, demo.show_tour),
     Route("POST", "/api/sign-in/password", i.PasswordBody, i.FactorStep, Who.ANYONE, identity.give_password),
     Route("POST", "/api/sign-in/factor", i.CodeBody, i.Me, Who.PASSWORD_GIVEN, identity.give_factor),
     Route("POST", "/api/sign-in/totp", None, i.TotpSecret, Who.PASSWORD_GIVEN, identity.begin_totp),

@@ -3,7 +3,6 @@
 import asyncio
 import json
 import os
-from random import Random
 from typing import Any
 
 import httpx
@@ -150,12 +149,10 @@ def box_motion(view: dict[str, Any], stage: str) -> Motion | None:
     return next((one for one in boxed if one["box"]["stage"] == stage), None)
 
 
-def random_marks(slip: Slip, chance: Random) -> list[int | None]:
-    """A valid slip that favours the first names and the first column."""
-    if slip.columns == ("votes",):
-        ranked = sorted(range(slip.rows), key=lambda row: row + chance.uniform(0, 2.5))
-        return [0 if row in ranked[: slip.seats] else None for row in range(slip.rows)]
-    return [chance.choice((0, 0, 0, 0, 1)) for _ in range(slip.rows)]
+def agreed_marks(slip: Slip) -> list[int | None]:
+    """Elects the first names or takes the first column, so that one round decides the vote."""
+    chosen = slip.seats if slip.columns == ("votes",) else slip.rows
+    return [0 if row < chosen else None for row in range(slip.rows)]
 
 
 def _event(entries: list[dict[str, Any]], kind: Any, box: str) -> Any:

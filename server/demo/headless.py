@@ -39,11 +39,13 @@ class ServerRefused(Exception):
 class Account:
     """A signed-in person. `host` is the name asked for when it is not that of `base_url`."""
 
-    def __init__(self, base_url: str, host: str | None = None) -> None:
+    def __init__(
+        self, base_url: str, host: str | None = None, *, http: httpx.AsyncClient | None = None
+    ) -> None:
         self.base_url = base_url
         self.origin = f"http://{host}" if host else base_url
         headers = {"origin": self.origin} | ({"host": host} if host else {})
-        self.http = httpx.AsyncClient(base_url=base_url, headers=headers, timeout=30)
+        self.http = http or httpx.AsyncClient(base_url=base_url, headers=headers, timeout=30)
         self.me: dict[str, Any] = {}
 
     async def sign_in(self, phone: str, password: str, code: Callable[[], str]) -> None:
@@ -56,8 +58,12 @@ class Account:
 
     async def post(self, path: str, **body: Any) -> Any:
         """POSTs the keywords as JSON; none at all sends no body."""
+        return await self.request("POST", path, json=body or None)
+
+    async def request(self, method: str, path: str, **options: Any) -> Any:
+        """Sends a request with the CSRF token. `options` are those of httpx."""
         headers = {"x-csrf": self.me["csrf"]} if self.me else {}
-        return _json_or_raise(await self.http.post(path, json=body or None, headers=headers))
+        return _json_or_raise(await self.http.request(method, path, headers=headers, **options))
 
     def cookies(self) -> str:
         return "; ".join(f"{each.name}={each.value}" for each in self.http.cookies.jar)

@@ -1,115 +1,120 @@
-"""Synthetic members (`chibo demo --members N`): they join, ask for the floor, vote and count."""
+"""Simulated members: they join a session with camera and voice, check in, speak, vote and count."""
 
 import asyncio
 import random
-import shutil
-from collections.abc import Awaitable, Callable, Iterator, Sequence
-from dataclasses import dataclass
-from pathlib import Path
-from typing import Any
+from collections.abc import Awaitable, Callable
+from concurrent.futures import ThreadPoolExecutor
+from contextlib import AsyncExitStack
+from datetime import UTC, datetime
 
 import httpx
 import structlog
 
-from recording import synthetic
 from server.config import Config
-from server.demo.box_phone import BoxPhone, box_motion, random_marks
-from server.demo.headless import Account, HeadlessMember, ServerRefused
-from server.demo.people import PEOPLE, FictionalPerson
-from server.demo.seed import signed_in
+from server.demo.box_phone import BoxPhone, agreed_marks
+from server.demo.client import acting_as
+from server.demo.headless import HeadlessMember, ServerRefused
+from server.demo.media import VOICE_SECONDS, portrait_of, voice_of
+from server.demo.people import EXTRAS, MINUTE_TAKER, FictionalPerson
+from server.session.log.stages import ENDED
 from signaling.client.errors import ConnectionLost
 from signaling.client.member import SyntheticMember
 
-PLAYED_BY_PEOPLE = ("chung", "men", "duyen", "sen")  # whoever tries the demo plays these
-OFFICIALS = [p for p in PEOPLE if p.kind == "official" and p.slug not in PLAYED_BY_PEOPLE]
-AGAIN_SECONDS = 2.0
-# The first ten always approve: with the chair they are a majority of the cell, so that somebody
-# who tries the demo alone gets a resolution to sign.
-SUPPORTERS = OFFICIALS[:10]
-CHOICES = ("approve",) * 8 + ("disapprove", "abstain")
+RETRY_SECONDS = 2.0
+SPEAKER = EXTRAS[0]  # asks for the floor in every discussion
+LISTENERS = (EXTRAS[5], EXTRAS[7])  # have no camera
+_portraits = ThreadPoolExecutor(1)  # one at a time, so that no two threads write the same file
 log = structlog.get_logger()
 
 
-@dataclass(frozen=True, slots=True)
-class MediaAssets:
-    """What a synthetic member shows and says: asset files, made once."""
+class SimulatedMember:
+    """One person in one session. Uses only the API that the pages use."""
 
-    video: Path
-    audio: Path
+    def __init__(self, config: Config, person: FictionalPerson, choice: str = "approve") -> None:
+        self.config, self.person, self.choice = config, person, choice
+        self._random = random.Random(person.slug)
+        self._discussed: set[str] = set()
 
-
-async def run_members(config: Config, count: int) -> None:
-    """Keeps `count` members in whichever session is to be held, until cancelled."""
-    faces = config.data_dir / "synthetic"
-    async with asyncio.TaskGroup() as group:
-        for n, person in enumerate(OFFICIALS[:count]):
-            assets = await asyncio.to_thread(make_media_assets, faces, person, n)
-            group.create_task(run_member(config, person, assets, random.Random(n)))
-
-
-def make_media_assets(folder: Path, person: FictionalPerson, n: int) -> MediaAssets:
-    """The person's moving card and a voice; kept in `folder` for the next start."""
-    folder.mkdir(parents=True, exist_ok=True)
-    assets = MediaAssets(folder / f"{person.slug}.video", folder / "voice.audio")
-    if not assets.video.exists():
-        synthetic.portrait(assets.video, person.name, hue=n * 47 % 360)
-    if not assets.audio.exists():
-        make = synthetic.speech if shutil.which("espeak-ng") else synthetic.hum
-        make(assets.audio)
-    return assets
-
-
-async def run_member(
-    config: Config, person: FictionalPerson, looks: MediaAssets, chance: random.Random
-) -> None:
-    """Signs in once, and again only when the application asks for it: each sign-in costs a code."""
-    account: Account | None = None
-    try:
+    async def attend(self, session_id: str) -> None:
+        """Takes part until the session ends, and signs in again after a failure."""
         while True:
             try:
-                account = account or await signed_in(config, person)
-                await attend(
-                    account, looks, chance, ("approve",) if person in SUPPORTERS else CHOICES
-                )
-            except (ServerRefused, httpx.HTTPError, TimeoutError) as error:
-                log.info("synthetic_member_again", person=person.slug, why=str(error))
-                if account and isinstance(error, ServerRefused) and _is_over(error):
-                    await account.close()
-                    account = None
-            await asyncio.sleep(AGAIN_SECONDS)
-    finally:
-        if account:
-            await account.close()
+                return await self._attend(session_id)
+            except (ServerRefused, httpx.HTTPError, ConnectionLost, OSError) as error:
+                log.info("simulated_member_retries", person=self.person.slug, why=repr(error))
+                await asyncio.sleep(RETRY_SECONDS)
+
+    async def _attend(self, session_id: str) -> None:
+        video = None
+        if self.person not in LISTENERS:
+            drawn = _portraits.submit(portrait_of, self.person, self.config.data_dir)
+            video = await asyncio.wrap_future(drawn)
+        async with acting_as(self.config, self.person) as account, AsyncExitStack() as cleanup:
+            member = HeadlessMember(account, session_id)
+            member.camera = video is not None
+            cleanup.push_async_callback(member.leave)
+            url = (await account.post(f"{member.path}/media-token"))["url"]
+            media = SyntheticMember(
+                url, fresh_token(member), video=video, audio=voice_of(self.person)
+            )
+            cleanup.push_async_callback(media.stop)
+            await media.start()
+            await member.join()
+            phone = BoxPhone(member)
+            while member.view["stage"] not in ENDED:
+                if (speaks := self.speaks(member)) == media.muted:
+                    media.mute(not speaks)
+                    member.microphone = speaks
+                try:
+                    await self.act(phone)
+                except ServerRefused as refusal:
+                    if refusal.status == 401 or refusal.code == "factor_stale":
+                        raise
+                    log.info("simulated_member_refused", code=refusal.code)
+                await asyncio.sleep(self.reaction_seconds())
+
+    def reaction_seconds(self) -> float:
+        return self._random.uniform(0.4, 1.2)
+
+    def speaks(self, member: HeadlessMember) -> bool:
+        """Whoever has the floor speaks, and the minute-taker presents each report."""
+        view = member.view
+        if view["floor"]:
+            return bool(view["floor"]["person"] == view["me"])
+        kind, seconds = current_item(member)
+        return self.person == MINUTE_TAKER and kind == "report" and seconds < VOICE_SECONDS + 1
+
+    async def act(self, phone: BoxPhone) -> None:
+        """Does what the member's screen asks for now."""
+        await phone.serve()
+        member = phone.member
+        view = member.view
+        match (view["next"].get("act") or {}).get("code"):
+            case "check_in":
+                await member.check_in()
+            case "cast_ballot":
+                await member.vote(self.choice)
+            case "mark_slip":
+                election = await phone.election(view["motion"])
+                await phone.vote(agreed_marks(election.slip), view["motion"])
+        if "leave-floor" in view["may"] and seconds_since(view["floor"]["since"]) > VOICE_SECONDS:
+            await member.command("leave-floor")
+        is_new = view["current_item"] not in self._discussed
+        if self.person == SPEAKER and is_new and current_item(member)[0] == "discussion":
+            self._discussed.add(view["current_item"])
+            await member.command("ask-floor")
 
 
-def _is_over(refused: ServerRefused) -> bool:
-    """Whether the sign-in has ended, or its second factor is too old for the next session."""
-    return refused.status == 401 or refused.code == "factor_stale"
+def current_item(member: HeadlessMember) -> tuple[str, float]:
+    """The kind of the current agenda item, and the seconds since it began."""
+    for item in member.view["items"]:
+        if item["state"] == "current":
+            return item["item"]["kind"], seconds_since(item["started_at"])
+    return "", 0.0
 
 
-async def attend(
-    account: Account, looks: MediaAssets, chance: random.Random, choices: Sequence[str]
-) -> None:
-    """Takes part in the session to be held, and returns when it is over."""
-    listed = (await account.get("/api/sessions"))["sessions"]
-    held = [one for one in listed if one["stage"] not in ("draft", "closed", "abandoned")]
-    if not held:
-        return
-    member = HeadlessMember(account, held[0]["id"])
-    member.camera = True
-    picture: SyntheticMember | None = None
-    try:
-        await member.join()
-        media = await account.post(f"{member.path}/media-token")
-        picture = SyntheticMember(
-            media["url"], fresh_token(member), video=looks.video, audio=looks.audio
-        )
-        await picture.start()
-        await _take_part(member, picture, chance, choices)
-    finally:
-        if picture is not None:
-            await picture.stop()
-        await member.leave()
+def seconds_since(time: str) -> float:
+    return (datetime.now(UTC) - datetime.fromisoformat(time)).total_seconds()
 
 
 def fresh_token(member: HeadlessMember) -> Callable[[], Awaitable[str]]:
@@ -121,47 +126,3 @@ def fresh_token(member: HeadlessMember) -> Callable[[], Awaitable[str]]:
         return str(media["token"])
 
     return token
-
-
-async def _take_part(
-    member: HeadlessMember, picture: SyntheticMember, chance: random.Random, choices: Sequence[str]
-) -> None:
-    spoken: set[str] = set()
-    phone = BoxPhone(member)
-    while member.view["stage"] not in ("closed", "abandoned", "adjourned"):
-        keying = box_motion(member.view, "keying")  # a phone does that unasked
-        await asyncio.sleep(0.5 if keying else chance.uniform(1.0, 3.0))  # nobody presses at once
-        floor = member.view.get("floor")
-        picture.mute(not floor or floor["person"] != member.view["me"])
-        member.microphone = not picture.muted
-        for name, give in _acts(phone, spoken, chance, choices):
-            try:
-                await give()
-            except ServerRefused as refused:
-                log.info("synthetic_member_refused", command=name, code=refused.code)
-
-
-def _acts(
-    phone: BoxPhone, spoken: set[str], chance: random.Random, choices: Sequence[str]
-) -> Iterator[tuple[str, Callable[[], Awaitable[Any]]]]:
-    """What the view asks of this member now; sometimes also a wish to speak on the item."""
-    member = phone.member
-    yield "box", phone.serve
-    act = (member.view["next"].get("act") or {}).get("code")
-    if act == "check_in":
-        yield "check-in", member.check_in
-    if act == "cast_ballot":
-        yield "cast-ballot", lambda: member.vote(chance.choice(choices))
-    if act == "mark_slip":
-        yield "box-ballot", lambda: _vote_secretly(phone, chance)
-    item = member.view.get("current_item")
-    if item and item not in spoken and "ask-floor" in member.view["may"]:
-        spoken.add(item)
-        if chance.random() < 0.3:
-            yield "ask-floor", lambda: member.command("ask-floor")
-
-
-async def _vote_secretly(phone: BoxPhone, chance: random.Random) -> None:
-    motion = phone.member.view["motion"]
-    slip = (await phone.election(motion)).slip
-    await phone.vote(random_marks(slip, chance), motion)

@@ -7,10 +7,11 @@ from urllib.parse import urlsplit
 import httpx
 import pyotp
 
-from server.accounts.identity import codes, models
+from server.accounts.identity import codes
 from server.accounts.identity.sign_in import secret_of
 from server.accounts.messages import wording
 from server.accounts.messages.sender import link_to
+from server.demo import models
 from server.http.services import Services
 from server.store.accounts import factors, messages, people
 from server.store.database import Connection
@@ -89,6 +90,16 @@ PEOPLE: tuple[FictionalPerson, ...] = (
         roles=("administrator",), installation="committee",
     ),
 )  # fmt: skip
+BY_SLUG = {person.slug: person for person in PEOPLE}
+CHAIR, MINUTE_TAKER, OFFICER = BY_SLUG["chung"], BY_SLUG["men"], BY_SLUG["quyet"]
+# Whom the visitor plays in each tour.
+VISITORS: dict[models.TourRole, FictionalPerson] = {
+    "chair": CHAIR,
+    "member": BY_SLUG["sen"],
+    "officer": OFFICER,
+}
+TOUR_CAST = PEOPLE[:14]  # attend the short session
+EXTRAS = PEOPLE[4:20]  # may be simulated in other sessions; the first four are left to visitors
 
 
 def other_installation_url(host: str, kind: str, other_url: str) -> str | None:
@@ -129,6 +140,7 @@ def _local_people(conn: Connection, services: Services, now: datetime) -> list[m
                     code=code,
                     code_seconds_left=left,
                     messages=_messages(conn, person, config.public_url),
+                    tour=next((role for role in VISITORS if VISITORS[role] == person), None),
                 )
             )
     return shown
@@ -148,7 +160,7 @@ async def _peer_people(other_url: str) -> list[models.DemoPerson]:
     if not other_url:
         return []
     try:
-        async with httpx.AsyncClient(timeout=2, verify=False) as client:
+        async with httpx.AsyncClient(timeout=10, verify=False, trust_env=False) as client:
             answer = await client.get(f"{other_url}/api/demo/people", params={"only": "here"})
         return models.DemoPeople.model_validate_json(answer.content).people
     except (httpx.HTTPError, ValueError):

@@ -2,32 +2,36 @@
 
 import asyncio
 import os
-import shutil
+import signal
+import socket
 import sys
-from collections.abc import Coroutine, Mapping
+from collections.abc import Mapping
+from contextlib import ExitStack
+from dataclasses import dataclass
 from pathlib import Path
 from typing import BinaryIO
-
-import structlog
 
 from server.base.logs import configure
 from server.base.settings.transcription import fetched_model_folder
 from server.base.texts import say
-from server.demo import log_file, seed
+from server.demo import folder, log_file, once, seed, terminal
+from server.demo.director import Director, directing
+from server.demo.follow_up import accept_dossiers
+from server.demo.history import seed_history
+from server.demo.history_signatures import sign_documents
 from server.demo.lan import LanAddress, prepare_lan
-from server.demo.people import PEOPLE, address
-from server.demo.year import sign_year
+from server.demo.year import past_sessions
 from server.ops.launch import (
     CannotStart,
     Plan,
-    check_ports,
     prepare_database,
     run_until_stopped,
+    unavailable_ports,
     with_secrets,
 )
 from signaling.config import default_workers
 
-MARK = "demo"  # a file that says: everything beside me is invented and may be wiped
+USUAL_MEMBERS = 13  # with the chair, two thirds of the cell
 HELPER = {"CHIBO_HELPER_NAME": "đồng chí Vân", "CHIBO_HELPER_PHONE": "0900 000 131"}
 NAMES = {
     "cell": {
@@ -62,70 +66,112 @@ OF_EACH = ("CHIBO_DATABASE_URL", "CHIBO_BLOB_URL")
 REFUSED = (*OF_EACH, "CHIBO_DATABASE_URL_FILE", "CHIBO_KEYS", "CHIBO_RECORDING_DIR")
 
 
-def run_demo(
-    *, fresh: bool, members: int, lan: bool, history: bool = False, year: bool = False
-) -> int:
-    """Runs until told to stop; the exit status."""
-    root = Path(os.environ.get("CHIBO_DATA") or "data/demo").resolve()
-    check_settings(os.environ, fresh)
-    if fresh and root.exists():
-        wipe(root)
-    root.mkdir(parents=True, exist_ok=True)
-    (root / MARK).touch()
-    print(say("demo.starting", file=root / log_file.NAME), flush=True)
-    with log_file.logging_to(root / log_file.NAME) as pipe:
-        configure("supervisor", pipe)
-        try:
-            network = prepare_lan(root) if lan else None
-            return asyncio.run(_run(root, pipe.buffer, members, network, history, year))
-        finally:
-            configure("supervisor")
+@dataclass(frozen=True, slots=True)
+class Options:
+    """The flags of `chibo demo`."""
+
+    fresh: bool
+    members: int
+    lan: bool
+    history: bool
+    year: bool
+    tour: bool
+    once: bool
 
 
-async def _run(
-    root: Path,
-    output: BinaryIO,
-    members: int,
-    network: LanAddress | None,
-    history: bool,
-    year: bool,
-) -> int:
-    plans = make_plans(root, os.environ, network)
-    for plan in plans:
-        prepare_database(plan.config)
-        seed.seed_accounts(plan.config)
+def run_demo(options: Options) -> int:
+    """Runs until told to stop, or with `once` to the sample session's end; the exit status."""
+    root, env = Path(os.environ.get("CHIBO_DATA") or "data/demo").resolve(), dict(os.environ)
+    if options.once:  # may run beside another demo
+        root, env = root / folder.ONCE, free_ports() | env
+    fresh = options.fresh or options.once
+    check_settings(env, fresh)
+    stored_here = not any(env.get(per_installation_setting(name, "cell")) for name in OF_EACH)
+    with folder.claimed(root, fresh=fresh, stored_here=stored_here):
+        terminal.say(f"Starting the demo. Its log is {root / log_file.NAME}")
+        with log_file.logging_to(root / log_file.NAME) as pipe:
+            configure("supervisor", pipe)
+            try:
+                return asyncio.run(_run(root, env, pipe.buffer, options))
+            finally:
+                configure("supervisor")
+
+
+async def _run(root: Path, env: Mapping[str, str], output: BinaryIO, options: Options) -> int:
+    network = prepare_lan(root) if options.lan else None
+    plans = make_plans(root, env, network)
+    if network:  # the simulated people must trust the demo's certificate too
+        os.environ["SSL_CERT_FILE"] = plans[0].env["SSL_CERT_FILE"]
+    require_free_ports(plans)
+    cell, committee = (plan.config for plan in plans)
+    for config in (cell, committee):
+        prepare_database(config)
+        seed.seed_accounts(config)
+    results: once.Results | None = None
 
     async def when_healthy() -> None:
-        await seed.seed_over_http(plans[0].config, plans[1].config, year=year)
-        show_addresses(plans, network)
-        if year:
-            start(sign_year(plans[0].config))
-        if history:
-            from server.demo.history import seed_history
+        nonlocal results
+        year = options.year or options.tour
+        await seed.seed_over_http(cell, committee, year=year, monthly=not options.once)
+        folder.mark_seeded(root)
+        async with directing(cell, committee) as director:
+            if options.once:
+                sample = await director.sample_session()
+                results = await once.download(committee, sample.id, root / folder.RESULTS)
+                signal.raise_signal(signal.SIGTERM)
+            else:
+                show_addresses(plans, network)
+                _start_background_work(director, options)
+                await asyncio.Event().wait()
 
-            start(seed_history(plans[0].config))
-        if members:
-            from server.demo.members import run_members
-
-            start(run_members(plans[0].config, members))
-
-    def start(work: Coroutine[None, None, None]) -> None:
-        background.append(asyncio.create_task(_logging_failure(work)))
-
-    background: list[asyncio.Task[None]] = []
-    try:
-        return await run_until_stopped(plans, output, when_healthy)
-    finally:
-        for task in background:
-            task.cancel()
-        await asyncio.gather(*background, return_exceptions=True)
+    await run_until_stopped(plans, output, when_healthy)
+    passed = not options.once or (results is not None and await once.verify(results))
+    return 0 if passed else 1
 
 
-async def _logging_failure(work: Coroutine[None, None, None]) -> None:
-    try:
-        await work
-    except Exception:
-        structlog.get_logger().exception("demo_task_failed")
+def _start_background_work(director: Director, options: Options) -> None:
+    director.start(director.end_unfinished())
+    for installation in (director.cell, director.committee):
+        director.start(director.serve_tours(installation))
+    if options.members or options.tour:
+        count = options.members or USUAL_MEMBERS
+        director.start(director.fill_other_sessions(count, always=bool(options.members)))
+    if options.year or options.tour:
+        director.start(_complete_year(director, options.tour))
+    if options.history:
+        director.start(seed_history(director.cell.config))
+
+
+async def _complete_year(director: Director, with_sample: bool) -> None:
+    """Has the past months accepted and signed. The slow signing waits for the sample session."""
+    past = await director.cell.database.read(past_sessions)
+    director.start(accept_dossiers(director.committee.config, past))
+    if with_sample:
+        await director.sample_session()
+        terminal.say(f"\nReady. Open {director.cell.config.public_url} and choose a role.")
+    for session_id in past:
+        await sign_documents(director.cell, session_id)
+
+
+def free_ports() -> dict[str, str]:
+    """A port that the system has just offered, for each port setting."""
+    ports = {"CHIBO_MEDIA_WORKERS": "1"}  # each further worker would take the next port
+    with ExitStack() as held:
+        for name in ("", "COMMITTEE_", "MEDIA_", "MEDIA_TCP_", "MEDIA_UDP_"):
+            kind = socket.SOCK_DGRAM if "UDP" in name else socket.SOCK_STREAM
+            probe = held.enter_context(socket.socket(type=kind))
+            probe.bind(("127.0.0.1", 0))
+            ports[f"CHIBO_{name}PORT"] = str(probe.getsockname()[1])
+    return ports
+
+
+def require_free_ports(plans: list[Plan]) -> None:
+    """Says in English what `chibo serve` says in Vietnamese."""
+    for why, ports in unavailable_ports(plans).items():
+        raise CannotStart(
+            f"Cannot open port {', '.join(ports)}: {os.strerror(why).lower()}; "
+            "set the variable in brackets to a free port and start again."
+        )
 
 
 def check_settings(env: Mapping[str, str], fresh: bool) -> None:
@@ -188,30 +234,11 @@ def make_plans(root: Path, env: Mapping[str, str], network: LanAddress | None) -
 
 
 def show_addresses(plans: list[Plan], network: LanAddress | None) -> None:
-    """What to open. Everybody's password and live code stand on the start page."""
-    urls = {plan.config.installation_kind: plan.config.public_url for plan in plans}
-    lines = ["", "Chạy thử. Mọi người và chi bộ ở đây đều hư cấu.", ""]
-    lines.append(f"  Trang bắt đầu, có mật khẩu và mã của từng người: {urls['cell']}")
-    for slug in ("chung", "men", "duyen", "sen", "quyet"):
-        person = next(person for person in PEOPLE if person.slug == slug)
-        # By name everybody is reached at the cell's port, which sends the officer on.
-        where = person.installation if network else "cell"
-        lines.append(f"  {person.name}, {person.title}: {address(slug, urls[where])}")
-    if plans[0].config.words.enabled and not plans[0].config.words.recognises:
-        lines += ["", f"  {say('model.demo_hint', program=sys.argv[0])}"]
-    lines += ["", "  Dừng: Ctrl-C. Làm lại từ đầu: chibo demo --fresh", ""]
-    print("\n".join(lines), flush=True)
+    """Prints the start page's address. That page leads to every person."""
+    config = plans[0].config
+    lines = ["", f"  Start page / Trang bắt đầu: {config.public_url}", ""]
+    if config.words.enabled and not config.words.recognises:
+        lines.append(f"  For captions, run `{sys.argv[0]} model fetch` and start again.")
+    terminal.say("\n".join([*lines, "  All people are invented. Ctrl-C stops the demo.", ""]))
     if network:
-        network.show(urls["cell"])
-
-
-def wipe(root: Path) -> None:
-    """Removes what an earlier demo left. Raises CannotStart for any other folder."""
-    if any(root.iterdir()) and not (root / MARK).exists():
-        raise CannotStart(f"{root} không phải thư mục chạy thử nên không xóa.")
-    check_ports(make_plans(root, os.environ, None))  # never under a demo that is running
-    for kind in NAMES:
-        shutil.rmtree(root / kind, ignore_errors=True)
-    for name in ("lan", log_file.NAME, f"{log_file.NAME}.1"):
-        path = root / name
-        shutil.rmtree(path) if path.is_dir() else path.unlink(missing_ok=True)
+        network.show(config.public_url)

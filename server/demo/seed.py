@@ -1,32 +1,31 @@
 """Seeds the demo: accounts directly in the database, all else over the public API."""
 
 import asyncio
-import time
 from datetime import UTC, date, datetime, timedelta
 from typing import Any
 
 import httpx
-import pyotp
 import structlog
 import typst
 from argon2 import PasswordHasher, profiles
 
 from server.accounts.identity import codes
-from server.accounts.identity.sign_in import add_factor, secret_of
+from server.accounts.identity.sign_in import add_factor
 from server.base.keys import Keyring, new_id
 from server.base.times import VIETNAM
 from server.config import Config
+from server.demo.client import acting_as, poll
 from server.demo.election import ELECTION, enter_ruling
 from server.demo.headless import Account, ServerRefused
-from server.demo.people import PEOPLE, FictionalPerson
+from server.demo.people import BY_SLUG, OFFICER, PEOPLE, FictionalPerson
 from server.demo.permit import issue_permit
 from server.demo.resolution import COMMENTS, typed_resolution
 from server.demo.year import PLACE, seed_replies, seed_year
-from server.store.accounts import accounts, factors, people
+from server.store.accounts import accounts, people
 from server.store.database import Connection, Database
 
 CELL = {"name": "Chi bộ bản Nà Lúa", "committee": "Đảng ủy xã Mường Tha", "code": "MT-07"}
-TRIES = 5  # at a code that somebody else may take first
+LEAD = timedelta(minutes=3)  # a session is convened for the future, and may open this early
 OVER = ("closed", "abandoned", "adjourned")
 # The start page shows these passwords to everybody, so a slow hash would only delay the start.
 HASHER = PasswordHasher.from_parameters(profiles.CHEAPEST)
@@ -90,14 +89,15 @@ def seed_accounts(config: Config) -> None:
     _give_accounts(config, [person for person in own if person.kind == "outside"])
 
 
-async def seed_over_http(cell: Config, committee: Config, *, year: bool = False) -> None:
+async def seed_over_http(
+    cell: Config, committee: Config, *, year: bool = False, monthly: bool = True
+) -> None:
     """Cell, members, authorisation, enrolment and today's session; what is there stays.
 
     With `year`, a cell without sessions first gets its past twelve months, and today's session
-    has replies and an election.
+    has replies and an election. Without `monthly`, today's session is left out.
     """
-    administrator = await signed_in(cell, _person("van"))
-    try:
+    async with acting_as(cell, BY_SLUG["van"]) as administrator:
         cell_id = await _cell_with_members(cell, administrator)
         await asyncio.to_thread(_give_accounts, cell, [p for p in PEOPLE if p.kind != "outside"])
         try:
@@ -105,34 +105,27 @@ async def seed_over_http(cell: Config, committee: Config, *, year: bool = False)
         except (ServerRefused, httpx.HTTPError) as error:
             # The cell can be tried alone, and the next start tries again.
             log.error("enrolment_failed", why=str(error))
-    finally:
-        await administrator.close()
     try:
         if year:
             await seed_year(cell, cell_id)
-        await _convene(cell, cell_id, year=year)
+        if monthly:
+            await _convene(cell, cell_id, year=year)
     except ServerRefused as error:
         # Whoever tries the demo may have changed its people so that this is not possible.
         log.error("demo_session_not_convened", why=str(error))
 
 
 async def _convene(cell: Config, cell_id: str, *, year: bool) -> None:
-    secretary = await signed_in(cell, _person("chung"))
-    try:
-        await _authorise(secretary, cell_id)
+    async with acting_as(cell, BY_SLUG["chung"]) as secretary:
+        await authorise(secretary, cell_id)
         path = await session_of_today(secretary, cell_id, election=year)
-    finally:
-        await secretary.close()
     if path and year:
         await seed_replies(cell, path.rpartition("/")[2])
     for slug, at, words in COMMENTS if path else ():
-        member = await signed_in(cell, _person(slug))
-        try:
+        async with acting_as(cell, BY_SLUG[slug]) as member:
             (draft,) = (await member.get(f"{path}/drafts"))["drafts"]
             part = draft["text"]["parts"][at]["id"]
             await put(member, f"{path}/drafts/{draft['item_id']}/comments/{part}", text=words)
-        finally:
-            await member.close()
 
 
 async def _cell_with_members(config: Config, administrator: Account) -> str:
@@ -163,8 +156,7 @@ async def _enrol(administrator: Account, cell: Config, committee: Config, cell_i
     """Both sides enrol each other. The committee lets the cell meet and vote secretly online."""
     if (await administrator.get("/api/admin/peers"))["peers"]:
         return
-    other = await signed_in(committee, _person("phong"))
-    try:
+    async with acting_as(committee, BY_SLUG["phong"]) as other:
         for each in (administrator, other):
             await enter_ruling(each, CELL["committee"])
         code = (await other.post("/api/admin/peers/code"))["code"]
@@ -172,9 +164,7 @@ async def _enrol(administrator: Account, cell: Config, committee: Config, cell_i
         await _confirm(administrator, ours)
         for peer in (await other.get("/api/admin/peers"))["peers"]:
             await _confirm(other, peer)
-    finally:
-        await other.close()
-    await asyncio.to_thread(issue_permit, cell, committee, cell_id, _person("quyet").name)
+    await asyncio.to_thread(issue_permit, cell, committee, cell_id, OFFICER.name)
 
 
 async def _confirm(administrator: Account, peer: Any) -> None:
@@ -182,7 +172,7 @@ async def _confirm(administrator: Account, peer: Any) -> None:
     await administrator.post(path, fingerprint=peer["fingerprint"])
 
 
-async def _authorise(secretary: Account, cell_id: str) -> None:
+async def authorise(secretary: Account, cell_id: str) -> None:
     """Enters an authorisation on paper, unless the committee's own is there and still valid."""
     path = f"/api/cells/{cell_id}/authorisations"
     today = datetime.now(VIETNAM).date()
@@ -209,7 +199,7 @@ async def session_of_today(
     recent = (now - timedelta(hours=12)).isoformat()
     if any(one["stage"] not in OVER and one["starts_at"] > recent for one in listed):
         return None
-    starts = now + timedelta(minutes=3)
+    starts = now + LEAD
     local = starts.astimezone(VIETNAM)
     agenda = items(local.date())
     if election:
@@ -223,85 +213,29 @@ async def session_of_today(
         items=agenda,
     )
     path = f"/api/sessions/{session['id']}"
-    for name, source in DOCUMENTS.items():
-        pdf = await asyncio.to_thread(typst.compile, source.encode())
+    for name in DOCUMENTS:
         item = session["items"][1]["id"] if name.startswith("Báo cáo") else ""
-        await _upload(secretary, f"{path}/documents", f"{name}.pdf", pdf, item)
-    typed = typed_resolution(local.date())
-    imported = await secretary.post(f"{path}/draft-import/text", text=typed)
-    await put(secretary, f"{path}/drafts", text=imported["text"])
+        await attach_document(secretary, path, name, item)
+    await put_resolution(secretary, path, typed_resolution(local.date()))
     await secretary.post(f"{path}/convene")
     return path
 
 
-async def _upload(account: Account, path: str, name: str, pdf: bytes, item_id: str) -> None:
-    answer = await account.http.post(
-        path,
-        files={"file": (name, pdf, "application/pdf")},
-        data={"late_reason": "Buổi họp chạy thử được triệu tập ngay.", "item_id": item_id},
-        headers={"x-csrf": account.me["csrf"]},
-    )
-    answer.raise_for_status()
+async def attach_document(secretary: Account, path: str, name: str, item_id: str) -> None:
+    """Attaches one of DOCUMENTS to the session at `path`."""
+    pdf = await asyncio.to_thread(typst.compile, DOCUMENTS[name].encode())
+    files = {"file": (f"{name}.pdf", pdf, "application/pdf")}
+    data = {"late_reason": "Buổi họp chạy thử được triệu tập ngay.", "item_id": item_id}
+    await poll(lambda: secretary.request("POST", f"{path}/documents", files=files, data=data))
+
+
+async def put_resolution(secretary: Account, path: str, typed: str) -> None:
+    imported = await secretary.post(f"{path}/draft-import/text", text=typed)
+    await put(secretary, f"{path}/drafts", text=imported["text"])
 
 
 async def put(account: Account, path: str, **body: Any) -> Any:
-    headers = {"x-csrf": account.me["csrf"]}
-    answer = await account.http.put(path, json=body, headers=headers)
-    answer.raise_for_status()
-    return answer.json()
-
-
-def _person(slug: str) -> FictionalPerson:
-    return next(person for person in PEOPLE if person.slug == slug)
-
-
-async def signed_in(config: Config, person: FictionalPerson) -> Account:
-    account = Account(config.public_url)
-    if config.tls:  # the demo's own authority
-        await account.http.aclose()
-        account.http = httpx.AsyncClient(
-            base_url=config.public_url,
-            headers={"origin": config.public_url},
-            verify=False,
-            timeout=30,
-        )
-    try:
-        await _enter(account, config, person)
-    except BaseException:
-        await account.close()
-        raise
-    return account
-
-
-async def _enter(account: Account, config: Config, person: FictionalPerson) -> None:
-    """With a code that nobody else uses: whoever tries the demo may sign in as the same person."""
-    for _ in range(TRIES):
-        try:
-            return await _enter_once(account, config, person)
-        except ServerRefused as refused:
-            if refused.code != "wrong_code":
-                raise
-    return await _enter_once(account, config, person)
-
-
-async def _enter_once(account: Account, config: Config, person: FictionalPerson) -> None:
-    step, code = await asyncio.to_thread(next_code, config, person.phone)
-    await asyncio.sleep(max(0.0, (step - 1) * codes.STEP - time.time()))  # it is good from then on
-    await account.sign_in(person.phone, person.password, lambda: code)
-
-
-def next_code(config: Config, phone: str) -> tuple[int, str]:
-    """A code of this person that was not used yet, from the demo's own database, and its step."""
-    keys, database = Keyring.open(config.keys_dir), Database(config.database_url)
-    try:
-        with database.engine.connect() as conn:
-            account = people.account_by_phone(conn, phone)
-            assert account is not None
-            row = next(f for f in factors.confirmed(conn, account.id) if f.kind == "totp")
-            step = max(codes.totp_step(datetime.now(UTC)), row.counter + 1)
-            return step, pyotp.HOTP(secret_of(keys, row)).at(step)
-    finally:
-        database.close()
+    return await account.request("PUT", path, json=body)
 
 
 def _give_accounts(config: Config, wanted: list[FictionalPerson]) -> None:

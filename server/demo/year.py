@@ -9,7 +9,6 @@ from server.base.keys import Keyring, new_id
 from server.base.times import VIETNAM
 from server.config import Config
 from server.demo.between_sessions import ELDEST, store_between_sessions, store_replies
-from server.demo.history_signatures import sign_documents
 from server.demo.simulation import CHAIR, NOTICE, SECRETARY, SimulatedSession, opened
 from server.http.web_bundle import Bundle
 from server.meeting.convening.preparation import (
@@ -75,15 +74,8 @@ async def seed_replies(config: Config, session_id: str) -> None:
         await services.database.write(store_replies, session_id, datetime.now(VIETNAM))
 
 
-async def sign_year(config: Config) -> None:
-    """Signs what is still unsigned, so that the next start finishes an interrupted one."""
-    async with opened(config) as services:
-        for session_id in await services.database.read(_simulated_sessions):
-            await sign_documents(services, session_id)
-
-
-def _simulated_sessions(conn: Connection) -> list[str]:
-    """Only they are older than their cell. The oldest comes first, for the documents' numbers."""
+def past_sessions(conn: Connection) -> list[str]:
+    """The ids of the simulated sessions, oldest first. Only they are older than their cell."""
     return [
         one.id
         for cell in people.cells(conn)

@@ -252,6 +252,12 @@ def check_ports(plans: list[Plan]) -> None:
 
 def port_problems(plans: list[Plan]) -> dict[int, str]:
     """One message for each errno that binding the ports of these plans gives."""
+    found = unavailable_ports(plans)
+    return {why: _port_error_text(why, ", ".join(ports)) for why, ports in found.items()}
+
+
+def unavailable_ports(plans: list[Plan]) -> dict[int, list[str]]:
+    """By errno, the ports that cannot be bound, each with the name of its setting."""
     found: dict[int, list[str]] = {}
     for plan in plans:
         config = plan.config
@@ -270,7 +276,7 @@ def port_problems(plans: list[Plan]) -> dict[int, str]:
         for host, port, kind, name in wanted:
             if why := bind_errno(host, port, kind):
                 found.setdefault(why, []).append(f"{port} ({name})")
-    return {why: _port_error_text(why, ", ".join(ports)) for why, ports in found.items()}
+    return found
 
 
 def _port_error_text(why: int, ports: str) -> str:

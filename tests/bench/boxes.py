@@ -8,12 +8,11 @@ from collections.abc import Awaitable, Mapping, Sequence
 from contextlib import AsyncExitStack
 from datetime import UTC, datetime, timedelta
 from pathlib import Path
-from random import Random
 from typing import Any
 
 from playwright.async_api import Browser, Page, expect
 
-from server.demo.box_phone import BoxPhone, box_motion, random_marks
+from server.demo.box_phone import BoxPhone, agreed_marks, box_motion
 from server.demo.election import ELECTION
 from server.demo.headless import HeadlessMember
 from tests.bench.cell import CHAIR, SECRETARY, Cell, large_cell
@@ -127,13 +126,13 @@ async def _vote(
 
     await give(chair, "announce", motion=chair.view["motion"]["id"])
     key = await _seconds(stage("ready"))
-    motion, chance = chair.view["motions"][0]["id"], Random(1)
+    motion = chair.view["motions"][0]["id"]
     await give(chair, "open-vote", motion=motion, seconds=1800)
     box = await BoxPhone(chair).election()
 
     async def cast(member: HeadlessMember) -> None:
         await stage("open", member)
-        await BoxPhone(member).send(await asyncio.to_thread(_ballot, box, chance))
+        await BoxPhone(member).send(await asyncio.to_thread(_ballot, box))
 
     async def others_vote() -> None:
         for member in members:
@@ -151,9 +150,9 @@ async def _vote(
     return {"key": key, "ballot": max(presses), "count": count, "since_close": since_close}
 
 
-def _ballot(box: belenios.Box, chance: Random) -> str:
+def _ballot(box: belenios.Box) -> str:
     credential = belenios.make_credential(os.urandom)
-    return belenios.make_ballot(box, random_marks(box.slip, chance), credential, os.urandom)
+    return belenios.make_ballot(box, agreed_marks(box.slip), credential, os.urandom)
 
 
 async def _send_slip(page: Page) -> float:
@@ -167,8 +166,8 @@ async def _send_slip(page: Page) -> float:
 
 def _check_beside_peer(like: belenios.Box, voters: int) -> dict[str, float]:
     """Seconds to check every ballot of such an election, by chibo and by belenios-tool."""
-    chance, made = Random(2), keyed(like.slip)
-    ballots = [_ballot(made.box, chance) for _ in range(voters)]
+    made = keyed(like.slip)
+    ballots = [_ballot(made.box) for _ in range(voters)]
     begun = time.monotonic()
     for ballot in ballots:
         belenios.check_ballot(made.box, ballot)

@@ -9,8 +9,9 @@ from pathlib import Path
 
 import httpx
 
+from server.demo.client import next_code
 from server.demo.headless import Account
-from server.demo.seed import next_code, session_of_today
+from server.demo.seed import session_of_today
 from server.ops.launch import Plan
 from tests.bench.large_demo import people_of, plans_from
 from tests.support.drive import Hook, run_session

@@ -68,23 +68,6 @@ class Installation(Model):
     other_witnesses: list[str] = Field(default=[])
 
 
-class DemoPerson(Model):
-    """A fictional person of the demo, with what is needed to be them."""
-
-    name: str
-    title: str
-    url: str
-    phone: str
-    password: str
-    code: str
-    code_seconds_left: int
-    messages: list[str]  # the newest e-mail and text message to them; none leaves the machine
-
-
-class DemoPeople(Model):
-    people: list[DemoPerson]
-
-
 class PasswordBody(Model):
     phone: str
     password: str

@@ -1,22 +1,19 @@
-import asyncio
 import os
-import random
 import socket
-from collections.abc import AsyncIterator
+from contextlib import nullcontext
 from datetime import date
 from pathlib import Path
 from unittest.mock import AsyncMock
 
-import httpx
 import pytest
 
-from server.app import create_app
+from server.cli import main
 from server.config import Config
-from server.demo import members, seed
-from server.demo.headless import Account, ServerRefused
+from server.demo import seed
+from server.demo.headless import ServerRefused
 from server.demo.lan import prepare_lan
 from server.demo.people import PEOPLE, other_installation_url
-from server.demo.run import check_settings, make_plans, wipe
+from server.demo.run import check_settings, make_plans, require_free_ports
 from server.demo.seed import seed_accounts
 from server.ops.launch import CannotStart, check_ports, prepare_database, programs, with_secrets
 from server.store.accounts.people import account_by_phone
@@ -72,15 +69,6 @@ def test_secrets_are_made_once_and_for_the_owner_only(tmp_path: Path) -> None:
             assert file.stat().st_mode & 0o077 == 0, file.name
 
 
-def test_only_a_folder_of_the_demo_is_ever_wiped(tmp_path: Path) -> None:
-    real = tmp_path / "real"
-    (real / "cell").mkdir(parents=True)
-    with pytest.raises(CannotStart):
-        wipe(real)
-    assert (real / "cell").exists()
-    assert list((real / "cell").iterdir()) == []
-
-
 def test_a_first_start_gives_one_link_and_a_demo_none(tmp_path: Path) -> None:
     config = Config.load(with_secrets({"CHIBO_DATA": str(tmp_path / "real")}))
     link = prepare_database(config)
@@ -95,8 +83,9 @@ def test_a_taken_port_is_named_with_the_setting_that_changes_it(tmp_path: Path) 
         other.listen()
         taken = str(other.getsockname()[1])
         plans = make_plans(tmp_path, PORTS | {"CHIBO_PORT": taken}, None)
-        with pytest.raises(CannotStart, match=rf"{taken} \(CHIBO_PORT\)"):
-            check_ports(plans)
+        for check in (check_ports, require_free_ports):
+            with pytest.raises(CannotStart, match=rf"{taken} \(CHIBO_PORT\)"):
+                check(plans)
 
 
 def test_on_a_network_everything_is_under_the_demos_own_certificate(tmp_path: Path) -> None:
@@ -115,89 +104,26 @@ def test_on_a_network_everything_is_under_the_demos_own_certificate(tmp_path: Pa
     assert (tmp_path / "lan" / "authority.key").stat().st_mode & 0o077 == 0
 
 
-class Visits:
-    """The demo's cell in this process, and what its members ask it for."""
-
-    def __init__(self, config: Config) -> None:
-        self.config, self.app = config, create_app(config)
-        self.paths: list[str] = []
-        self.waited = asyncio.Event()  # looked for a session a few times
-
-    def account(self, base_url: str) -> Account:
-        made = Account(base_url)
-        made.http = httpx.AsyncClient(
-            transport=httpx.ASGITransport(self.app),
-            base_url=base_url,
-            headers={"origin": base_url},
-            event_hooks={"request": [self.note]},
-        )
-        return made
-
-    async def note(self, request: httpx.Request) -> None:
-        self.paths.append(request.url.path)
-        if self.paths.count("/api/sessions") == 5:
-            self.waited.set()
-
-
-@pytest.fixture
-async def visits(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> AsyncIterator[Visits]:
-    config = make_plans(tmp_path, PORTS | {"CHIBO_PORT": "8000"}, None)[0].config
-    await asyncio.to_thread(prepare_database, config)
-    await asyncio.to_thread(seed_accounts, config)
-    made = Visits(config)
-    monkeypatch.setattr(seed, "Account", made.account)
-    async with made.app.router.lifespan_context(made.app):
-        yield made
-
-
-ADMINISTRATOR = next(person for person in PEOPLE if person.slug == "van")
-
-
-async def test_the_demo_starts_while_somebody_signs_in_as_its_administrator(
-    visits: Visits, monkeypatch: pytest.MonkeyPatch
-) -> None:
-    shown = seed.next_code
-    faster = visits.account(visits.config.public_url)
-
-    async def somebody(code: str) -> None:
-        await faster.sign_in(ADMINISTRATOR.phone, ADMINISTRATOR.password, lambda: code)
-
-    loop = asyncio.get_running_loop()
-
-    def overtaken(config: Config, phone: str) -> tuple[int, str]:
-        step, code = shown(config, phone)
-        if not faster.me:
-            asyncio.run_coroutine_threadsafe(somebody(code), loop).result(30)
-        return step, code
-
-    monkeypatch.setattr(seed, "next_code", overtaken)
-    account = await seed.signed_in(visits.config, ADMINISTRATOR)
-    assert account.me["name"] == faster.me["name"] == ADMINISTRATOR.name
-
-
 async def test_the_demo_starts_after_its_secretary_has_left(
     tmp_path: Path, monkeypatch: pytest.MonkeyPatch
 ) -> None:
     config = make_plans(tmp_path, PORTS, None)[0].config
     refused = AsyncMock(side_effect=ServerRefused(404, "not_found", ""))
-    for step in ("signed_in", "_cell_with_members", "_enrol"):
+    for step in ("_cell_with_members", "_enrol"):
         monkeypatch.setattr(seed, step, AsyncMock())
+    monkeypatch.setattr(seed, "acting_as", lambda *_: nullcontext())
     monkeypatch.setattr(seed, "_give_accounts", lambda *_: None)
-    monkeypatch.setattr(seed, "_authorise", refused)
+    monkeypatch.setattr(seed, "authorise", refused)
     await seed.seed_over_http(config, config)
     refused.assert_awaited_once()
 
 
-async def test_synthetic_members_stay_signed_in_while_they_wait(
-    visits: Visits, monkeypatch: pytest.MonkeyPatch
-) -> None:
-    monkeypatch.setattr(members, "AGAIN_SECONDS", 0)
-    looks = members.MediaAssets(Path("none"), Path("none"))
-    waiting = members.run_member(visits.config, ADMINISTRATOR, looks, random.Random(1))
-    task = asyncio.create_task(waiting)
-    await asyncio.wait_for(visits.waited.wait(), 60)
-    task.cancel()
-    assert visits.paths.count("/api/sign-in/password") == 1
+@pytest.mark.parametrize("command", ["demo", "serve"])
+def test_another_system_is_refused_in_one_sentence(command, monkeypatch, capsys) -> None:
+    monkeypatch.setattr("platform.system", lambda: "Darwin")
+    assert main([command]) == 1
+    (line,) = capsys.readouterr().err.splitlines()
+    assert "needs Linux" in line
 
 
 def own(url: str, other: str) -> dict[str, str]:

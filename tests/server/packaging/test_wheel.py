@@ -1,5 +1,7 @@
 """The wheel: what it says where it cannot be built, and that it needs nothing of its checkout."""
 
+import asyncio
+import re
 import shutil
 import subprocess
 import sys
@@ -7,9 +9,11 @@ import sysconfig
 import venv
 from pathlib import Path
 
+import av
 import pytest
 
 from server.base.release import VERSION
+from server.demo import once
 from server.packaging.wheel import make_pages
 from signaling.native import build
 
@@ -81,6 +85,27 @@ def test_an_installed_wheel_has_its_files_and_the_manual(python: Path, tmp_path:
     assert Path("docs/operating/vi/install.md") in manual
     for page in manual:
         assert (installed / page).read_bytes() == (ROOT / page).read_bytes()
+
+
+@pytest.mark.needs("ffmpeg")
+@pytest.mark.real_time
+@pytest.mark.timeout(600)
+def test_demo_once_holds_and_verifies_a_session_from_a_wheel(python: Path, tmp_path: Path) -> None:
+    command = [python.with_name("chibo"), "demo", "--once"]
+    done = subprocess.run(command, cwd=tmp_path, capture_output=True, text=True)
+    assert done.returncode == 0, done.stdout + done.stderr
+    printed = dict(re.findall(r"^ *([\w ]+): +(.+)$", done.stdout, re.MULTILINE))
+    assert printed["Quorum"].startswith("14 of 20")
+    assert "adopted; 13 for" in printed["Result"]
+    assert b"/ByteRange" in Path(printed["Report"]).read_bytes(), "the report is not signed"
+    with av.open(printed["Recording"]) as film:
+        assert film.streams.video
+        assert max(frame.to_ndarray().max() for frame in film.decode(audio=0)) > 0.05
+
+    dossier = Path(printed["Dossier"])
+    results = once.Results(tmp_path, tmp_path, dossier, lawful_and_intact=True)
+    dossier.write_bytes(dossier.read_bytes()[:-1000])
+    assert not asyncio.run(once.verify(results))
 
 
 def test_without_node_a_sentence_says_what_to_do(

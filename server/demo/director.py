@@ -1,0 +1,230 @@
+"""Brings simulated people into a session while a visitor needs them, and prepares the tours.
+
+It runs in the process of `chibo demo`. It watches the two databases, and acts over HTTP.
+"""
+
+import asyncio
+from collections.abc import AsyncIterator, Collection, Coroutine, Sequence
+from contextlib import asynccontextmanager
+from datetime import UTC, datetime
+from typing import Any, TypeVar
+
+import structlog
+
+from server.config import Config
+from server.demo import follow_up, short_session, terminal, tours
+from server.demo.chair import SimulatedChair
+from server.demo.client import acting_as
+from server.demo.members import SimulatedMember
+from server.demo.models import DemoTour
+from server.demo.people import CHAIR, EXTRAS, OFFICER, TOUR_CAST, VISITORS, FictionalPerson
+from server.demo.session_watch import AWAY_LIMIT, POLL_SECONDS, SessionWatch
+from server.demo.simulation import opened
+from server.session.log.stages import RUNNING, Stage
+from server.store import key_values
+from server.store.accounts import people
+from server.store.core import CoreServices
+from server.store.database import Connection
+from server.store.meeting import convening
+
+SAMPLE_KEY = "demo/sample"  # the id of the session that the officer's tour shows
+STUCK_MINUTES = 20  # twenty times what the sample session takes: by then it is stuck, not slow
+DISSENTER = TOUR_CAST[-1]
+T = TypeVar("T")
+log = structlog.get_logger()
+
+
+class DemoFailed(Exception):
+    """The message is for whoever started the demo."""
+
+
+class Director:
+    def __init__(self, cell: CoreServices, committee: CoreServices) -> None:
+        self.cell, self.committee = cell, committee
+        self._tasks: set[asyncio.Task[Any]] = set()
+        self._one_short_session = asyncio.Lock()
+        self._sample: asyncio.Task[SessionWatch] | None = None
+
+    def start(self, work: Coroutine[Any, Any, Any]) -> asyncio.Task[Any]:
+        """Runs it in the background until `stop`. A failure is logged."""
+        task = asyncio.create_task(work)
+        self._tasks.add(task)
+        task.add_done_callback(self._finished)
+        return task
+
+    def _finished(self, task: asyncio.Task[Any]) -> None:
+        self._tasks.discard(task)
+        if not task.cancelled() and (error := task.exception()):
+            log.error("demo_task_failed", exc_info=error)
+
+    async def stop(self) -> None:
+        await _cancel(list(self._tasks))
+
+    async def end_unfinished(self) -> None:
+        """Ends a short session that the demo's last run left open."""
+        if short_session.TITLE in (await self.cell.database.read(_open_sessions)).values():
+            async with self._one_short_session:
+                await short_session.end_unfinished(self.cell.config)
+
+    async def serve_tours(self, installation: CoreServices) -> None:
+        """Starts each tour that is requested at this installation, and ends the one before."""
+        running: list[asyncio.Task[None]] = []
+        while True:
+            tour = await installation.database.read(tours.current)
+            if tour and tour.state == "requested":
+                await _cancel(running)
+                await installation.database.write(tours.update, tour.id, state="preparing")
+                running = [self.start(self._run_tour(installation, tour))]
+            await asyncio.sleep(POLL_SECONDS)
+
+    async def _run_tour(self, installation: CoreServices, tour: DemoTour) -> None:
+        write = installation.database.write
+        try:
+            if tour.role == "officer":
+                sample = await self.sample_session()
+                target = {"session_id": sample.id, "vote_at": sample.first_vote_at}
+                await write(tours.update, tour.id, state="ready", **target)
+            else:
+                await self._hold_with_visitor(tour)
+        except Exception as error:
+            await write(tours.update, tour.id, state="failed", error=str(error))
+            raise
+
+    async def _hold_with_visitor(self, tour: DemoTour) -> None:
+        config, visitor = self.cell.config, VISITORS[tour.role]
+        cast = [person for person in TOUR_CAST if person != visitor]
+        async with self._short_session(cast, SimulatedChair(config, visitor)) as session:
+            if visitor == CHAIR:
+                await _unless_stuck(short_session.open_for_visitor(config, session.id))
+            ready = {"state": "ready", "session_id": session.id}
+            await self.cell.database.write(tours.update, tour.id, **ready)
+            session.attended_until = datetime.now(UTC) + 2 * AWAY_LIMIT  # time to arrive
+            await session.wait_for_end(or_unattended=True)
+        self.start(self._follow_up(session, cast))
+
+    @asynccontextmanager
+    async def _short_session(
+        self, cast: Sequence[FictionalPerson], chair: SimulatedChair
+    ) -> AsyncIterator[SessionWatch]:
+        """A new session that the cast attends. It is broken off if it is left unfinished."""
+        config = self.cell.config
+        members = [
+            chair
+            if person == CHAIR
+            else SimulatedMember(config, person, "disapprove" if person == DISSENTER else "approve")
+            for person in cast
+        ]
+        async with self._one_short_session:
+            await short_session.end_unfinished(config)
+            session_id = await short_session.convene(config)
+            async with self._attending(session_id, members):
+                yield SessionWatch(self.cell.database, session_id, cast)
+                await short_session.end_unfinished(config)
+
+    @asynccontextmanager
+    async def _attending(
+        self, session_id: str, members: Sequence[SimulatedMember]
+    ) -> AsyncIterator[None]:
+        tasks = [self.start(member.attend(session_id)) for member in members]
+        try:
+            yield
+        finally:
+            await _cancel(tasks)
+
+    async def _follow_up(self, session: SessionWatch, cast: Collection[FictionalPerson]) -> None:
+        if session.stage is Stage.CLOSED:
+            await follow_up.sign_documents(self.cell.config, session.id, cast)
+            await follow_up.confirm(self.committee.config, session.id, cast)
+
+    async def sample_session(self) -> SessionWatch:
+        """The session that simulated people hold alone, once the committee has checked it."""
+        if self._sample is None or (self._sample.done() and self._sample.exception()):
+            self._sample = self.start(_unless_stuck(self._complete_sample()))
+        return await asyncio.shield(self._sample)
+
+    async def _complete_sample(self) -> SessionWatch:
+        """Every step skips what is done, so that a later start finishes an interrupted one."""
+        session = await self._closed_sample() or await self._hold_sample()
+        async with acting_as(self.committee.config, OFFICER) as officer:
+            dossier = await follow_up.wait_for_dossier(officer, session.id)
+            terminal.step(f"Receipt: the committee has the report, {dossier['receipt_number']}")
+            files, _ = await asyncio.gather(
+                follow_up.fetch_recording(officer, session.id), self._follow_up(session, TOUR_CAST)
+            )
+            terminal.step(f"Recording: {files} files of sound and picture are at the committee")
+            terminal.step(f"Signatures: documents signed; {len(TOUR_CAST)} members have confirmed")
+            terminal.show_verdict(await follow_up.final_verdict(officer, session.id))
+        return session
+
+    async def _closed_sample(self) -> SessionWatch | None:
+        if stored := await self.cell.database.read(key_values.get, SAMPLE_KEY):
+            session = SessionWatch(self.cell.database, stored[0], TOUR_CAST)
+            if not await session.is_open() and session.stage is Stage.CLOSED:
+                terminal.say("The sample session, held at an earlier start:")
+                return session
+        return None
+
+    async def _hold_sample(self) -> SessionWatch:
+        terminal.say("Simulated people now hold a short online session (about a minute):")
+        chair = SimulatedChair(self.cell.config, None, terminal.step)
+        async with self._short_session(TOUR_CAST, chair) as session:
+            now = datetime.now(UTC)
+            await self.cell.database.write(key_values.put, SAMPLE_KEY, session.id, now)
+            await session.wait_for_end(or_unattended=False)
+        if session.stage is not Stage.CLOSED:
+            raise DemoFailed("Somebody ended the sample session before its close.")
+        return session
+
+    async def fill_other_sessions(self, count: int, *, always: bool) -> None:
+        """Sends `count` members into each session outside the tours while a visitor is in it."""
+        known: set[str] = set()
+        while True:
+            for session_id, title in (await self.cell.database.read(_open_sessions)).items():
+                if session_id not in known and title != short_session.TITLE:
+                    known.add(session_id)
+                    self.start(self._fill(session_id, EXTRAS[:count], always))
+            await asyncio.sleep(4 * POLL_SECONDS)
+
+    async def _fill(self, session_id: str, cast: Sequence[FictionalPerson], always: bool) -> None:
+        session = SessionWatch(self.cell.database, session_id, cast)
+        members = [SimulatedMember(self.cell.config, person) for person in cast]
+        while await session.is_open():
+            if always or session.is_attended():
+                async with self._attending(session_id, members):
+                    await session.wait_for_end(or_unattended=not always)
+            await asyncio.sleep(2 * POLL_SECONDS)
+        await self._follow_up(session, cast)
+
+
+@asynccontextmanager
+async def directing(cell: Config, committee: Config) -> AsyncIterator[Director]:
+    async with opened(cell) as cell_services, opened(committee) as committee_services:
+        director = Director(cell_services, committee_services)
+        try:
+            yield director
+        finally:
+            await director.stop()
+
+
+def _open_sessions(conn: Connection) -> dict[str, str]:
+    """By id, the titles of the sessions that can be joined online now."""
+    cells = [cell.id for cell in people.cells(conn)]
+    return {
+        session.id: session.title
+        for session in convening.sessions_for(conn, "", cells)
+        if session.stage in (Stage.WAITING, *RUNNING) and session.mode != "in_room"
+    }
+
+
+async def _unless_stuck(work: Coroutine[Any, Any, T]) -> T:
+    try:
+        return await asyncio.wait_for(work, 60 * STUCK_MINUTES)
+    except TimeoutError:
+        message = f"The session was stuck for {STUCK_MINUTES} minutes; see the demo's log."
+        raise DemoFailed(message) from None
+
+
+async def _cancel(tasks: Sequence[asyncio.Task[Any]]) -> None:
+    for task in tasks:
+        task.cancel()
+    await asyncio.gather(*tasks, return_exceptions=True)

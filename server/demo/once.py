@@ -1,0 +1,86 @@
+"""`chibo demo --once`: saves the sample session's results as files, and verifies its dossier."""
+
+import asyncio
+import shutil
+import zipfile
+from dataclasses import dataclass
+from pathlib import Path
+
+from server.config import Config
+from server.demo import terminal
+from server.demo.client import acting_as, poll
+from server.demo.headless import Account
+from server.demo.people import OFFICER
+from server.ops.supervisor import CHIBO
+
+
+@dataclass(frozen=True, slots=True)
+class Results:
+    report: Path
+    recording: Path
+    dossier: Path
+    lawful_and_intact: bool  # by the committee's verdict
+
+
+async def download(committee: Config, session_id: str, folder: Path) -> Results:
+    """Saves what the officer can download."""
+    path = f"/api/officer/sessions/{session_id}"
+    report, dossier = folder / "report.pdf", folder / "dossier.zip"
+    await asyncio.to_thread(folder.mkdir)
+    async with acting_as(committee, OFFICER) as officer:
+        answers = (await officer.get(f"{path}/verdict"))["answers"]
+        await officer.post(f"{path}/purpose", purpose="Xem thử")
+        await _download(officer, f"{path}/issued/report/1.pdf", report)
+        await _download(officer, f"{path}/dossier?recording=1", dossier)
+        recording = folder / "recording.mp4"
+        if not (shutil.which("ffmpeg") and await _download_film(officer, path, recording)):
+            recording = await asyncio.to_thread(_extract_recording, dossier, folder / "recording")
+    good = answers["lawful"]["tone"] == answers["intact"]["tone"] == "good"
+    return Results(report, recording, dossier, good)
+
+
+async def verify(results: Results) -> bool:
+    """Runs `chibo verify`, with the servers stopped. True if it and the verdict both pass."""
+    terminal.say(f"\nReport:    {results.report}")
+    terminal.say(f"Recording: {results.recording}")
+    terminal.say(f"Dossier:   {results.dossier}")
+    verifier = await asyncio.create_subprocess_exec(
+        *CHIBO, "verify", str(results.dossier), stdout=asyncio.subprocess.PIPE
+    )
+    findings, _ = await verifier.communicate()
+    if verifier.returncode != 0:
+        terminal.say(f"{findings.decode()}chibo verify: the dossier FAILED.")
+        return False
+    terminal.say("chibo verify: the dossier passed.")
+    if not results.lawful_and_intact:
+        terminal.say("FAILED: the first two answers of the verdict above are not both yes.")
+    return results.lawful_and_intact
+
+
+async def _download(officer: Account, path: str, file: Path) -> None:
+    response = await officer.http.get(path)
+    await asyncio.to_thread(file.write_bytes, response.raise_for_status().content)
+
+
+async def _download_film(officer: Account, path: str, file: Path) -> bool:
+    """Has the committee join the recording into one film. False if it could not."""
+
+    async def state() -> str:
+        films = (await officer.get(f"{path}/films"))["films"]
+        return str(next(film["state"] for film in films if film["kind"] == "video"))
+
+    await officer.post(f"{path}/films/video")
+    if await poll(state, lambda state: state != "making") != "done":
+        return False
+    await _download(officer, f"{path}/films/video", file)
+    return True
+
+
+def _extract_recording(dossier: Path, folder: Path) -> Path:
+    """Without ffmpeg: the WebM segments of each camera and microphone."""
+    folder.mkdir()
+    with zipfile.ZipFile(dossier) as archive:
+        for name in archive.namelist():
+            if name.endswith(".webm"):
+                (folder / Path(name).name).write_bytes(archive.read(name))
+    return folder

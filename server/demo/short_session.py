@@ -1,0 +1,88 @@
+"""The short online session of the tours: a report, a vote on a resolution, and a discussion."""
+
+from datetime import UTC, datetime
+from typing import Any
+
+from server.base.keys import new_id
+from server.config import Config
+from server.demo.chair import id_of
+from server.demo.client import acting_as, poll
+from server.demo.headless import Account
+from server.demo.people import CHAIR, MINUTE_TAKER, PEOPLE, TOUR_CAST
+from server.demo.seed import LEAD, attach_document, authorise, put_resolution
+from server.session.log.stages import ENDED
+
+TITLE = "Hội nghị bất thường về đường ống nước"
+PAPER = "Dự toán đường ống nước"
+MOTION = "Thông qua Nghị quyết về đường ống nước"
+AGENDA = [
+    {"kind": "report", "title": "Báo cáo dự toán đường ống nước", "decision": "ordinary"},
+    {"kind": "vote", "title": MOTION, "motion": f"{MOTION}.", "decision": "resolution"},
+    {"kind": "discussion", "title": "Ý kiến về cách thực hiện", "decision": "ordinary"},
+]
+RESOLUTION = """
+NGHỊ QUYẾT
+Về đường ống nước khu Nà Lúa trên
+1. Lắp 400 m ống nước cho khu Nà Lúa trên.
+2. Mỗi đảng viên góp 2 ngày công.
+"""
+UNATTENDED = "Lượt xem thử đã dừng."
+
+
+async def convene(config: Config) -> str:
+    """Convenes the session for now, and returns its id."""
+    async with acting_as(config, CHAIR) as chair:
+        cell_id = chair.me["roles"][0]["cell_id"]
+        await authorise(chair, cell_id)
+        session = await chair.post(
+            f"/api/cells/{cell_id}/sessions",
+            title=TITLE,
+            starts_at=(datetime.now(UTC) + LEAD).isoformat(),
+            place="Trực tuyến",
+            mode="online",
+            kind="extraordinary",
+            items=[{"minutes": 5, "motion": None} | item for item in AGENDA],
+        )
+        path = f"/api/sessions/{session['id']}"
+        await attach_document(chair, path, PAPER, session["items"][0]["id"])
+        await put_resolution(chair, path, RESOLUTION)
+        await chair.post(f"{path}/convene")
+    return str(session["id"])
+
+
+async def open_for_visitor(config: Config, session_id: str) -> None:
+    """Opens the session and names the minute-taker: the chair's tour starts at roll call."""
+
+    def can_open(view: dict[str, Any]) -> bool:
+        connected = sum(row["connected"] for row in view["people"])
+        return connected >= len(TOUR_CAST) - 1 and not view["next"]["blocked"]
+
+    async with acting_as(config, CHAIR) as chair:
+        view = await poll(lambda: chair.get(f"/api/sessions/{session_id}/view"), can_open)
+        await _command(chair, session_id, "open")
+        await _command(chair, session_id, "name-secretary", person=id_of(MINUTE_TAKER, view))
+
+
+async def end_unfinished(config: Config) -> None:
+    """Breaks off each short session that was left unfinished, which stops its recording."""
+    async with acting_as(config, CHAIR) as chair:
+        for session in (await chair.get("/api/sessions"))["sessions"]:
+            if session["title"] != TITLE or session["stage"] in ENDED:
+                continue
+            if session["stage"] == "draft":
+                await chair.request("DELETE", f"/api/sessions/{session['id']}")
+                continue
+            view = await chair.get(f"/api/sessions/{session['id']}/view")
+            # The visitor may have handed the chair to somebody else.
+            name = next(row["name"] for row in view["people"] if row["id"] == view["chair"])
+            person = next((person for person in PEOPLE if person.name == name), CHAIR)
+            async with acting_as(config, person) as presiding:
+                await _command(presiding, session["id"], "abandon", reason=UNATTENDED)
+
+
+async def _command(chair: Account, session_id: str, name: str, **body: str) -> None:
+    path, command_id = f"/api/sessions/{session_id}/commands/{name}", new_id()
+    await poll(
+        lambda: chair.post(path, command_id=command_id, **body),
+        retry_on=("camera_not_recorded", "recorder_silent", "secretary_not_here"),
+    )

@@ -1,0 +1,40 @@
+"""What the demo prints about its sample session. It is English, like the README that leads here."""
+
+from typing import Any
+
+QUESTIONS = {
+    "lawful": "Procedure followed",
+    "intact": "Record unchanged",
+    "witnesses": "Members confirm",
+}
+ANSWERS = {"good": "yes", "open": "not fully checked", "doubt": "ask the cell", "bad": "no"}
+# Warnings that the demo itself causes, by the code of the verdict's ground.
+EXPECTED = {
+    "sample_camera": "The check rightly notices that the simulated pictures repeat.",
+    "sample_microphone": "The check rightly notices that the simulated voices repeat.",
+    "same_day": "The check rightly notices that a tour held another session on the same day.",
+}
+
+
+def say(line: str) -> None:
+    print(line, flush=True)
+
+
+def step(line: str) -> None:
+    say(f"  {line}")
+
+
+def show_verdict(verdict: dict[str, Any]) -> None:
+    step("Verdict:")
+    for key, question in QUESTIONS.items():
+        answer = verdict["answers"][key]
+        step(f"  {question}: {ANSWERS[answer['tone']]} ({answer['headline']})")
+        warnings = (
+            ground for ground in answer["grounds"] if ground["tone"] not in ("good", "info")
+        )
+        for reason in dict.fromkeys(map(_reason, warnings)):
+            step(f"    {reason}")
+
+
+def _reason(ground: dict[str, str]) -> str:
+    return EXPECTED.get(ground["code"], ground["sentence"])

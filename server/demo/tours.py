@@ -1,0 +1,24 @@
+"""Stores the requested tour. The application writes the request, and the director its result."""
+
+from datetime import UTC, datetime
+
+from server.demo.models import DemoTour
+from server.store import key_values
+from server.store.database import Connection
+
+KEY = "demo/tour"
+
+
+def current(conn: Connection) -> DemoTour | None:
+    stored = key_values.get(conn, KEY)
+    return DemoTour.model_validate(stored[0]) if stored else None
+
+
+def save(conn: Connection, tour: DemoTour) -> None:
+    key_values.put(conn, KEY, tour.model_dump(), datetime.now(UTC))
+
+
+def update(conn: Connection, /, tour_id: str, **changes: str) -> None:
+    """Does nothing if a newer request has replaced that tour."""
+    if (tour := current(conn)) and tour.id == tour_id:
+        save(conn, tour.model_copy(update=changes))

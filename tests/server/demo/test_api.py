@@ -1,0 +1,42 @@
+"""One-press sign-in and tour requests work in the demo, and nowhere else."""
+
+from pathlib import Path
+
+from server.demo import tours
+from server.demo.people import CHAIR
+from server.routes import ROUTES
+from tests.support.site import Site
+
+BODIES = {"/api/demo/sign-in": {"phone": CHAIR.phone}, "/api/demo/tour": {"role": "chair"}}
+
+
+async def test_a_real_installation_refuses_every_demo_route(tmp_path: Path) -> None:
+    async with Site(tmp_path).running() as site:
+        await site.person(CHAIR.phone, CHAIR.name, "administrator")
+        browser = site.browser()
+        routes = [route for route in ROUTES if route.path.startswith("/api/demo/")]
+        assert BODIES.keys() <= {route.path for route in routes}
+        for route in routes:
+            body = BODIES[route.path] if route.method == "POST" else None
+            assert (await browser(route.method, route.path, body)).status_code == 404, route.path
+        assert (await browser("GET", "/api/me")).status_code == 401
+
+
+async def test_the_demo_signs_in_only_its_fictional_people(tmp_path: Path) -> None:
+    async with Site(tmp_path, CHIBO_DEMO="1").running() as site:
+        await site.person(CHAIR.phone, CHAIR.name, "administrator")
+        await site.person("0912345678", "Quản trị viên", "administrator")
+        browser = site.browser()
+        refused = await browser("POST", "/api/demo/sign-in", {"phone": "0912345678"})
+        assert refused.status_code == 404
+        await browser.ok("POST", "/api/demo/sign-in", {"phone": CHAIR.phone})
+        assert (await browser.ok("GET", "/api/me"))["name"] == CHAIR.name
+
+
+async def test_the_result_of_a_replaced_tour_does_not_answer_the_new_one(tmp_path: Path) -> None:
+    async with Site(tmp_path, CHIBO_DEMO="1").running() as site:
+        browser = site.browser()
+        old = await browser.ok("POST", "/api/demo/tour", {"role": "chair"})
+        new = await browser.ok("POST", "/api/demo/tour", {"role": "member"})
+        await site.services.database.write(tours.update, old["id"], state="ready")
+        assert await browser.ok("GET", "/api/demo/tour") == new

@@ -1,0 +1,33 @@
+"""Only a visitor keeps the simulated members, and so the recording, going."""
+
+from datetime import datetime
+
+from server.demo.people import FictionalPerson
+from server.demo.session_watch import AWAY_LIMIT, IDLE_LIMIT, SessionWatch
+from tests.support.meeting import Meeting, meeting
+
+VISITOR = "p04"
+
+
+def attended_until(session: Meeting) -> datetime | None:
+    state = session.state
+    cast = [FictionalPerson(id, state.name(id), "", "") for id in state.members if id != VISITOR]
+    watch = SessionWatch(None, state.session, cast)
+    for entry in session.entries:
+        watch.add(entry)
+    return watch.attended_until
+
+
+def test_simulated_people_alone_leave_a_session_unattended() -> None:
+    assert attended_until(meeting().gather("p02", "p03").open()) is None
+
+
+def test_only_the_visitors_own_acts_postpone_the_end() -> None:
+    session = meeting().gather("p02", "p03", VISITOR).open().roll_call().to_items()
+    after_check_in = attended_until(session)
+    session.wait(5).to_vote()
+    assert attended_until(session) == after_check_in
+    session.open_vote().cast(VISITOR, "approve")
+    assert attended_until(session) == session.now + IDLE_LIMIT
+    session.drop(VISITOR)
+    assert attended_until(session) == session.now + AWAY_LIMIT
