@@ -92,6 +92,7 @@ export const demo = (): DemoPeople => ({
     url: `http://nguoi${index}.localhost:8000/`,
     phone: `091200000${index + 1}`,
     password: 'mat-khau-thu-nghiem',
+    tour: index ? 'member' : 'chair',
     code: '012345',
     code_seconds_left: 20,
     messages: [

@@ -59,7 +59,7 @@
 </script>
 
 {#if self.installation?.demo}
-  <Lazy of={() => import('$lib/ui/DemoBadge.svelte')} given={{}} />
+  <Lazy of={() => import('./routes/demo/DemoBar.svelte')} given={{}} />
 {/if}
 {#if inRehearsal()}
   <Lazy of={() => import('./routes/rehearsal/Band.svelte')} given={{}} />

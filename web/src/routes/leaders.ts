@@ -18,7 +18,8 @@ const summary = { place: 'summary', guide: 'can-bo#bao-cao-thang' } as const;
 export const leaderPages: readonly Page[] = [
   { path: '/mot-lan', load: () => import('./sign-in/OneTimeLink.svelte'), open: true },
   { path: '/dang-nhap/sso', load: () => import('./sign-in/SsoReturn.svelte'), open: true },
-  { path: '/trinh-dien', load: () => import('./sign-in/Demo.svelte'), open: true },
+  { path: '/trinh-dien', load: () => import('./demo/StartPage.svelte'), open: true },
+  { path: '/trinh-dien/:phone', load: () => import('./demo/Enter.svelte'), open: true },
   { path: '/tai-khoan', load: () => import('./member/Account.svelte'), place: 'any' },
   {
     path: '/hop-thu',

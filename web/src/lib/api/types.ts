@@ -18,6 +18,7 @@ export type LateSpeech = S['LateSpeech'];
 export type SigningKey = S['SigningKey'];
 export type KeyAcceptance = S['KeyAcceptance'];
 export type DemoPerson = S['DemoPerson'];
+export type DemoTour = S['DemoTour'];
 export type DemoPeople = S['DemoPeople'];
 export type FactorChoice = S['FactorChoice'];
 export type FactorKind = FactorChoice['kind'];

@@ -212,7 +212,7 @@
     <Button onclick={() => (controller.asking = null)}>
       {away.length ? t('ask.close_vote.wait') : t('ask.cancel')}
     </Button>
-    <Button kind="primary" type="submit" busy={!!controller.sending}>
+    <Button kind="primary" class={command} type="submit" busy={!!controller.sending}>
       {away.length
         ? onDevices
           ? box('close.despite')

@@ -203,7 +203,7 @@
     {/snippet}
     {#snippet end()}
       {#if dossier}
-        <Button small kind="quiet" onclick={() => (listing = true)}>
+        <Button small kind="quiet" class="documents" onclick={() => (listing = true)}>
           {#snippet icon()}<FileText size={20} />{/snippet}
           {t('dossier.documents', { n: groupDocuments(dossier.documents).length })}
         </Button>

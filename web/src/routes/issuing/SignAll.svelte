@@ -113,7 +113,7 @@
 
 <svelte:head><title>{t('title')}</title></svelte:head>
 
-<main class={['page', { wide: shown }]}>
+<main class={['page', { wide: shown, ready: all.value && !all.value.sealing && !later.length }]}>
   <header>
     <h1>{t('title')}</h1>
     <p class="second">{all.value?.title ?? ''}</p>

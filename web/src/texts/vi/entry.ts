@@ -1,4 +1,4 @@
-/** Pages beside signing in: first authenticator, one-time link, the demo's people. */
+/** Pages beside signing in: first authenticator, one-time link. */
 export const entry = {
   unlockTitle: 'Mở khóa để đăng nhập',
   unlockLead: 'Bấm nút dưới đây, rồi mở khóa máy như đồng chí vẫn làm hằng ngày.',
@@ -38,16 +38,6 @@ export const entry = {
   help2: 'Tìm dòng “Họp chi bộ”. Số lớn bên dưới là mã, 30 giây đổi một lần.',
   help3: 'Gõ 6 số đó vào trang này, rồi bấm Đăng nhập.',
   demoOthers: 'Xem mọi người trong bản trình diễn',
-  demoTitle: 'Bản trình diễn',
-  demoLead:
-    'Chọn một người để vào vai. Mỗi người có địa chỉ riêng, nên một trình duyệt đóng được nhiều vai cùng lúc.',
-  demoOpen: 'Vào vai {name}',
-  demoPassword: 'Mật khẩu',
-  demoCode: 'Mã lúc này',
-  demoMessages: 'Thư và tin nhắn đã gửi',
-  demoThis: 'Người trong bản trình diễn',
-  demoEmpty: 'Chưa có ai. Mời đồng chí thử tải lại sau ít giây.',
-  seconds: 'còn {seconds} giây',
   linkTitle: 'Đặt mật khẩu',
   linkLead: 'Đường dẫn này dùng một lần. Mời đồng chí đặt mật khẩu mới, ít nhất 10 ký tự.',
   linkName: 'Họ và tên',

@@ -1,0 +1,130 @@
+"""A visitor of `make run` presses only what the tour strip names, in each role."""
+
+import asyncio
+import io
+from collections.abc import AsyncIterator, Iterator
+from pathlib import Path
+
+import pytest
+from PIL import Image
+from playwright.async_api import Page, expect
+
+from tests.e2e.eyes import barriers
+from tests.e2e.screens import DECODED, DESKTOP, LOUDNESS, PATIENCE, PHONE, chromium
+from tests.support.stack import Stack
+from tests.support.waiting import until
+
+pytestmark = [pytest.mark.browser, pytest.mark.timeout(600)]
+
+PICTURES = Path("artifacts/tour")
+STRIP = """() => {
+  const strip = document.querySelector('aside[data-step]');
+  const ringed = document.querySelector('[data-tour-target]');
+  const named = strip?.querySelector('.named')?.innerText;
+  const pressable = named && named === ringed?.innerText.trim() && !ringed.ariaDisabled;
+  return [strip?.dataset.step, pressable ? named : ''];
+}"""
+# The loudest sample of the recording that plays, within a few seconds.
+PLAYED_LOUDNESS = LOUDNESS.replace("e => e.srcObject", "e => !e.paused && e.captureStream()")
+
+
+@pytest.fixture(scope="module")
+def demo(tmp_path_factory: pytest.TempPathFactory) -> Iterator[Stack]:
+    stack = Stack(tmp_path_factory.mktemp("tour"))
+    stack.program += ("--tour",)
+    try:
+        stack.start()
+        yield stack
+    finally:
+        stack.stop()
+    assert "demo_task_failed" not in stack.troubles()
+
+
+class Visitor:
+    def __init__(self, page: Page) -> None:
+        self.page, self.presses = page, list[list[str]]()
+        self.strip = page.locator("aside[data-step]")
+
+    async def start(self, role: str) -> None:
+        await self.page.get_by_role("link", name=f"Start as {role}").click()
+        self.presses = [["start", role]]
+        await self.strip.wait_for(timeout=5 * PATIENCE)
+
+    async def follow_to(self, goal: str) -> None:
+        """Presses each button that the strip names and rings, once, until the step is `goal`."""
+        try:
+            async with asyncio.timeout(180):
+                while (shown := await self.page.evaluate(STRIP))[0] != goal:
+                    await asyncio.sleep(0.4)  # reads the sentence
+                    is_new = shown[1] and shown != self.presses[-1]
+                    if is_new and shown == await self.page.evaluate(STRIP):
+                        await self.page.locator("[data-tour-target]").click()
+                        self.presses.append(shown)
+        except TimeoutError:
+            pytest.fail(f"stuck at {await self.strip.inner_text()!r} after {self.presses}")
+
+
+@pytest.fixture
+async def visitor(demo: Stack) -> AsyncIterator[Visitor]:
+    async with chromium() as browser:
+        page = await browser.new_page(viewport=DESKTOP, locale="en-US")
+        page.set_default_timeout(PATIENCE)
+        errors: list[Exception] = []
+        page.on("pageerror", lambda error: errors.append(error))
+        await page.goto(f"http://localhost:{demo.port}/")
+        yield Visitor(page)
+        assert errors == []
+
+
+async def test_the_officer_hears_a_vote_within_three_presses(visitor: Visitor, demo: Stack) -> None:
+    page = visitor.page
+    await visitor.start("officer")
+    await visitor.follow_to("verdict")
+    await expect(page.locator(".answer .headline")).to_have_text(
+        ["Đúng", "Nguyên vẹn", "Cần hỏi lại"]
+    )
+    await expect(visitor.strip).to_contain_text("simulated faces or voices repeat")
+    assert await barriers(page) == []
+
+    await visitor.follow_to("playback")
+    assert len(visitor.presses) <= 3
+    await page.wait_for_function(
+        "() => [...document.querySelectorAll('audio')].some(e => !e.paused && e.readyState > 2)"
+    )
+    assert await page.evaluate(PLAYED_LOUDNESS) > 0.01
+    await visitor.follow_to("audited")
+
+    async def only_the_sample_waits() -> bool:
+        await asyncio.sleep(1)
+        board = await page.evaluate("fetch('/api/officer/board').then(answer => answer.json())")
+        return len(board["waiting"]) == 1
+
+    await until(only_the_sample_waits, 60)
+
+
+async def test_the_member_votes_within_six_presses_on_a_phone(visitor: Visitor) -> None:
+    await visitor.page.set_viewport_size(PHONE)
+    await visitor.start("member")
+    await visitor.follow_to("receipt")
+    await expect(visitor.page.get_by_role("dialog")).to_contain_text("Đã ghi nhận")
+    assert len(visitor.presses) <= 6
+    await visitor.follow_to("adopted")
+    await visitor.page.reload()
+    await visitor.follow_to("floor")
+    # The tour is left unfinished here. The next one must start all the same.
+
+
+async def test_the_chair_has_a_result_within_twelve_presses_and_signs(visitor: Visitor) -> None:
+    page = visitor.page
+    await visitor.start("chair")
+    await visitor.follow_to("close_vote")
+    await page.wait_for_function(f"() => ({DECODED})() > 20")
+    picture = Image.open(io.BytesIO(await page.screenshot()))
+    await asyncio.to_thread(PICTURES.mkdir, parents=True, exist_ok=True)
+    picture.save(PICTURES / "session.webp", quality=85)
+
+    await visitor.follow_to("adopted")
+    assert len(visitor.presses) <= 12, visitor.presses
+    await expect(visitor.strip).to_contain_text("13 for and 1 against; 11 needed")
+    await visitor.follow_to("signed")
+    await expect(page.get_by_text("Đã ký").first).to_contain_text("Nghị quyết")
