@@ -1,9 +1,18 @@
 // The pages of `make dev`. Vite listens at the demo's usual addresses, so that every link works, and
 // passes API requests to the two installations, which use the same ports on CHIBO_HOST.
 import { get } from 'node:http';
-import { createServer } from 'vite';
+import { createLogger, createServer } from 'vite';
 
 const { CHIBO_HOST, CHIBO_PORT, CHIBO_COMMITTEE_PORT } = process.env;
+
+// An installation refuses connections during every restart.
+const logger = createLogger('error', { allowClearScreen: false });
+const customLogger = {
+  ...logger,
+  error(message, options) {
+    if (options?.error?.code !== 'ECONNREFUSED') logger.error(message, options);
+  },
+};
 
 /** Repeats the redirect with which an installation sends a person to the other one. */
 const redirects = (target) => ({
@@ -25,7 +34,7 @@ for (const port of [CHIBO_PORT || 8000, CHIBO_COMMITTEE_PORT || 8001].map(Number
   const proxy = { '/api': { target }, '/healthz': { target }, '/readyz': { target } };
   const server = await createServer({
     cacheDir: `node_modules/.vite/${port}`,
-    clearScreen: false,
+    customLogger,
     logLevel: 'error',
     plugins: [redirects(target)],
     server: { host: '127.0.0.1', port, strictPort: true, proxy },
