@@ -41,15 +41,15 @@ def step(member: HeadlessMember) -> dict[str, Any]:
 async def press_next(chair: HeadlessMember, **more: Any) -> str:
     """Waits until the chair's next step is unlocked, presses it, waits for its effect.
 
-    On a busy machine a camera can stall between the unlocking and the press. The refusal then
-    tells the chair to wait a few seconds, and so does this.
+    On a busy machine a camera or the speaker's microphone can stall between the unlocking and the
+    press. The step is pressed again once it is unlocked.
     """
     async with asyncio.timeout(3 * PATIENCE):
         while True:
             try:
                 return await _press(chair, more)
             except ServerRefused as refusal:
-                if refusal.code != "camera_not_recorded":
+                if refusal.code not in ("camera_not_recorded", "voice_not_recorded"):
                     raise
                 await asyncio.sleep(1)
 
