@@ -56,7 +56,7 @@ help:
 
 run: .venv/installed web/dist/index.html native
 	echo 'Starting; the addresses will appear below...'
-	exec $(BIN)/chibo demo --year $(ARGS)
+	exec $(BIN)/chibo demo --tour $(ARGS)
 
 # Vite takes the demo's usual addresses, so the installations listen on another loopback address.
 dev: .venv/installed-dev web/dist/index.html native
@@ -149,7 +149,7 @@ interop: .venv/installed-dev build/livekit-server build/pion-client build/minio
 browser: .venv/installed-dev web/dist/index.html native build/belenios-tool
 	tests/run --part $@ --numprocesses 2 $(BY_FILE)
 
-# Browsers that send or play pictures need the whole machine.
+# Sessions with real-time media need the whole machine.
 media: .venv/installed-dev web/dist/index.html native build/livekit-server build/minio
 	tests/run --part $@
 
