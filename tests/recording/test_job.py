@@ -8,6 +8,7 @@ import pytest
 
 from recording.job import JobSpec, RecordingJob
 from recording.playback import timeline
+from recording.status import is_fresh
 from recording.verify import verify
 from signaling.client import assets
 from signaling.client.interface import Participant, RemoteTrack
@@ -67,6 +68,13 @@ async def test_what_is_on_disk_is_fresh_and_soon_is_not(room: Room) -> None:
     assert room.now // 1_000_000 - track.last_written_ms < 100
     room.now += 6 * SECOND
     assert not room.job.status().tracks[0].fresh
+
+
+@pytest.mark.parametrize(
+    ("age_ms", "muted", "fresh"), [(5000, False, True), (5001, False, False), (0, True, False)]
+)
+def test_a_track_is_fresh_only_if_recent_and_not_muted(age_ms: int, muted: bool, fresh: bool):
+    assert is_fresh(10_000, muted, 10_000 + age_ms, confirm_seconds=5) == fresh
 
 
 async def test_how_long_it_stays_fresh_is_a_rule_of_the_session(

@@ -37,6 +37,7 @@ from tests.server.route_walk import (
     walking,
 )
 from tests.support.installations import pair_for
+from tests.support.people import add_role
 from tests.support.site import ORIGIN, Browser, Site
 from voting.signing import to_base64url
 
@@ -154,6 +155,7 @@ class World(Site):
             "held": [f"{name} a" for name in sorted(ON_ROSTER | {"former", "removed"})],
             "other": ["sibling b", "sibling secretary b", "both cells b"],
             "far": ["stranger c"],
+            "draft": ["member a"],  # a summons alone does not open a draft
         }
         for session, members in on_roster.items():
             for n, member in enumerate(members, 1):
@@ -322,6 +324,31 @@ async def test_key_rounds_ballots_and_shares_are_for_the_board_of_that_box(world
         assert list((await let_in_by(world, named)).values()) == [board] * 3
 
 
+async def test_the_secretary_of_one_cell_is_a_plain_member_in_another(world: World) -> None:
+    write = world.services.database.write
+    await write(add_role, "account both cells", "secretary", world.clock(), id="new", cell_id="b")
+    route = next(r for r in ROUTES if r.who is Who.CELL_LEADER)
+    statuses = [await world.status("both cells", route, address(route, cell=c)) for c in "bc"]
+    await write(lambda conn: conn.execute(t.role.delete().filter_by(id="new")))
+    assert statuses == [REACHED, 403]
+
+
+async def test_every_step_up_ends_after_ten_minutes_while_watching_goes_on(world: World) -> None:
+    def move_step_ups(conn: Connection, minutes: int) -> None:
+        for row in conn.execute(t.sign_in.select()).all():
+            if row.stepped_up_at:
+                moved = row.stepped_up_at + dt.timedelta(minutes=minutes)
+                conn.execute(t.sign_in.update().filter_by(id=row.id).values(stepped_up_at=moved))
+
+    routes = {r.who: r for r in STATELESS if r.who.name.endswith(("STEPPED_UP", "WATCHING"))}
+    await world.services.database.write(move_step_ups, -10)
+    admitted = await let_in_by(world, list(routes.values()))
+    await world.services.database.write(move_step_ups, 10)
+    for who, route in routes.items():
+        expected = MAY[who] if who.name.endswith("WATCHING") else set()
+        assert admitted[f"{route.method} {route.path}"] == expected, who
+
+
 async def test_a_draft_is_only_for_those_who_lead_the_cell(world: World) -> None:
     routes = [r for r in ROUTES if r.who in (Who.PARTICIPANT, Who.SIGNER, Who.SESSION_LEADER)]
     found = await let_in_by(world, routes, session="draft")
@@ -435,6 +462,17 @@ async def test_a_changing_request_needs_our_page_and_our_token(world: World) -> 
     without = httpx.Request("POST", ORIGIN + path, json=body, headers={"X-CSRF": member.csrf})
     without.headers["cookie"] = f"chibo={member.http.cookies['chibo']}"
     assert (await member.http.send(without)).json()["code"] == "wrong_origin"
+
+
+@pytest.mark.parametrize("method", sorted({r.method for r in ROUTES} - {"GET", "HEAD", "WS"}))
+async def test_every_changing_method_needs_our_token(world: World, method: str) -> None:
+    route = next(
+        r
+        for r in STATELESS
+        if r.method == method and MAY[r.who] >= LEADERS and "half" not in MAY[r.who]
+    )
+    answer = await world.browsers["secretary"](method, address(route), headers={"X-CSRF": ""})
+    assert (answer.status_code, answer.json()["code"]) == (403, "wrong_csrf")
 
 
 async def test_a_socket_of_another_site_is_refused(world: World) -> None:

@@ -9,13 +9,16 @@ from datetime import timedelta
 from functools import partial
 from pathlib import Path
 from typing import Any
+from unittest.mock import AsyncMock
 
 import httpx
 import pytest
 
 from server.base.errors import Unavailable
+from server.base.texts import say
 from server.base.times import to_text
 from server.documents.reports.bundle import unpack_report
+from server.federation.cell import report_delivery
 from server.federation.cell.report_delivery import is_receipt_for
 from server.federation.cell.witness import SEND_INTERVAL
 from server.federation.committee.inbox import store_schedule
@@ -254,6 +257,24 @@ async def test_a_receipt_signed_by_another_or_for_another_report_is_no_receipt(p
     ):
         assert not is_receipt_for(wrong, SESSION, receipt.sha256, spki)
     assert not is_receipt_for(receipt, SESSION, "0" * 64, spki)
+
+
+async def test_a_genuine_receipt_for_another_version_leaves_the_report_waiting(
+    pair: Pair, monkeypatch: pytest.MonkeyPatch
+):
+    cell_side, committee = pair
+    other = package_of(cell_side, closed(cell_side, "Sửa cầu"))
+    receipt = ReportReceipt(**ok(await deliver(cell_side, committee, other)))
+    monkeypatch.setattr(report_delivery, "upload_resumable", AsyncMock(return_value=receipt))
+
+    async def answered():
+        message = await cell_side.services.database.read(store.report_message, SESSION)
+        return message if message and (message.attempts or message.state != "waiting") else None
+
+    async with cell_side.worker():
+        await cell_side.hold(closed(cell_side))
+        message = await until(answered)
+    assert (message.state, message.error) == ("waiting", say("submission.error.receipt"))
 
 
 def test_a_running_session_is_witnessed_every_ten_seconds():

@@ -184,6 +184,16 @@ def test_an_authorisation_that_ran_out_overnight_stops_the_opening():
     assert m.refused("p01", "open").code == "authorisation_expired"
 
 
+def test_an_authorisation_is_valid_to_the_end_of_its_last_day_in_vietnam():
+    first = convened()
+    last_day = replace(first.authorisation, valid_until=START.date().isoformat())
+    in_time, late = (Meeting(replace(first, authorisation=last_day)).gather() for _ in range(2))
+    midnight = START.replace(hour=17, minute=0)
+    in_time.now, late.now = midnight - timedelta(minutes=1), midnight
+    in_time.hear_recorder().give("p01", "open")
+    assert late.hear_recorder().refused("p01", "open").code == "authorisation_expired"
+
+
 def test_a_roster_that_counts_somebody_otherwise_stops_the_opening():
     m = meeting().gather()
     m.changed = ("Đảng viên 05",)

@@ -189,6 +189,13 @@ def test_minutes_are_read_while_their_secretary_is_here():
     assert "Thư ký: đồng chí Đảng viên 04." in m.state.minutes_text
 
 
+def test_the_chair_alone_cannot_vouch_in_place_of_the_second_factor():
+    m = meeting().gather().open().give("p01", "start-roll-call")
+    m.give("p01", "vouch", person="p04")
+    m.factor_at = m.now - timedelta(minutes=61)
+    assert m.refused("p04", "check-in", **m.check_in_of("p04")).code == "factor_stale"
+
+
 def test_check_in_needs_a_fresh_second_factor_and_a_certified_device():
     m = meeting().gather().open().give("p01", "start-roll-call")
     m.factor_at = m.now - timedelta(minutes=61)
