@@ -117,13 +117,12 @@ async def test_the_member_votes_within_six_presses_on_a_phone(visitor: Visitor) 
 async def test_the_chair_has_a_result_within_twelve_presses_and_signs(visitor: Visitor) -> None:
     page = visitor.page
     await visitor.start("chair")
-    await visitor.follow_to("close_vote")
+    await visitor.follow_to("adopted")
     await page.wait_for_function(f"() => ({DECODED})() > 20")
     picture = Image.open(io.BytesIO(await page.screenshot()))
     await asyncio.to_thread(PICTURES.mkdir, parents=True, exist_ok=True)
     picture.save(PICTURES / "session.webp", quality=85)
 
-    await visitor.follow_to("adopted")
     assert len(visitor.presses) <= 12, visitor.presses
     await expect(visitor.strip).to_contain_text("13 for and 1 against; 11 needed")
     await visitor.follow_to("signed")
