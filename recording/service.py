@@ -118,15 +118,17 @@ class Recorder:
             if not self._jobs and self._backpressure.layer == LARGEST:
                 self._job_begun.clear()
                 await self._job_begun.wait()
+            due = time.monotonic() + MIN_POLL
             await asyncio.sleep(MIN_POLL)
-            self._apply_backpressure()
+            self._apply_backpressure(stalled=time.monotonic() - due)
             for session_id, job in self._jobs.items():
                 reported = self._reported.get(session_id)
                 if reported is not None and time.monotonic() - reported.when >= CHECKPOINT_INTERVAL:
                     self._report_if_due(job.spec)
 
-    def _apply_backpressure(self) -> None:
-        behind = max((job.behind for job in self._jobs.values()), default=0.0)
+    def _apply_backpressure(self, stalled: float) -> None:
+        # The direct feed knows only the lag of what was read, and a stalled process reads nothing.
+        behind = max((max(job.behind, stalled) for job in self._jobs.values()), default=0.0)
         before, now = self._backpressure.layer, time.monotonic()
         if (layer := self._backpressure.update(behind, now)) < before:
             log.warning("%.1f s behind: cameras are recorded smaller (layer %s)", behind, layer)
