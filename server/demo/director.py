@@ -75,6 +75,9 @@ class Director:
                 await _cancel(running)
                 await installation.database.write(tours.update, tour.id, state="preparing")
                 running = [self.start(self._run_tour(installation, tour))]
+            elif tour and tour.state == "preparing" and not running:
+                lost = {"state": "failed", "error": "the demo was restarted"}
+                await installation.database.write(tours.update, tour.id, **lost)
             await asyncio.sleep(POLL_SECONDS)
 
     async def _run_tour(self, installation: CoreServices, tour: DemoTour) -> None:

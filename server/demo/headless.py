@@ -250,6 +250,7 @@ class HeadlessMember:
             max_size=None,
             host=server.hostname,
             port=server.port,
+            proxy=None,  # websockets cannot combine one with `host`
         ) as socket:
             yield socket
 

@@ -45,6 +45,9 @@ NAMES = {
         "CHIBO_PLACE": "Trụ sở xã Mường Tha",
     },
 }
+PORT_SETTINGS = [
+    f"CHIBO_{of}PORT" for of in ("", "COMMITTEE_", "MEDIA_", "MEDIA_TCP_", "MEDIA_UDP_")
+]
 PASSED_ON = (
     "CHIBO_MEDIA_PORT",
     "CHIBO_MEDIA_UDP_PORT",
@@ -104,9 +107,11 @@ async def _run(root: Path, env: Mapping[str, str], output: BinaryIO, options: Op
         os.environ["SSL_CERT_FILE"] = plans[0].env["SSL_CERT_FILE"]
     require_free_ports(plans)
     cell, committee = (plan.config for plan in plans)
-    for config in (cell, committee):
+    bypass_proxy(cell.hostname)
+    for config, other in ((cell, committee), (committee, cell)):
         prepare_database(config)
         seed.seed_accounts(config)
+        seed.update_peer_address(config, other)
     results: once.Results | None = None
 
     async def when_healthy() -> None:
@@ -153,29 +158,44 @@ async def _complete_year(director: Director, with_sample: bool) -> None:
         await sign_documents(director.cell, session_id)
 
 
+def bypass_proxy(host: str) -> None:
+    """Keeps the traffic between the demo's processes away from a proxy in the environment."""
+    given = os.environ.get("no_proxy") or os.environ.get("NO_PROXY")
+    if given != "*":
+        hosts = ",".join(filter(None, (given, host, "localhost", "127.0.0.1")))
+        os.environ.update(no_proxy=hosts, NO_PROXY=hosts)
+
+
 def free_ports() -> dict[str, str]:
     """A port that the system has just offered, for each port setting."""
     ports = {"CHIBO_MEDIA_WORKERS": "1"}  # each further worker would take the next port
     with ExitStack() as held:
-        for name in ("", "COMMITTEE_", "MEDIA_", "MEDIA_TCP_", "MEDIA_UDP_"):
+        for name in PORT_SETTINGS:
             kind = socket.SOCK_DGRAM if "UDP" in name else socket.SOCK_STREAM
             probe = held.enter_context(socket.socket(type=kind))
             probe.bind(("127.0.0.1", 0))
-            ports[f"CHIBO_{name}PORT"] = str(probe.getsockname()[1])
+            ports[name] = str(probe.getsockname()[1])
     return ports
 
 
 def require_free_ports(plans: list[Plan]) -> None:
-    """Says in English what `chibo serve` says in Vietnamese."""
-    for why, ports in unavailable_ports(plans).items():
-        raise CannotStart(
-            f"Cannot open port {', '.join(ports)}: {os.strerror(why).lower()}; "
-            "set the variable in brackets to a free port and start again."
-        )
+    """Like `check_ports`, but in English and with the demo's name for the committee's port."""
+    refused = [
+        f"{port.replace('CHIBO_PORT', setting)}: {os.strerror(why).lower()}"
+        for plan, setting in zip(plans, PORT_SETTINGS, strict=False)
+        for why, ports in unavailable_ports([plan]).items()
+        for port in ports
+    ]
+    if refused:
+        advice = "set the variable in brackets to a free port"
+        raise CannotStart(f"Cannot open port {'; '.join(refused)}; {advice}.")
 
 
 def check_settings(env: Mapping[str, str], fresh: bool) -> None:
-    """Raises CannotStart for settings that the two installations would share, which must not."""
+    """Raises CannotStart for an invalid port, or a setting that both installations would share."""
+    for name in PORT_SETTINGS:
+        if (port := env.get(name, "").strip()) and not (port.isdecimal() and int(port) < 2**16):
+            raise CannotStart(f"{name} is {port!r}; set it to a port number up to 65535.")
     if shared := [name for name in REFUSED if env.get(name)]:
         raise CannotStart(say("demo.shared_setting", names=", ".join(shared)))
     for setting in OF_EACH:

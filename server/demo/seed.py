@@ -1,6 +1,7 @@
 """Seeds the demo: accounts directly in the database, all else over the public API."""
 
 import asyncio
+from contextlib import closing
 from datetime import UTC, date, datetime, timedelta
 from typing import Any
 
@@ -23,6 +24,7 @@ from server.demo.resolution import COMMENTS, typed_resolution
 from server.demo.year import PLACE, seed_replies, seed_year
 from server.store.accounts import accounts, people
 from server.store.database import Connection, Database
+from server.store.federation import peers
 
 CELL = {"name": "Chi bộ bản Nà Lúa", "committee": "Đảng ủy xã Mường Tha", "code": "MT-07"}
 LEAD = timedelta(minutes=3)  # a session is convened for the future, and may open this early
@@ -87,6 +89,13 @@ def seed_accounts(config: Config) -> None:
     """Those of this installation who are not members: administrator and officer."""
     own = [p for p in PEOPLE if p.installation == config.installation_kind]
     _give_accounts(config, [person for person in own if person.kind == "outside"])
+
+
+def update_peer_address(config: Config, other: Config) -> None:
+    """The other installation's address changes with its port, and with --lan."""
+    peer_id = Keyring.open(other.keys_dir).installation_id
+    with closing(Database(config.database_url)) as database:
+        database.write_blocking(peers.set_peer_url, peer_id, other.public_url, datetime.now(UTC))
 
 
 async def seed_over_http(

@@ -1,5 +1,7 @@
 """What the demo prints about its sample session. It is English, like the README that leads here."""
 
+import sys
+from contextlib import suppress
 from typing import Any
 
 QUESTIONS = {
@@ -17,7 +19,10 @@ EXPECTED = {
 
 
 def say(line: str) -> None:
-    print(line, flush=True)
+    """A terminal that is gone, or that cannot show Vietnamese, does not stop the demo."""
+    encoding = sys.stdout.encoding
+    with suppress(OSError):
+        print(line.encode(encoding, "replace").decode(encoding), flush=True)
 
 
 def step(line: str) -> None:

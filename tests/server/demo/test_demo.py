@@ -86,6 +86,9 @@ def test_a_taken_port_is_named_with_the_setting_that_changes_it(tmp_path: Path) 
         for check in (check_ports, require_free_ports):
             with pytest.raises(CannotStart, match=rf"{taken} \(CHIBO_PORT\)"):
                 check(plans)
+        plans = make_plans(tmp_path, PORTS | {"CHIBO_COMMITTEE_PORT": taken}, None)
+        with pytest.raises(CannotStart, match=rf"{taken} \(CHIBO_COMMITTEE_PORT\)"):
+            require_free_ports(plans)
 
 
 def test_on_a_network_everything_is_under_the_demos_own_certificate(tmp_path: Path) -> None:
@@ -136,13 +139,15 @@ def own(url: str, other: str) -> dict[str, str]:
         ({"CHIBO_DATABASE_URL": "postgresql://x/chibo"}, False, "CHIBO_CELL_DATABASE_URL"),
         ({"CHIBO_DATABASE_URL_FILE": "/run/url"}, False, "CHIBO_DATABASE_URL_FILE"),
         ({"CHIBO_BLOB_URL": "s3://one"}, False, "CHIBO_COMMITTEE_BLOB_URL"),
+        ({"CHIBO_PORT": "$PORT"}, False, "CHIBO_PORT is"),
+        ({"CHIBO_COMMITTEE_PORT": "99999"}, False, "CHIBO_COMMITTEE_PORT is"),
         ({"CHIBO_KEYS": "/keys"}, False, "CHIBO_KEYS"),
         ({"CHIBO_CELL_DATABASE_URL": "postgresql://x/a"}, False, "CHIBO_COMMITTEE_DATABASE_URL"),
         (own("postgresql://x/a", "postgresql://x/a"), False, "khác nhau"),
         (own("postgresql://x/a", "postgresql://x/b"), True, "--fresh"),
     ],
 )
-def test_a_setting_that_both_installations_would_share_is_refused(
+def test_an_invalid_or_shared_setting_is_refused(
     env: dict[str, str], fresh: bool, named: str
 ) -> None:
     with pytest.raises(CannotStart, match=named):

@@ -1,6 +1,7 @@
 """The wheel: what it says where it cannot be built, and that it needs nothing of its checkout."""
 
 import asyncio
+import os
 import re
 import shutil
 import subprocess
@@ -16,6 +17,7 @@ from server.base.release import VERSION
 from server.demo import once
 from server.packaging.wheel import make_pages
 from signaling.native import build
+from tests.support.ports import free_port
 
 ROOT = Path(__file__).parents[3]
 SOURCES = ("index.html", "package-lock.json", "vite.config.ts")
@@ -92,7 +94,9 @@ def test_an_installed_wheel_has_its_files_and_the_manual(python: Path, tmp_path:
 @pytest.mark.timeout(600)
 def test_demo_once_holds_and_verifies_a_session_from_a_wheel(python: Path, tmp_path: Path) -> None:
     command = [python.with_name("chibo"), "demo", "--once"]
-    done = subprocess.run(command, cwd=tmp_path, capture_output=True, text=True)
+    proxy = f"http://127.0.0.1:{free_port()}"  # nothing listens there, so the demo must avoid it
+    env = os.environ | {"http_proxy": proxy, "https_proxy": proxy, "no_proxy": "", "NO_PROXY": ""}
+    done = subprocess.run(command, cwd=tmp_path, env=env, capture_output=True, text=True)
     assert done.returncode == 0, done.stdout + done.stderr
     printed = dict(re.findall(r"^ *([\w ]+): +(.+)$", done.stdout, re.MULTILINE))
     assert printed["Quorum"].startswith("14 of 20")
