@@ -60,11 +60,20 @@ class Director:
     async def stop(self) -> None:
         await _cancel(list(self._tasks))
 
-    async def end_unfinished(self) -> None:
+    async def recover(self) -> None:
         """Ends a short session that the demo's last run left open."""
         if short_session.TITLE in (await self.cell.database.read(_open_sessions)).values():
             async with self._one_short_session:
-                await short_session.end_unfinished(self.cell.config)
+                await self._end_unfinished()
+
+    async def _end_unfinished(self) -> None:
+        async for session_id in short_session.end_unfinished(self.cell.config):
+            self.start(self._sign_and_accept(session_id))
+
+    async def _sign_and_accept(self, session_id: str) -> None:
+        """Keeps an abandoned tour off the secretary's and the officer's task lists."""
+        await follow_up.sign_documents(self.cell.config, session_id, TOUR_CAST)
+        await follow_up.accept_dossiers(self.committee.config, [session_id])
 
     async def serve_tours(self, installation: CoreServices) -> None:
         """Starts each tour that is requested at this installation, and ends the one before."""
@@ -118,11 +127,11 @@ class Director:
             for person in cast
         ]
         async with self._one_short_session:
-            await short_session.end_unfinished(config)
+            await self._end_unfinished()
             session_id = await short_session.convene(config)
             async with self._attending(session_id, members):
                 yield SessionWatch(self.cell.database, session_id, cast)
-                await short_session.end_unfinished(config)
+                await self._end_unfinished()
 
     @asynccontextmanager
     async def _attending(

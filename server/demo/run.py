@@ -135,7 +135,7 @@ async def _run(root: Path, env: Mapping[str, str], output: BinaryIO, options: Op
 
 
 def _start_background_work(director: Director, options: Options) -> None:
-    director.start(director.end_unfinished())
+    director.start(director.recover())
     for installation in (director.cell, director.committee):
         director.start(director.serve_tours(installation))
     if options.members or options.tour:

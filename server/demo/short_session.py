@@ -1,5 +1,6 @@
 """The short online session of the tours: a report, a vote on a resolution, and a discussion."""
 
+from collections.abc import AsyncIterator
 from datetime import UTC, datetime
 from typing import Any
 
@@ -63,8 +64,11 @@ async def open_for_visitor(config: Config, session_id: str) -> None:
         await _command(chair, session_id, "name-secretary", person=id_of(MINUTE_TAKER, view))
 
 
-async def end_unfinished(config: Config) -> None:
-    """Breaks off each short session that was left unfinished, which stops its recording."""
+async def end_unfinished(config: Config) -> AsyncIterator[str]:
+    """Breaks off each short session that was left unfinished, which stops its recording.
+
+    Yields the ids of those that had been opened, because they get a report.
+    """
     async with acting_as(config, CHAIR) as chair:
         for session in (await chair.get("/api/sessions"))["sessions"]:
             if session["title"] != TITLE or session["stage"] in ENDED:
@@ -78,6 +82,8 @@ async def end_unfinished(config: Config) -> None:
             person = next((person for person in PEOPLE if person.name == name), CHAIR)
             async with acting_as(config, person) as presiding:
                 await _command(presiding, session["id"], "abandon", reason=UNATTENDED)
+            if view["opened_at"]:
+                yield session["id"]
 
 
 async def _command(chair: Account, session_id: str, name: str, **body: str) -> None:

@@ -9,7 +9,7 @@ QUESTIONS = {
     "intact": "Record unchanged",
     "witnesses": "Members confirm",
 }
-ANSWERS = {"good": "yes", "open": "not fully checked", "doubt": "ask the cell", "bad": "no"}
+ANSWERS = {"good": "yes", "open": "not fully checked", "doubt": "ask again", "bad": "no"}
 # Warnings that the demo itself causes, by the code of the verdict's ground.
 EXPECTED = {
     "sample_camera": "The check rightly notices that the simulated pictures repeat.",

@@ -83,6 +83,7 @@ async def test_the_officer_hears_a_vote_within_three_presses(visitor: Visitor, d
     await expect(page.locator(".answer .headline")).to_have_text(
         ["Đúng", "Nguyên vẹn", "Cần hỏi lại"]
     )
+    await expect(visitor.strip).to_contain_text("Record unchanged? Yes.")
     await expect(visitor.strip).to_contain_text("simulated faces or voices repeat")
     assert await barriers(page) == []
 
@@ -108,6 +109,12 @@ async def test_the_member_votes_within_six_presses_on_a_phone(visitor: Visitor) 
     await visitor.follow_to("receipt")
     await expect(visitor.page.get_by_role("dialog")).to_contain_text("Đã ghi nhận")
     assert len(visitor.presses) <= 6
+
+    # The button's name in the strip can be pressed too, even behind the modal receipt.
+    name = await visitor.strip.locator(".named").bounding_box()
+    await visitor.page.mouse.click(name["x"] + 5, name["y"] + 5)
+    await expect(visitor.page.get_by_role("dialog")).to_be_hidden()
+
     await visitor.follow_to("adopted")
     await visitor.page.reload()
     await visitor.follow_to("floor")

@@ -23,6 +23,7 @@
   let button = $state.raw<HTMLElement>();
   let label = $state('');
   let height = $state(0);
+  let strip: HTMLElement;
   let furthest = 0;
 
   const name = $derived(step.name);
@@ -38,7 +39,11 @@
     const warnings = [...answers.intact.grounds, ...answers.witnesses.grounds].filter(
       ({ tone }) => tone !== 'good' && tone !== 'info',
     );
-    return [...new Set(warnings.flatMap(({ code }) => NOTES[code] ?? []))];
+    const causes = new Set(warnings.flatMap(({ code }) => NOTES[code] ?? []));
+    const translated = (['lawful', 'intact', 'witnesses'] as const).map(
+      (question) => `${t(question)} ${t(`answer.${answers[question].tone}`)}`,
+    );
+    return [translated.join(' '), ...[...causes].map((cause) => t(cause))];
   });
 
   function currentStep(view?: SessionView | null): steps.Step {
@@ -60,7 +65,7 @@
       furthest = Math.max(furthest, step.number);
       sentence = t(`step.${step.name}`, view ? steps.factsOf(view) : {});
       button = step.button ? steps.findVisible(step.button) : undefined;
-      label = button?.innerText.trim() ?? '';
+      label = button && !button.ariaDisabled ? button.innerText.trim() : '';
     });
     return () => clearTimeout(timer);
   });
@@ -84,9 +89,26 @@
     root.style.setProperty('--tour-height', `${height}px`);
     return () => root.classList.remove('touring');
   });
+
+  /** A modal dialog makes the strip inert, so a press on it reaches only the page's root. */
+  function pressBehindDialog({ target, clientX: x, clientY: y }: MouseEvent) {
+    if (target !== document.documentElement) return;
+    for (const control of strip.querySelectorAll<HTMLElement>('a, button')) {
+      const { left, right, top, bottom } = control.getBoundingClientRect();
+      if (left <= x && x < right && top <= y && y < bottom) control.click();
+    }
+  }
 </script>
 
-<aside aria-label="Demo" lang={language.value} data-step={name} bind:offsetHeight={height}>
+<svelte:window onclick={pressBehindDialog} />
+
+<aside
+  bind:this={strip}
+  aria-label="Demo"
+  lang={language.value}
+  data-step={name}
+  bind:offsetHeight={height}
+>
   <a class="demo" href={START_PAGE} title={t('startPage')}>Demo</a>
   <p role="status">
     <b>
@@ -99,7 +121,7 @@
     {:else if name === 'away'}
       <a href={pageOf(tour)}>{t('return')}</a>
     {/if}
-    {#each notes as note (note)}<span class="note">{t(note)}</span>{/each}
+    <span class="note">{notes.join(' ')}</span>
   </p>
   <nav aria-label={t('tours')}>
     {#each ROLES as role (role)}

@@ -116,7 +116,7 @@ export function memberStep(view: SessionView): Step {
   if (stage === 'roll_call' || stage === 'agenda') return step(1, 'counting');
   if (stage === 'concluding' || stage === 'minutes') return step(6, 'minutes');
   if (stage !== 'items') return step(1, 'waiting');
-  if (floor?.person === me) return step(5, 'floor');
+  if (floor?.person === me) return step(itemKind(view) === 'discussion' ? 5 : 0, 'floor');
   switch (itemKind(view)) {
     case 'report':
       return step(2, 'listen');
