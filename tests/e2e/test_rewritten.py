@@ -55,6 +55,12 @@ async def visits() -> AsyncIterator[tuple[Browser, str]]:
 
 # Without what runs on by itself: clocks and counters.
 WORDS = "document.getElementById('app').innerText.replace(/[\\d\\s]+/g, ' ')"
+# In one task, so that no timer of the page changes its words between the two readings.
+AROUND_TRANSLATION = f"""async () => {{
+  const before = {WORDS}, rewritten = ({TRANSLATE})();
+  await Promise.resolve();  // mutation observers run first
+  return [before, rewritten, document.querySelectorAll('#app font').length, {WORDS}];
+}}"""
 
 
 async def translated(page: Page) -> None:
@@ -75,16 +81,16 @@ async def test_every_stage_of_a_session_keeps_its_own_words(visits: tuple[Browse
     stages = [path for path, *presses in SCREENS.values() if "/phien/" in path and not presses]
     free = asyncio.Semaphore(AT_ONCE)
 
-    async def visit(path: str) -> str:
+    async def visit(path: str) -> None:
         async with free, visitor(browser, url) as page:
             await page.goto(path)
             await settled(page)
-            words = await steady_words(page)
-            await translated(page)
-            await expect(page.locator("#app font")).to_have_count(0)
-            return "" if await page.evaluate(WORDS) == words else path
+            await steady_words(page)
+            before, rewritten, left, after = await page.evaluate(AROUND_TRANSLATION)
+            assert rewritten > 5, path
+            assert (left, after) == (0, before), path
 
-    assert not [path for path in await asyncio.gather(*map(visit, stages)) if path]
+    await asyncio.gather(*map(visit, stages))
 
 
 async def test_the_ballot_is_the_one_that_the_button_names(visits: tuple[Browser, str]) -> None:
