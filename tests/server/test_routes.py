@@ -333,6 +333,16 @@ async def test_the_secretary_of_one_cell_is_a_plain_member_in_another(world: Wor
     assert statuses == [REACHED, 403]
 
 
+async def test_a_leader_removed_from_a_session_loses_its_leader_routes(world: World) -> None:
+    write = world.services.database.write
+    await write(add_role, "account removed", "deputy", world.clock(), id="new", cell_id="a")
+    route = next(r for r in ROUTES if r.who is Who.SESSION_LEADER)
+    paths = [address(route, session=session) for session in ("held", "draft")]
+    statuses = [await world.status("removed", route, path) for path in paths]
+    await write(lambda conn: conn.execute(t.role.delete().filter_by(id="new")))
+    assert statuses == [403, REACHED]
+
+
 async def test_every_step_up_ends_after_ten_minutes_while_watching_goes_on(world: World) -> None:
     def move_step_ups(conn: Connection, minutes: int) -> None:
         for row in conn.execute(t.sign_in.select()).all():
@@ -528,6 +538,13 @@ async def test_what_gives_power_or_trust_asks_for_a_fresh_second_factor() -> Non
         assert who[method, path] is Who.ADMINISTRATOR_STEPPED_UP
     assert who["PUT", "/api/members/{member_id}/roles"] is Who.ADMINISTRATOR_OF_MEMBER_STEPPED_UP
     assert who["POST", "/api/admin/resets/{reset_id}/approve"] is Who.ANY_ADMINISTRATOR_STEPPED_UP
+
+
+async def test_holding_or_destroying_a_recording_asks_for_a_fresh_second_factor() -> None:
+    who = {route.path: route.who for route in ROUTES if route.method == "POST"}
+    assert who["/api/sessions/{session_id}/keeping"] is Who.SESSION_LEADER_STEPPED_UP
+    assert who["/api/officer/sessions/{session_id}/keeping"] is Who.READER_STEPPED_UP
+    assert who["/api/admin/recordings/{session_id}"] is Who.ADMINISTRATOR_STEPPED_UP
 
 
 async def test_too_large_and_unreadable_bodies_are_refused_before_the_handler(world: World) -> None:

@@ -29,6 +29,7 @@ from server.federation.protocol.models import Holdings
 from server.outbox_kinds import lanes
 from server.store.database import Connection
 from server.store.federation import outbox as store
+from server.store.federation.rows import PeerBackoffRow
 from server.store.ops import counts
 from server.store.tables.main import session
 from tests.support.delivery import closed
@@ -164,6 +165,17 @@ async def test_a_new_report_does_not_wait_for_the_backoff_of_a_long_outage(rig: 
     async with cell.worker():
         await until(lambda: cell.events("report-received"))
     assert (await shown(cell))["unreachable_since"] is None
+
+
+async def test_a_new_report_ends_a_backoff_that_a_new_document_waits_for(rig: Rig, pair: Pair):
+    peer_id, retry_at = pair[1].services.keys.installation_id, rig.now + timedelta(seconds=200)
+    backoff = PeerBackoffRow(peer_id, 9, rig.now, retry_at)
+    await rig.cell.services.database.write(store.set_backoff, backoff)
+    rig.pending = ["document"]
+    assert (await rig.run(), rig.tried) == (200, [])
+    rig.pending, rig.kind = ["report"], replace(rig.kind, name="report")
+    await rig.run()
+    assert (rig.tried, rig.pending) == (["report"], [])
 
 
 async def test_a_message_can_wait_with_its_own_reason_and_delay(rig: Rig):

@@ -350,6 +350,12 @@ def test_no_recess_while_a_vote_is_open():
     assert m.refused("p01", "recess").code == "vote_still_open"
 
 
+def test_no_adjournment_while_a_vote_is_open():
+    m = at_vote().open_vote()
+    later = m.now + timedelta(days=3)
+    assert m.refused("p01", "adjourn", reason="Mất điện", until=later).code == "vote_still_open"
+
+
 def test_a_session_is_adjourned_to_a_later_day_only():
     m = at_vote()
     past = m.now - timedelta(days=1)

@@ -54,6 +54,14 @@ async def test_no_second_factor_for_who_is_somebody_elsewhere(
     assert (await hostile("POST", f"/api/members/{mine}/card")).status_code == 403
 
 
+async def test_a_refused_invitation_does_not_tell_another_cell_who_has_a_password(
+    hostile: Browser,
+) -> None:
+    for phone in (MEMBER, DEPUTY):  # without a password, and with one
+        answer = await hostile("POST", f"/api/members/{await entered(hostile, phone)}/invitation")
+        assert (answer.status_code, answer.json()["code"]) == (403, "account_elsewhere")
+
+
 async def test_no_reset_for_somebody_of_another_cell(village: Village, hostile: Browser) -> None:
     mine = await entered(hostile, DEPUTY)
     answer = await hostile("POST", f"/api/members/{mine}/reset", {"reason": "Mất điện thoại"})

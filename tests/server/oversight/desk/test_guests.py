@@ -34,6 +34,15 @@ def test_a_guest_is_in_the_media_room_only_while_everybody_is_told() -> None:
     assert faults(m.entries) == []
 
 
+def test_a_waiting_guest_can_only_be_declined_once_the_minutes_are_agreed() -> None:
+    m = at_vote()
+    m.append([e.GuestAsked("g", "Hà Thị Mến", "Đảng ủy xã Thử", "d")], e.SYSTEM)
+    m.voted(p01="approve", p02="approve", p03="approve").to_agreement()
+    assert m.refused("p01", "answer-guest", guest="g", admitted=True).code == "guests_no_more"
+    m.give("p01", "answer-guest", guest="g", admitted=False)
+    assert m.state.guests["g"].stage == "out"
+
+
 async def test_the_committee_vouches_and_the_chair_admits(
     pair: Pair, monkeypatch: pytest.MonkeyPatch
 ) -> None:

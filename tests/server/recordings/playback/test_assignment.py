@@ -56,6 +56,13 @@ async def test_two_that_begin_together_share_evenly(database: Database) -> None:
     )
 
 
+@pytest.mark.parametrize("running", [["s1"], ["s1", "s2", "s3"]])
+def test_no_session_is_left_unrecorded_when_they_do_not_divide_evenly(running: list[str]) -> None:
+    first = fair_share(running, {}, [ONE, TWO], ONE)
+    second = fair_share(running, dict.fromkeys(first, ONE), [ONE, TWO], TWO)
+    assert sorted(first + second) == running
+
+
 async def test_the_sessions_of_a_dead_recorder_go_to_the_living(database: Database) -> None:
     await assign_sessions(database, ALL, ONE)
     await database.write(pass_by, assignment.LEASE_SECONDS - 3)

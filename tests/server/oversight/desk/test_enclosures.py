@@ -1,0 +1,29 @@
+"""The PDF that is enclosed with a dispatch."""
+
+import typst
+
+from server.store.accounts import people
+from server.store.federation.dispatch_envelopes import enclosure_blob
+from tests.server.oversight.desk.dispatches import OURS, send
+from tests.support.correspondence import exchange, of_cell
+from tests.support.installations import Pair, ok
+
+
+async def test_an_enclosure_that_was_damaged_on_disk_is_not_served(pair: Pair) -> None:
+    cell, committee = pair
+    row = {"id": "cell1", "name": "Chi bộ bản Thử", "created_at": cell.services.clock()}
+    await cell.services.database.write(people.create_cell, row)
+    await exchange(cell)
+    pdf = typst.compile(b"Directive")
+    async with await committee.officer() as officer, await of_cell(cell, "secretary") as leader:
+        file = ok(await officer.post("/api/officer/enclosures", files={"file": pdf}))["sha256"]
+        ok(await send(officer, "paper", "Chỉ thị", file=file))
+        await exchange(cell)
+        (thread,) = ok(await leader.get(OURS))["threads"]
+        path = f"{OURS}/{thread['dispatch']['id']}.pdf"
+        assert (await leader.get(path)).content == pdf
+
+        await cell.services.blobs.put(enclosure_blob(file), pdf[:-1])
+        refused = await leader.get(path)
+        assert refused.status_code == 503
+        assert refused.json()["code"] == "dispatch_file_damaged"
