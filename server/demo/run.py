@@ -49,6 +49,7 @@ PORT_SETTINGS = [
     f"CHIBO_{of}PORT" for of in ("", "COMMITTEE_", "MEDIA_", "MEDIA_TCP_", "MEDIA_UDP_")
 ]
 PASSED_ON = (
+    "CHIBO_HOST",
     "CHIBO_MEDIA_PORT",
     "CHIBO_MEDIA_UDP_PORT",
     "CHIBO_MEDIA_TCP_PORT",
