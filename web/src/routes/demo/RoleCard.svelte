@@ -10,6 +10,7 @@
   import Button from '$lib/ui/Button.svelte';
   import { entryLink, t, type Role } from './tour';
 
+  const MINUTES = { chair: 5, member: 2, officer: 2 };
   const HUES = [200, 170, 90, 350, 50];
   const ROWS = {
     member: [
@@ -57,7 +58,7 @@
     <Button kind={role === 'chair' ? 'primary' : 'second'} wide href={entryLink(person, role)}>
       {t(`${role}.start`)}
     </Button>
-    <p class="meta">{t(`${role}.who`, { name: person.name })}</p>
+    <p class="meta">{t(`${role}.who`, { name: person.name, minutes: MINUTES[role] })}</p>
   </div>
 </li>
 
