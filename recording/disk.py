@@ -29,6 +29,7 @@ from recording.webm import RATES, decodes, last_unit_ticks, mux
 log = logging.getLogger(__name__)
 
 DECODE_EVERY = 6  # segments: about a minute
+USUAL_SEGMENT_MS = 10_000
 _SAFE = re.compile(r"[A-Za-z0-9_-]{1,80}")
 
 
@@ -263,7 +264,10 @@ class SessionDisk:
     def _close(self, closing: Close) -> None:
         path = self._journal(closing.head)
         entry = journal.read(path)
-        if entry is None or not entry.units:
+        if entry is None:
+            self._set_aside(path)
+            return
+        if not entry.units:
             path.unlink()
             return
         self._finish(
@@ -279,6 +283,9 @@ class SessionDisk:
 
     def _repair(self, path: Path) -> None:
         entry = journal.read(path)
+        if entry is None and path.read_bytes().count(b"\n") > 1:  # not cut off within its head
+            self._set_aside(path)
+            return
         if entry is None or not entry.units or _key(entry.head) in self._totals.written:
             path.unlink()
             return
@@ -293,6 +300,14 @@ class SessionDisk:
             gaps=[],
             why="crash",
         )
+
+    def _set_aside(self, path: Path) -> None:
+        """Keeps a journal whose head is damaged for manual recovery, and records a gap. Its start
+        is estimated from the file's last change."""
+        log.error("the head of %s is damaged", path.name)
+        end_ms = path.stat().st_mtime_ns // 1_000_000
+        path.rename(path.with_suffix(".bad"))
+        self.gap(Gap(end_ms - USUAL_SEGMENT_MS, end_ms, "unplayable"), path.stem.rpartition("-")[0])
 
     def _finish(
         self,

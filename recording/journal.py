@@ -11,6 +11,7 @@ import struct
 import zlib
 from dataclasses import asdict, dataclass
 from pathlib import Path
+from typing import get_args
 
 from signaling.client.interface import Kind
 
@@ -71,7 +72,7 @@ def clock_bytes(ticks: int, utc_ns: int) -> bytes:
 
 
 def read(path: Path) -> Journal | None:
-    """None if not even the head is whole."""
+    """None if the head is incomplete or damaged."""
     return parse(path.read_bytes())
 
 
@@ -79,9 +80,22 @@ def parse(data: bytes) -> Journal | None:
     end = data.find(b"\n", len(MAGIC))
     if not data.startswith(MAGIC) or end < 0:
         return None
-    head = SegmentHead(**json.loads(data[len(MAGIC) : end]))
+    head = _parse_head(data[len(MAGIC) : end])
+    if head is None:
+        return None
     units, clock, at = records(data, end + 1)
     return Journal(head, tuple(units), clock, at != len(data))
+
+
+def _parse_head(line: bytes) -> SegmentHead | None:
+    """No checksum covers this line."""
+    try:
+        head = SegmentHead(**json.loads(line))
+    except (ValueError, TypeError, RecursionError):
+        return None
+    texts = {type(value) for value in (head.track, head.participant, head.source)}
+    numbers = {type(value) for value in (head.index, head.width, head.height)}
+    return head if (texts, numbers) == ({str}, {int}) and head.kind in get_args(Kind) else None
 
 
 def records(data: bytes, at: int) -> tuple[list[Unit], tuple[int, int] | None, int]:
@@ -93,6 +107,8 @@ def records(data: bytes, at: int) -> tuple[list[Unit], tuple[int, int] | None, i
         body = data[at + _RECORD.size : at + _RECORD.size + length]
         if len(body) < length or zlib.crc32(body) != checksum:
             break
+        if (kind == UNIT and length < _UNIT.size) or (kind == CLOCK and length != _CLOCK.size):
+            break  # the checksum does not cover the kind
         at += _RECORD.size + length
         if kind == UNIT:
             ticks, arrival_ns, key = _UNIT.unpack_from(body)

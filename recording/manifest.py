@@ -17,6 +17,16 @@ from recording.errors import BadManifest
 NAME = "manifest.jsonl"
 FIRST_PREV = "0" * 64
 Record = dict[str, Any]
+# By type of record, the fields that playback and the fixity check rely on.
+_FIELDS: Mapping[str, Mapping[str, type | tuple[type, ...]]] = {
+    "segment": {
+        **dict.fromkeys(("file", "sha256", "track", "participant", "source", "kind"), str),
+        **dict.fromkeys(("index", "start_utc_ms", "duration_ms", "bytes", "width", "height"), int),
+    },
+    "gap": {"track": str, "from_ms": int, "to_ms": int, "reason": str},
+    "speech": {"participant": str, "from_ms": int, "to_ms": int, "level": (int, float)},
+    **{name: {} for name in ("begin", "resume", "pause", "end")},
+}
 
 
 @dataclass(frozen=True, slots=True)
@@ -48,7 +58,7 @@ def parse(lines: Iterable[bytes]) -> tuple[list[Record], Chain]:
     for number, line in enumerate(lines, 1):
         try:
             record = json.loads(line)
-        except ValueError:
+        except (ValueError, RecursionError):
             raise BadManifest(f"{NAME} line {number} is not JSON") from None
         if not isinstance(record, dict) or record.get("seq") != chain.seq:
             raise BadManifest(f"{NAME} line {number} is out of sequence")
@@ -59,11 +69,24 @@ def parse(lines: Iterable[bytes]) -> tuple[list[Record], Chain]:
     return records, chain
 
 
+def check_fields(records: Iterable[Record]) -> None:
+    """Raises BadManifest for a malformed record. The chain does not protect its last line."""
+    for number, record in enumerate(records, 1):
+        fields = _FIELDS.get(str(record.get("type")))
+        if fields is None:
+            raise BadManifest(f"{NAME} line {number} has an unknown type")
+        for name, expected in fields.items():
+            if not isinstance(record.get(name), expected):
+                raise BadManifest(f"{NAME} line {number} has no valid {name}")
+
+
 def read(directory: Path) -> tuple[list[Record], Chain]:
     """A last line without newline was never confirmed to anybody and is left out.
-    Raises BadManifest if the file is missing or the chain is broken."""
+    Raises BadManifest if the file is missing, the chain broken or a record malformed."""
     try:
         data = (directory / NAME).read_bytes()
     except FileNotFoundError:
         raise BadManifest(f"{directory.name} has no {NAME}") from None
-    return parse(data.split(b"\n")[:-1])
+    records, chain = parse(data.split(b"\n")[:-1])
+    check_fields(records)
+    return records, chain

@@ -2,6 +2,7 @@
 names the first mismatch."""
 
 import hashlib
+import os
 from collections.abc import Callable, Iterable
 from pathlib import Path
 
@@ -19,6 +20,7 @@ def first_fault(
     lines = list(lines)
     try:
         records, _ = manifest.parse(lines)
+        manifest.check_fields(records)
     except BadManifest as error:
         return str(error)
     if not records or records[0].get("type") != "begin":
@@ -47,8 +49,9 @@ def verify(directory: Path, head: str = "") -> str | None:
         return f"{manifest.NAME} line {complete + 1} is incomplete"
 
     def hash_of(name: str) -> str | None:
-        file = (directory / name).resolve()
-        if not file.is_relative_to(directory.resolve()) or not file.is_file():
+        file = directory / name
+        # Unlike Path.is_file, this does not raise for a name that no file can have.
+        if not os.path.isfile(file) or not file.resolve().is_relative_to(directory.resolve()):
             return None
         with file.open("rb") as stream:
             return hashlib.file_digest(stream, "sha256").hexdigest()

@@ -1,0 +1,69 @@
+"""Damage that no checksum covers: a journal's head and record kinds, a manifest's last line."""
+
+from pathlib import Path
+
+import pytest
+
+from recording import journal, manifest
+from recording.disk import SessionDisk
+from recording.errors import BadManifest
+from recording.playback import timeline
+from recording.verify import verify
+
+HEAD = journal.head_bytes(journal.SegmentHead("TR_1", 0, "audio", "p01", "microphone", 0, 0))
+UNIT = journal.unit_bytes(journal.Unit(0, 10**18, True, b"\x78sound"))
+
+
+def resumed_with(root: Path, left_open: bytes) -> Path:
+    disk = SessionDisk(root, "s1", "room")
+    disk.open()
+    (disk.directory / "open/TR_1-00000.journal").write_bytes(left_open)
+    disk.open()
+    disk.leave()
+    return disk.directory
+
+
+def with_damaged_last_line(root: Path, old: bytes, new: bytes) -> Path:
+    path = resumed_with(root, HEAD + UNIT) / manifest.NAME
+    begin, segment, _ = path.read_bytes().splitlines(keepends=True)
+    path.write_bytes(begin + segment.replace(old, new))
+    return path.parent
+
+
+@pytest.mark.parametrize(
+    "damage", [(b"{", b"["), (b"track", b"trick"), (b"audio", b"audi0"), (b": 0", b": []")]
+)
+def test_the_recorder_resumes_beside_a_damaged_head_and_keeps_the_file(tmp_path, damage):
+    damaged = HEAD.replace(*damage) + UNIT
+    directory = resumed_with(tmp_path, damaged)
+    assert (directory / "open/TR_1-00000.bad").read_bytes() == damaged
+    assert [(gap.track, gap.reason) for gap in timeline(directory).gaps] == [("TR_1", "unplayable")]
+
+
+@pytest.mark.parametrize("record", [UNIT, journal.clock_bytes(0, 0)], ids=["unit", "clock"])
+def test_the_sound_before_a_record_of_the_wrong_kind_is_kept(tmp_path, record):
+    swapped = record[:8] + bytes([journal.UNIT + journal.CLOCK - record[8]]) + record[9:]
+    (track,) = timeline(resumed_with(tmp_path, HEAD + UNIT + swapped)).tracks
+    assert [segment.duration_ms for segment in track.segments] == [20]
+
+
+@pytest.mark.parametrize(
+    "damage",
+    [
+        (b"participant", b"participan"),
+        (b'"segment"', b'"segmenu"'),
+        (b'"file"', b'"fild"'),
+        (b'"duration_ms":20', b'"duration_ms":""'),
+        (b"{", b"[" * 100_000),
+    ],
+)
+def test_a_malformed_last_line_is_named(tmp_path, damage):
+    directory = with_damaged_last_line(tmp_path, *damage)
+    assert "line 2" in verify(directory)
+    with pytest.raises(BadManifest, match="line 2"):
+        timeline(directory)
+
+
+@pytest.mark.parametrize("name", [b"x" * 300, rb"\u0000"], ids=["long", "null"])
+def test_a_segment_with_an_impossible_name_is_missing(tmp_path, name):
+    assert "is missing" in verify(with_damaged_last_line(tmp_path, b"TR_1-", name))
