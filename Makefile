@@ -38,7 +38,7 @@ help:
 	echo 'make test       lint, types, the fast tests and one recorded session'
 	echo 'make test-all   also PostgreSQL, browsers, LiveKit, proxies, S3 and faults'
 	echo 'make long       wide matrices and real-time waits; SLICE=n runs one of $(words $(SLICES)) slices'
-	echo 'make fuzz       the tests with random inputs, on new inputs'
+	echo 'make fuzz       fuzz each parser (TARGET=sdp FUZZ_SECONDS=60), then the random tests on new inputs'
 	echo 'make ahead      the tests with the clock set ahead'
 	echo 'make faults     sessions in which processes are killed'
 	echo 'make honest     honest sessions with mishaps, which the verdict must accept'
@@ -138,8 +138,20 @@ programs: .venv/installed-dev web/dist/index.html native build/livekit-server bu
 integration: .venv/installed-dev web/dist/index.html native build/livekit-server build/belenios-tool
 	tests/run --part slow --part postgres --part programs --numprocesses 3 $(BY_FILE)
 
+.PHONY: fuzz-parsers fuzz-tests
+fuzz: fuzz-parsers $(if $(TARGET),,fuzz-tests)
+
+# Coverage-guided: every module of tests/fuzz/targets, or only those in TARGET.
+FUZZ_SECONDS ?= 600
+fuzz-parsers: .venv/installed-dev build/atheris native
+	PYTHONPATH=$(CURDIR)/build/atheris $(BIN)/python -m tests.fuzz --seconds $(FUZZ_SECONDS) $(TARGET)
+
+build/atheris: tests/fuzz/requirements.txt | .venv/bin/python
+	rm -rf $@
+	$(PIP) install --no-deps --target $@ -r $<
+
 # Inputs that no run has drawn before; what they find names the seed that finds it again.
-fuzz: .venv/installed-dev
+fuzz-tests: .venv/installed-dev
 	$(PYTEST) --hypothesis-profile=wandering --numprocesses auto --maxprocesses 4 --dist loadfile \
 		$$(grep -rlE 'hypothesis|random.Random' tests --include='test_*.py' | grep -vE 'tests/(e2e|interop|bench|faults)/')
 
