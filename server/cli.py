@@ -185,6 +185,11 @@ def parser(argv: Sequence[str] = ()) -> argparse.ArgumentParser:
         action="store_true",
         help="như mỗi đêm: vào CHIBO_BACKUP_DIR, khôi phục thử, bỏ bớt bản cũ",
     )
+    where.add_argument(
+        "--interim",
+        action="store_true",
+        help="như mỗi giờ: vào CHIBO_BACKUP_DIR, chỉ đọc lại phần mới",
+    )
     backup_command.add_argument("--with-keys", type=Path, metavar="TỆP_MẬT_KHẨU")
     restore_command = add("restore", restore, "khôi phục từ bản sao lưu vào thư mục trống")
     restore_command.add_argument("file", type=Path)
@@ -471,8 +476,8 @@ def backup(options: argparse.Namespace) -> int:
     from server.ops.backup.scheduled import back_up, record_manual_backup
 
     config, now = settings(at_work=False), datetime.now(UTC)
-    if options.scheduled:
-        print(back_up(config, now))
+    if options.scheduled or options.interim:
+        print(back_up(config, now, options.interim))
     else:
         print(make_backup(config, options.file, options.with_keys))
         record_manual_backup(config, now)

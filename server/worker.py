@@ -39,7 +39,7 @@ from server.notebook.rehearsal.lifetime import end_and_remove_rehearsals
 from server.notebook.review.assessments import erase_old_assessments
 from server.notebook.roster.reminders import remind_of_probations
 from server.ops.backup.restored_copy import require_original
-from server.ops.backup.schedule import back_up_when_due
+from server.ops.backup.schedule import CONTENT_TABLES, back_up_when_due, note_change
 from server.ops.condition import HealthStatus
 from server.ops.monitoring.monitor import Monitor
 from server.ops.onboarding.job import handle_next_list
@@ -134,6 +134,7 @@ class Worker:
             Job("fixity_checks", partial(run_due_fixity_checks, services), [CHECK_REQUESTED_KEY]),
             Job("disposals", partial(dispose_due, services, client), ["disposal"]),
             Job("backup", partial(back_up_when_due, services), [], 60),
+            Job("backup_changes", partial(note_change, services), CONTENT_TABLES, 30 * 86400, 30),
             Job("rehearsals", partial(end_and_remove_rehearsals, services), ["session"], 300, 5),
             Job("abandoned_boxes", partial(erase_abandoned_parts, services), ["followed"], 600, 10),
             Job("stale_chunks", partial(drop_stale_chunks, services), [], 3600),

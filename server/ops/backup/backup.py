@@ -13,7 +13,7 @@ import json
 import os
 import shutil
 import tarfile
-from collections.abc import Iterator
+from collections.abc import Iterator, Mapping
 from contextlib import closing, suppress
 from datetime import UTC, datetime
 from pathlib import Path
@@ -140,20 +140,31 @@ def _mark(config: Config, made_at: datetime, begun_at: datetime) -> None:
         database.write_blocking(restores.record_own, restore, config.installation_kind == "cell")
 
 
-def check_backup(source: Path, passphrase_file: Path | None, data_dir: Path) -> None:
-    """Restores the database into scratch space and reads all else. Raises BackupFailed."""
+def check_backup(
+    source: Path,
+    passphrase_file: Path | None,
+    data_dir: Path,
+    checked: Mapping[str, str] | None = None,
+) -> None:
+    """Restores the database into scratch space and reads all else. Raises BackupFailed.
+
+    With `checked`, an earlier backup's listing, it only compares the hashes of what differs.
+    """
     with open_archive(source) as archive, scratch_folder(data_dir) as work:
         for name, digest in archive.listed.items():
+            in_tar = name.startswith("database/") or name == KEYS
+            if checked and checked.get(name) == digest and not in_tar:
+                continue
             path = work / Path(name).name
             with archive.file(name) as file:
-                aside = name.startswith("database/") or name == KEYS
+                aside = in_tar and checked is None
                 found = write_file(path, file) if aside else file_sha256(file)
             if found != digest:
                 archive.forget(name)  # the next backup copies it anew
             require_digest(name, found, digest)
-            if name.startswith("database/"):
+            if aside and name != KEYS:
                 check_database_copy(path)
-            elif name == KEYS and passphrase_file:
+            elif aside and passphrase_file:
                 decrypt_keys(path.read_bytes(), passphrase_file)
 
 

@@ -6,6 +6,7 @@ import signal
 from collections.abc import Iterable
 from contextlib import suppress
 from datetime import datetime, time, timedelta
+from typing import Literal
 
 import structlog
 
@@ -13,16 +14,27 @@ from server.base.child_processes import background_child
 from server.base.times import VIETNAM
 from server.ops.condition import BackupStatus
 from server.ops.supervisor import CHIBO
-from server.store import key_values
+from server.store import changes, key_values
 from server.store.core import CoreServices
 from server.store.database import Connection
 from server.store.meeting import sessions
+from server.store.tables.main import metadata
 
 RETRY_AFTER = timedelta(hours=1)  # after one that failed
 WEEKS, MONTHS = 5, 12
 BACKUP_TIMEOUT = timedelta(
     hours=12
 )  # a backup reads a lot of the disk that a running session writes to
+INTERIM_EVERY = timedelta(hours=1)
+INTERIM_GAP = timedelta(minutes=15)  # sessions that close within it share a backup
+AFTER_CLOSE = timedelta(minutes=2)  # for the recording to end and the report to be sealed
+CHANGED, INTERIM = "changed", "interim_backup"  # keys, of which only the time matters
+# An idle server writes these too, when it polls its peers or checks its archive.
+_HOUSEKEEPING = {
+    *("outbox", "peer_backoff", "peer_health"),
+    *("stored_file", "archive_check", "verdict_summary"),
+}
+CONTENT_TABLES = sorted(metadata.tables.keys() - _HOUSEKEEPING - changes.UNPUBLISHED)
 log = structlog.get_logger()
 
 
@@ -38,6 +50,15 @@ def due(now: datetime, at: time, last: BackupStatus | None) -> bool:
     if planned > now:
         planned -= timedelta(days=1)
     return last.tried_at < planned or (bool(last.problem) and now - last.tried_at >= RETRY_AFTER)
+
+
+def interim_due(
+    now: datetime, last: datetime, changed_at: datetime | None, closed_at: datetime | None
+) -> bool:
+    """Hourly after a change, and sooner after a close. `last` is when the last backup began."""
+    if closed_at and last < closed_at + AFTER_CLOSE <= now and now - last >= INTERIM_GAP:
+        return True
+    return changed_at is not None and changed_at > last and now - last >= INTERIM_EVERY
 
 
 def backups_to_keep(made: Iterable[datetime], days: int) -> set[datetime]:
@@ -76,6 +97,42 @@ def record_outcome(conn: Connection, problem: str, now: datetime) -> None:
     key_values.put(conn, "backup", fields, now)
 
 
+def record_interim(conn: Connection, problem: str, now: datetime) -> None:
+    """A failure raises the alarm, which only the full backup that is then due can end."""
+    key_values.put(conn, INTERIM, {}, now)
+    if problem:
+        record_outcome(conn, problem, backup_status(conn).tried_at or now)
+
+
+async def note_change(services: CoreServices) -> None:
+    """The job that `CONTENT_TABLES` wake. It also runs at each start of the worker."""
+    if services.config.upkeep.backup_dir is not None:
+        await services.database.write(key_values.put, CHANGED, {}, services.clock())
+
+
+def _time_of(conn: Connection, key: str) -> datetime | None:
+    stored = key_values.get(conn, key)
+    return stored[1] if stored else None
+
+
+def _last_attempts(conn: Connection) -> list[datetime]:
+    return [at for at in (backup_status(conn).tried_at, _time_of(conn, INTERIM)) if at]
+
+
+def due_backup(conn: Connection, now: datetime, at: time) -> Literal["scheduled", "interim", ""]:
+    """While any session runs, the close of another adds no backup to the hourly one."""
+    status, running = backup_status(conn), sessions.running(conn)
+    waited = now - BACKUP_TIMEOUT
+    # `due` would take an attempt after `waited` for one by a clock that was ahead.
+    tried_lately = status.tried_at is not None and waited < status.tried_at <= now
+    overdue = due(waited, at, status) and not tried_lately
+    if due(now, at, status) and (overdue or not running):
+        return "scheduled"
+    last = max((tried for tried in _last_attempts(conn) if tried <= now), default=now)
+    closed_at = None if running else sessions.last_close(conn, now - AFTER_CLOSE)
+    return "interim" if interim_due(now, last, _time_of(conn, CHANGED), closed_at) else ""
+
+
 async def back_up_when_due(services: CoreServices) -> None:
     """Runs a backup that is due in a child process.
 
@@ -84,13 +141,11 @@ async def back_up_when_due(services: CoreServices) -> None:
     if services.config.upkeep.backup_dir is None:
         return
     now, at = services.clock(), services.config.upkeep.backup_at
-    last = await services.database.read(backup_status)
-    if not due(now, at, last):
+    if not (kind := await services.database.read(due_backup, now, at)):
         return
-    if await services.database.read(sessions.running) and not due(now - BACKUP_TIMEOUT, at, last):
-        return
+    attempts = await services.database.read(_last_attempts)
     process = await asyncio.create_subprocess_exec(
-        *(*CHIBO, "backup", "--scheduled"),
+        *(*CHIBO, "backup", f"--{kind}"),
         stdin=asyncio.subprocess.DEVNULL,
         stdout=asyncio.subprocess.PIPE,
         stderr=asyncio.subprocess.STDOUT,
@@ -105,8 +160,9 @@ async def back_up_when_due(services: CoreServices) -> None:
             await process.wait()
     if process.returncode:
         log.error("backup_failed", reason=output)
-        if (await services.database.read(backup_status)).tried_at == last.tried_at:
+        if await services.database.read(_last_attempts) == attempts:
             problem = output or f"exit status {process.returncode}"  # it could not say so itself
-            await services.database.write(record_outcome, problem[-300:], now)
+            record = record_interim if kind == "interim" else record_outcome
+            await services.database.write(record, problem[-300:], now)
     else:
         log.info("backed_up", result=output)

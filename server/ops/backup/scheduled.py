@@ -1,4 +1,7 @@
-"""Scheduled backups: creates one, verifies it by a test restore, prunes old ones."""
+"""Scheduled backups: creates one, verifies it by a test restore, prunes old ones.
+
+Interim backups, between the nightly ones, share their pool and read back only what is new.
+"""
 
 import fcntl
 import fnmatch
@@ -17,17 +20,18 @@ from server.config import Config
 from server.ops.backup.backup import check_backup, copied_folders, files, make_backup
 from server.ops.backup.pool import BackupPool
 from server.ops.backup.reader import BackupFailed, BackupUnreadable, read_listing
-from server.ops.backup.schedule import backups_to_keep, record_outcome
+from server.ops.backup.schedule import backups_to_keep, record_interim, record_outcome
 from server.store.accounts import accounts
 from server.store.archive import stored_files
 from server.store.database import Connection, Database
 from server.store.schema import current, head
 
 STAMPS = ("%Y%m%d-%H%M", "%Y%m%d-%H%M%S")  # the second for another one in the same minute
+INTERIM_KEPT = 3
 SPARE = 1024**3  # bytes that a backup leaves free on its disk
 
 
-def back_up(config: Config, now: datetime) -> str:
+def back_up(config: Config, now: datetime, interim: bool = False) -> str:
     """What was done, as a sentence. Raises BackupFailed, which the alarms then report."""
     if config.upkeep.backup_dir is None:
         raise BackupFailed(say("backup.no_folder"))
@@ -35,13 +39,15 @@ def back_up(config: Config, now: datetime) -> str:
         row = database.write_blocking(accounts.installation_row)
         if row is None:
             raise BackupFailed(say("backup.empty"))
+        series = _Series(config, database, config.upkeep.backup_dir, str(row.id))
+        record = record_interim if interim else record_outcome
         try:
-            message = _Series(config, database, config.upkeep.backup_dir, str(row.id)).add(now)
+            message = series.add_interim(now) if interim else series.add(now)
         except (BackupFailed, OSError, tarfile.TarError) as error:
             why = explain_error(error) or str(error)
-            database.write_blocking(record_outcome, why, now)
+            database.write_blocking(record, why, now)
             raise BackupFailed(why) from error
-        database.write_blocking(record_outcome, "", now)
+        database.write_blocking(record, "", now)
         return message
 
 
@@ -72,37 +78,62 @@ class _Series:
     def __init__(self, config: Config, database: Database, folder: Path, installation: str) -> None:
         self.config, self.database, self.folder = config, database, folder
         self.name = f"chibo-{installation[:6]}"
+        self.interim_name = f"{self.name}-interim"
 
     def add(self, now: datetime) -> str:
-        config, passphrase = self.config, self.config.upkeep.backup_passphrase_file
-        self.folder.mkdir(parents=True, exist_ok=True, mode=0o700)
-        for left in self.folder.glob(f".{self.name}-*.part"):
-            left.unlink()
         earlier, unreadable = self._earlier()
-        pool = BackupPool(
-            self.folder / f"{self.name}-files", read_listing(earlier[-1]) if earlier else None
-        )
-        pool.folder.mkdir(exist_ok=True, mode=0o700)
-        self._require_room(pool)
-        first, second = (f"{self.name}-{now.astimezone(VIETNAM):{one}}.tar" for one in STAMPS)
-        target = self.folder / (second if (self.folder / first).exists() else first)
-        message = make_backup(config, target, passphrase, pool)
-        try:
-            check_backup(target, passphrase, config.data_dir)
-        except BaseException:
-            target.unlink()
-            raise
+        pool = self._pool(self._newest_listing())
+        target, message = self._write(self.name, now, pool)
         if unreadable:  # reported once, last: a bad old backup must not prevent a new one
             aside = [path.replace(path.with_suffix(".damaged")).name for path in unreadable]
             raise BackupFailed(say("backup.old_damaged", files=", ".join(aside)))
         self._require_folders(target, earlier)
+        for path in self.made(self.interim_name).values():
+            path.unlink()
         return f"{message} {say('backup.checked', left=self._thin(pool, now))}"
 
-    def made(self) -> dict[datetime, Path]:
-        """Under any other name than we gave it, a file is the operator's."""
-        found = {}
-        for path in self.folder.glob(f"{self.name}-*-*.tar"):
-            stamp = path.stem.removeprefix(f"{self.name}-")
+    def add_interim(self, now: datetime) -> str:
+        """Leaves the pool and the nightly backups for the night to prune."""
+        earlier, known = self.made(self.interim_name), self._newest_listing()
+        _, message = self._write(self.interim_name, now, self._pool(known), known)
+        for time in sorted(earlier)[: 1 - INTERIM_KEPT]:
+            earlier[time].unlink()
+        return message
+
+    def _pool(self, known: dict[str, str]) -> BackupPool:
+        self.folder.mkdir(parents=True, exist_ok=True, mode=0o700)
+        pool = BackupPool(self.folder / f"{self.name}-files", known)
+        pool.folder.mkdir(exist_ok=True, mode=0o700)
+        return pool
+
+    def _newest_listing(self) -> dict[str, str]:
+        for _, path in sorted((self.made() | self.made(self.interim_name)).items(), reverse=True):
+            with suppress(BackupUnreadable, OSError):
+                return read_listing(path)
+        return {}
+
+    def _write(
+        self, name: str, now: datetime, pool: BackupPool, checked: dict[str, str] | None = None
+    ) -> tuple[Path, str]:
+        config, passphrase = self.config, self.config.upkeep.backup_passphrase_file
+        for left in self.folder.glob(f".{self.name}-*.part"):
+            left.unlink()
+        self._require_room(pool)
+        first, second = (f"{name}-{now.astimezone(VIETNAM):{one}}.tar" for one in STAMPS)
+        target = self.folder / (second if (self.folder / first).exists() else first)
+        message = make_backup(config, target, passphrase, pool)
+        try:
+            check_backup(target, passphrase, config.data_dir, checked)
+        except BaseException:
+            target.unlink()
+            raise
+        return target, message
+
+    def made(self, name: str = "") -> dict[datetime, Path]:
+        """By default the nightly ones. Under a name that we did not give, it is the operator's."""
+        found, name = {}, name or self.name
+        for path in self.folder.glob(f"{name}-*-*.tar"):
+            stamp = path.stem.removeprefix(f"{name}-")
             form = STAMPS[len(stamp) > len("20261203-0230")]
             with suppress(ValueError):
                 found[datetime.strptime(stamp, form).replace(tzinfo=VIETNAM)] = path
@@ -146,8 +177,10 @@ class _Series:
             last.unlink()
 
     def _require_room(self, pool: BackupPool) -> None:
-        new = (path for name, path in files(self.config) if not pool.unchanged_digest(name, path))
-        needed = sum(path.stat().st_size for path in new) + SPARE
+        needed = SPARE
+        for name, path in files(self.config):
+            with suppress(FileNotFoundError):  # a running recorder renames its parts
+                needed += 0 if pool.unchanged_digest(name, path) else path.stat().st_size
         if (free := shutil.disk_usage(self.folder).free) < needed:
             raise BackupFailed(
                 say("backup.no_room", needed=format_size(needed), free=format_size(free))

@@ -66,6 +66,11 @@ def running(conn: Connection) -> list[str]:
     return list(conn.execute(select(session.c.id).where(session.c.stage.in_(GOING_ON))).scalars())
 
 
+def last_close(conn: Connection, until: datetime) -> datetime | None:
+    query = select(session.c.closed_at).where(session.c.closed_at <= until)
+    return conn.scalar(query.order_by(session.c.closed_at.desc()).limit(1))
+
+
 def to_record(conn: Connection) -> list[str]:
     """Those of them that are not held in one room."""
     query = select(session.c.id).where(session.c.stage.in_(GOING_ON), session.c.mode != ONE_ROOM)

@@ -9,7 +9,7 @@ from dataclasses import replace
 from pathlib import Path
 
 import pytest
-from sqlalchemy import text
+from sqlalchemy import select, text
 
 from server.base.keys import KeysUnusable, create_key_files, new_id
 from server.base.times import VIETNAM
@@ -17,26 +17,32 @@ from server.cli import main
 from server.config import Config
 from server.documents.reports.bundle import LOG, unpack_report
 from server.federation.cell.attachments import may_forward
-from server.ops.backup.backup import restore_backup
+from server.ops.backup.backup import files, restore_backup
 from server.ops.backup.reader import BackupFailed
 from server.ops.backup.restored_copy import StillACopy, take_over
 from server.ops.backup.schedule import (
+    CHANGED,
     back_up_when_due,
     backup_status,
     backups_to_keep,
     due,
+    due_backup,
+    note_change,
+    record_interim,
     record_outcome,
 )
 from server.ops.backup.scheduled import back_up
 from server.ops.condition import BackupStatus
 from server.ops.launch import with_secrets
 from server.oversight.verdict.documents import check_documents_against_log
-from server.store import schema
+from server.store import key_values, schema
 from server.store.archive import stored_files
 from server.store.composition import build_core
-from server.store.database import Database
+from server.store.database import Connection, Database
 from server.store.federation import attachments, peers
+from server.store.meeting.sessions import GOING_ON
 from server.store.ops.integrity import check_integrity
+from server.store.tables.main import session
 from server.verify.chain import read_log
 from server.verify.findings import Findings
 from tests.server.ops.installed import installation
@@ -184,6 +190,90 @@ async def test_the_worker_backs_up_when_it_is_due_and_then_rests(
     services.database.close()
     assert len(list((tmp_path / "one/backups").glob("*.tar"))) == 1
     assert outcome(config).problem == ""
+
+
+async def test_the_worker_copies_a_changed_database_after_an_hour_and_an_idle_one_never(
+    config: Config, tmp_path: Path, monkeypatch: pytest.MonkeyPatch
+) -> None:
+    folder, now = tmp_path / "one/backups", dt.datetime.now(dt.UTC)
+    monkeypatch.setenv("CHIBO_DATA", str(config.data_dir))
+    monkeypatch.setenv("CHIBO_BACKUP_DIR", str(folder))
+    upkeep = replace(config.upkeep, backup_at=(now + DAY / 2).astimezone(VIETNAM).time())
+    services = build_core(replace(config, upkeep=upkeep))
+    with closing(services.database):
+        await services.database.write(record_outcome, "", now - DAY / 12)
+        await back_up_when_due(services)
+        assert not folder.exists()
+        for _ in range(2):
+            await note_change(services)
+            await back_up_when_due(services)
+    assert ["interim" in path.name for path in folder.glob("*.tar")] == [True]
+
+
+@pytest.mark.parametrize(
+    ("overlapping", "minutes"), [(True, [0, 58, 73]), (False, [0, 15, 30, 45, 60])]
+)
+def test_24_closes_in_an_hour_share_a_few_interim_backups(
+    config: Config, overlapping: bool, minutes: list[int]
+) -> None:
+    closes = {round(n * 2.5) for n in range(24)}
+
+    def evening(conn: Connection) -> dict[int, str]:
+        made = {}
+        record_outcome(conn, "", NIGHT)
+        conn.execute(session.update().values(stage="closed", closed_at=None))
+        held = session.update().filter_by(id=HELD)
+        for minute in range(300):
+            now = NIGHT + DAY / 2 + dt.timedelta(minutes=minute)
+            if minute in closes:
+                stage = GOING_ON[0] if overlapping and minute < max(closes) else "closed"
+                conn.execute(held.values(stage=stage))
+                closed = {"cell_id": conn.scalar(select(session.c.cell_id)), "stage": "closed"}
+                times = dict.fromkeys(("starts_at", "created_at", "closed_at"), now)
+                conn.execute(session.insert().values(id=new_id(), mode="online", **closed, **times))
+                key_values.put(conn, CHANGED, {}, now)
+            if kind := due_backup(conn, now, NIGHT.time()):
+                made[minute] = kind
+                record_interim(conn, "", now)
+        return made
+
+    with closing(Database(config.database_url)) as database:
+        assert database.write_blocking(evening) == dict.fromkeys(minutes, "interim")
+
+
+def test_interim_backups_restore_whole_and_give_way_to_the_next_night(
+    config: Config, tmp_path: Path
+) -> None:
+    folder, new = tmp_path / "one/backups", installation(tmp_path / "two")
+    back_up(config, NIGHT)
+    for hour in range(1, 6):
+        (config.recording_dir / "later").write_text("x" * hour)
+        back_up(config, NIGHT + hour * DAY / 24, interim=True)
+    made = sorted(folder.glob("*.tar"))
+    assert [path.stem[-4:] for path in made] == ["0230", "0530", "0630", "0730"]
+    restore_backup(new, made[-1], None)
+    before, after = ({name: path.read_bytes() for name, path in files(at)} for at in (config, new))
+    assert before == after
+    back_up(config, NIGHT + DAY)
+    assert [path.stem[-4:] for path in folder.glob("*.tar")] == ["0230", "0230"]
+
+
+def test_an_interim_backup_leaves_old_files_and_the_end_of_an_alarm_to_the_night(
+    config: Config, tmp_path: Path
+) -> None:
+    back_up(config, NIGHT)
+    pooled = max((tmp_path / "one/backups").glob("*-files/*/*"), key=os.path.getsize)
+    seen = pooled.stat()
+    pooled.write_bytes(bytes(seen.st_size))
+    os.utime(pooled, ns=(seen.st_atime_ns, seen.st_mtime_ns))
+    (config.recording_dir / "link").symlink_to(tmp_path / "unmounted")
+    with pytest.raises(BackupFailed):
+        back_up(config, NIGHT + DAY / 4, interim=True)
+    (config.recording_dir / "link").unlink()
+    back_up(config, NIGHT + DAY / 2, interim=True)
+    assert outcome(config).problem
+    with pytest.raises(BackupFailed, match="đã bị thay đổi"):
+        back_up(config, NIGHT + DAY)
 
 
 def test_two_in_one_minute_are_no_fault_and_the_later_one_stays(
