@@ -8,6 +8,7 @@ from unittest.mock import patch
 
 from server.ops.backup import backup
 from server.ops.backup.restored_copy import take_over
+from server.store.tables.main import sign_in
 from tests.support.installations import Installation
 
 BEFORE_THE_SESSION = timedelta(hours=2)  # the meetings of these tests began an hour ago
@@ -39,3 +40,9 @@ async def restored(site: Installation, source: Path) -> str:
     said = take_over(config, datetime.now(UTC))
     await site.start()
     return said
+
+
+async def signed_in_again(site: Installation) -> None:
+    """Revives the cookies that `take-over` ended, for test people who have no password."""
+    revive = sign_in.update().values(revoked_at=None)
+    await site.services.database.write(lambda conn: conn.execute(revive))

@@ -29,7 +29,7 @@ from server.store.tables.main import installation
 from tests.support.installations import Installation, introduce
 from tests.support.live_session import SESSION, enter, recorder
 from tests.support.meeting import convened
-from tests.support.restoring import backed_up, restored
+from tests.support.restoring import backed_up, restored, signed_in_again
 from voting.belenios import Marks
 
 ALLOWED = {
@@ -110,6 +110,7 @@ class VotingCell:
         """Without `backup`, from one of this moment."""
         await self._recording.aclose()
         await restored(site, backup or await backed_up(site, timedelta()))
+        await signed_in_again(site)
         _record(self.cell, self._recording)
 
     async def status(self) -> dict[str, Any]:

@@ -22,6 +22,7 @@ from server.store.documents import register
 from server.store.federation import restores
 from server.store.installation_keys import require_keys
 from server.store.meeting import sessions
+from server.store.ops import credentials
 from server.store.schema import require_current
 
 
@@ -71,12 +72,14 @@ def _take_over(conn: Connection, config: Config, now: datetime) -> str:
     require_keys(conn, config)
     key_values.forget(conn, "copy")
     people.write_audit(conn, now, None, "copy.take_over", "")
-    message = say("copy.taken_over", command=start_command())
-    if config.installation_kind != "cell":
-        notices.tell_officers(conn, now, copy[1])
+    credentials.end_outstanding(conn, now)
+    # A copy that was restored before 0.3.0 has recorded only when its backup ended.
+    backup_at = own[-1].backup_at if (own := restores.own(conn)) else copy[1]
+    lines = [say("copy.signed_out", made=hour_vi(backup_at))]
+    lines.append(notices.send_checklist(conn, now, backup_at, config.installation_kind == "cell"))
+    if titles := sessions.due(conn, now):
+        lines.append(say("copy.held_meanwhile", titles="; ".join(titles)))
     if restores.numbers_wait(conn):
         notices.tell_waiting(conn, now, "asking")
-        message = f"{say('recovery.asking')}\n{message}"
-    if titles := sessions.due(conn, now):
-        return f"{say('copy.held_meanwhile', titles='; '.join(titles))}\n{message}"
-    return message
+        lines.append(say("recovery.asking"))
+    return "\n".join([*lines, say("copy.taken_over", command=start_command())])

@@ -39,10 +39,15 @@ def _replace(conn: Connection, now: datetime, sentences: Sequence[str], people: 
     accounts.replace_notices(conn, CODE, sorted(people), params, now)
 
 
-def tell_officers(conn: Connection, now: datetime, backup_at: datetime) -> None:
-    """What members told the committee since its backup is at no cell, and does not come back."""
-    officers, params = sorted(assignments.officers(conn)), {"backup": hour_vi(backup_at)}
-    accounts.replace_notices(conn, "committee_restored", officers, params, now)
+def send_checklist(conn: Connection, now: datetime, backup_at: datetime, is_cell: bool) -> str:
+    """Tells those in charge what no other installation can give back. Returns the checklist."""
+    people = {*accounts.administrator_ids(conn), *assignments.officers(conn)}
+    for cell_id in register.cell_ids(conn):
+        people.update(accounts.leaders_of(conn, cell_id))
+    code = "cell_restored" if is_cell else "committee_restored"
+    params = {"backup": hour_vi(backup_at)}
+    accounts.replace_notices(conn, code, sorted(people), params, now)
+    return say(f"notice.{code}", **params)
 
 
 def tell_waiting(

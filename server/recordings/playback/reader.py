@@ -18,7 +18,7 @@ from server.recordings.keys import session_keys
 from server.recordings.storage import segments as storage_segments
 from server.recordings.storage.disk import load_manifest_index, recording_directory
 from server.store.core import CoreServices
-from server.store.federation import peers
+from server.store.federation import peers, restores
 from server.verify.recordings import decrypted_name
 from server.verify.supplement import is_late
 
@@ -45,9 +45,14 @@ async def open_recording(services: CoreServices, session_id: str) -> RecordingRe
     """Asks for no permission. Raises NotFound, or Conflict for one that was destroyed."""
     await session_keys.require_not_destroyed(services, session_id)
     if session_keys.is_cell(services):
-        listed = await asyncio.to_thread(
-            load_manifest_index, recording_directory(services, session_id)
-        )
+        try:
+            listed = await asyncio.to_thread(
+                load_manifest_index, recording_directory(services, session_id)
+            )
+        except NotFound as missing:
+            if await services.database.read(restores.is_recording_lost, session_id):
+                missing.with_message("recording_lost")
+            raise
         return RecordingReader(
             listed.timeline,
             listed.records,

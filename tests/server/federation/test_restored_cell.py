@@ -37,7 +37,7 @@ from tests.support.installations import (
     signed_post,
 )
 from tests.support.reported import get_verdict, sentences
-from tests.support.restoring import backed_up, restored
+from tests.support.restoring import backed_up, restored, signed_in_again
 from tests.support.witness import say, told
 from voting.signing import PrivateKey
 
@@ -166,6 +166,7 @@ async def test_a_session_that_ran_at_the_backup_comes_back_with_its_documents(pa
     ok(await say(cell, committee, told(meeting, 0)))  # also the entries after the sealed ones
 
     await restored(cell, backup)
+    await signed_in_again(cell)
     assert "chờ lấy số" in await chair.notices()
     log = cell.services.session.log  # the restored server writes on, and keeps that in memory
     await log.append(SESSION, e.SYSTEM, None, datetime.now(UTC), lambda *_: [e.Disconnected("p04")])
@@ -178,6 +179,8 @@ async def test_a_session_that_ran_at_the_backup_comes_back_with_its_documents(pa
     assert [(await chair("GET", path)).content for path in paths] == before
     assert ok(await member("GET", f"/api/sessions/{SESSION}"))["stage"] == "closed"
     assert list(await member.documents()) == ["notice"]
+    gone = (await chair("GET", f"/api/sessions/{SESSION}/recording")).json()
+    assert (gone["code"], "đã mất" in gone["message"]) == ("no_recording", True)
     assert (await next_number(cell), await next_number(cell, "notice")) == (2, 2)
     check = SessionFixityCheck(cell.services, SESSION)
     await check.run()
@@ -192,6 +195,7 @@ async def test_a_session_that_ran_at_the_backup_comes_back_with_its_documents(pa
     assert "khác với mã" not in sentences(verdict, "broken")
 
     await restored(cell, backup)  # and once more, now with two versions
+    await signed_in_again(cell)
     await send_once(cell.services, "restore")
     await prepare(cell)
     assert [one.event.number for one in await cell.events("report-received")] == [
@@ -217,6 +221,7 @@ async def test_a_report_that_we_did_not_seal_is_not_taken_back(pair: Pair):
     other = replace(package, files=package.files | {"minutes.html": b"other minutes"})
     await committee.services.blobs.put(row.blob, pack_report(other, key.public.spki))
     await restored(cell, backup)
+    await signed_in_again(cell)
     await send_once(cell.services, "restore")
     assert "Chưa lấy lại được đầy đủ: Sinh hoạt thường kỳ" in await chair.notices()
     assert await cell.events("closed") == []
@@ -231,6 +236,7 @@ async def test_an_older_committee_lets_numbers_wait_until_some_are_skipped(pair:
     monkeypatch.setattr(app, "ROUTES", [one for one in ROUTES if "restores" not in one.path])
     await committee.start()
     await restored(cell, backup)
+    await signed_in_again(cell)
     await send_once(cell.services, "restore")
     assert await next_number(cell) == 1  # it holds nothing that the backup lacks
 
@@ -238,6 +244,7 @@ async def test_an_older_committee_lets_numbers_wait_until_some_are_skipped(pair:
     data = pack_report(build_signed_report(SESSION, closed(cell).entries, key), key.public.spki)
     ok(await signed_post(cell, committee, "/api/peer/reports", data))
     await restored(cell, backup)
+    await signed_in_again(cell)
     await send_once(cell.services, "restore")
     assert "phiên bản cũ" in await chair.notices()
     with pytest.raises(Conflict):

@@ -22,7 +22,7 @@ from tests.support.installations import (
     send_once,
 )
 from tests.support.reported import delivered
-from tests.support.restoring import backed_up, restored
+from tests.support.restoring import backed_up, restored, signed_in_again
 
 DOSSIER = f"/api/officer/sessions/{SESSION}"
 
@@ -111,6 +111,7 @@ async def test_the_cell_holds_the_head_of_the_access_log(pair: Pair):
         ok(await officer.get(DOSSIER))
         await send_once(cell.services, "access_heads")
         await restored(committee, backup)
+        await signed_in_again(committee)
         await send_once(cell.services, "access_heads")
         assert await own_grounds(officer) == {"own_restore": "info"}
 

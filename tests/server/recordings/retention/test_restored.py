@@ -13,7 +13,7 @@ from tests.server.recordings.retention.destruction import (
 )
 from tests.support.handover import handed_over
 from tests.support.installations import Pair, send_once
-from tests.support.restoring import backed_up, restored
+from tests.support.restoring import backed_up, restored, signed_in_again
 from tests.support.retention import LEADER, escort_of, holding, leader, reported
 
 
@@ -33,6 +33,7 @@ async def test_a_destroyed_recording_that_a_restore_brings_back_is_destroyed_aga
         assert holding(cell, SEALED) == []
 
         await restored(cell, backup)
+        await signed_in_again(cell)
         assert holding(cell, SEALED) != []
         await send_once(cell.services, "restore")
         async with escort_of(cell) as escort:

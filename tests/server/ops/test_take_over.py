@@ -1,0 +1,62 @@
+"""`chibo take-over` ends every credential that may have been used up since the backup."""
+
+import re
+from datetime import UTC, datetime
+
+import pytest
+
+from server.base.times import hour_vi
+from server.ops.backup.restored_copy import mark_copy, take_over
+from server.store.ops.credentials import ending_statements
+from server.store.tables.main import metadata
+from tests.support.site import PASSWORD
+from tests.support.village import ADMINISTRATOR, MEMBER, SECRETARY, Village, village
+
+__all__ = ["village"]
+
+CREDENTIAL = re.compile(
+    r"token|secret$|password|credential|(code|subject|key)_hash|spki|_key$|sign_in"
+    r"|^(expires|used|revoked|ended)_at|(link|code|card|invitation|device)$"
+)
+ENDED = {statement.table.name for statement in ending_statements(datetime.now(UTC))}
+# People need these to come in again. The other installation keeps their revocations.
+LASTING = {
+    *("account", "passkey", "recovery_code", "outside_identity"),
+    *("role", "reading_grant", "member_device", "peer"),
+}
+OPENS_NOTHING = {
+    *("device_key", "signing_key", "rehearsal_device"),  # of use only within a sign-in
+    *("dispatch", "former_key", "key_directory", "committee_box"),  # keys that verify the past
+    "box_secret",  # in no backup
+    *("body", "body_link", "cell", "notice", "confirmation", "job_lease", "presence"),
+}
+
+
+def test_every_table_that_may_hold_a_credential_is_ended_or_kept_on_purpose() -> None:
+    suspects = {
+        name
+        for name, table in metadata.tables.items()
+        if any(map(CREDENTIAL.search, [name, *table.c.keys()]))
+    }
+    assert suspects - ENDED == LASTING | OPENS_NOTHING
+
+
+@pytest.mark.parametrize("phone", [SECRETARY, ADMINISTRATOR])
+async def test_cookies_and_links_end_and_leaders_get_a_checklist(village: Village, phone: str):
+    leader, invite = await village.signed_in(phone), f"/api/members/{village.members[MEMBER]}"
+
+    async def use(invitation: dict[str, str]) -> int:
+        body = {"token": invitation["link"].partition("#")[2], "new_password": PASSWORD}
+        return (await village.browser()("POST", "/api/one-time-link", body)).status_code
+
+    old, backup_at = await leader.ok("POST", f"{invite}/invitation"), village.clock()
+    await village.services.database.write(mark_copy, backup_at)
+    village.clock.forward(minutes=5)
+    assert hour_vi(backup_at) in take_over(village.config, village.clock())
+    assert (await leader("GET", "/api/me")).status_code == 401
+    assert await use(old) == 400
+
+    leader = await village.signed_in(phone)
+    take_over(village.config, village.clock())  # a repeated command signs nobody out
+    assert "Nhập lại đảng phí" in (await leader("GET", "/api/me/notices")).text
+    assert await use(await leader.ok("POST", f"{invite}/invitation")) == 200
