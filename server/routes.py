@@ -258,6 +258,7 @@ ROUTES: list[Route] = [
     Route("POST", "/api/cells/{cell_id}/members", p.MemberBody, p.Member, Who.CELL_KEEPER, people.create_member),
     Route("POST", "/api/cells/{cell_id}/members/effects", member_effects.MemberChange, member_effects.MemberEffects, Who.CELL_KEEPER, member_effects.preview_effects),
     Route("PUT", "/api/members/{member_id}", p.MemberBody, p.Member, Who.KEEPER_OF_MEMBER, people.change_member),
+    Route("POST", "/api/members/{member_id}/account-request", None, p.Member, Who.KEEPER_OF_MEMBER, people.request_account),
     Route("DELETE", "/api/members/{member_id}", None, Done, Who.KEEPER_OF_MEMBER, people.delete_member),
     Route("PUT", "/api/members/{member_id}/roles", p.RolesBody, p.Member, Who.ADMINISTRATOR_OF_MEMBER_STEPPED_UP, people.change_roles),
     Route("POST", "/api/cells/{cell_id}/members/csv/preview", p.CsvBody, p.CsvPreview, Who.CELL_KEEPER, people.preview_csv, max_body=8 * 1024 * 1024, rate=PREVIEW_RATE),

@@ -145,25 +145,10 @@ async def leader_of_member(
     return principal
 
 
-async def secretary_of_member(
-    s: CoreServices, path: Path, principal: Principal, now: datetime
-) -> Principal:
-    principal = await leader_of_member(s, path, principal, now)
-    if not await s.database.read(permissions.cell_manages_account, path["member_id"]):
-        raise Forbidden("account_elsewhere")
-    return principal
-
-
 async def keeper_of_member(
     s: CoreServices, path: Path, principal: Principal, now: datetime
 ) -> Principal:
     return await _or_administrator(leader_of_member, s, path, principal, now)
-
-
-async def inviter_of_member(
-    s: CoreServices, path: Path, principal: Principal, now: datetime
-) -> Principal:
-    return await _or_administrator(secretary_of_member, s, path, principal, now)
 
 
 async def _or_administrator(
@@ -408,9 +393,9 @@ CHECKS: dict[Who, Check] = {
     Who.SESSION_LEADER_STEPPED_UP: _with_step_up(session_leader, step_up_lifetime),
     Who.SESSION_LEADER_WATCHING: _with_step_up(session_leader, playback_lifetime),
     Who.LEADER_OF_MEMBER: leader_of_member,
-    Who.SECRETARY_OF_MEMBER: secretary_of_member,
+    Who.SECRETARY_OF_MEMBER: leader_of_member,
     Who.KEEPER_OF_MEMBER: keeper_of_member,
-    Who.INVITER_OF_MEMBER: inviter_of_member,
+    Who.INVITER_OF_MEMBER: keeper_of_member,
     Who.OFFICER: officer,
     Who.BODY_OVERSEER: body_overseer,
     Who.BODY_OFFICER: body_officer,

@@ -31,7 +31,7 @@ class Who(Enum):
     SESSION_LEADER_WATCHING = "session_leader_watching"  # or not long ago: what they opened goes on
     LEADER_OF_MEMBER = "leader_of_member"  # secretary or deputy of {member_id}'s cell
     KEEPER_OF_MEMBER = "keeper_of_member"  # leader of {member_id}'s cell, or an administrator
-    SECRETARY_OF_MEMBER = "secretary_of_member"  # that leader, if the cell manages the account
+    SECRETARY_OF_MEMBER = "secretary_of_member"  # that leader, subject to `account_control`
     INVITER_OF_MEMBER = "inviter_of_member"  # the same, or an administrator
     OFFICER = "officer"  # of the upper committee
     BODY_OVERSEER = "body_overseer"  # officer of {body_id} or of a body above it

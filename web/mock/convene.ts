@@ -47,6 +47,8 @@ export function members(): Member[] {
     roles: index === 0 ? ['secretary'] : index === 3 ? ['deputy'] : [],
     revision: '1',
     has_factor: index !== 20,
+    control: 'manages',
+    account_waits: false,
     roles_waiting: [],
   }));
 }

@@ -3,14 +3,14 @@
 from typing import Literal
 
 from server.accounts.bodies import rules
-from server.accounts.identity import access_grants, recovery, second_person
+from server.accounts.identity import access_grants, consent, recovery, second_person
 from server.base.errors import BadInput, Conflict, Forbidden, NotFound
 from server.base.names import normalise_name, normalise_phone, same_name
 from server.base.revisions import require_revision, revision_of
 from server.base.shortening import shorten
 from server.base.texts import say
 from server.base.tree import Body
-from server.store.accounts import accounts, people
+from server.store.accounts import accounts, control, people
 from server.store.accounts.rows import AccountRow, RoleRow
 from server.store.bodies import administration as store
 from server.store.bodies.administration import Managed
@@ -39,7 +39,9 @@ def add_staff(
     elif (role, body_id) in store.staff_roles(conn, account_id):
         return account_id, False
     elif not managed.whole and _belongs_outside(conn, actor, managed, account_id):
-        raise Forbidden("staff_elsewhere")
+        raise _elsewhere(
+            conn, actor, account_id, store.administrators_over(conn, managed.tree, body_id)
+        )
     if second_person.role_needs_approval(conn, actor, account_id, ""):
         access_grants.require_recent_factor(conn, actor)
         subject = say("approval.role", name=name, role=say(f"role.{role}"), cell=body.name)
@@ -71,8 +73,8 @@ def _require_may_give(managed: Managed, body_id: str, role: str) -> Body:
 
 def _belongs_outside(conn: Connection, actor: Actor, managed: Managed, account_id: str) -> bool:
     """A role here would take the account from the cell or the body that manages it."""
-    belongs = people.roles_of(conn, [account_id]) or people.members_of_account(conn, account_id)
-    return bool(belongs) and not store.manages_account(conn, managed, account_id, actor.today)
+    belongs = people.roles_of(conn, [account_id]) or control.load(conn, account_id).cells
+    return bool(belongs) and not control.administers(conn, managed, account_id, actor.today)
 
 
 def _grant(
@@ -81,6 +83,7 @@ def _grant(
     others = store.administrators_over(conn, managed.tree, body.id)
     words = {"role": say(f"role.{role}"), "cell": body.name}
     access_grants.prepare_grant(conn, access_grants.STAFF_ROLE, actor, account_id, others, **words)
+    consent.before_staff_role(conn, account_id, actor.now)
     write_role(conn, actor, account_id, role, None if body.id == managed.tree.root else body.id)
     actor.audit(conn, "role.grant", _subject(conn, account_id, body, role))
 
@@ -133,7 +136,7 @@ def change_person(
     name, phone = _valid_person(name, phone, account.phone)
     if (name, phone) == (account.name, account.phone):
         return
-    if people.members_of_account(conn, account_id):
+    if control.load(conn, account_id).cells:
         raise Conflict("staff_is_member", name=account.name)
     owner = people.account_by_phone(conn, phone)
     if owner is not None and owner.id != account_id:
@@ -156,7 +159,7 @@ def request_reset(conn: Connection, actor: Actor, account_id: str, reason: str) 
         managed_account(conn, actor, managed, account_id),
         recovery.valid_reason(reason),
     )
-    _require_in_no_cell(conn, account_id)
+    _require_in_no_cell(conn, actor, account_id)
     bodies = (body_id for _, body_id in store.staff_roles(conn, account_id))
     highest = min(bodies, key=lambda one: len(managed.tree.chain(one)), default="")
     if not second_person.deciders(conn, "", actor.account_id, account_id, body_id=highest):
@@ -169,14 +172,16 @@ def request_reset(conn: Connection, actor: Actor, account_id: str, reason: str) 
 
 def apply_reset_request(conn: Connection, colleague: Actor, account_id: str, reason: str) -> None:
     """Raises Conflict if the person has entered a cell since the request."""
-    _require_in_no_cell(conn, account_id)
+    _require_in_no_cell(conn, colleague, account_id)
     recovery.vouch_for_reset(conn, colleague, account_id, reason)
 
 
-def _require_in_no_cell(conn: Connection, account_id: str) -> None:
+def _require_in_no_cell(conn: Connection, actor: Actor, account_id: str) -> None:
     """A member's account opens their cell's sessions, so a leader of the cell must vouch."""
-    if people.members_of_account(conn, account_id):
-        raise Conflict("staff_reset_by_cell", name=accounts.name_of(conn, account_id))
+    if control.load(conn, account_id).cells:
+        remedy = control.refusal(conn, "vouch", account_id, actor.today).message
+        name = accounts.name_of(conn, account_id)
+        raise Conflict("staff_reset_by_cell", name=name, remedy=remedy)
 
 
 def managed_account(
@@ -186,9 +191,17 @@ def managed_account(
     account = accounts.by_id(conn, account_id)
     if account is None:
         raise NotFound
-    if not store.manages_account(conn, managed, account_id, actor.today):
-        raise Forbidden("staff_elsewhere")
+    if not control.administers(conn, managed, account_id, actor.today):
+        raise _elsewhere(conn, actor, account_id)
     return account
+
+
+def _elsewhere(
+    conn: Connection, actor: Actor, account_id: str, among: set[str] | None = None
+) -> Forbidden:
+    helpers = control.holders(conn, "administer", account_id, actor.today)
+    helpers = [helper for helper in helpers if among is None or helper in among]
+    return Forbidden("staff_elsewhere", names=control.names(conn, helpers))
 
 
 def _valid_person(name: str, phone: str, present: str) -> tuple[str, str]:

@@ -8,7 +8,7 @@ from server.base.errors import NotFound
 from server.base.model import Done
 from server.base.names import name_order
 from server.http.call import Call
-from server.store.accounts import accounts
+from server.store.accounts import accounts, control
 from server.store.bodies import administration
 from server.store.bodies.tree import placements_on
 from server.store.caller import Actor
@@ -34,7 +34,7 @@ def _staff(conn: Connection, actor: Actor) -> m.Staff:
             roles=[m.StaffRoleShown.from_row(r, body_name=bodies[r.body_id].name) for r in roles],
             state="active" if first.has_password else "reset" if first.was_reset else "new",
             cell_id=first.cell_id if in_roster else None,
-            managed=administration.manages_account(conn, managed, first.account_id, actor.today),
+            managed=control.administers(conn, managed, first.account_id, actor.today),
             revision=staff.person_revision(first.name, first.phone),
         )
 
@@ -63,7 +63,7 @@ async def invite(call: Call) -> Invitation:
     account = await call.services.database.read(accounts.by_id, call.path["account_id"])
     if account is None:
         raise NotFound
-    return await recovery.invite_account(call, account, account.name)
+    return await recovery.invite_account(call, account)
 
 
 async def request_reset(call: Call[ResetBody]) -> Done:

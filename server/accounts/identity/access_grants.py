@@ -2,8 +2,8 @@
 
 `prepare_grant` does what they share. The grantor must have stepped up recently, so that
 an unlocked phone alone grants nothing. Credentials that the new one replaces are
-revoked, and those concerned are notified of who did it. `may_manage_account` decides
-which accounts a leader may act on at all.
+revoked, and those concerned are notified of who did it. The grantor must have the row's
+`power` over the account, by the rule in `server.base.account_control`.
 """
 
 from collections.abc import Callable, Iterable
@@ -11,11 +11,13 @@ from dataclasses import dataclass, replace
 from datetime import datetime
 from typing import Protocol
 
+from server.base.account_control import Power
 from server.base.errors import Forbidden
 from server.base.keys import new_id
 from server.base.texts import say
+from server.base.times import vietnam_day
 from server.http.step_up import step_up_lifetime
-from server.store.accounts import accounts, factors, outside_identities, sign_ins
+from server.store.accounts import accounts, control, factors, outside_identities, sign_ins
 from server.store.database import Connection
 
 End = Callable[[Connection, str, datetime], object]
@@ -46,6 +48,7 @@ class PrivilegeGrant:
     to: str
     gives: str
     ends: tuple[End, ...] = ()
+    power: Power | None = None  # None if it gives no way into an account
 
 
 def _cards(conn: Connection, account_id: str, now: datetime) -> None:
@@ -62,16 +65,20 @@ INVITING = "POST /api/members/{member_id}/invitation"
 ENROLLING = "POST /api/sign-in/totp/confirm"
 PAIRING_ROOM = "POST /api/sessions/{session_id}/room-pairing"
 
-INVITATION = PrivilegeGrant("invitation", INVITING, MEMBER, "a link for the first password", LINKS)
-CARD = PrivilegeGrant(
-    "card", "POST /api/members/{member_id}/card", MEMBER, "a second factor", (_cards,)
+INVITATION = PrivilegeGrant(
+    "invitation", INVITING, MEMBER, "a link for the first password", LINKS, "link"
 )
-ASKED = PrivilegeGrant("asked", "POST /api/members/{member_id}/reset", MEMBER, "half of a reset")
+CARD = PrivilegeGrant(
+    "card", "POST /api/members/{member_id}/card", MEMBER, "a second factor", (_cards,), "card"
+)
+ASKED = PrivilegeGrant(
+    "asked", "POST /api/members/{member_id}/reset", MEMBER, "half of a reset", power="vouch"
+)
 RESET = PrivilegeGrant(
-    "reset", "POST /api/admin/resets/{reset_id}/approve", MEMBER, "a new link", ALL
+    "reset", "POST /api/admin/resets/{reset_id}/approve", MEMBER, "a new link", ALL, "administer"
 )
 NUMBER = PrivilegeGrant(
-    "number", "PUT /api/members/{member_id}", MEMBER, "a number to sign in with", LINKS
+    "number", "PUT /api/members/{member_id}", MEMBER, "a number to sign in with", LINKS, "contact"
 )
 RETURN = PrivilegeGrant(
     "return", "PUT /api/members/{member_id}", MEMBER, "their former cell's sessions"
@@ -83,18 +90,21 @@ ROLE = PrivilegeGrant("role", "PUT /api/members/{member_id}/roles", MEMBER, "a r
 STAFF = "/api/admin/staff/{account_id}"
 STAFF_ROLE = replace(ROLE, route="POST /api/admin/bodies/{body_id}/staff")
 STAFF_INVITATION = replace(INVITATION, route=f"POST {STAFF}/invitation")
-STAFF_ASKED = replace(ASKED, route=f"POST {STAFF}/reset")
+STAFF_ASKED = replace(ASKED, route=f"POST {STAFF}/reset", power="administer")
 STAFF_NUMBER = replace(NUMBER, route=f"PUT {STAFF}")
 LIST_INVITATIONS = replace(INVITATION, route="GET /api/admin/invitation-cards")
 STAFF_GRANTS = (STAFF_ROLE, STAFF_INVITATION, STAFF_ASKED, STAFF_NUMBER)
-AUTHENTICATOR = PrivilegeGrant("authenticator", ENROLLING, SELF, "a second factor")
-PASSKEY = PrivilegeGrant("passkey", "POST /api/sign-in/new-passkey", SELF, "a second factor")
+AUTHENTICATOR = PrivilegeGrant("authenticator", ENROLLING, SELF, "a second factor", power="own")
+PASSKEY = PrivilegeGrant(
+    "passkey", "POST /api/sign-in/new-passkey", SELF, "a second factor", power="own"
+)
 OUTSIDE_IDENTITY = PrivilegeGrant(
     "outside_identity",
     "POST /api/me/sso/callback",
     SELF,
     "single sign-on instead of the password",
     (outside_identities.unlink,),  # a link to a former provider
+    "own",
 )
 PAIRING = PrivilegeGrant("pairing", PAIRING_ROOM, ROOM, "picture and sound of a session")
 PEER_KEY = PrivilegeGrant("peer_key", "POST /api/admin/peers/{peer_id}/confirm", PEER, "trust")
@@ -126,8 +136,10 @@ def prepare_grant(
 ) -> None:
     """Requires a step-up, revokes what is replaced, notifies the account and `others`.
 
-    Call it before writing the grant. Raises Forbidden.
+    Call it before writing the grant. Raises Refused.
     """
+    if way.power:
+        control.require(conn, giver.account_id, way.power, account_id, vietnam_day(giver.now))
     require_recent_factor(conn, giver)
     for end in way.ends:
         end(conn, account_id, giver.now)

@@ -2,11 +2,20 @@
 
 from datetime import datetime, timedelta
 
-from server.accounts.identity import access_grants, codes, models, passwords, second_person, sign_in
+from server.accounts.identity import (
+    access_grants,
+    codes,
+    consent,
+    models,
+    passwords,
+    second_person,
+    sign_in,
+)
 from server.accounts.identity import throttling as slow
 from server.accounts.identity.device_keys import revoke_device_keys
 from server.accounts.identity.installation import one_time_link_url
 from server.accounts.messages.timing import INVITATION_LASTS
+from server.base.account_control import Power
 from server.base.errors import BadInput, Conflict, Forbidden, NotFound
 from server.base.keys import Keyring, new_id, token_hash
 from server.base.model import Done
@@ -16,8 +25,8 @@ from server.base.user_text import one_line
 from server.http.call import Call
 from server.http.client_addresses import client_address
 from server.http.services import Services
-from server.store.accounts import accounts, approvals, people, permissions, sign_ins
-from server.store.accounts.rows import AccountRow, MemberAccount, NamedReset
+from server.store.accounts import accounts, approvals, control, people, permissions, sign_ins
+from server.store.accounts.rows import AccountRow, NamedReset
 from server.store.bodies import administration
 from server.store.caller import Actor
 from server.store.database import Connection
@@ -52,9 +61,10 @@ def _use_link(
     if used is None:
         raise BadInput("link_unknown")
     account_id, issuer_id = used.account_id or "", used.given_by
-    if issuer_id is not None and not _may_invite(conn, issuer_id, account_id, now):
+    control.lock(conn, account_id)
+    if issuer_id and not control.allows(conn, issuer_id, "link", account_id, vietnam_day(now)):
         raise BadInput("link_unknown")  # its issuer, or the account, holds another role by now
-    second_person.require_link_approved(conn, account_id, used.id)
+    agreed = second_person.require_link_approved(conn, account_id, used.id)
     if used.purpose == "first_administrator":
         if not name or not phone:
             raise BadInput("name_and_phone_needed")
@@ -67,6 +77,8 @@ def _use_link(
         )  # refused, the link stays good
     accounts.set_password(conn, account_id, hashed)
     sign_ins.revoke_all(conn, account_id, now)
+    if issuer_id:
+        consent.after_link(conn, Actor(issuer_id, now, new_id), account_id, agreed)
     people.write_audit(conn, now, account_id, f"link.{used.purpose}", "")
 
 
@@ -84,16 +96,15 @@ def _administrator(conn: Connection, name: str, phone: str, now: datetime) -> st
 async def invite(call: Call) -> models.Invitation:
     """For a member who has never had a password; one who has, or whose was taken by a reset, needs
     two people."""
-    account = await _account(call)
-    return await invite_account(call, account, account.member_name)
+    return await invite_account(call, await _account(call, "link"))
 
 
-async def invite_account(call: Call, account: AccountRow, name: str) -> models.Invitation:
+async def invite_account(call: Call, account: AccountRow) -> models.Invitation:
     services, actor = call.services, call.actor
     token, expires = services.keys.token(), call.now + INVITATION_LASTS
     waits = await services.database.write(_invite, actor, account, token, expires)
     return models.Invitation(
-        member_name=name,
+        member_name=account.name,
         link=one_time_link_url(services.config, token),
         expires_at=expires,
         awaits_approval=waits,
@@ -104,11 +115,14 @@ def _invite(
     conn: Connection, giver: Actor, account: AccountRow, token: str, expires: datetime
 ) -> bool:
     """Returns whether the link waits for a second person."""
+    control.require(conn, giver.account_id, "link", account.id, giver.today)
     known = accounts.by_id(conn, account.id)
     if known is None or known.password_hash or accounts.was_reset(conn, account.id):
-        raise Conflict("has_password")
-    if not _may_invite(conn, giver.account_id or "", account.id, giver.now):
-        raise Forbidden("account_elsewhere")
+        helpers = control.holders(conn, "vouch", account.id, giver.today)
+        if giver.account_id in helpers:
+            raise Conflict("has_password")
+        remedy = control.refusal(conn, "vouch", account.id, giver.today).message
+        raise Conflict("has_password", remedy=remedy).with_message("has_password_elsewhere")
     access_grants.prepare_grant(conn, access_grants.INVITATION, giver, account.id)
     link_id = _write_link(conn, giver, account.id, "invitation", token, expires)
     giver.audit(conn, "invite", account.name)
@@ -121,36 +135,39 @@ def _invite(
     return False
 
 
-def _may_invite(conn: Connection, giver: str, account_id: str, now: datetime) -> bool:
-    administers = administration.administers_account(conn, giver, account_id, vietnam_day(now))
-    return administers or permissions.may_manage_account(conn, giver, account_id)
-
-
 async def issue_card(call: Call) -> models.Card:
     """A new printed card; the member's older one stops working, and the member is notified.
 
     Who holds a role beyond the cell gets none from it: one leader alone would make a second factor
     for more than the leader answers for.
     """
-    account, secret = await _account(call), codes.new_secret()
+    account, secret = await _account(call, "card"), codes.new_secret()
     keys, actor = call.services.keys, call.actor
     await call.services.database.write(_write_card, keys, actor, account, secret)
-    return models.Card(
-        member_name=account.member_name, first_number=1, codes=codes.card_codes(secret)
-    )
+    return models.Card(member_name=account.name, first_number=1, codes=codes.card_codes(secret))
 
 
-async def _account(call: Call) -> MemberAccount:
-    account = await call.services.database.read(accounts.account_of_member, call.path["member_id"])
-    if account is None:
-        raise NotFound
-    return account
+async def _account(call: Call, power: Power) -> AccountRow:
+    """The account of the member in the path. `prepare_grant` checks the power."""
+
+    def read(conn: Connection) -> AccountRow:
+        member = people.member_by_id(conn, call.path["member_id"])
+        account = accounts.by_id(conn, member.named_account) if member else None
+        if member is None or account is None:
+            raise NotFound
+        # A card would go with a password that the cell has not confirmed. A reset replaces both.
+        waits = member.control == "asked" or (member.waiting_account_id and power == "card")
+        if waits and member.control != "shares" and not member.left_at:
+            raise consent.refusal(conn, member, call.actor.today)
+        return account
+
+    return await call.services.database.read(read)
 
 
 async def request_reset(call: Call[models.ResetBody]) -> models.Reset:
     """A leader says that the member lost password or phone; an administrator must agree."""
     database, actor = call.services.database, call.actor
-    reason, account = valid_reason(call.body.reason), await _account(call)
+    reason, account = valid_reason(call.body.reason), await _account(call, "vouch")
 
     def ask(conn: Connection) -> str:
         access_grants.prepare_grant(conn, access_grants.ASKED, actor, account.id)
@@ -182,7 +199,15 @@ def _resets_managed(conn: Connection, actor: Actor, only: str | None = None) -> 
     managed, today = administration.managed_by(conn, actor.account_id, actor.today), actor.today
     among = None if managed.whole else administration.accounts_within(managed.bodies, today)
     rows = accounts.resets(conn, only, among)
-    return [r for r in rows if administration.manages_account(conn, managed, r.account_id, today)]
+    rows = [row for row in rows if control.administers(conn, managed, row.account_id, today)]
+    return [row for row in rows if only or not _is_outdated(conn, row, actor)]
+
+
+def _is_outdated(conn: Connection, row: NamedReset, actor: Actor) -> bool:
+    """Whether the person who asked for a waiting reset no longer answers for the account."""
+    return row.approved_at is None and not control.allows(
+        conn, row.secretary_id, "vouch", row.account_id, actor.today
+    )
 
 
 async def approve_reset(call: Call) -> models.Reset:
@@ -202,6 +227,9 @@ def _approve(conn: Connection, call: Call, reset_id: str, token: str) -> str:
     row, me = rows[0], call.principal.account_id or ""
     if row.secretary_id == me or row.account_id == me:
         raise Forbidden("second_person_needed")
+    control.lock(conn, row.account_id)
+    if _is_outdated(conn, row, call.actor):
+        raise control.refusal(conn, "vouch", row.account_id, call.actor.today)
     if not accounts.approve_reset(conn, reset_id, me, call.now):
         raise Conflict("reset_done")
     account_id, actor = row.account_id, call.actor
@@ -211,7 +239,8 @@ def _approve(conn: Connection, call: Call, reset_id: str, token: str) -> str:
     access_grants.prepare_grant(
         conn, access_grants.RESET, actor, account_id, to_notify, asker=row.secretary_name or ""
     )
-    _write_link(conn, actor, account_id, "reset", token, call.now + RESET_LINK_LASTS)
+    link_id = _write_link(conn, actor, account_id, "reset", token, call.now + RESET_LINK_LASTS)
+    second_person.ask_about_reset(conn, actor, account_id, link_id)
     actor.audit(conn, "reset.approve", row.name)
     return account_id
 
@@ -242,12 +271,11 @@ def _write_card(
     conn: Connection, keys: Keyring, giver: Actor, account: AccountRow, secret: str
 ) -> None:
     account_id = account.id
-    if not permissions.may_manage_account(conn, giver.account_id or "", account_id):
-        raise Forbidden("account_elsewhere")
     access_grants.prepare_grant(conn, access_grants.CARD, giver, account_id)
     sign_in.add_factor(
         conn, keys, account_id, new_id(), "card", secret, giver.now, confirmed=True, counter=0
     )
+    consent.after_card(conn, giver, account_id)
     giver.audit(conn, "factor.card", account.name)
 
 

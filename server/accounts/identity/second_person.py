@@ -6,13 +6,14 @@ nobody, so that one person can set an installation up: no other person can sign 
 account is not the administrator's own and there are no sessions or members' records to read.
 """
 
+from collections.abc import Iterable
 from datetime import date, datetime, timedelta
 from typing import Any
 
 from server.accounts.identity.access_grants import notify_accounts
 from server.base.errors import Conflict
 from server.base.texts import say
-from server.store.accounts import accounts, permissions
+from server.store.accounts import accounts, control, permissions
 from server.store.accounts import approvals as store
 from server.store.bodies.administration import STAFF, staff_of, staff_roles
 from server.store.bodies.tree import tree_on
@@ -42,15 +43,20 @@ def role_needs_approval(conn: Connection, actor: Actor, account_id: str, cell_id
     acting = people_behind(conn, actor.account_id or "", cell_id)
     if account_id in acting:
         return bool(deciders(conn, cell_id, actor.account_id, account_id))
+    if not cell_id and _password_came_from_cell(conn, account_id):
+        return bool(deciders(conn, "", actor.account_id, account_id))
     may_be_same = acting & people_behind(conn, account_id, cell_id)
     return bool(may_be_same) and _opens_content(conn, actor, account_id, cell_id)
 
 
-def return_needs_approval(conn: Connection, actor: Actor, account_id: str, cell_id: str) -> bool:
-    """Whether a former member's account may have been reset, or still could be, without the cell.
+def _password_came_from_cell(conn: Connection, account_id: str) -> bool:
+    account, givers = accounts.by_id(conn, account_id), control.link_givers(conn, account_id)
+    in_use = account is not None and account.password_hash is not None
+    return in_use and not all(staff_roles(conn, giver) for giver in givers)
 
-    A cell that they entered meanwhile goes on managing the account after their return.
-    """
+
+def return_needs_approval(conn: Connection, actor: Actor, account_id: str, cell_id: str) -> bool:
+    """Whether a former member's account is, or may have been reset, outside the cell."""
     elsewhere = any(one != cell_id for _, one in permissions.memberships(conn, account_id))
     exposed = elsewhere or store.reset_was_requested(conn, account_id)
     returns = exposed and store.was_member(conn, account_id, cell_id)
@@ -92,6 +98,7 @@ def ask(
     change: dict[str, Any],
     subject: str,
     body_id: str = "",
+    to: Iterable[str] = (),
 ) -> None:
     """Records the request in place of an equal one, and notifies those who may decide."""
     for earlier in store.find(conn, kind=kind, account_id=account_id, state="waiting"):
@@ -103,7 +110,7 @@ def ask(
     )
     store.create(conn, row)
     words = {"by": accounts.name_of(conn, by), "subject": subject, "link": PAGE}
-    to = deciders(conn, cell_id, by, account_id, body_id=body_id)
+    to = to or deciders(conn, cell_id, by, account_id, body_id=body_id)
     notify_accounts(conn, "approval_asked", to, words, actor.now)
     actor.audit(conn, "approval.ask", subject)
 
@@ -139,11 +146,26 @@ def ask_about_invitation(conn: Connection, actor: Actor, account_id: str, link_i
     return waits
 
 
-def require_link_approved(conn: Connection, account_id: str, link_id: str) -> None:
-    """Raises Conflict while a second person has not agreed to this link, or has refused it."""
-    for row in store.find(conn, kind="invitation", account_id=account_id):
-        if row.change["link_id"] == link_id and row.state in ("waiting", "refused"):
+def ask_about_reset(conn: Connection, actor: Actor, account_id: str, link_id: str) -> None:
+    """The link waits for each cell, but the managing one, in which the account holds an office."""
+    withdraw(conn, account_id, "invitation", actor.now)
+    account, name = control.load(conn, account_id), accounts.name_of(conn, account_id)
+    for role, cell_id in sorted(account.offices):
+        others = deciders(conn, cell_id, account_id)
+        if cell_id != account.managing_cell and others and actor.account_id not in others:
+            subject = say("approval.invitation", name=name, role=say(f"role.{role}"))
+            change = {"link_id": link_id, "cell_id": cell_id, "body_id": ""}
+            ask(conn, actor, "invitation", account_id, cell_id, change, subject)
+
+
+def require_link_approved(conn: Connection, account_id: str, link_id: str) -> set[str]:
+    """Returns the cells that agreed to the link. Raises Conflict if one has not, or has refused."""
+    asked = store.find(conn, kind="invitation", account_id=account_id)
+    asked = [row for row in asked if row.change["link_id"] == link_id]
+    for row in asked:
+        if row.state in ("waiting", "refused"):
             raise Conflict(f"link_{row.state}")
+    return {row.cell_id for row in asked if row.state == "approved"}
 
 
 def tell_leaders(

@@ -5,6 +5,7 @@ from datetime import date
 
 from server.accounts.bodies import cells
 from server.accounts.bodies.rules import locked_tree
+from server.accounts.identity import consent
 from server.accounts.people import members
 from server.accounts.people import models as m
 from server.accounts.people.cited_documents import validate_document
@@ -137,6 +138,13 @@ async def change_member(call: Call[m.MemberBody]) -> m.Member:
     return await _member_view(call, member_id)
 
 
+async def request_account(call: Call) -> m.Member:
+    """Repeats the request that the member's entry waits for, or asks to manage their account."""
+    member_id = call.path["member_id"]
+    await call.services.database.write(consent.ask_again, call.actor, member_id)
+    return await _member_view(call, member_id)
+
+
 async def delete_member(call: Call) -> Done:
     await call.services.database.write(members.delete_member, call.actor, call.path["member_id"])
     return Done()
@@ -255,6 +263,7 @@ def _member(call: Call, row: MemberWithFactor, roles: list[RoleRow]) -> m.Member
     return m.Member.from_row(
         row,
         roles=members.held_roles(row, roles),
+        account_waits=row.waiting_account_id is not None,
         probation_ends=probation_ends(row),
         revision=members.member_revision(row, roles, with_record=with_record),
     )

@@ -6,7 +6,7 @@ from datetime import datetime
 from server.accounts.access.assignments import apply_assignment
 from server.accounts.bodies.reorganising import apply_approved
 from server.accounts.bodies.staff import apply_reset_request, apply_staff_role
-from server.accounts.identity import access_grants
+from server.accounts.identity import access_grants, consent
 from server.accounts.identity.second_person import WAITS, deciders
 from server.accounts.people.listed_changes import ListedChange, apply_listed_change
 from server.accounts.people.members import apply_role
@@ -33,6 +33,7 @@ class Approval(Model):
     asked_at: datetime
     for_self: bool  # whoever asks would gain it
     from_list: bool = False  # an imported list proposes it
+    account_step: consent.Step | None = None  # it joins a roster entry to an account
     may_decide: bool
     deciders: list[str]
 
@@ -53,13 +54,14 @@ async def list_approvals(call: Call) -> Approvals:
 def _approvals(conn: Connection, actor: Actor) -> Approvals:
     shown = []
     for row in store.waiting_near(conn, actor.account_id or "", MOST_OWN):
-        may = deciders(conn, row.cell_id, row.asked_by, row.account_id, body_id=row.body_id)
+        may = _deciders(conn, row, actor)
         if actor.account_id in {row.asked_by, *may} and not has_lapsed(conn, row, actor.now):
             view = Approval.from_row(
                 row,
                 asked_by=accounts.name_of(conn, row.asked_by),
                 for_self=row.asked_by == row.account_id,
                 from_list=row.kind == "listed",
+                account_step=row.kind if row.kind in consent.STEPS else None,
                 may_decide=actor.account_id in may,
                 deciders=sorted(accounts.name_of(conn, one) for one in may),
             )
@@ -67,7 +69,15 @@ def _approvals(conn: Connection, actor: Actor) -> Approvals:
     return Approvals(approvals=shown)
 
 
+def _deciders(conn: Connection, row: store.ApprovalRow, actor: Actor) -> set[str]:
+    if row.kind in consent.STEPS:
+        return set(consent.deciders(conn, row.kind, row.account_id, row.cell_id, actor.today))
+    return deciders(conn, row.cell_id, row.asked_by, row.account_id, body_id=row.body_id)
+
+
 def has_lapsed(conn: Connection, row: store.ApprovalRow, now: datetime) -> bool:
+    if row.kind in consent.STEPS:  # it waits as long as its roster entry
+        return False
     if row.kind == "office":
         may_still_ask = row.asked_by in accounts.leaders_of(conn, row.cell_id)
     else:
@@ -86,12 +96,11 @@ async def decide(call: Call[ApprovalBody]) -> Approvals:
 
 def _decide(conn: Connection, actor: Actor, approval_id: str, approve: bool) -> None:
     row = next(iter(store.find(conn, id=approval_id)), None)
-    if row and actor.account_id in (row.asked_by, row.account_id):
-        raise Forbidden("approval_own")
-    if row is None or actor.account_id not in deciders(
-        conn, row.cell_id, row.asked_by, row.account_id, body_id=row.body_id
-    ):
+    if row is None:
         raise NotFound
+    if actor.account_id not in _deciders(conn, row, actor):
+        own = actor.account_id in (row.asked_by, row.account_id)
+        raise Forbidden("approval_own") if own else NotFound
     access_grants.require_recent_factor(conn, actor)
     state: store.ApprovalState = "approved" if approve else "refused"
     lapsed = has_lapsed(conn, row, actor.now)
@@ -99,6 +108,8 @@ def _decide(conn: Connection, actor: Actor, approval_id: str, approve: bool) -> 
         raise Conflict("approval_over")
     actor.audit(conn, "approval.give" if approve else "approval.refuse", row.subject)
     asker = replace(actor, account_id=row.asked_by)
+    if approve and row.kind in consent.STEPS:
+        consent.apply(conn, asker, row)
     if approve and row.kind == "role":
         apply_role(conn, asker, **row.change)
     if approve and row.kind == "office":
@@ -118,4 +129,5 @@ def _decide(conn: Connection, actor: Actor, approval_id: str, approve: bool) -> 
     if approve and row.kind == "listed":
         return  # its asker would get hundreds of notices
     words = {"by": accounts.name_of(conn, actor.account_id), "subject": row.subject}
-    access_grants.notify_accounts(conn, f"approval_{state}", [row.asked_by], words, actor.now)
+    told = {row.asked_by} - {actor.account_id}
+    access_grants.notify_accounts(conn, f"approval_{state}", told, words, actor.now)

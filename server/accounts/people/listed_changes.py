@@ -37,7 +37,8 @@ def apply_listed_change(conn: Connection, actor: Actor, change: ListedChange) ->
     if change.what == "entry":
         assert change.person is not None
         member_id = members.create_member(conn, actor, change.cell_id, change.person, approved=True)
-        if change.office:
+        entered = people.member_by_id(conn, member_id)
+        if change.office and entered and entered.account_id:  # else the next list proposes it
             _set_office(conn, actor, member_id, change.office)
         return
     member = people.member_by_id(conn, change.member_id)
@@ -49,7 +50,7 @@ def apply_listed_change(conn: Connection, actor: Actor, change: ListedChange) ->
         case "contact":
             phone, email = change.phone or member.phone, change.email or member.email
             _change(conn, actor, member, phone=phone, email=email)
-            if change.email:  # an invitation may have gone to the wrong address
+            if change.email and member.control == "manages":  # a link may have gone astray
                 accounts.end_links(conn, member.account_id or "", actor.now)
         case "leave":
             _change(conn, actor, member, left_at=actor.today, left_reason=change.reason)
@@ -58,8 +59,8 @@ def apply_listed_change(conn: Connection, actor: Actor, change: ListedChange) ->
             if approvals.has_content(conn, change.cell_id):  # by now its own leaders must agree
                 raise Conflict("listed_change_outdated")
             person = change.person.model_copy(update={"name": member.name, "phone": member.phone})
-            members.create_member(conn, actor, change.cell_id, person)
             _change(conn, actor, member, left_at=actor.today, left_reason="transferred")
+            members.create_member(conn, actor, change.cell_id, person)
 
 
 def _change(conn: Connection, actor: Actor, member: MemberRow, **values: object) -> None:

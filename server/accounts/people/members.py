@@ -6,7 +6,7 @@ from datetime import date
 from hashlib import sha256
 from typing import Any, get_args
 
-from server.accounts.identity import access_grants, second_person
+from server.accounts.identity import access_grants, consent, second_person
 from server.accounts.identity.models import Role
 from server.accounts.messages.queue import resend_to_new_address
 from server.accounts.people.models import MemberBody
@@ -24,7 +24,7 @@ from server.base.settings.messages import mail_address
 from server.base.shortening import shorten
 from server.base.texts import say
 from server.base.user_text import one_line
-from server.store.accounts import accounts, approvals, invitations, permissions
+from server.store.accounts import accounts, approvals, control, invitations
 from server.store.accounts import people as store
 from server.store.accounts.rows import CountedCell, MemberRow, RoleRow
 from server.store.bodies import administration
@@ -84,22 +84,38 @@ def create_member(
         change_member(conn, actor, known.id, body, approved=approved)
         return str(known.id)
     values |= record_values(body, None, actor.today, may_empty=True)
-    found = store.account_by_phone(conn, values["phone"])
-    if found is not None and not same_name(found.name, values["name"]):
-        raise Conflict("phone_of_another", phone=values["phone"])
-    account_id = found.id if found is not None else actor.new_id()
-    if found is None:
-        store.create_account(conn, account_id, values["phone"], values["name"], actor.now)
-    else:
-        if not approved:
-            _require_may_return(conn, actor, account_id, cell_id)
-        _prepare_access_grant(conn, access_grants.ENTRY, actor, account_id, cell=cell.name)
-        _tell_of_own_entry(conn, actor, account_id, cell_id)
+    tie = _account_for(conn, actor, cell, values, approved=approved)
+    known_id = tie["waiting_account_id"]
+    returns = known_id is not None and approvals.was_member(conn, known_id, cell_id)
     member_id = actor.new_id()
-    ids = {"id": member_id, "cell_id": cell_id, "account_id": account_id}
-    store.create_member(conn, {**values, **ids, "created_at": actor.now})
+    ids = {"id": member_id, "cell_id": cell_id}
+    store.create_member(conn, {**values, **ids, **tie, "created_at": actor.now})
+    if known_id:
+        consent.enter(conn, actor, member_id, approved_return=approved and returns)
     actor.audit(conn, "member.create", f"{values['name']} ({cell.name})")
     return member_id
+
+
+def _account_for(
+    conn: Connection, actor: Actor, cell: CountedCell, values: Mapping[str, Any], *, approved: bool
+) -> dict[str, str | None]:
+    """The columns with which an entry asks for the account of its number, or has a new one."""
+    account = store.account_by_phone(conn, values["phone"])
+    if account is None:
+        account_id = actor.new_id()
+        store.create_account(conn, account_id, values["phone"], values["name"], actor.now)
+        return {"account_id": account_id, "waiting_account_id": None, "control": "manages"}
+    if not same_name(account.name, values["name"]):
+        raise Conflict("phone_of_another", phone=values["phone"])
+    if not approved:
+        _require_may_return(conn, actor, account.id, cell.id)
+    _prepare_access_grant(conn, access_grants.ENTRY, actor, account.id, cell=cell.name)
+    _tell_of_own_entry(conn, actor, account.id, cell.id)
+    return _asking_for(account.id)
+
+
+def _asking_for(account_id: str) -> dict[str, str | None]:
+    return {"account_id": None, "waiting_account_id": account_id, "control": "asked"}
 
 
 def change_member(
@@ -127,18 +143,17 @@ def change_member(
         if other is not None and other.id != member_id:
             raise Conflict("phone_in_cell", name=other.name)
         owner = store.account_by_phone(conn, values["phone"])
-        if owner is not None and owner.id != before.account_id:
+        if owner is not None and owner.id != before.named_account:
             raise Conflict("phone_of_another", phone=values["phone"])
-    account_id, returns = before.account_id, before.left_at is not None and not leaves
+    account_id, returns = before.named_account, before.left_at is not None and not leaves
     if returns and account_id and not approved:
         _require_may_return(conn, actor, account_id, cell.id)
-    if account_id and ("phone" in changed or "name" in changed):
-        _require_account_manager(conn, actor, account_id)
-        if "phone" in changed:
-            _prepare_access_grant(
-                conn, access_grants.NUMBER, actor, account_id, phone=values["phone"]
-            )
-        store.change_account(conn, account_id, values["phone"], values["name"])
+    tie: dict[str, Any] = {}
+    if _wants_own_account(conn, actor, before, changed):
+        consent.withdraw(conn, before, actor.now)
+        tie, account_id = _account_for(conn, actor, cell, values, approved=approved), ""
+    elif account_id and ("phone" in changed or "name" in changed):
+        _rename_account(conn, actor, account_id, values["phone"], values["name"])
     if account_id and "email" in changed:
         _prepare_new_address(conn, actor, before, account_id)
     if returns and account_id:
@@ -150,14 +165,43 @@ def change_member(
     if leaves or returns:
         for held in leads:
             end_role(conn, actor, held, before.name, cell.name)
-    # Who returns comes last: a cell that took them in meanwhile manages their account.
-    store.change_member(conn, member_id, changed | ({"created_at": actor.now} if returns else {}))
+    undoes_departure = before.control == "manages" and before.account_id is not None
+    if returns and account_id and not undoes_departure:
+        tie = _asking_for(account_id)
+    since = {"created_at": actor.now} if returns else {}
+    store.change_member(conn, member_id, changed | tie | since)
+    if tie.get("waiting_account_id"):
+        consent.enter(conn, actor, member_id, approved_return=approved)
+    elif returns and accounts.was_reset(conn, account_id):  # perhaps as staff, without the cell
+        accounts.end_links(conn, account_id, actor.now)
+    elif leaves and not before.left_at:
+        consent.after_departure(conn, actor, before)
     for field, way in (("email", "email"), ("phone", "sms")):
         if field in changed:
             resend_to_new_address(conn, actor, member_id, way)
     subject = f"{values['name']} ({cell.name}): {_differences(before, changed)}"
     actor.audit(conn, "member.change", subject)
     return True
+
+
+def _wants_own_account(
+    conn: Connection, actor: Actor, member: MemberRow, changed: Mapping[str, Any]
+) -> bool:
+    """A leader empties the number of a waiting entry, so no other cell can keep a member out."""
+    waits = member.waiting_account_id is not None and member.control != "manages"
+    emptied = "phone" in changed and is_generated_number(changed["phone"])
+    return waits and emptied and is_leader(conn, actor, member.cell_id)
+
+
+def _rename_account(conn: Connection, actor: Actor, account_id: str, phone: str, name: str) -> None:
+    """Name and phone are the account's, by which its owner signs in everywhere."""
+    account = accounts.by_id(conn, account_id)
+    if account is None or (account.phone, account.name) == (phone, name):
+        return
+    control.require(conn, actor.account_id, "contact", account_id, actor.today)
+    if phone != account.phone:
+        _prepare_access_grant(conn, access_grants.NUMBER, actor, account_id, phone=phone)
+    store.change_account(conn, account_id, phone, name)
 
 
 def _require_may_return(conn: Connection, actor: Actor, account_id: str, cell_id: str) -> None:
@@ -170,7 +214,7 @@ def change_roles(
 ) -> list[Role]:
     """Makes the member's roles exactly those, and returns those that wait for a second person."""
     member, cell = locked_member(conn, actor, member_id, revision)
-    account_id = _require_may_hold(conn, member, wanted)
+    account_id = _require_may_hold(conn, actor, member, wanted)
     held = _roster_roles(member, roles_of(conn, member))
     beyond_cell = (wanted ^ held.keys()) - set(LEADERS)
     if beyond_cell and not administration.managed_by(conn, actor.account_id, actor.today).whole:
@@ -200,7 +244,7 @@ def change_roles(
 def apply_role(conn: Connection, actor: Actor, member_id: str, role: Role) -> None:
     """Grants a role that a second person has approved. Raises Refused if it no longer fits."""
     member, cell = locked_member(conn, actor, member_id, None)
-    _require_may_hold(conn, member, {role})
+    _require_may_hold(conn, actor, member, {role})
     held = _roster_roles(member, roles_of(conn, member))
     if role in held:
         return
@@ -209,8 +253,10 @@ def apply_role(conn: Connection, actor: Actor, member_id: str, role: Role) -> No
     _grant(conn, actor, member, cell, role)
 
 
-def _require_may_hold(conn: Connection, member: MemberRow, roles: set[Role]) -> str:
+def _require_may_hold(conn: Connection, actor: Actor, member: MemberRow, roles: set[Role]) -> str:
     """Returns the member's account. A cell has one secretary at a time."""
+    if member.left_at is None and member.waiting_account_id:
+        raise consent.refusal(conn, member, actor.today)
     if member.left_at is not None or member.account_id is None:
         raise NotFound()
     if roles >= set(LEADERS):
@@ -237,6 +283,10 @@ def _grant(
     access_grants.prepare_grant(
         conn, access_grants.ROLE, actor, account_id, others, role=role, cell=cell.name
     )
+    if name not in LEADERS:
+        consent.before_staff_role(conn, account_id, actor.now)
+    elif member.control != "manages":  # this cell was not asked about them
+        accounts.end_links(conn, account_id, actor.now)
     ids = {"id": actor.new_id(), "account_id": account_id}
     cell_id = cell.id if name in LEADERS else None
     store.grant_role(conn, {**ids, "cell_id": cell_id, "role": name, "granted_at": actor.now})
@@ -263,6 +313,7 @@ def delete_member(conn: Connection, actor: Actor, member_id: str) -> None:
         raise Conflict("member_in_use", name=member.name)
     convening.remove_from_drafts(conn, cell.id, member_id)
     second_person.withdraw(conn, member.account_id or "", "role", actor.now, member_id=member_id)
+    consent.withdraw(conn, member, actor.now)
     store.delete_member(conn, member)
     actor.audit(conn, "member.delete", f"{member.name} ({cell.name})")
 
@@ -344,25 +395,13 @@ def may_lead(member: MemberRow) -> bool:
     return member.kind == "official" and not barred
 
 
-def _require_account_manager(conn: Connection, actor: Actor, account_id: str) -> None:
-    """Name and phone are the account's, by which its owner signs in everywhere. Raises Conflict."""
-    actor_id = actor.account_id or ""
-    if administration.administers_account(conn, actor_id, account_id, actor.today):
-        return
-    nobodys = not permissions.memberships(conn, account_id) and not permissions.roles_held(
-        conn, account_id
-    )
-    if not nobodys and not permissions.may_manage_account(conn, actor_id, account_id):
-        raise Conflict("account_elsewhere")
-
-
 def _prepare_new_address(
     conn: Connection, actor: Actor, member: MemberRow, account_id: str
 ) -> None:
     """Until an account has a password, its invitation may go to the managing cell's address."""
     account = accounts.by_id(conn, account_id)
-    if account and not account.password_hash and permissions.cell_manages_account(conn, member.id):
-        _require_account_manager(conn, actor, account_id)
+    if account and not account.password_hash and member.control == "manages":
+        control.require(conn, actor.account_id, "contact", account_id, actor.today)
         invitations.end_links_sent_to(conn, account_id, member.email, actor.now)
 
 

@@ -7,6 +7,7 @@ from typing import Literal
 from pydantic import Field
 
 from server.accounts.identity.models import Role
+from server.base.account_control import Control
 from server.base.model import Model
 from server.base.revisions import Edit
 from server.store.accounts.rows import LeftReason, Temporary
@@ -59,6 +60,8 @@ class Member(Model):
     probation_ends: Day | None = None
     transferred_to: str = ""
     roles: list[Role]
+    control: Control = "manages"  # what this cell has of the account
+    account_waits: bool = False  # the account does not open this cell yet; `account_id` is null
     roles_waiting: list[Role] = Field(default=[])  # only in the answer to a change of roles
     has_factor: bool
     revision: str  # of the fields and the roles

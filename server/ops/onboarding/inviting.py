@@ -15,10 +15,10 @@ from server.base.shortening import shorten
 from server.base.texts import say
 from server.config import Config
 from server.ops.onboarding import models as m
-from server.store.accounts import accounts, approvals
+from server.store.accounts import accounts, approvals, control
 from server.store.accounts import invitations as store
 from server.store.accounts.invitations import Invitee, Stage, Tally, Way
-from server.store.bodies.administration import managed_by, manages_account
+from server.store.bodies.administration import managed_by
 from server.store.bodies.tree import tree_on
 from server.store.caller import Actor
 from server.store.database import Connection
@@ -57,11 +57,16 @@ def invite(
     )
     people = {one.account_id: one for one in found[:AT_ONCE]}
     unenrolled, cells = store.lock_without_password(conn, people), store.cells_of(conn, people)
+    # The query has shown that the managing cell of all others lies in the actor's part.
+    unclear = store.shared_among(conn, people) | {key for key in people if people[key].leads}
     invited = {
         actor.new_id(): one
         for one in people.values()
         if one.account_id in unenrolled
-        and (_is_plain(one, cells) or manages_account(conn, managed, one.account_id, actor.today))
+        and (
+            one.account_id not in unclear
+            or control.administers(conn, managed, one.account_id, actor.today)
+        )
     }
     if not invited:
         return m.InvitationsMade(invited=0, more=False)
@@ -77,10 +82,6 @@ def invite(
 
 def _stages(*, again: bool) -> tuple[Stage, ...]:
     return (*store.WITHOUT_LINK, *(store.WITH_LINK if again else ()))
-
-
-def _is_plain(one: Invitee, cells: dict[str, set[str]]) -> bool:
-    return not one.leads and len(cells[one.account_id]) == 1
 
 
 def _write_links(

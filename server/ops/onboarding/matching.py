@@ -39,7 +39,10 @@ class Directory:
         self._roles = defaultdict[str, list[RoleRow]](list)
         self.with_enrolled: set[str] = set()  # cells
         self.stale_numbers: set[tuple[str, str]] = set()  # of members, and no longer of accounts
+        self.waiting = defaultdict[str, list[MemberRow]](list)  # by the account that they wait for
         for member in rosters.members:
+            if member.waiting_account_id:
+                self.waiting[member.waiting_account_id].append(member)
             account = self.accounts.get(member.account_id or "")
             if account is None or account.phone != member.phone:
                 self.stale_numbers.add((member.cell_id, member.phone))

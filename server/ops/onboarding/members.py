@@ -14,11 +14,13 @@ from server.accounts.people.listed_changes import ListedChange, Office
 from server.accounts.people.lists.organisation import Source
 from server.accounts.people.members import may_lead
 from server.accounts.people.models import MemberBody
+from server.base.account_control import Account, Giver, may
 from server.base.names import is_generated_number, same_name
 from server.base.texts import say
 from server.ops.onboarding.matching import Directory, Line, differences, match_people
 from server.ops.onboarding.outcome import Outcome
 from server.ops.onboarding.proposing import Proposals
+from server.store.accounts.control import as_entries
 from server.store.accounts.rows import LeftReason, MemberRow
 from server.store.caller import Actor
 from server.store.ops.rosters import KnownAccount, RosterWrites
@@ -82,6 +84,7 @@ class MemberPlan:
         known = self._directory
         return (
             account.enrolled
+            or account.id in known.waiting
             or not self._manages_account(account.id)
             or any(one.cell_id in known.with_content for one in known.memberships(account.id))
             or any(
@@ -91,7 +94,13 @@ class MemberPlan:
         )
 
     def _manages_account(self, account_id: str) -> bool:
-        return all(self._manages_cell(one.cell_id) for one in self._current(account_id))
+        """Roles are left out, because `_is_guarded` is stricter about them than the rule."""
+        known = self._directory
+        rows = [*known.memberships(account_id), *known.waiting.get(account_id, ())]
+        account = Account(account_id, as_entries(rows))
+        cells = frozenset(row.cell_id for row in rows if self._manages_cell(row.cell_id))
+        controls = account.is_released or may(Giver("", cells=cells), "administer", account)
+        return controls and account.cells <= cells
 
     def _current(self, account_id: str) -> list[MemberRow]:
         return [one for one in self._directory.memberships(account_id) if one.left_at is None]
@@ -149,6 +158,10 @@ class MemberPlan:
         """Returns the member's id."""
         values = {"name": account.name, "phone": account.phone, "created_at": self._actor.now}
         values |= {"email": line.person.email or (former.email if former else "")}
+        values |= {"control": "manages"}
+        for earlier in self._directory.memberships(account.id):
+            self._change(earlier, control="shares")
+            self._writes.readdressed.add(account.id)
         if former is not None:
             self._change(former, **values, **_details(line), left_at=None, transferred_to="")
             return former.id
@@ -161,6 +174,10 @@ class MemberPlan:
         self._writes.unenrolled.add(member.account_id or "")
 
     def _plan_known(self, line: Line, account: KnownAccount) -> None:
+        waiting = self._directory.waiting.get(account.id, ())
+        if any(entry.cell_id == line.cell.id and not entry.left_at for entry in waiting):
+            self._outcome.add("skipped", line.person.source, "account_waits")
+            return
         member = self._directory.member_in(account.id, line.cell.id)
         guarded, current = self._is_guarded(account), self._current(account.id)
         others = [one for one in current if one is not member and one.temporary != "here"]
@@ -171,7 +188,7 @@ class MemberPlan:
             return
         if member is not None and member.left_at is None:
             if guarded:
-                self._compare_guarded(line, account, member, manages=current[0] is member)
+                self._compare_guarded(line, account, member, manages=member.control == "manages")
             else:
                 self._correct_member(line, member)
             self._plan_office(line, account.id, member.id, guarded=guarded, member=member)

@@ -11,7 +11,6 @@ from server.store.accounts.app_devices import push_notice
 from server.store.accounts.rows import (
     AccountRow,
     InstallationRow,
-    MemberAccount,
     NamedReset,
     NoticeRow,
     OneTimeLinkRow,
@@ -21,7 +20,6 @@ from server.store.tables.main import (
     account,
     factor,
     installation,
-    member,
     notice,
     one_time_link,
     reset,
@@ -44,16 +42,6 @@ def set_password(conn: Connection, account_id: str, password_hash: str) -> None:
     conn.execute(
         update(account).where(account.c.id == account_id).values(password_hash=password_hash)
     )
-
-
-def account_of_member(conn: Connection, member_id: str) -> MemberAccount | None:
-    """The account of a member, if the member has one."""
-    query = (
-        select(account, member.c.cell_id, member.c.name.label("member_name"))
-        .join(member, member.c.account_id == account.c.id)
-        .where(member.c.id == member_id)
-    )
-    return fetch_first(conn, MemberAccount, query)
 
 
 def cell_name(conn: Connection, cell_id: str) -> str | None:

@@ -19,7 +19,17 @@ from server.store.tables.review import self_assessment
 from voting.kinds import REHEARSAL
 
 ApprovalKind = Literal[
-    "role", "invitation", "assignment", "office", "staff", "tree", "reset", "listed", "return"
+    "role",
+    "invitation",
+    "assignment",
+    "office",
+    "staff",
+    "tree",
+    "reset",
+    "listed",
+    "return",
+    "consent",
+    "confirm",
 ]
 ApprovalState = Literal["waiting", "approved", "refused", "replaced"]
 # What only a member and the leaders of their cell may read.
@@ -53,11 +63,19 @@ def find(conn: Connection, **having: str) -> list[ApprovalRow]:
 
 
 def waiting_near(conn: Connection, account_id: str, most_own: int) -> list[ApprovalRow]:
-    """Those of the account's cells or of no cell, and its own latest. The oldest first."""
+    """Those of the account's cells or of no cell, and its own latest. The oldest first.
+
+    Also those about joining an account of these cells, and for an administrator about any.
+    """
     waiting = select(approval).filter_by(state="waiting")
     cells = select(member.c.cell_id).where(member.c.account_id == account_id)
     own = waiting.filter_by(asked_by=account_id).order_by(approval.c.asked_at.desc(), approval.c.id)
-    near = waiting.where((approval.c.cell_id == "") | approval.c.cell_id.in_(cells))
+    named = func.coalesce(member.c.account_id, member.c.waiting_account_id)
+    theirs = approval.c.account_id.in_(select(named).where(member.c.cell_id.in_(cells)))
+    administers = exists().where(role.c.account_id == account_id, role.c.role.in_(ADMINISTRATORS))
+    concerns = or_(theirs, administers, approval.c.account_id == account_id)
+    joining = approval.c.kind.in_(("consent", "confirm")) & concerns
+    near = waiting.where((approval.c.cell_id == "") | approval.c.cell_id.in_(cells) | joining)
     rows = [*fetch_all(conn, ApprovalRow, near), *fetch_all(conn, ApprovalRow, own.limit(most_own))]
     return sorted({one.id: one for one in rows}.values(), key=lambda one: one.asked_at)
 
@@ -102,7 +120,9 @@ def link_issuers(conn: Connection, account_ids: Collection[str], cell_id: str) -
 
 
 def was_member(conn: Connection, account_id: str, cell_id: str) -> bool:
-    entries = select(member.c.id).filter_by(account_id=account_id, cell_id=cell_id)
+    closed = (member.c.waiting_account_id == account_id) & (member.c.control != "asked")
+    theirs = (member.c.account_id == account_id) | closed
+    entries = select(member.c.id).where(member.c.cell_id == cell_id, theirs)
     return conn.execute(entries.limit(1)).first() is not None
 
 

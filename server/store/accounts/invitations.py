@@ -19,7 +19,6 @@ from sqlalchemy import (
     insert,
     literal,
     select,
-    tuple_,
     update,
 )
 
@@ -96,15 +95,9 @@ class Tally:
 def _trusted_email() -> Any:
     """Any cell may add anybody and enter an address. Only that of the cell which manages the
     account counts, and none for a role in a body, which no cell answers for."""
-    other = member.alias()
-    earlier = exists().where(
-        other.c.account_id == member.c.account_id,
-        other.c.left_at.is_(None),
-        tuple_(other.c.created_at, other.c.id) < tuple_(member.c.created_at, member.c.id),
-    )
     in_body = role.c.cell_id.is_(None), role.c.ended_at.is_(None)
     is_staff = exists().where(role.c.account_id == member.c.account_id, *in_body)
-    return case((earlier | is_staff, ""), else_=member.c.email)
+    return case(((member.c.control != "manages") | is_staff, ""), else_=member.c.email)
 
 
 def _has_lost_issuer() -> Any:
@@ -271,6 +264,12 @@ def cells_of(conn: Connection, account_ids: Collection[str]) -> dict[str, set[st
     for account_id, cell_id in conn.execute(query):
         found[account_id].add(cell_id)
     return found
+
+
+def shared_among(conn: Connection, account_ids: Collection[str]) -> set[str]:
+    """Those with a roster entry that does not manage them."""
+    shared = member.c.account_id.in_(account_ids), member.c.control != "manages"
+    return set(conn.scalars(select(member.c.account_id).where(*shared)))
 
 
 def count_awaiting_approval(conn: Connection, giver: str, since: datetime) -> int:

@@ -144,6 +144,7 @@ def member_has_history(conn: Connection, row: MemberRow) -> bool:
         exists().where(account.c.id == row.account_id, account.c.password_hash.is_not(None))
         | exists().where(audit.c.account_id == row.account_id)
         | exists().where(member.c.account_id == row.account_id, member.c.id != row.id)
+        | exists().where(member.c.waiting_account_id == row.account_id)
     )
     deleted_with_it = (member, factor, notice, one_time_link)
     return conn.scalar(used) or is_referenced(conn, account, row.account_id, deleted_with_it)

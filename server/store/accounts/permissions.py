@@ -4,7 +4,6 @@ import json
 from collections.abc import Collection, Iterable, Sequence
 from dataclasses import dataclass
 from datetime import datetime
-from typing import Any
 
 from sqlalchemy import Connection, and_, bindparam, select
 
@@ -42,7 +41,7 @@ _ROLES = select(*role.c["account_id", "role", "cell_id"]).where(
 _MEMBERSHIPS = (
     select(*member.c["account_id", "id", "cell_id", "temporary"])
     .where(member.c.account_id.in_(KEYS), _STAYS)
-    .order_by(member.c.created_at, member.c.id)
+    .order_by(member.c.control != "manages", member.c.created_at, member.c.id)
 )
 _SESSIONS = select(*session_table.c["id", "cell_id", "stage"]).where(session_table.c.id.in_(KEYS))
 _SUMMONED = (
@@ -130,35 +129,6 @@ def cell_of_member(conn: Connection, member_id: str) -> str | None:
     return conn.execute(select(member.c.cell_id).where(member.c.id == member_id)).scalar()
 
 
-def cell_manages_account(conn: Connection, member_id: str) -> bool:
-    """Whether this member's cell manages their account.
-
-    That is the first of their current cells to have added them: any cell may add anybody
-    whose name and phone it knows.
-    """
-    of = conn.execute(select(member.c.account_id).where(member.c.id == member_id)).scalar()
-    first = _managing_membership(conn, of) if of is not None else None
-    return first is not None and first.id == member_id
-
-
-def may_manage_account(conn: Connection, giver: str, account_id: str) -> bool:
-    """Whether a leader alone may give access to this account or rename it.
-
-    It must be their own, or one that their cell manages and that has no role beyond their
-    own rights.
-    """
-    if giver == account_id:
-        return True
-    account_facts = _managing_membership(conn, account_id)
-    if account_facts is None:
-        return False
-    own, held = roles_held(conn, giver), roles_held(conn, account_id)
-    secretary, deputy = ("secretary", account_facts.cell_id), ("deputy", account_facts.cell_id)
-    return (secretary in own and held <= {secretary, deputy}) or (
-        deputy in own and held <= {deputy}
-    )
-
-
 def session_relations(
     conn: Connection, asked: Sequence[tuple[str, str]]
 ) -> list[SessionRelation | None]:
@@ -232,13 +202,3 @@ def _exclusion(events: Iterable[tuple[int, str, str]], person: str) -> str:
         return "removed_from_session"
     barred = STANDING in about and '"standing":"as_convened"' not in about[STANDING]
     return "barred_from_session" if barred else ""
-
-
-def _managing_membership(conn: Connection, account_id: str) -> Any:
-    """The membership (id, cell) whose cell manages the account."""
-    query = (
-        select(member.c.id, member.c.cell_id)
-        .where(member.c.account_id == account_id, _STAYS)
-        .order_by(member.c.created_at, member.c.id)
-    )
-    return conn.execute(query.limit(1)).first()

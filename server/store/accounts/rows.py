@@ -4,6 +4,8 @@ import datetime as dt
 from dataclasses import dataclass
 from typing import Any, Literal
 
+from server.base.account_control import Control
+
 FactorKind = Literal["totp", "card", "recovery", "passkey"]
 LeftReason = Literal["transferred", "died", "expelled", "unknown"]
 Temporary = Literal["none", "elsewhere", "here"]
@@ -49,12 +51,6 @@ class AccountRow:
 
 
 @dataclass(frozen=True, slots=True)
-class MemberAccount(AccountRow):
-    cell_id: str
-    member_name: str
-
-
-@dataclass(frozen=True, slots=True)
 class MemberRow:
     id: str
     cell_id: str
@@ -75,6 +71,13 @@ class MemberRow:
     official_on: dt.date | None
     transferred_to: str  # the Party organisation; empty unless they left by transfer
     created_at: dt.datetime
+    control: Control
+    waiting_account_id: str | None
+
+    @property
+    def named_account(self) -> str:
+        """The account that the entry has or waits for. Never grant access by it."""
+        return self.account_id or self.waiting_account_id or ""
 
 
 @dataclass(frozen=True, slots=True)

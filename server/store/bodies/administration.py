@@ -64,34 +64,6 @@ def manages_cell(conn: Connection, account_id: str | None, cell: Cell, day: date
     return body_of_cell(conn, cell, day) in managed_by(conn, account_id, day)
 
 
-def manages_account(conn: Connection, managed: Managed, account_id: str, day: date) -> bool:
-    """Whether the administrator may give access to this account, or rename it.
-
-    For a body's administrator, the cell that manages the account and all of its roles must lie in
-    their part of the tree.
-    """
-    if managed.whole:
-        return True
-    held = staff_roles(conn, account_id)
-    if any(name == "administrator" for name, _ in held):
-        return False
-    stays = member.c.account_id == account_id, member.c.left_at.is_(None)
-    first = select(member.c.cell_id).where(*stays).order_by(member.c.created_at, member.c.id)
-    leads = select(role.c.cell_id).filter_by(account_id=account_id, ended_at=None)
-    cells = {*conn.scalars(first.limit(1)), *filter(None, conn.scalars(leads))}
-    bodies = {body_of_cell(conn, ("", one), day) for one in cells}
-    bodies |= {body_id for _, body_id in held}
-    return bool(bodies) and bodies <= managed.bodies | managed.ended
-
-
-def administers_account(conn: Connection, giver: str, account_id: str, day: date) -> bool:
-    """`manages_account` for a giver who may be no administrator at all."""
-    held = {name for name, _ in staff_roles(conn, giver)}
-    if BODY_ADMINISTRATOR not in held or "administrator" in held:
-        return "administrator" in held
-    return manages_account(conn, managed_by(conn, giver, day), account_id, day)
-
-
 def staff_roles(conn: Connection, account_id: str) -> list[tuple[str, str]]:
     """(role, body) for each role that the account holds in a body."""
     query = select(role.c.role, ROLE_BODY).where(
@@ -144,7 +116,9 @@ class StaffRoleHeld:
 
 def staff_in(conn: Connection, bodies: Collection[str]) -> list[StaffRoleHeld]:
     stays = member.c.account_id == account.c.id, member.c.left_at.is_(None)
-    home = select(member.c.cell_id).where(*stays).order_by(member.c.created_at, member.c.id)
+    home = (
+        select(member.c.cell_id).where(*stays).order_by(member.c.control != "manages", member.c.id)
+    )
     was_reset = exists().where(reset.c.account_id == account.c.id, reset.c.approved_at.is_not(None))
     query = (
         select(
@@ -167,7 +141,8 @@ def accounts_within(bodies: Collection[str], day: date) -> CompoundSelect[Any]:
     placed = select(cell_body.c.body_id).filter_by(peer_id="", cell_id=member.c.cell_id)
     body_id = func.coalesce(placed.where(on_day(cell_body, day)).scalar_subquery(), OWN_BODY)
     staff = select(role.c.account_id).where(role.c.role.in_(STAFF), ROLE_BODY.in_(bodies))
-    return select(member.c.account_id).where(body_id.in_(bodies)).union(staff)
+    named = func.coalesce(member.c.account_id, member.c.waiting_account_id)
+    return select(named).where(body_id.in_(bodies)).union(staff)
 
 
 def pass_peers_on(conn: Connection, body_id: str, successor_id: str) -> None:

@@ -45,7 +45,7 @@ class KnownAccount:
 class Rosters:
     cells: list[CellRow]
     accounts: list[KnownAccount]
-    members: list[MemberRow]  # also former ones; of an account, the managing membership first
+    members: list[MemberRow]  # also former ones
     roles: list[RoleRow]  # held now
     with_content: set[str]  # cells
 

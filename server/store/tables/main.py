@@ -102,6 +102,9 @@ member = Table(
     Column("official_on", Date),
     text("transferred_to"),
     at("created_at"),
+    Column("control", BoundedString(10), nullable=False, server_default="manages"),
+    # In place of `account_id`, while the account may not open this cell.
+    Column("waiting_account_id", BoundedString(40), index=True),
     UniqueConstraint("cell_id", "phone"),
 )
 

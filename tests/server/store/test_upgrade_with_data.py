@@ -1,10 +1,12 @@
 """An installation of schema 0030 keeps its rows, and they get the values of the new columns."""
 
-from datetime import UTC, date, datetime
+from datetime import UTC, date, datetime, timedelta
 from typing import Any
 
 from sqlalchemy import column, select, table
 
+from server.base.account_control import Giver, may
+from server.store.accounts import control, permissions
 from server.store.accounts.rulings import standing_rulings
 from server.store.database import Connection, Database
 from server.store.schema import upgrade
@@ -63,3 +65,48 @@ async def test_rows_survive_and_are_completed(bare_database: Database) -> None:
         ("received", "h0"),
         ("accepted", "h1"),
     }
+
+
+# An account's entries in cells 0, 1 and 2, the oldest first, and the cell that manages it after.
+HISTORIES = {
+    "stays": "0",
+    "left stays": "1",
+    "left left": "1",
+    "stays stays": "0",
+    "guest stays": "1",
+    "stays returned": "1",
+    "left stays stays": None,
+}
+
+
+def fill_histories(conn: Connection) -> None:
+    for cell_id in "012":
+        put(conn, "cell", id=cell_id, created_at=NOW)
+    for history in HISTORIES:
+        put(conn, "account", id=history, phone=history, disabled=False, created_at=NOW)
+        for place, state in enumerate(history.split()):
+            at = NOW + timedelta(days=place)
+            ids = {"id": f"{history} {place}", "account_id": history, "cell_id": str(place)}
+            standing = {
+                "temporary": "here" if state == "guest" else "none",
+                "left_at": at.date() if state == "left" else None,
+            }
+            put(conn, "member", phone=history, kind="official", created_at=at, **ids, **standing)
+            if state == "returned":
+                asked = {"asked_by": history, "asked_at": at, "decided_at": at, "change": {}}
+                put(conn, "approval", kind="return", state="approved", **ids, **asked)
+
+
+async def test_memberships_stay_open_and_none_inherits_control(bare_database: Database) -> None:
+    upgrade(bare_database, "0058")
+    await bare_database.write(fill_histories)
+    upgrade(bare_database)
+    for history, managing in HISTORIES.items():
+        account = await bare_database.read(control.load, history)
+        assert (account.home and account.home.cell_id) == managing, history
+        opened = await bare_database.read(permissions.memberships, history)
+        assert len(opened) == sum(state != "left" for state in history.split())
+        if managing is None:
+            assert not account.is_released
+            assert not may(Giver("leader", frozenset({("secretary", "1")})), "vouch", account)
+            assert may(Giver("administrator", cells=frozenset("12")), "consent", account)

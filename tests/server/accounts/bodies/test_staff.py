@@ -117,7 +117,6 @@ async def test_the_administrator_of_a_body_manages_that_part_alone(province: Pro
     far = await province.cell("Chi bộ 1", nhung)
     stranger = await province.member(far, "Quàng Văn Thịnh", "0900000105")
 
-    province.clock.forward(seconds=1)  # the first cell to add somebody manages their account
     cell = await local.ok("POST", "/api/cells", {"name": "Chi bộ 1"})
     roster = f"/api/cells/{cell['id']}/members"
     assert cell["committee"] == THA

@@ -5,7 +5,7 @@ from typing import Any
 
 from webauthn.helpers import bytes_to_base64url
 
-from server.store.accounts import accounts, factors
+from server.store.accounts import factors, people
 from tests.support.phone import Phone, options_of
 from tests.support.site import PASSWORD, Browser
 from tests.support.village import ADMINISTRATOR, MEMBER, SECRETARY, Village
@@ -184,9 +184,7 @@ async def test_a_reset_by_two_people_ends_passkeys_too(village: Village) -> None
     reset = await secretary.ok("POST", path, {"reason": "mất điện thoại"})
     administrator = await village.signed_in(ADMINISTRATOR)
     await administrator.ok("POST", f"/api/admin/resets/{reset['id']}/approve")
-    account = await village.services.database.read(
-        accounts.account_of_member, village.members[MEMBER]
-    )
+    account = await village.services.database.read(people.account_by_phone, MEMBER)
     assert account is not None
     assert await village.services.database.read(factors.passkeys, account.id) == []
 

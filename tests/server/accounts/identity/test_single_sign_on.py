@@ -202,7 +202,7 @@ async def test_unlinking_ends_the_sign_ins_that_it_gave(office: Office) -> None:
 async def test_the_link_goes_with_the_password(office: Office, by: str) -> None:
     write, now = office.services.database.write, office.clock()
     if by == "reset":
-        giver = Actor(await office.person(CHUNG, "Lò Văn Chung"), now, new_id, now)
+        giver = Actor(await office.person(CHUNG, "Lò Văn Chung", "administrator"), now, new_id, now)
         await write(access_grants.prepare_grant, access_grants.RESET, giver, office.sen, asker="")
     else:
         await write(accounts.forget_secrets, now)

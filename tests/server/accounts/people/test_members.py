@@ -57,6 +57,7 @@ async def test_an_address_is_right_or_refused_and_stays_when_nothing_is_said_of_
 async def test_a_member_of_two_cells_has_one_account(
     desk: Desk, cell_id: str, member: Body
 ) -> None:
+    await desk.administer()
     home = await add(desk, cell_id, member(1, temporary="elsewhere"))
     body = {"name": "Chi bộ Trường Tiểu học", "committee": "Đảng ủy xã Mường Tha"}
     other = await desk("POST", "/api/cells", body)

@@ -101,9 +101,12 @@ async def test_a_role_waits_for_an_account_that_an_invented_secretary_invited(
     await cells.accomplice.ok("POST", f"/api/members/{first['id']}/invitation")
     await province.person(HELPER["phone"], HELPER["name"])
     second = await admin.ok("POST", cells.real, HELPER)
+    for leader in (EM, AN):  # one consents, the other confirms
+        await province.decide(leader)
     assert await make_deputy(f"/api/members/{second['id']}") == ["deputy"]
 
     own = await admin.ok("POST", cells.real, HELPER | {"name": "Lò An", "phone": "0933000003"})
+    province.clock.forward(seconds=31)
     secretary = await province.signed_in(AN)
     await secretary.ok("POST", f"/api/members/{own['id']}/invitation")
     assert await make_deputy(f"/api/members/{own['id']}") == []

@@ -13,7 +13,7 @@ from tests.server.ops.onboarding.inviting import (
     token_for,
     use,
 )
-from tests.server.ops.onboarding.province import AN, BINH, CUC, GIANG, LIST, NAMES, Province
+from tests.server.ops.onboarding.province import AN, BINH, CUC, EM, GIANG, LIST, NAMES, Province
 from tests.support.post_office import PostOffice
 from tests.support.site import Browser
 
@@ -43,7 +43,6 @@ async def test_a_cell_cannot_have_anothers_invitation_sent_to_its_own_address(
     province: Province, office: PostOffice, whose: str
 ) -> None:
     await province.imported(LIST)
-    province.clock.forward(seconds=1)  # the earlier of two memberships manages the account
     person = {"name": NAMES[GIANG], "phone": GIANG}
     if whose == "an officer":
         person = {"name": "Điêu Chính Quyết", "phone": "0900000141"}
@@ -112,3 +111,27 @@ async def test_a_list_does_not_enter_an_expelled_member_in_another_cell(province
     await edit(secretary, roster, CUC, left_at="2020-01-01", left_reason="expelled")
     elsewhere = LIST.replace("Mường Tha;Chi bộ 1;Vàng", "Nà Tấu;Chi bộ 1;Vàng")
     assert await province.imported(elsewhere) == {}
+
+
+async def test_a_list_leaves_an_entry_waiting_for_its_account(province: Province) -> None:
+    await province.imported(LIST)
+    secretary, roster = await leader(province, AN)
+    await secretary.ok("POST", roster, {"name": NAMES[GIANG], "phone": GIANG, "kind": "official"})
+    row = next(row for row in LIST.splitlines() if GIANG in row)
+    moved = LIST.replace(row, row.replace("Nà Tấu", "Mường Tha"))
+    assert moved != LIST
+    assert await province.imported(moved) == {}
+    assert (await edit(secretary, roster, GIANG)).json()["account_waits"]
+
+
+async def test_a_list_moves_the_control_of_an_unused_account(
+    province: Province, office: PostOffice
+) -> None:
+    await province.imported(LIST)
+    await invite(province, "email")
+    await send_all(province)
+    await province.imported(LIST.replace("Mường Tha;Chi bộ 1;Vàng", "Nà Tấu;Chi bộ 1;Vàng"))
+    assert await use(province, token_for(office, "cuc")) == "link_unknown"
+    secretary, roster = await leader(province, EM)
+    member = (await edit(secretary, roster, CUC)).json()
+    await secretary.ok("POST", f"/api/members/{member['id']}/card")

@@ -115,6 +115,14 @@
       invitation = await post(`/api/members/${member?.id}/invitation`);
     });
 
+  const requestAccount = () =>
+    action.run(async () => {
+      if (dirty && !(await saved())) return;
+      const asked = await post(`/api/members/${member?.id}/account-request`);
+      if (asked.account_waits || asked.control !== 'manages') go('/de-nghi');
+      else onsaved();
+    });
+
   const reset = () =>
     action.run(async () => {
       if (reason.trim().length < 3) {
@@ -235,7 +243,9 @@
     </div>
     {#if member && !member.left_at}
       <div class="services">
-        {#if !member.has_factor && powers?.invite}
+        {#if member.account_waits || member.control === 'shares'}
+          <Button small busy={action.busy} onclick={requestAccount}>{t('member.account')}</Button>
+        {:else if !member.has_factor && powers?.invite}
           <Button small kind="quiet" busy={action.busy} onclick={invite}>
             {#snippet icon()}<MailOpen size={20} />{/snippet}
             {t('member.invite')}

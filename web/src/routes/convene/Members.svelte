@@ -136,6 +136,10 @@
             {#if member.transferred_to}
               <span class="meta">{years('transferred', { to: member.transferred_to })}</span>
             {/if}
+          {:else if member.account_waits}
+            <a class="warn" href="/de-nghi"
+              ><TriangleAlert size={18} />{t('members.account_waits')}</a
+            >
           {:else if !member.has_factor}
             <span class="warn"><TriangleAlert size={18} />{t('members.no_factor')}</span>
           {/if}
@@ -191,6 +195,9 @@
     font-size: 1rem;
     font-weight: 600;
     color: var(--warn);
+  }
+  a.warn {
+    min-height: 48px;
   }
   .check {
     display: inline-flex;

@@ -7,6 +7,9 @@ export const approvals = {
   forOther:
     'Quyền này có thể mở hồ sơ của các buổi họp trước. Chỉ đồng ý nếu đã có quyết định phân công, và chính người được giao dùng tài khoản ấy.',
   fromList: 'Chỉ đồng ý nếu đồng chí biết việc này là đúng. Chưa rõ thì hỏi chính người ấy.',
+  consent: 'Chỉ đồng ý nếu đúng là có việc sinh hoạt ở chi bộ ấy.',
+  confirm:
+    'Mật khẩu hoặc thẻ mã do nơi khác cấp. Hỏi chính đồng chí ấy: có tự đăng nhập được không? Nếu không, đừng đồng ý; cần cấp lại mật khẩu.',
   approve: 'Đồng ý',
   refuse: 'Không đồng ý',
   approved: 'Đồng chí đã đồng ý.',

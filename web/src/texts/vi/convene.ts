@@ -16,6 +16,7 @@ export const convene = {
   'members.search': 'Tìm theo tên hoặc số điện thoại',
   'members.left': 'Không còn sinh hoạt tại chi bộ từ {day}',
   'members.show_left': 'Xem cả đồng chí không còn sinh hoạt tại chi bộ',
+  'members.account_waits': 'Tài khoản chờ đồng ý',
   'members.no_factor': 'Chưa có mã đăng nhập',
   'member.title.new': 'Thêm đồng chí',
   'member.title.edit': 'Sửa: {name}',
@@ -62,6 +63,7 @@ export const convene = {
     'Trao tận tay hoặc gửi riêng cho đồng chí ấy để đặt mật khẩu. Dùng một lần, đến {time}, {day}. Chỉ hiện lúc này.',
   'member.invite.copy': 'Chép đường dẫn',
   'member.invite.copied': 'Đã chép.',
+  'member.account': 'Xin nhận tài khoản',
   'member.card': 'Cấp thẻ mã',
   'member.card.leaders': 'Thẻ mã và cấp lại mật khẩu do bí thư, phó bí thư của chi bộ làm.',
   'member.card.above':

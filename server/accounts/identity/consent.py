@@ -1,0 +1,223 @@
+"""Joins a roster entry to an account that exists already, once both sides have agreed.
+
+The account's side gives `consent`. The entry's cell then `confirm`s that the member is the one who
+signs in, because others have held the password's link. Meanwhile the entry counts in the roster,
+but has no `account_id`, so no query finds the cell's content for that account.
+"""
+
+from collections.abc import Collection
+from dataclasses import replace
+from datetime import date, datetime
+from typing import Literal
+
+from server.accounts.identity import second_person
+from server.base.errors import Conflict, Forbidden, NotFound, Refused
+from server.base.texts import say
+from server.store.accounts import accounts, approvals, control, factors, invitations, people
+from server.store.accounts.rows import MemberRow
+from server.store.bodies.administration import administrators_over
+from server.store.bodies.tree import body_of_cell, tree_on
+from server.store.caller import Actor
+from server.store.database import Connection
+
+Step = Literal["consent", "confirm"]
+STEPS: tuple[Step, ...] = ("consent", "confirm")
+
+
+def deciders(conn: Connection, step: str, account_id: str, cell_id: str, day: date) -> list[str]:
+    """The administrators confirm for a cell in which nobody else can sign in."""
+    if step == "consent":
+        own = [account_id] if _has_password(conn, account_id) else []
+        return [*own, *control.holders(conn, "consent", account_id, day)]
+    if in_cell := second_person.deciders(conn, cell_id, account_id):
+        return sorted(in_cell)
+    tree = tree_on(conn, day)
+    body_id = tree.heir(body_of_cell(conn, ("", cell_id), day))
+    return sorted(administrators_over(conn, tree, body_id) - {account_id})
+
+
+def enter(conn: Connection, actor: Actor, member_id: str, *, approved_return: bool = False) -> None:
+    """Call it for a new or returning entry, which is written as `asked`."""
+    member = _locked(conn, member_id)
+    account_id = member.named_account
+    withdraw(conn, member, actor.now)
+    account = control.load(conn, account_id)
+    # A guest's cell manages the account only if no other cell does.
+    manage = member.temporary != "here" or not account.cells
+    asker = actor.account_id
+    if (
+        account.is_released
+        or control.allows(conn, asker, "consent", account_id, actor.today)
+        or (approved_return and control.allows(conn, asker, "administer", account_id, actor.today))
+    ):
+        _accept(conn, actor, member, manage=manage, confirmed=approved_return)
+    else:
+        _ask(conn, actor, "consent", member, manage=manage)
+
+
+def ask_again(conn: Connection, actor: Actor, member_id: str) -> None:
+    """Repeats the request that the entry waits for. One that shares the account asks to manage."""
+    member = _locked(conn, member_id)
+    if member.left_at or not member.named_account:
+        raise NotFound
+    if member.control == "asked":
+        enter(conn, actor, member_id)
+    elif member.waiting_account_id:
+        _ask(conn, actor, "confirm", member)
+    elif member.control == "shares":
+        _ask(conn, actor, "consent", member, manage=True)
+
+
+def apply(conn: Connection, asker: Actor, row: approvals.ApprovalRow) -> None:
+    member = _locked(conn, row.change["member_id"])
+    if member.named_account != row.account_id:
+        raise Conflict("approval_over")
+    if row.kind == "consent":
+        _accept(conn, asker, member, manage=row.change["manage"])
+    else:
+        _join(conn, member, asker.now)
+
+
+def withdraw(conn: Connection, member: MemberRow, now: datetime) -> None:
+    for step in STEPS:
+        second_person.withdraw(conn, member.named_account, step, now, member_id=member.id)
+
+
+def after_departure(conn: Connection, actor: Actor, member: MemberRow) -> None:
+    """Completes a transfer that an administrator of both cells began with the new entry."""
+    withdraw(conn, member, actor.now)
+    account_id = member.named_account
+    for row in approvals.find(conn, kind="consent", account_id=account_id, state="waiting"):
+        released = control.load(conn, account_id).is_released
+        if released and control.allows(conn, row.asked_by, "consent", account_id, actor.today):
+            apply(conn, replace(actor, account_id=row.asked_by), row)
+
+
+def after_card(conn: Connection, giver: Actor, account_id: str) -> None:
+    """The account's other cells are closed to it until they confirm."""
+    for member in control.entries_of(conn, account_id):
+        if member.control == "shares" and not member.left_at and giver.account_id != account_id:
+            _close(conn, giver, member)
+
+
+def after_link(conn: Connection, giver: Actor, account_id: str, agreed: Collection[str]) -> None:
+    """A new password opens the managing cell, and those that `agreed` to its link.
+
+    A cell in which the account holds an office was asked when the link was made.
+    """
+    account = control.load(conn, account_id)
+    stay_open = {*agreed, *(cell_id for _, cell_id in account.offices)}
+    for member in control.entries_of(conn, account_id):
+        if member.control == "manages" and not member.left_at:
+            _join(conn, member, giver.now)
+        elif member.cell_id not in {*stay_open, account.managing_cell} and (
+            not member.left_at
+            or member.control == "manages"
+            or approvals.has_content(conn, member.cell_id)
+        ):
+            _close(conn, giver, member)
+
+
+def before_staff_role(conn: Connection, account_id: str, now: datetime) -> None:
+    """Ends the cards and mailed links that a cell has arranged for an account not yet in use."""
+    if not _has_password(conn, account_id):
+        factors.revoke(conn, account_id, now, "card")
+        for member in control.entries_of(conn, account_id):
+            invitations.end_links_sent_to(conn, account_id, member.email, now)
+
+
+def refusal(conn: Connection, member: MemberRow, day: date) -> Refused:
+    """For an entry that waits: names those who can end the wait."""
+    step = "consent" if member.control == "asked" else "confirm"
+    account_id = member.named_account
+    names = control.names(conn, deciders(conn, step, account_id, member.cell_id, day))
+    words = {"names": names, "cell": _origin(conn, account_id)}
+    return Forbidden("account_elsewhere", **words).with_message(f"account_awaits_{step}")
+
+
+def _accept(
+    conn: Connection, actor: Actor, member: MemberRow, *, manage: bool, confirmed: bool = False
+) -> None:
+    if manage:
+        _move_control(conn, actor, member)
+    else:
+        people.change_member(conn, member.id, {"control": "shares"})
+    if confirmed or member.account_id or not _needs_confirming(conn, actor, member):
+        _join(conn, member, actor.now)
+    else:
+        _ask(conn, actor, "confirm", member)
+
+
+def _move_control(conn: Connection, actor: Actor, member: MemberRow) -> None:
+    """A card that is in use stays valid: it may be the member's only second factor."""
+    account_id, to = member.named_account, accounts.cell_name(conn, member.cell_id) or ""
+    entries = control.entries_of(conn, account_id)
+    for former in (entry for entry in entries if entry.control == "manages"):
+        people.change_member(conn, former.id, {"control": "shares"})
+        second_person.tell_leaders(conn, actor, former.cell_id, "account_moved", account_id, to=to)
+    people.change_member(conn, member.id, {"control": "manages"})
+    second_person.withdraw(conn, account_id, "consent", actor.now)  # they asked the former cell
+    if len(entries) > 1 or accounts.was_reset(conn, account_id):
+        accounts.end_links(conn, account_id, actor.now)
+    if not _has_password(conn, account_id):
+        factors.revoke(conn, account_id, actor.now)
+
+
+def _needs_confirming(conn: Connection, actor: Actor, member: MemberRow) -> bool:
+    """Whether somebody outside the cell could have chosen the account's password."""
+    account_id, cell_id = member.named_account, member.cell_id
+    if actor.account_id == account_id or not _has_password(conn, account_id):
+        return False
+    trusted = set(accounts.leaders_of(conn, cell_id))
+    if not second_person.deciders(conn, cell_id, account_id):
+        trusted |= set(deciders(conn, "confirm", account_id, cell_id, actor.today))
+    return not control.link_givers(conn, account_id) <= trusted
+
+
+def _join(conn: Connection, member: MemberRow, now: datetime) -> None:
+    withdraw(conn, member, now)
+    joined = {"account_id": member.named_account, "waiting_account_id": None}
+    people.change_member(conn, member.id, joined)
+
+
+def _close(conn: Connection, giver: Actor, member: MemberRow) -> None:
+    account_id = member.account_id
+    if account_id is None:
+        return
+    if giver.account_id not in deciders(conn, "confirm", account_id, member.cell_id, giver.today):
+        waiting = {"account_id": None, "waiting_account_id": account_id}
+        people.change_member(conn, member.id, waiting)
+        _ask(conn, giver, "confirm", member)
+
+
+def _ask(
+    conn: Connection, actor: Actor, step: Step, member: MemberRow, *, manage: bool = False
+) -> None:
+    account_id, cell_id = member.named_account, member.cell_id
+    withdraw(conn, member, actor.now)
+    text = f"{step}_manage" if manage else f"{step}_former" if member.left_at else step
+    cell = people.cell_by_id(conn, cell_id)
+    assert cell is not None
+    subject = say(f"approval.{text}", name=member.name, cell=cell.name, body=cell.committee)
+    to = deciders(conn, step, account_id, cell_id, actor.today)
+    change = {"member_id": member.id, "manage": manage}
+    second_person.ask(conn, actor, step, account_id, cell_id, change, subject, to=to)
+
+
+def _locked(conn: Connection, member_id: str) -> MemberRow:
+    if unlocked := people.member_by_id(conn, member_id):
+        control.lock(conn, unlocked.named_account)
+    member = people.member_by_id(conn, member_id)
+    if member is None:
+        raise NotFound
+    return member
+
+
+def _origin(conn: Connection, account_id: str) -> str:
+    home = control.load(conn, account_id).home
+    return accounts.cell_name(conn, home.cell_id if home else "") or say("control.elsewhere")
+
+
+def _has_password(conn: Connection, account_id: str) -> bool:
+    account = accounts.by_id(conn, account_id)
+    return bool(account and account.password_hash)

@@ -1,0 +1,112 @@
+"""The rule for who controls an account. Pure.
+
+One roster entry manages an account. Only that cell's leaders, and the administrators above it, give
+access to the account. What they give opens no other cell until that cell has agreed.
+"""
+
+from dataclasses import dataclass
+from typing import Literal
+
+# What a roster entry has of its account. `asked` has nothing yet, and waits for consent.
+Control = Literal["manages", "shares", "asked"]
+Power = Literal[
+    "own",  # add a factor or an identity for single sign-on
+    "card",
+    "link",  # issue a link that sets the password; checked again when it is used
+    "contact",  # change the name, the number, or the address for an invitation
+    "vouch",  # ask for a reset; checked again when it is approved
+    "administer",  # approve a reset, or give a role in a body
+    "consent",  # let another cell share or manage the account
+]
+Roles = frozenset[tuple[str, str]]  # (role, its cell or body)
+
+
+@dataclass(frozen=True, slots=True)
+class Entry:
+    """The account's line in one cell's roster."""
+
+    id: str
+    cell_id: str
+    control: Control
+    left: str  # the reason; empty for a current member
+
+
+@dataclass(frozen=True, slots=True)
+class Account:
+    id: str
+    entries: tuple[Entry, ...]
+    offices: Roles = frozenset()
+    staff_roles: Roles = frozenset()
+    home_has_leader: bool = True  # another person, who can sign in
+
+    @property
+    def home(self) -> Entry | None:
+        """The managing entry. It stays so after a departure, until another cell takes over."""
+        managing = [entry for entry in self.entries if entry.control == "manages"]
+        return managing[0] if len(managing) == 1 else None
+
+    @property
+    def managing_cell(self) -> str | None:
+        """None after a departure."""
+        return self.home.cell_id if self.home and not self.home.left else None
+
+    @property
+    def cells(self) -> set[str]:
+        return {e.cell_id for e in self.entries if not e.left and e.control != "asked"}
+
+    @property
+    def is_released(self) -> bool:
+        """Whether the next cell needs no consent, because the last one recorded a transfer."""
+        free = self.home.left == "transferred" if self.home else not self.cells
+        return free and not self.staff_roles and not self.offices
+
+
+@dataclass(frozen=True, slots=True)
+class Giver:
+    """Who wants to act on an account. `cells` and `bodies` are those that they administer."""
+
+    id: str
+    offices: Roles = frozenset()
+    is_staff: bool = False
+    administers_all: bool = False
+    cells: frozenset[str] = frozenset()
+    bodies: frozenset[str] = frozenset()
+
+
+def may(giver: Giver, power: Power, account: Account) -> bool:
+    """Whether the giver has this power over the account."""
+    own, administers = giver.id == account.id, _administers(giver, account)
+    home, stays = account.home.cell_id if account.home else "", bool(account.managing_cell)
+    secretary, deputy = ("secretary", home), ("deputy", home)
+    rights = {secretary, deputy} if secretary in giver.offices else {deputy} & giver.offices
+    leads = bool(rights)
+    outranks = leads and not account.staff_roles and account.offices <= rights
+    match power:
+        case "own":
+            return own
+        case "card":
+            return own or (outranks and stays)
+        case "link":
+            return own or administers or (outranks and stays)
+        case "contact":
+            return own or administers or (outranks and (stays or not account.cells))
+        case "vouch":
+            colleagues = giver.is_staff and bool(account.staff_roles) and not account.cells
+            return own or colleagues or (leads and stays)
+        case "administer":
+            return administers
+        case "consent":
+            return own or leads or (administers and not (stays and account.home_has_leader))
+
+
+def _administers(giver: Giver, account: Account) -> bool:
+    """The managing cell and all of the account's roles must lie in the giver's part of the tree."""
+    if giver.administers_all:
+        return True
+    if any(role == "administrator" for role, _ in account.staff_roles):
+        return False
+    bodies = {body_id for _, body_id in account.staff_roles}
+    only_staff = bodies and not account.cells
+    cells = {account.home.cell_id} if account.home and not only_staff else account.cells
+    cells |= {cell_id for _, cell_id in account.offices}
+    return bool(cells or bodies) and cells <= giver.cells and bodies <= giver.bodies

@@ -1,0 +1,279 @@
+"""Nobody hands out a way into a cell that has not agreed, and every refusal's remedy works."""
+
+from pathlib import Path
+
+import httpx
+import pytest
+
+from server.accounts.identity import access_grants as grants
+from tests.server.accounts.bodies.province import BODIES, refusal
+from tests.server.accounts.identity.communes import LOST, SEN, Cell, Communes, communes, decide
+from tests.server.accounts.identity.links import use
+from tests.support.site import Browser
+
+__all__ = ["communes"]
+OFFICER = {"name": SEN["name"], "phone": SEN["phone"], "role": "officer"}
+WAYS_IN = [grant for grant in grants.PRIVILEGE_GRANTS if grant.power not in (None, "own")]
+
+
+async def attempt(
+    grant: grants.PrivilegeGrant, who: Browser, cell: Cell, **ids: str
+) -> httpx.Response:
+    number = {"name": SEN["name"], "phone": "0900000199"}
+    bodies = {grants.NUMBER: SEN | number, grants.STAFF_NUMBER: number}
+    bodies |= dict.fromkeys((grants.ASKED, grants.STAFF_ASKED), LOST)
+    method, path = grant.route.format(member_id=Path(cell.entry).name, **ids).split()
+    return await who(method, path, bodies.get(grant))
+
+
+def test_only_entries_and_roles_are_granted_without_a_power_over_the_account() -> None:
+    personal = (g for g in grants.PRIVILEGE_GRANTS if g.to in (grants.MEMBER, grants.SELF))
+    assert {grant.name for grant in personal if not grant.power} == {"entry", "return", "role"}
+
+
+@pytest.mark.parametrize("tie", ["former", "guest", "older guest"])
+async def test_no_route_gives_another_commune_a_way_in(communes: Communes, tie: str) -> None:
+    a, home = communes.a, communes.b
+    if tie == "former":
+        await a.add()
+        await a.dismiss()
+    account_id = (await home.add())["account_id"]
+    if tie != "former":
+        await a.add(temporary="here")
+        await decide(home.secretary)
+        await a.secretary.ok("PUT", a.entry, SEN)  # no longer temporary, by its own word
+    if tie == "older guest":
+        await home.dismiss()
+        home = communes.c
+        await home.add()
+    cards = {"way": "card", "as_of": communes.clock().isoformat()}
+    await a.administrator.ok("POST", f"{BODIES}/{communes.tha}/invitations", cards)
+    reset_id = (await home.secretary.ok("POST", f"{home.entry}/reset", LOST))["id"]
+    for grant in WAYS_IN:
+        for who in (a.secretary, a.administrator):
+            answer = await attempt(grant, who, a, account_id=account_id, reset_id=reset_id)
+            assert answer.status_code in (403, 404, 409), grant.route
+    for grant in (grant for grant in WAYS_IN if "{member_id}" in grant.route):
+        helpers = communes.named_in(await attempt(grant, a.secretary, a))
+        assert home.secretary in helpers
+        for helper in helpers:
+            assert (await attempt(grant, helper, home)).status_code == 200, grant.route
+
+
+async def test_an_entry_without_consent_inherits_nothing_from_a_transfer(
+    communes: Communes,
+) -> None:
+    a, b, c = communes.a, communes.b, communes.c
+    sen = await communes.enrolled_in(b)
+    assert (await a.add())["account_waits"]
+    assert "Chi bộ A" in (await b.secretary("GET", "/api/me/notices")).text
+    await b.dismiss()
+    assert (await a.card()).status_code == 403
+    await c.add()
+    (helper,) = communes.named_in(await c.card())
+    await decide(helper)
+    assert (await c.card()).status_code == 200
+    assert await refusal(a.secretary, "POST", f"{a.entry}/reset", LOST) == "account_elsewhere"
+    assert await communes.opened_by(sen) == "bc"
+    assert (await sen.ok("GET", "/api/me"))["cell_id"] == c.id
+
+
+async def test_an_approved_return_takes_control_from_the_other_commune(communes: Communes) -> None:
+    a, b = communes.a, communes.b
+    await communes.enrolled_in(b)
+    await b.dismiss()
+    await a.add()
+    await decide(a.secretary)
+    link = await a.reset()
+    earlier = await a.secretary.ok("POST", f"{a.entry}/reset", LOST)
+    assert await refusal(communes.admin, "PUT", b.entry, SEN) == "return_waits"
+    await decide(b.secretary)
+
+    assert await use(communes, link) == 400
+    for refused in (
+        await communes.admin("POST", f"/api/admin/resets/{earlier['id']}/approve"),
+        await communes.admin("POST", f"{b.entry}/invitation"),
+        await a.secretary("POST", f"{a.entry}/reset", LOST),
+    ):
+        assert communes.named_in(refused) == [b.secretary]
+    assert await communes.opened_by(await communes.come_in(await b.reset())) == "b"
+
+
+async def test_a_former_cell_cannot_take_the_account_back_alone(communes: Communes) -> None:
+    a, b = communes.a, communes.b
+    sen = await communes.enrolled_in(a)
+    await a.dismiss()
+    await b.add()
+    await a.add()
+    assert communes.named_in(await a.card()) == [b.secretary]
+    await decide(sen)
+    assert (await a.card()).status_code == 200
+
+
+@pytest.mark.parametrize("way", ["earlier link", "reset", "card"])
+async def test_a_guests_cell_confirms_what_the_managing_cell_hands_out(
+    communes: Communes, way: str
+) -> None:
+    a, b = communes.a, communes.b
+    await a.add()
+    link = await a.invitation()
+    await b.add(temporary="here")
+    (helper,) = communes.named_in(await b.card())
+    await decide(helper)
+    holder = await communes.come_in(link)
+    if way != "earlier link":
+        await decide(b.secretary)
+    if way == "reset":
+        holder = await communes.come_in(await a.reset())
+    if way == "card":
+        assert (await a.card()).status_code == 200
+    assert await communes.opened_by(holder) == "a"
+    (request,) = (await b.secretary.ok("GET", "/api/me/approvals"))["approvals"]
+    for outsider in (holder, a.secretary, a.administrator, communes.admin):
+        await refusal(outsider, "POST", f"/api/me/approvals/{request['id']}", {"approve": True})
+    await decide(b.secretary, approve=False)
+    assert await communes.opened_by(holder) == "a"
+    await b.secretary.ok("POST", f"{b.entry}/account-request")
+    await decide(b.secretary)
+    assert await communes.opened_by(holder) == "ab"
+
+
+async def test_an_account_made_under_somebodys_number_opens_nothing_of_their_cell(
+    communes: Communes,
+) -> None:
+    impostor, b = await communes.enrolled_in(communes.a), communes.b
+    await b.add()
+    await decide(impostor)
+    assert await communes.opened_by(impostor) == "a"
+    assert await communes.opened_by(await communes.come_in(await b.reset())) == "b"
+    assert (await impostor("GET", "/api/me")).status_code == 401
+
+
+async def test_a_cell_that_gets_no_consent_gives_a_separate_account(communes: Communes) -> None:
+    impostor, b = await communes.enrolled_in(communes.a), communes.b
+    await b.add()
+    await decide(impostor, approve=False)
+    number = (await b.secretary.ok("PUT", b.entry, SEN | {"phone": ""}))["phone"]
+    assert await communes.opened_by(await communes.come_in(await b.invitation(), number)) == "b"
+    assert await communes.opened_by(impostor) == "a"
+
+
+async def test_unused_links_and_cards_end_with_a_transfer(communes: Communes) -> None:
+    a, b = communes.a, communes.b
+    await a.add()
+    await a.card()
+    link = (await communes.admin.ok("POST", f"{a.entry}/invitation"))["link"]
+    await a.dismiss()
+    assert not (await b.add())["has_factor"]
+    assert await use(communes, link) == 400
+
+
+async def test_who_lost_the_phone_during_a_transfer_needs_only_the_new_cell(
+    communes: Communes,
+) -> None:
+    a, b = communes.a, communes.b
+    await communes.enrolled_in(a)
+    await a.dismiss()
+    await b.add()
+    sen = await communes.come_in(await b.reset())
+    assert (await b.card()).status_code == 200
+    assert await communes.opened_by(sen) == "b"
+    await decide(a.secretary)
+    assert await communes.opened_by(sen) == "ab"
+
+
+@pytest.mark.parametrize("why", ["expelled", "dissolved", "only a guest"])
+async def test_an_account_of_no_cell_passes_with_an_administrators_consent(
+    communes: Communes, why: str
+) -> None:
+    a, b = communes.a, communes.b
+    await a.add()
+    await b.add(temporary="here" if why == "only a guest" else "none")
+    if why == "dissolved":
+        leader = (await a.secretary.ok("GET", "/api/me"))["member_id"]
+        await communes.admin.ok("PUT", f"/api/members/{leader}/roles", {"roles": []})
+    elif why == "expelled":
+        await a.dismiss(why)
+    else:
+        await decide(a.secretary)
+        await a.dismiss()
+    assert a.administrator in communes.named_in(await b.card())
+    await b.secretary.ok("POST", f"{b.entry}/account-request")
+    assert (await b.card()).status_code == 403
+    await decide(a.administrator)
+    assert (await b.card()).status_code == 200
+
+
+async def test_an_administrator_of_both_cells_transfers_in_either_order(communes: Communes) -> None:
+    b, c = communes.b, communes.c
+    await b.add()
+    entered = await c.administrator.ok("POST", f"/api/cells/{c.id}/members", SEN)
+    c.entry = f"/api/members/{entered['id']}"
+    assert (await c.card()).status_code == 403
+    await b.dismiss()
+    assert (await c.card()).status_code == 200
+
+
+async def test_a_pasted_list_asks_like_the_roster(communes: Communes) -> None:
+    sen, a = await communes.enrolled_in(communes.b), communes.a
+    pasted = {"text": f"Họ và tên;Số điện thoại;Loại\n{SEN['name']};{SEN['phone']};CT"}
+    for written in (1, 0):
+        done = await a.secretary.ok("POST", f"/api/cells/{a.id}/members/csv", pasted)
+        assert (done["written"], done["errors"]) == (written, 0)
+    assert len((await sen.ok("GET", "/api/me/record"))["records"]) == 1
+    await decide(sen, approve=False)
+
+
+async def test_an_officers_role_does_not_go_to_a_cells_password_unasked(communes: Communes) -> None:
+    a = communes.a
+    await communes.enrolled_in(a)
+    adding = f"{BODIES}/{communes.nhung}/staff"
+    (helper,) = communes.named_in(await communes.b.administrator("POST", adding, OFFICER))
+    assert (await helper.ok("POST", adding, OFFICER))["awaits_approval"]
+    await decide(communes.b.administrator)
+
+    assert communes.named_in(await a.card()) == [a.secretary]
+    reset = await a.secretary.ok("POST", f"{a.entry}/reset", LOST)
+    approving = f"/api/admin/resets/{reset['id']}/approve"
+    assert await refusal(a.administrator, "POST", approving) == "not_found"
+    await communes.come_in((await communes.admin.ok("POST", approving))["link"])
+
+
+async def test_a_cells_link_and_card_end_with_an_officers_role(communes: Communes) -> None:
+    await communes.a.add()
+    link = await communes.a.invitation()
+    await communes.a.card()
+    await communes.admin.ok("POST", f"{BODIES}/{communes.nhung}/staff", OFFICER)
+    assert await use(communes, link) == 400
+    assert not (await communes.admin.ok("PUT", communes.a.entry, SEN))["has_factor"]
+
+
+async def test_a_cell_needs_consent_to_manage_an_officers_account(communes: Communes) -> None:
+    a = communes.a
+    _, officer = await communes.staff(communes.nhung, **OFFICER)
+    await a.add()
+    assert await refusal(a.secretary, "POST", f"{a.entry}/reset", LOST) == "account_elsewhere"
+    await decide(officer)
+    await a.secretary.ok("POST", f"{a.entry}/reset", LOST)
+
+
+async def test_a_reset_waits_for_another_cell_that_the_member_leads(communes: Communes) -> None:
+    b, c = communes.b, communes.c
+    sen = await communes.enrolled_in(b)
+    await communes.admin.ok("PUT", f"{b.entry}/roles", {"roles": ["deputy"]})
+    await c.add()
+    await decide(sen)
+    link = await c.reset()
+    assert await use(communes, link) == 409
+    await decide(b.secretary)
+    assert await communes.opened_by(await communes.come_in(link)) == "bc"
+
+
+async def test_a_cell_without_a_leader_is_given_one_before_a_reset(communes: Communes) -> None:
+    a = communes.a
+    sen = await communes.enrolled_in(a)
+    secretary = f"/api/members/{(await a.secretary.ok('GET', '/api/me'))['member_id']}"
+    refused = await communes.admin("POST", f"{secretary}/invitation")
+    assert a.administrator in communes.named_in(refused)
+    await a.administrator.ok("PUT", f"{a.entry}/roles", {"roles": ["deputy"]})
+    await sen.ok("POST", f"{secretary}/reset", LOST)
