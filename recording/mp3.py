@@ -1,6 +1,7 @@
 """Encodes speech as MP3, which every phone plays."""
 
 import io
+import sys
 from pathlib import Path
 
 import av
@@ -24,3 +25,8 @@ def mp3_from_wave(wave: Path) -> bytes:
     except av.FFmpegError as error:
         raise ValueError(error.strerror) from None
     return made.getvalue()
+
+
+def main() -> None:
+    """For the confined runner: encodes the file that the argument names."""
+    sys.stdout.buffer.write(mp3_from_wave(Path(sys.argv[1])))

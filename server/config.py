@@ -9,6 +9,7 @@ from pathlib import Path
 from typing import Self
 from urllib.parse import quote, unquote, urlsplit
 
+from server.base.confined.paths import keep_private
 from server.base.settings.messages import BadGateway, BadMailServer, Gateway, MailServer
 from server.base.settings.operations import OperationsSettings
 from server.base.settings.push import PushSettings
@@ -193,7 +194,18 @@ class Config:
         )
         if problems := read.problems + config.problems(at_work):
             raise ConfigError(problems)
+        keep_private(*config._private_paths())
         return config
+
+    def _private_paths(self) -> list[Path | str | None]:
+        stores = (url for url in (self.blob_url, self.recording_url) if url.startswith("file:"))
+        database = unquote(self.database_url.partition("sqlite:///")[2])
+        return [
+            *(self.data_dir, self.keys_dir, self.recording_dir, self.recording_identity_file),
+            *(self.tls_key, self.upkeep.backup_dir, self.upkeep.backup_passphrase_file),
+            *(unquote(urlsplit(url).path) for url in stores),
+            *(database + suffix for suffix in ("", "-wal") if database),
+        ]
 
     def problems(self, at_work: bool) -> list[str]:
         """Every illegal combination, each with what to do."""

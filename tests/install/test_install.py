@@ -12,8 +12,8 @@ import pytest
 from server.store.database import Database
 from server.store.schema import head, upgrade
 from tests.install.machine import BUILD, Machine, bare_machine
-from tests.server.documents.papers import sandbox_probe
 from tests.server.documents.papers.office_samples import word_file
+from tests.support import confinement_probe
 from tests.support.authority import Authority
 from tests.support.manual import install_commands
 
@@ -69,7 +69,7 @@ def files(tmp_path_factory: pytest.TempPathFactory) -> Path:
     (folder / "held.py").write_text(HELD, "utf-8")
     (folder / "convert.py").write_text(CONVERT, "utf-8")
     (folder / "paper.docx").write_bytes(word_file())
-    shutil.copy(sandbox_probe.__file__, folder / "probe.py")
+    shutil.copy(confinement_probe.__file__, folder / "probe.py")
     database = Database(f"sqlite:///{folder}/data/chibo.db")
     upgrade(database, OLD)
     database.close()
@@ -119,7 +119,7 @@ def under_the_unit(machine: Machine, script: str, *, without: str = "^Restart") 
 
 
 def test_under_the_unit_a_word_file_is_converted_in_isolation(served: Machine) -> None:
-    assert under_the_unit(served, "probe.py") == json.dumps(sandbox_probe.POSSIBLE) + "\n"
+    assert under_the_unit(served, "probe.py") == json.dumps(confinement_probe.POSSIBLE) + "\n"
     assert under_the_unit(served, "convert.py") == "b'%PDF' True Mỗi người góp năm nghìn đồng.\n"
     assert "✓ Có LibreOffice và Tesseract" in served.run("chibo check")
 

@@ -1,19 +1,15 @@
 """A cell installation's services on a database of its own, and calls as the router makes them."""
 
-import os
-import subprocess
 from collections.abc import Callable, Iterator
 from pathlib import Path
-from types import SimpleNamespace
 from typing import Any
 
 import pytest
 
 from server.app import build_services
+from server.base.confined import runner
 from server.config import Config
-from server.documents.papers import piped, sandbox
-from server.documents.signatures import isolation
-from tests.support import forked_signing
+from tests.support import forked_decoders
 from tests.support.databases import with_schema
 from tests.support.desk import NOW, Desk
 from tests.support.settings import SECRETS
@@ -21,16 +17,13 @@ from tests.support.settings import SECRETS
 
 @pytest.fixture(autouse=True)
 def fast_children(request: pytest.FixtureRequest) -> Iterator[None]:
-    """Signing processes are forked, and renderers do not wait behind the other tests.
+    """Decoders are forked, and do not wait behind the other tests.
 
     Tests with outside programs, such as a token's library, start them as the product does.
     """
     with pytest.MonkeyPatch.context() as patch:
         if not request.node.get_closest_marker("needs"):
-            forking = SimpleNamespace(**vars(subprocess) | {"run": forked_signing.run})
-            patch.setattr(isolation, "subprocess", forking)
-            for module in (piped, sandbox):
-                patch.setattr(module, "lower_priority", os.setsid)
+            patch.setattr(runner, "_start", forked_decoders.start)
         yield
 
 

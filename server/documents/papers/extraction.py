@@ -1,4 +1,4 @@
-"""Reads the text or draws one page of an untrusted file, in a subprocess.
+"""Reads the text or draws one page of an untrusted file, in the confined runner.
 
 Each function raises Unavailable when the machine is too busy.
 """
@@ -8,13 +8,14 @@ import json
 from collections.abc import Mapping
 from weakref import WeakKeyDictionary
 
+from pydantic import ValidationError
+
+from server.base.confined.frames import pack
+from server.base.confined.runner import Job, Limits, decode
 from server.base.threads import in_thread_pool
-from server.documents.papers import extraction_subprocess
-from server.documents.papers.piped import run_piped
-from server.documents.papers.piped_child import pack
 from server.documents.papers.text import PaperText, UnreadableText
 
-TIMEOUT = 300.0  # seconds of wall clock
+LIMITS = Limits(seconds=60, waiting=300)  # a page of text takes about 0.04 s
 SCREEN_PIXELS = 1_700_000
 OCR_PIXELS = 8_700_000  # A4 at 300 dpi
 _turns: WeakKeyDictionary[asyncio.AbstractEventLoop, asyncio.Lock] = WeakKeyDictionary()
@@ -22,25 +23,22 @@ _turns: WeakKeyDictionary[asyncio.AbstractEventLoop, asyncio.Lock] = WeakKeyDict
 
 async def read_docx(data: bytes) -> PaperText:
     """Raises UnreadableText."""
-    if not (answer := await _ask({}, b"", data)):
+    if (text := await _text({}, b"", data)) is None:
         raise UnreadableText
-    return await in_thread_pool(PaperText.model_validate_json, answer)
+    return text
 
 
 async def read_pdf(
     pdf: bytes, docx: bytes | None = None, recognised: Mapping[int, str] | None = None
 ) -> PaperText:
     """Without blocks if the file's text cannot be read; its pictures still serve."""
-    if not (answer := await _ask({"recognised": recognised or {}}, pdf, docx or b"")):
-        return PaperText(source="none")
-    return await in_thread_pool(PaperText.model_validate_json, answer)
+    text = await _text({"recognised": recognised or {}}, pdf, docx or b"")
+    return text or PaperText(source="none")
 
 
 async def locate_blocks(pdf: bytes, text: PaperText) -> PaperText:
     """The same text, whose blocks name their pages of the PDF if those can be read."""
-    if not (answer := await _ask({"text": await in_thread_pool(text.model_dump_json)}, pdf)):
-        return text
-    return await in_thread_pool(PaperText.model_validate_json, answer)
+    return await _text({"text": await in_thread_pool(text.model_dump_json)}, pdf) or text
 
 
 async def page_for_screen(pdf: bytes, page: int) -> bytes:
@@ -54,8 +52,15 @@ async def page_for_ocr(pdf: bytes, page: int, turn: int) -> bytes:
     return await _ask(request, pdf)
 
 
+async def _text(request: Mapping[str, object], pdf: bytes, docx: bytes = b"") -> PaperText | None:
+    try:
+        return await in_thread_pool(PaperText.model_validate_json, await _ask(request, pdf, docx))
+    except ValidationError:
+        return None
+
+
 async def _ask(request: Mapping[str, object], pdf: bytes, docx: bytes = b"") -> bytes:
     """One at a time, because each takes a core."""
     async with _turns.setdefault(asyncio.get_running_loop(), asyncio.Lock()):
         data = pack([json.dumps(request).encode(), pdf, docx])
-        return await run_piped(extraction_subprocess.__name__, data, TIMEOUT)
+        return await decode(Job(["server.documents.papers.extraction_subprocess"], LIMITS, data))

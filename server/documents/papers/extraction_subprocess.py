@@ -5,13 +5,10 @@ import math
 import sys
 from typing import Any
 
-from server.documents.papers.piped_child import set_resource_limits, unpack
-
-CPU = 60  # seconds; a page of text takes about 0.04
+from server.base.confined.frames import unpack
 
 
 def main() -> None:
-    set_resource_limits(CPU)
     head, pdf, docx = unpack(sys.stdin.buffer.read())
     request = json.loads(head)
     if "page" in request:

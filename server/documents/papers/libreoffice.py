@@ -1,11 +1,11 @@
-"""Finds LibreOffice, and runs one conversion with it in the sandbox."""
+"""Finds LibreOffice, and runs one conversion with it in the confined runner."""
 
 import json
 import shutil
 from pathlib import Path
 
+from server.base.confined.runner import Job, Limits, run
 from server.documents.papers.office_formats import Kind
-from server.documents.papers.sandbox import Limits, run_isolated
 
 _MODULES: dict[Kind, str] = {"text": "writer", "sheets": "calc", "slides": "impress"}
 # Distributions link these into its folder.
@@ -57,8 +57,9 @@ async def convert_file(
         *("--convert-to", target, source.name),
     ]
     readable = (program.parents[1], *_SHARED)
+    job = Job(command, limits, b"", folder, readable, env=_ENVIRONMENT, isolation="required")
     for _ in range(2):
-        status = await run_isolated(command, folder, limits, readable=readable, env=_ENVIRONMENT)
+        status = (await run(job)).status
         if status != _RESTART:
             break
     made = source.with_suffix("." + target.partition(":")[0])

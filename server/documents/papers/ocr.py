@@ -1,15 +1,15 @@
-"""Character recognition of a scanned page: Tesseract with its Vietnamese data, in the sandbox."""
+"""Character recognition of a scanned page: Tesseract with its Vietnamese data, confined."""
 
 import shutil
 from pathlib import Path
 
+from server.base.confined.runner import MB, Job, LimitExceeded, Limits, run
 from server.base.scratch import scratch_folder
 from server.base.threads import in_thread_pool
 from server.documents.papers.extraction import page_for_ocr
 from server.documents.papers.recognised_page import recognised_page
-from server.documents.papers.sandbox import LimitExceeded, Limits, run_isolated
 
-LIMITS = Limits(seconds=60)  # a full page takes about 3 s
+LIMITS = Limits(seconds=60, memory=2048 * MB)  # a full page takes about 3 s
 _DATA = ("share/tesseract-ocr/*/tessdata", "share/tesseract/tessdata", "share/tessdata")
 # Sauvola's threshold copes with the shadows of a photograph. One block keeps a table's rows whole.
 _OPTIONS = "-l vie --dpi 300 --psm 6 -c thresholding_method=2 -c tessedit_create_tsv=1"
@@ -45,7 +45,7 @@ async def _words(data_dir: Path, picture: bytes) -> str:
         await in_thread_pool((folder / "page.pgm").write_bytes, picture)
         try:
             env = {"OMP_THREAD_LIMIT": "1"}
-            await run_isolated(command, folder, LIMITS, readable=[data], env=env)
+            await run(Job(command, LIMITS, b"", folder, [data], env=env, isolation="required"))
             return await in_thread_pool((folder / "words.tsv").read_text, "utf-8", "replace")
-        except (LimitExceeded, FileNotFoundError):
+        except (LimitExceeded, FileNotFoundError, IsADirectoryError):
             return ""

@@ -1,4 +1,4 @@
-"""Converts Office files for publication, with LibreOffice in the sandbox.
+"""Converts Office files for publication, with LibreOffice in the confined runner.
 
 Every format is first saved as flat OpenDocument. Comments and hidden content are removed from that
 one form, and the PDF and the text are both made from the result.
@@ -13,20 +13,13 @@ from pathlib import Path
 import structlog
 from pydantic import ValidationError
 
+from server.base.confined.runner import MB, Job, LimitExceeded, Limits, NoIsolation, run
 from server.base.errors import BadInput, Conflict, Unavailable
 from server.base.scratch import scratch_folder
 from server.documents.papers import libreoffice, office_subprocess
 from server.documents.papers.odf_cleaning import Omission
 from server.documents.papers.office_formats import FORMATS, Kind, is_office, may_be_docx
 from server.documents.papers.office_subprocess import FINDINGS, Findings
-from server.documents.papers.sandbox import (
-    MB,
-    LimitExceeded,
-    Limits,
-    NoIsolation,
-    python_command,
-    run_isolated,
-)
 from server.documents.papers.text import PaperText
 from server.store.blobs import translate_os_errors
 
@@ -44,7 +37,7 @@ log = structlog.get_logger()
 
 
 class CannotConvert(Conflict):
-    """This server lacks LibreOffice or a sandbox."""
+    """This server lacks LibreOffice, or cannot confine it."""
 
 
 @dataclass(frozen=True, slots=True)
@@ -97,7 +90,8 @@ async def _cleaned(
         source = folder / "paper"
         await asyncio.to_thread(source.write_bytes, data)
         recognised = await _step("recognise", source)
-        found = FORMATS[recognised.format]
+        if (found := FORMATS.get(recognised.format)) is None:
+            raise BadInput("office_broken")
         if only and found.kind != only:
             raise BadInput("office_not_text")
         if (program := libreoffice.find_program(found.kind)) is None:
@@ -112,7 +106,7 @@ async def _cleaned(
 
 @asynccontextmanager
 async def _workspace(data_dir: Path) -> AsyncIterator[Path]:
-    """Waits for its turn, and turns the sandbox's failures into refusals."""
+    """Waits for its turn, and turns the runner's failures into refusals."""
     try:
         await asyncio.wait_for(_one_at_a_time.acquire(), MAX_WAIT)
     except TimeoutError:
@@ -133,8 +127,8 @@ async def _workspace(data_dir: Path) -> AsyncIterator[Path]:
 
 
 async def _step(step: str, path: Path) -> Findings:
-    command = python_command(office_subprocess.__name__, step, path.name)
-    if await run_isolated(command, path.parent, LIMITS) != 0:
+    command = [office_subprocess.__name__, step, path.name]
+    if (await run(Job(command, LIMITS, folder=path.parent, isolation="required"))).status != 0:
         log.warning("conversion_failed", step=step)
         raise BadInput("office_broken")
     try:

@@ -4,10 +4,10 @@ from datetime import datetime
 
 import structlog
 
+from server.base.confined.runner import NoIsolation
 from server.base.errors import NotFound
 from server.documents.papers.extraction import read_pdf
 from server.documents.papers.ocr import find_tesseract, recognise
-from server.documents.papers.sandbox import NoIsolation
 from server.documents.papers.stored_text import keep_text, paper_file, paper_text
 from server.store.core import CoreServices
 from server.store.documents import reports

@@ -1,15 +1,15 @@
 """Speech synthesis with Piper, which runs as a separate program on this machine."""
 
-import asyncio
 import os
 import shutil
 import sys
 from pathlib import Path
 
-from server.base.child_processes import background_child
-from server.base.threads import in_thread_pool
+from server.base.confined.paths import installed_with
+from server.base.confined.runner import MB, Job, LimitExceeded, Limits, run
 
-TIMEOUT = 90.0  # seconds for a passage, at low priority beside a session
+# For a passage. Piper starts a thread for each core, and each reserves address space.
+LIMITS = Limits(seconds=600, waiting=90, memory=8192 * MB)
 
 
 class VoiceFailed(Exception):
@@ -24,32 +24,18 @@ def piper_program() -> str | None:
 
 async def synthesise(program: str, model: Path, words: str, folder: Path) -> bytes:
     """The words as MP3. `folder` is empty and the caller's to delete."""
-    wave = folder / "speech.wav"
-    try:
-        child = await asyncio.create_subprocess_exec(
-            *(program, "--model", model, "--output_file", wave),
-            stdin=asyncio.subprocess.PIPE,
-            stdout=asyncio.subprocess.DEVNULL,
-            stderr=asyncio.subprocess.DEVNULL,  # it quotes the text
-            cwd=folder,
-            env={"LANG": "C.UTF-8", "HOME": str(folder)},  # none of our secrets
-            preexec_fn=background_child(),
-        )
-    except OSError as error:
-        raise VoiceFailed(f"{program}: {error.strerror}") from None
-    try:
-        await asyncio.wait_for(child.communicate(f"{words}\n".encode()), TIMEOUT)
-    except TimeoutError:
-        raise VoiceFailed(f"{program}: timeout") from None
-    finally:
-        if child.returncode is None:
-            child.kill()
-            await child.wait()
-    if child.returncode != 0:
-        raise VoiceFailed(f"{program}: exit status {child.returncode}")
-    from recording.mp3 import mp3_from_wave  # loads ffmpeg, which most processes never need
+    program, model = os.path.abspath(program), model.absolute()  # noqa: ASYNC240
+    readable = [*installed_with(program), model, model.with_suffix(".onnx.json")]
+    command = [program, "--model", str(model), "--output_file", "speech.wav"]
+    await _output(Job(command, LIMITS, f"{words}\n".encode(), folder, readable))
+    return await _output(Job(["recording.mp3", "speech.wav"], LIMITS, folder=folder))
 
+
+async def _output(job: Job) -> bytes:
     try:
-        return await in_thread_pool(mp3_from_wave, wave)
-    except ValueError as error:
-        raise VoiceFailed(f"{wave.name}: {error}") from None
+        finished = await run(job)
+    except (OSError, LimitExceeded) as error:
+        raise VoiceFailed(f"{job.command[0]}: {error!r}") from None
+    if finished.status != 0:
+        raise VoiceFailed(f"{job.command[0]}: exit status {finished.status}")
+    return finished.output

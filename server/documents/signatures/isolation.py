@@ -1,39 +1,53 @@
-"""Runs PDF signing and verification in a subprocess.
+"""Signs and verifies PDFs in the confined runner. Keys and the network stay with the `broker`.
 
-Thus neither an uploaded file nor a PKCS#11 library can crash a running session. All
-functions block and may raise SignatureFault: call them through `signing_queue`.
+All functions block and may raise SignatureFault: call them through `signing_queue`.
 """
 
-import json
 import os
 import pickle
-import subprocess
-import sys
-from datetime import datetime
-from typing import Any
+from dataclasses import replace
+from datetime import UTC, datetime
+from functools import partial
 
 import structlog
+from pydantic import AwareDatetime, BaseModel, TypeAdapter
 
+from server.base.confined.frames import answering, pack, unpack
+from server.base.confined.runner import MB, Job, LimitExceeded, Limits, run_blocking
 from server.base.threads import BoundedThreadPool
+from server.documents.signatures.broker import Broker
 from server.documents.signatures.messages import (
+    HELD_CACHE,
+    HeldKey,
     Pkcs11Token,
     SignatureExpectations,
     SignatureFault,
     SoftwareKey,
-    TextSpan,
     TimestampSource,
     ValidatedPdf,
     ValidSignature,
     VisibleText,
 )
+from server.documents.signatures.trust_files import PARSE_ERRORS, trust_files
 
-SUBPROCESS_TIMEOUT = 120.0  # seconds
+LIMITS = Limits(seconds=60, waiting=120, memory=2048 * MB)
+TOKEN_LIMITS = replace(LIMITS, memory=16_384 * MB)  # makers' libraries reserve much address space
+_TIME = TypeAdapter(AwareDatetime)
 signing_queue = BoundedThreadPool("signatures")
 log = structlog.get_logger()
 
 
+class _Answer(BaseModel):
+    fault: str = ""
+    params: dict[str, str] = {}
+    cause: str = ""
+    pages: VisibleText = ()
+    signatures: tuple[ValidSignature, ...] = ()
+    good_until: AwareDatetime | None = None
+
+
 def verify_pdf(pdf: bytes, expected: SignatureExpectations) -> ValidatedPdf:
-    return _run("check", pdf, expected)
+    return replace(_run("check", Broker(expected), pdf, expected), pdf=pdf)
 
 
 def sign_pdf(
@@ -43,45 +57,83 @@ def sign_pdf(
     turn: int,
     key: SoftwareKey | Pkcs11Token,
 ) -> ValidatedPdf:
-    return _run("sign", pdf, expected, by, turn, key)
+    if isinstance(key, SoftwareKey):
+        sign, held = partial(_sign_in_memory, key), HeldKey(key.certificate)
+    else:
+        sign = partial(_use_token, key, expected.signers[turn].name)
+        held = HeldKey(sign(None))
+    return _run("sign", Broker(expected, by, sign), pdf, expected, _held(by), turn, held)
 
 
 def timestamp_pdf(
     pdf: bytes, expected: SignatureExpectations, by: TimestampSource, turn: int | None
 ) -> ValidatedPdf:
-    return _run("preserve", pdf, expected, by, turn)
+    return _run("preserve", Broker(expected, by), pdf, expected, _held(by), turn)
 
 
 def read_visible_text(pdf: bytes, bare: bool = False) -> VisibleText:
-    answer, _ = _run_task("read", pdf, bare)
-    return tuple(tuple(TextSpan(*one) for one in page) for page in answer["pages"])
+    return _answer(_job("subprocess_main", "read", (pdf, bare)))[0].pages
 
 
-def _run(task: str, *given: object) -> ValidatedPdf:
-    answer, pdf = _run_task(task, *given)
-    signatures = tuple(ValidSignature(**one) for one in answer["signatures"])
-    return ValidatedPdf(pdf, signatures, datetime.fromisoformat(answer["good_until"]))
+def _held(source: TimestampSource) -> TimestampSource:
+    """Without the key, and without the address, which may hold a password."""
+    return replace(source, url=source.url and "held", key=HeldKey(source.key.certificate))
 
 
-def _run_task(task: str, *given: object) -> tuple[dict[str, Any], bytes]:
+def _sign_in_memory(key: SoftwareKey, data: bytes) -> bytes:
+    from server.documents.signatures.keys import memory_signer  # slow to import
+
+    return memory_signer(key).sign_raw(data, "sha256")
+
+
+def _use_token(token: Pkcs11Token, name: str, data: bytes | None) -> bytes:
+    """The signature of `data`; for None, the signer's certificate."""
     # None of our secrets; a token's library may have settings of its own.
     env = {k: v for k, v in os.environ.items() if not k.startswith(("CHIBO_", "LIVEKIT_", "AWS_"))}
+    job = _job("token_subprocess", replace(token, module=os.path.abspath(token.module)), name, data)
+    env = {"TMPDIR": "/tmp", **env}
+    return _answer(replace(job, limits=TOKEN_LIMITS, env=env, isolation="none"))[1]
+
+
+def _run(
+    task: str, broker: Broker, pdf: bytes, expected: SignatureExpectations, *more: object
+) -> ValidatedPdf:
+    trust_dir = expected.trust_dir.absolute() if expected.trust_dir else None
+    cache = HELD_CACHE if expected.revocation_cache else None
+    given = pdf, replace(expected, trust_dir=trust_dir, revocation_cache=cache), *more
+    job = replace(
+        _job("subprocess_main", task, given),
+        readable=[file for file in trust_files(trust_dir) if os.path.isfile(file)],
+        listable=[trust_dir] if trust_dir else [],
+        watch=answering(broker.reply),
+    )
+    answer, made = _answer(job)
+    if answer.good_until is None or not made.startswith(pdf):  # signing only appends
+        raise SignatureFault("failed")
+    return ValidatedPdf(made, answer.signatures, answer.good_until.astimezone(UTC))
+
+
+def _job(module: str, *given: object) -> Job:
+    return Job([f"{__package__}.{module}"], LIMITS, pack([pickle.dumps(given)]), background=False)
+
+
+def _answer(job: Job) -> tuple[_Answer, bytes]:
     try:
-        done = subprocess.run(
-            [sys.executable, "-P", "-m", "server.documents.signatures.subprocess_main"],
-            input=pickle.dumps((task, given)),
-            capture_output=True,
-            env=env,
-            timeout=SUBPROCESS_TIMEOUT,
-            check=True,
-        )
-    except (OSError, subprocess.SubprocessError) as error:
-        log.warning("signing_failed", task=task, reason=str(error))
+        finished = run_blocking(job)
+        if finished.status != 0:
+            raise ChildProcessError(f"exit status {finished.status}")
+        _, head, made = unpack(finished.output)
+        answer = _Answer.model_validate_json(head)
+        for signature in answer.signatures:
+            _TIME.validate_python(datetime.fromisoformat(signature.at))
+        fault = SignatureFault(answer.fault, **answer.params)
+        sentence = answer.fault and fault.sentence  # raises for a fault that we have no text for
+    except (OSError, LimitExceeded, *PARSE_ERRORS) as error:
+        own_words = isinstance(error, OSError | LimitExceeded)  # the others may quote the file
+        log.warning("signing_failed", reason=repr(error) if own_words else type(error).__name__)
         raise SignatureFault("failed") from None
-    head, _, pdf = done.stdout.partition(b"\n")
-    answer = json.loads(head)
-    if "fault" in answer:
-        if answer["fault"] == "failed":
-            log.warning("signing_failed", task=task, reason=answer["cause"])
-        raise SignatureFault(answer["fault"], **answer["params"])
-    return answer, pdf
+    if answer.fault == "failed":
+        log.warning("signing_failed", reason=answer.cause[:100])
+    if sentence:
+        raise fault
+    return answer, made

@@ -1,4 +1,4 @@
-"""PDF signers for a key in memory and for a key in a PKCS#11 token."""
+"""PDF signers for a key in memory, in a PKCS#11 token, or held by the server."""
 
 from collections.abc import Iterator
 from contextlib import contextmanager
@@ -11,8 +11,18 @@ from pyhanko.sign import signers
 from pyhanko.sign.pkcs11 import PKCS11Signer
 from pyhanko_certvalidator.registry import SimpleCertificateStore
 
-from server.documents.signatures.messages import Pkcs11Token, SignatureFault, SoftwareKey
+from server.base.confined.frames import ask
+from server.documents.signatures.messages import HeldKey, Pkcs11Token, SignatureFault, SoftwareKey
 from server.documents.signatures.trust import is_issued_to, may_sign
+
+SIGNATURE_BYTES = 1024  # room for RSA of 8,192 bits
+
+
+class _HeldSigner(signers.Signer):
+    async def async_sign_raw(
+        self, data: bytes, digest_algorithm: str, dry_run: bool = False
+    ) -> bytes:
+        return bytes(SIGNATURE_BYTES) if dry_run else ask(b"sign", data)[0]
 
 
 def memory_signer(key: SoftwareKey) -> signers.SimpleSigner:
@@ -22,8 +32,12 @@ def memory_signer(key: SoftwareKey) -> signers.SimpleSigner:
 
 
 @contextmanager
-def open_signer(key: SoftwareKey | Pkcs11Token, name: str) -> Iterator[signers.Signer]:
+def open_signer(key: SoftwareKey | Pkcs11Token | HeldKey, name: str) -> Iterator[signers.Signer]:
     """Raises SignatureFault."""
+    if isinstance(key, HeldKey):
+        certificate = x509.Certificate.load(key.certificate)
+        yield _HeldSigner(signing_cert=certificate, cert_registry=SimpleCertificateStore())
+        return
     if isinstance(key, SoftwareKey):
         yield memory_signer(key)
         return

@@ -8,6 +8,7 @@ from typing import NamedTuple
 from server.base.texts import say
 
 MAX_SIGNED_BYTES = 16 << 20  # of a signed file, with the revocation lists in it
+HELD_CACHE = Path("held by the server")  # the `revocation_cache` of the confined process
 # These say nothing against a signature: who checks lacks something.
 INCONCLUSIVE_CODES = (
     "untrusted",
@@ -67,6 +68,13 @@ class SoftwareKey:
 
 
 @dataclass(frozen=True, slots=True)
+class HeldKey:
+    """Stands for a key in the confined process, which asks the server to use it."""
+
+    certificate: bytes
+
+
+@dataclass(frozen=True, slots=True)
 class Pkcs11Token:
     module: str
     pin: str = field(repr=False)
@@ -77,7 +85,7 @@ class TimestampSource:
     """The source of time stamps: the authority at `url`, or else our own key."""
 
     url: str = field(repr=False)
-    key: SoftwareKey
+    key: SoftwareKey | HeldKey
     revocations: bytes  # our own authority's list
 
 

@@ -9,25 +9,30 @@ import ipaddress
 import os
 import socket
 import ssl
+import threading
 import time
 from collections.abc import Awaitable, Callable, Iterator
 from contextlib import suppress
 from dataclasses import dataclass
 from datetime import datetime, timedelta
 from functools import cached_property
+from itertools import pairwise
 from pathlib import Path
 
 import httpx
 from asn1crypto import x509
-from pyhanko_certvalidator.authority import Authority
+from pyhanko_certvalidator.authority import AuthorityWithCert
 from pyhanko_certvalidator.fetchers.common_utils import format_ocsp_request
 
+from server.base.confined.frames import ask
 from server.base.texts import say
+from server.documents.signatures.messages import HELD_CACHE
 from server.documents.signatures.revocation_data import RevocationData
+from server.documents.signatures.trust_files import is_signed_by, read_trust_folder
 
 # Two signatures, each with its own edition of a list, must fit into MAX_SIGNED_BYTES.
 MAX_LIST_BYTES, MAX_RESPONSE_BYTES = 6 << 20, 64 << 10
-MAX_REDIRECTS = 3
+MAX_REDIRECTS, MAX_CHAIN = 3, 10
 REQUEST_SECONDS, TOTAL_SECONDS = 6.0, 12.0  # for one address and one document; a signer waits
 LIST_REUSED, RESPONSE_REUSED = timedelta(hours=1), timedelta(minutes=5)
 CACHE_KEPT = timedelta(days=60)
@@ -35,10 +40,11 @@ NO_CACHE = Path(os.devnull)  # a cache that holds nothing
 
 
 class _NotFetched(Exception):
-    """The reason is `signatures.fetch.<code>`."""
+    """The message is the reason, as the signer reads it."""
 
-    def __init__(self, code: str, **params: object) -> None:
-        super().__init__(say(f"signatures.fetch.{code}", **params))
+
+def _not_fetched(code: str, **params: object) -> _NotFetched:
+    return _NotFetched(say(f"signatures.fetch.{code}", **params))
 
 
 @dataclass(frozen=True, slots=True)
@@ -58,7 +64,7 @@ class _Source:
 
 class RevocationFetcher:
     def __init__(self, cache: Path, now: datetime) -> None:
-        self._cache, self._now, self._seconds_left = cache, now.timestamp(), TOTAL_SECONDS
+        self._store = _HeldStore() if cache == HELD_CACHE else _Store(cache, now)
         self._failed: dict[_Source, str] = {}
         self._failures: dict[bytes, str] = {}
 
@@ -68,15 +74,14 @@ class RevocationFetcher:
 
     async def fetch(
         self,
-        certificate: x509.Certificate,
-        issuer: Authority,
+        chain: list[x509.Certificate],
         settles: Callable[[RevocationData], Awaitable[bool]],
     ) -> RevocationData:
-        """The first answer that `settles` the certificate's status; empty if there is none.
+        """The first answer that `settles` the status of the chain's last certificate, or none.
 
         It tries recent answers from the cache, then the network, then older cached answers.
         """
-        sources = list(_sources(certificate, issuer))
+        sources = self._store.sources(chain)
         for source in sources:
             reused = RESPONSE_REUSED if source.request else LIST_REUSED
             if (data := self._cached(source, reused)) and await settles(data):
@@ -84,55 +89,131 @@ class RevocationFetcher:
         for source in sources:
             for url in () if source in self._failed else source.addresses:
                 try:
-                    body = await self._download_in_time(url, source.request)
+                    body = await self._store.download(source, url)
                     if not (data := RevocationData.parse(body)):
-                        raise _NotFetched("other_content")
+                        raise _not_fetched("other_content")
                     if not await settles(data):
-                        raise _NotFetched("unusable")
+                        raise _not_fetched("unusable")
                 except _NotFetched as reason:
                     self._failed.setdefault(source, f"{url} ({reason})")
                 else:
                     self._failed.pop(source, None)
-                    self._store(source, body)
+                    self._store.keep(source)
                     return data
         for source in sources:
             if (data := self._cached(source, CACHE_KEPT)) and await settles(data):
                 return data
-        self._failures[certificate.sha256] = "; ".join(self._failed[one] for one in sources)
+        self._failures[chain[-1].sha256] = "; ".join(self._failed[one] for one in sources)
         return RevocationData()
 
     def _cached(self, source: _Source, max_age: timedelta) -> RevocationData:
+        body = self._store.cached(source, max_age.total_seconds())
+        return RevocationData.parse(body) if body else RevocationData()
+
+
+class _HeldStore:
+    """In the confined process: asks the server's `RevocationProxy`."""
+
+    def sources(self, chain: list[x509.Certificate]) -> list[_Source]:
+        (trusted,) = ask(b"chain", *(certificate.dump() for certificate in chain))
+        return list(_sources(chain)) if trusted else []
+
+    def cached(self, source: _Source, seconds: float) -> bytes:
+        return ask(b"cached", source.file_name.encode(), str(seconds).encode())[0]
+
+    def keep(self, source: _Source) -> None:
+        ask(b"keep", source.file_name.encode())
+
+    async def download(self, source: _Source, url: str) -> bytes:
+        body, failure = ask(b"download", source.file_name.encode(), url.encode())
+        if failure:
+            raise _NotFetched(failure.decode())
+        return body
+
+
+class RevocationProxy:
+    """Fetches for the confined process, only from addresses that a trusted authority has signed."""
+
+    def __init__(self, cache: Path, now: datetime, trust_dir: Path | None) -> None:
+        self._store = _Store(cache, now)
+        self._trusted = {root.sha256 for root in read_trust_folder(trust_dir).certificates}
+        self._sources: dict[bytes, _Source] = {}
+
+    async def reply(self, question: list[bytes]) -> list[bytes]:
+        """Raises one of PARSE_ERRORS for a question that `_HeldStore` would not ask."""
+        match question:
+            case [b"chain", *certificates]:
+                chain = [x509.Certificate.load(der) for der in certificates]
+                if not self._is_trusted(chain):
+                    return [b""]
+                self._sources |= {source.file_name.encode(): source for source in _sources(chain)}
+                return [b"trusted"]
+            case [b"cached", name, seconds]:
+                return [self._store.cached(self._sources[name], float(seconds))]
+            case [b"keep", name]:
+                self._store.keep(self._sources[name])
+                return []
+            case [b"download", name, url] if url.decode() in self._sources[name].addresses:
+                try:
+                    return [await self._store.download(self._sources[name], url.decode()), b""]
+                except _NotFetched as reason:
+                    return [b"", str(reason).encode()]
+        raise ValueError("not allowed")
+
+    def _is_trusted(self, chain: list[x509.Certificate]) -> bool:
+        return (
+            1 < len(chain) <= MAX_CHAIN
+            and chain[0].sha256 in self._trusted
+            and all(issuer.ca for issuer in chain[1:-1])
+            and all(is_signed_by(issued, issuer) for issuer, issued in pairwise(chain))
+        )
+
+
+class _Store:
+    """The network and the cache. It does not parse what it carries."""
+
+    def __init__(self, cache: Path, now: datetime) -> None:
+        self._cache, self._now, self._seconds_left = cache, now.timestamp(), TOTAL_SECONDS
+        self._downloaded: dict[_Source, bytes] = {}
+
+    def sources(self, chain: list[x509.Certificate]) -> list[_Source]:
+        return list(_sources(chain))
+
+    def cached(self, source: _Source, seconds: float) -> bytes:
         file = self._cache / source.file_name
         with suppress(OSError):
-            if abs(self._now - file.stat().st_mtime) <= max_age.total_seconds():
-                return RevocationData.parse(file.read_bytes())
-        return RevocationData()
+            if abs(self._now - file.stat().st_mtime) <= seconds:
+                return file.read_bytes()
+        return b""
 
-    def _store(self, source: _Source, body: bytes) -> None:
+    def keep(self, source: _Source) -> None:
+        """Caches the last download."""
+        body = self._downloaded[source]
         with suppress(OSError):  # signing works without a cache
             self._cache.mkdir(exist_ok=True)
             for old in self._cache.iterdir():
                 if old.stat().st_mtime < self._now - CACHE_KEPT.total_seconds():
                     old.unlink()
-            partial = self._cache / f"{source.file_name}.{os.getpid()}"
+            partial = self._cache / f"{source.file_name}.{threading.get_native_id()}"
             partial.write_bytes(body)
             os.utime(partial, (self._now, self._now))
             partial.replace(self._cache / source.file_name)
 
-    async def _download_in_time(self, url: str, request: bytes | None) -> bytes:
+    async def download(self, source: _Source, url: str) -> bytes:
         if self._seconds_left <= 0:
-            raise _NotFetched("slow")
+            raise _not_fetched("slow")
         began = time.monotonic()
         try:
             async with (
                 asyncio.timeout(min(REQUEST_SECONDS, self._seconds_left)),
                 httpx.AsyncClient(trust_env=False, verify=self._tls, timeout=None) as http,
             ):
-                return await _download(http, httpx.URL(url), request)
+                self._downloaded = {source: await _download(http, httpx.URL(url), source.request)}
+                return self._downloaded[source]
         except TimeoutError:
-            raise _NotFetched("slow") from None
+            raise _not_fetched("slow") from None
         except (httpx.HTTPError, httpx.InvalidURL, OSError, ValueError):
-            raise _NotFetched("unreachable") from None
+            raise _not_fetched("unreachable") from None
         finally:
             self._seconds_left -= time.monotonic() - began
 
@@ -141,8 +222,9 @@ class RevocationFetcher:
         return ssl.create_default_context()
 
 
-def _sources(certificate: x509.Certificate, issuer: Authority) -> Iterator[_Source]:
+def _sources(chain: list[x509.Certificate]) -> Iterator[_Source]:
     """OCSP comes first, because its answers are small and recent."""
+    certificate, issuer = chain[-1], AuthorityWithCert(chain[-2])
     # Responders must understand SHA-1 here (RFC 5019); it only names the issuer.
     asked = format_ocsp_request(certificate, issuer, certid_hash_algo="sha1", request_nonces=False)
     found = [_Source(url, asked.dump()) for url in certificate.ocsp_urls]
@@ -169,14 +251,14 @@ async def _download(http: httpx.AsyncClient, url: httpx.URL, request: bytes | No
                 url = url.join(answer.headers["location"])
                 continue
             if answer.status_code != httpx.codes.OK:
-                raise _NotFetched("status", status=answer.status_code)
+                raise _not_fetched("status", status=answer.status_code)
             body = bytearray()
             async for piece in answer.aiter_raw():
                 body += piece
                 if len(body) > limit:
-                    raise _NotFetched("too_large")
+                    raise _not_fetched("too_large")
             return bytes(body)
-    raise _NotFetched("redirects")
+    raise _not_fetched("redirects")
 
 
 async def _public_address(host: str) -> str:
@@ -184,5 +266,5 @@ async def _public_address(host: str) -> str:
     found = await asyncio.get_running_loop().getaddrinfo(host, None, type=socket.SOCK_STREAM)
     addresses = [ipaddress.ip_address(one[4][0]) for one in found]
     if not all(one.is_global for one in addresses):
-        raise _NotFetched("private")
+        raise _not_fetched("private")
     return str(min(addresses, key=lambda one: one.version))

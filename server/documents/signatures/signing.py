@@ -9,11 +9,11 @@ import time
 from dataclasses import replace
 from datetime import datetime
 from io import BytesIO
-from tempfile import NamedTemporaryFile
 
 from asn1crypto import cms, x509
+from pyhanko.pdf_utils.content import PdfContent
 from pyhanko.pdf_utils.incremental_writer import IncrementalPdfFileWriter
-from pyhanko.pdf_utils.layout import AxisAlignment, SimpleBoxLayoutRule
+from pyhanko.pdf_utils.layout import AxisAlignment, BoxConstraints, SimpleBoxLayoutRule
 from pyhanko.pdf_utils.reader import PdfFileReader
 from pyhanko.sign import fields, signers
 from pyhanko.sign.validation import DocumentSecurityStore, read_certification_data
@@ -21,6 +21,7 @@ from pyhanko.stamp import StaticStampStyle
 
 from server.documents.signatures.keys import open_signer
 from server.documents.signatures.messages import (
+    HeldKey,
     Pkcs11Token,
     SignatureExpectations,
     SignatureFault,
@@ -28,7 +29,7 @@ from server.documents.signatures.messages import (
     TimestampSource,
     ValidatedPdf,
 )
-from server.documents.signatures.placement import signature_appearance, signature_box
+from server.documents.signatures.placement import HEIGHT, WIDTH, signature_appearance, signature_box
 from server.documents.signatures.revocation_data import RevocationData
 from server.documents.signatures.timestamps import stamp_chain, timestamper
 from server.documents.signatures.trust import Chain, TrustStore
@@ -40,12 +41,27 @@ STAMP_ATTEMPTS, STAMP_SECONDS = 16, 15
 STAMP_BYTES = 32 << 10
 
 
+class _Appearance(PdfContent):
+    """The page of a PDF in memory. pyHanko's own class needs a file."""
+
+    def __init__(self, pdf: bytes) -> None:
+        super().__init__()
+        self._pdf = pdf
+
+    def render(self) -> bytes:
+        assert self.writer is not None
+        page = self.writer.import_page_as_xobject(PdfFileReader(BytesIO(self._pdf)))
+        self.resources.xobject["/Appearance"] = page
+        self.box = BoxConstraints(width=WIDTH, height=HEIGHT)
+        return b"/Appearance Do"
+
+
 async def add_signature(
     pdf: bytes,
     expected: SignatureExpectations,
     stamping: TimestampSource,
     turn: int,
-    key: SoftwareKey | Pkcs11Token,
+    key: SoftwareKey | Pkcs11Token | HeldKey,
 ) -> ValidatedPdf:
     """As the signer whose `turn` it is, from 0. Raises SignatureFault."""
     who, field = expected.signers[turn], f"Signature{turn + 1}-{secrets.token_hex(4)}"
@@ -55,15 +71,14 @@ async def add_signature(
     )
     if not pdf.endswith(b"\n"):
         pdf += b"\n"  # PDF/A wants what is appended to begin on a line of its own
-    with open_signer(key, who.name) as signer, NamedTemporaryFile(suffix=".pdf") as shown:
-        shown.write(signature_appearance(who.name, expected.now))
-        shown.flush()
+    shown = _Appearance(signature_appearance(who.name, expected.now))
+    with open_signer(key, who.name) as signer:
         signed = await signers.PdfSigner(
             about,
             signer,
             timestamper=timestamper(stamping, expected.now),
-            stamp_style=StaticStampStyle.from_pdf_file(
-                shown.name, border_width=0, background_layout=WHOLE_BOX
+            stamp_style=StaticStampStyle(
+                background=shown, border_width=0, background_layout=WHOLE_BOX
             ),
             new_field_spec=fields.SigFieldSpec(field, -1, (left, bottom, right, top)),
         ).async_sign_pdf(

@@ -1,23 +1,19 @@
-"""Entry point of the signing subprocess.
+"""The confined process that reads, validates and signs a PDF.
 
-It reads one task from standard input, and writes one line of JSON and the file to
-standard output.
+It reads one task, may ask the `broker` questions, and then writes JSON and the new file.
 """
 
 import asyncio
 import json
 import logging
-import os
 import pickle
-import resource
 import sys
 from dataclasses import asdict
 from typing import Any
 
+from server.base.confined.frames import pack, receive
 from server.documents.signatures import visible_text
 from server.documents.signatures.messages import SignatureFault
-
-MEMORY, CPU = 1 << 30, 60  # bytes, seconds
 
 
 def task_of(name: str) -> Any:
@@ -34,15 +30,9 @@ def task_of(name: str) -> Any:
 
 
 def main() -> None:
-    resource.setrlimit(resource.RLIMIT_DATA, (MEMORY, MEMORY))
-    resource.setrlimit(resource.RLIMIT_CPU, (CPU, CPU))
-    resource.setrlimit(resource.RLIMIT_CORE, (0, 0))
     logging.disable()
-    task, given = pickle.load(sys.stdin.buffer)  # written by our parent
-    with os.fdopen(os.dup(1), "wb") as output:
-        os.dup2(2, 1)  # a token's library may print
-        answer, pdf = _done(task, given)
-        output.write(json.dumps(answer).encode() + b"\n" + pdf)
+    answer, pdf = _done(*pickle.loads(receive()))  # written by the server
+    sys.stdout.buffer.write(pack([b"", json.dumps(answer).encode(), pdf]))
 
 
 def _done(task: str, given: tuple[Any, ...]) -> tuple[dict[str, Any], bytes]:
@@ -59,7 +49,3 @@ def _done(task: str, given: tuple[Any, ...]) -> tuple[dict[str, Any], bytes]:
         return {"fault": code, "params": {}, "cause": type(error).__name__}, b""
     signatures = [asdict(one) for one in done.signatures]
     return {"signatures": signatures, "good_until": done.good_until.isoformat()}, done.pdf
-
-
-if __name__ == "__main__":
-    main()

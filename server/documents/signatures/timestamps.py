@@ -10,8 +10,14 @@ from asn1crypto import cms, core, tsp
 from pyhanko.sign.general import extract_certificate_info
 from pyhanko.sign.timestamps import TimeStamper, TimestampRequestError
 
+from server.base.confined.frames import ask
 from server.documents.signatures.keys import memory_signer
-from server.documents.signatures.messages import SignatureFault, SoftwareKey, TimestampSource
+from server.documents.signatures.messages import (
+    HeldKey,
+    SignatureFault,
+    SoftwareKey,
+    TimestampSource,
+)
 from server.documents.signatures.trust import WEAK_DIGESTS, Chain, TrustStore, may_stamp, name_of
 
 TSA_TIMEOUT = 8.0  # seconds; somebody waits with a phone in their hand
@@ -19,6 +25,8 @@ ANY_POLICY = "2.5.29.32.0"
 
 
 def timestamper(source: TimestampSource, now: datetime) -> TimeStamper:
+    if isinstance(source.key, HeldKey):
+        return _HeldTimestamper()  # type: ignore[no-untyped-call]
     return TimestampClient(source.url) if source.url else OwnTimestamper(source.key, now)
 
 
@@ -36,6 +44,11 @@ async def stamp_chain(token: cms.ContentInfo, trust: TrustStore, now: datetime) 
         return await trust.chain(found.signer_cert, now)
     except SignatureFault as fault:
         raise SignatureFault("stamp_unfit", why=fault.sentence) from None
+
+
+class _HeldTimestamper(TimeStamper):
+    async def async_timestamp(self, message_digest: bytes, md_algorithm: str) -> cms.ContentInfo:
+        return cms.ContentInfo.load(ask(b"stamp", message_digest)[0])
 
 
 class TimestampClient(TimeStamper):

@@ -140,8 +140,7 @@ class TrustStore:
             except errors.RevokedError:
                 return True
 
-        issuer = path.find_issuing_authority(path.last)
-        self.known += await self._fetcher.fetch(path.last, issuer, settles)
+        self.known += await self._fetcher.fetch(list(path.iter_certs(True)), settles)
 
     async def _require_unrevoked(
         self, path: ValidationPath, at: datetime, data: RevocationData

@@ -30,6 +30,11 @@ class TrustFolder:
     bad_files: list[str] = field(default_factory=list)
 
 
+def trust_files(folder: Path | None) -> list[Path]:
+    files = sorted(folder.glob("[!.]*")) if folder else []
+    return [file for file in files if file.suffix.lower() in FILE_SUFFIXES]
+
+
 def read_trust_folder(folder: Path | None) -> TrustFolder:
     """A file that cannot be read whole contributes nothing, and is named in `bad_files`.
 
@@ -37,9 +42,7 @@ def read_trust_folder(folder: Path | None) -> TrustFolder:
     """
     found = TrustFolder()
     read: list[tuple[str, x509.Certificate]] = []
-    for file in sorted(folder.glob("[!.]*")) if folder else ():
-        if file.suffix.lower() not in FILE_SUFFIXES:
-            continue
+    for file in trust_files(folder):
         try:
             items = _read_file(file)
         except (OSError, *PARSE_ERRORS):

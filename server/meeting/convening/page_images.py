@@ -1,20 +1,17 @@
-"""Renders an uploaded attachment to page images in a subprocess.
+"""Renders an uploaded attachment to page images in the confined runner."""
 
-A crash of the subprocess does not affect the server.
-"""
-
-import json
-
+from server.base.confined.frames import pack, unpack
+from server.base.confined.runner import Job, Limits, decode
 from server.base.errors import BadInput, TooLarge
-from server.documents.papers.piped import run_piped
-from server.documents.papers.piped_child import pack, unpack
 from server.meeting.convening import pictures, render_subprocess
 
 MAX_PDF = pictures.MAX_PDF  # bytes, of all files of an attachment
-RENDER_TIMEOUT = (
-    600.0  # seconds of wall clock: beside a meeting the drawing is slow, and not broken
+LIMITS = Limits(seconds=240, waiting=600)  # 200 scanned pages take about 70 s
+_REFUSALS = (
+    *("paper_office", "papers_mixed", "pdf_locked", "pdf_not", "pdf_too_long", "too_many_photos"),
+    *("picture_broken", "picture_too_large", "pictures_too_long"),
 )
-_LIMITS = {  # as the refusals state them; the others state the number of pages
+_MOST = {  # as the refusals state them; the others state the number of pages
     "too_many_photos": render_subprocess.MAX_PHOTOS,
     "picture_too_large": pictures.MAX_PIXELS // 10**6,
 }
@@ -29,16 +26,9 @@ async def render_attachment(files: list[bytes]) -> tuple[bytes, list[bytes]]:
     """
     if sum(map(len, files)) > MAX_PDF:
         raise TooLarge(limit=f"{MAX_PDF // 1024 // 1024} MB")
-    answer = await run_piped(render_subprocess.__name__, pack(files), RENDER_TIMEOUT)
-    head, _, rest = answer.partition(b"\n")
-    try:
-        verdict = json.loads(head)
-    except ValueError:
-        raise BadInput("pdf_broken") from None
-    if "error" in verdict:
-        code = verdict["error"]
-        raise BadInput(code, most=_LIMITS.get(code, pictures.MAX_PAGES))
-    made, *pages = unpack(rest) or [b""]
-    if len(pages) != verdict["pages"]:
-        raise BadInput("pdf_broken")
-    return made or files[0], pages
+    answer = await decode(Job([render_subprocess.__name__], LIMITS, pack(files)))
+    first, *pages = unpack(answer) or [b""]
+    if not 0 < len(pages) <= pictures.MAX_PAGES:
+        code = next((code for code in _REFUSALS if code.encode() == first), "pdf_broken")
+        raise BadInput(code, most=_MOST.get(code, pictures.MAX_PAGES))
+    return first or files[0], pages

@@ -1,16 +1,11 @@
 """The subprocess that validates untrusted uploads and renders each page as WebP.
 
 Standard input carries the files, each prefixed by its length in 4 bytes: one PDF, or
-photographs, which become the pages of a PDF. Standard output carries a line of JSON,
-{"pages": n} or {"error": code}, then, framed in the same way, the PDF (empty if it is
-the uploaded one) and each page.
-
-The subprocess sets its resource limits first, because
-a file may be crafted to exhaust or crash its reader.
+photographs, which become the pages of a PDF. Standard output carries, framed in the same
+way, the code of a refusal alone, or the PDF (empty if it is the uploaded one) and each page.
 """
 
 import io
-import json
 import sys
 from collections.abc import Iterator
 from functools import partial
@@ -19,7 +14,7 @@ import pypdfium2
 import pypdfium2.raw
 from PIL import Image
 
-from server.documents.papers.piped_child import pack, set_resource_limits, unpack
+from server.base.confined.frames import pack, unpack
 from server.meeting.convening.pictures import (
     MAX_PAGES,
     RejectedFile,
@@ -36,7 +31,6 @@ COLOURS = (16, 8, 4)  # for pages of text: sharp letters in half the bytes of a 
 QUALITIES = (70, 45, 25)  # for scans and photographs
 FLAT = 0.5  # share of one colour, the paper's, from which a page counts as text
 _OCTREE = Image.Quantize.FASTOCTREE  # keeps rare colours, a red stamp's, that median cut greys
-CPU = 240  # seconds; 200 scanned pages take about 70
 MAX_PHOTOS = 30  # files of one attachment
 # What Word, Excel and PowerPoint write: a ZIP archive now, an OLE file before 2007.
 OFFICE = (b"PK\x03\x04", b"\xd0\xcf\x11\xe0\xa1\xb1\x1a\xe1")
@@ -158,7 +152,6 @@ TEXT, SCAN = 0, len(COLOURS)  # the first step for each kind of page
 
 
 def main() -> None:
-    set_resource_limits(CPU)
     Image.MAX_IMAGE_PIXELS = None  # `pictures` has its own limit, which a JPEG meets when reduced
     out = sys.stdout.buffer
     try:
@@ -168,7 +161,6 @@ def main() -> None:
         packer = PageCompressor()
         pictures = [packer.compress(page) for page in render_pages(pdf, cut=not made)]
     except RejectedFile as refusal:
-        out.write(json.dumps({"error": str(refusal)}).encode() + b"\n")
+        out.write(pack([str(refusal).encode()]))
         return
-    out.write(json.dumps({"pages": len(pictures)}).encode() + b"\n" + pack([made, *pictures]))
-    out.flush()
+    out.write(pack([made, *pictures]))

@@ -1,15 +1,12 @@
-"""What Office files and scans need, in `chibo setup` and `chibo check`."""
+"""What decoders need, in `chibo setup` and `chibo check`."""
 
-import asyncio
-import tempfile  # noqa: TID251 (an empty folder; root must leave nothing in the data folder)
 from collections.abc import Iterator
-from pathlib import Path
 from typing import get_args
 
+from server.base.confined.runner import isolation_fault
 from server.documents.papers.libreoffice import find_program
 from server.documents.papers.ocr import find_tesseract
 from server.documents.papers.office_formats import Kind
-from server.documents.papers.sandbox import isolation_fault
 from server.ops.setup.finding import CheckResult, good, note
 
 
@@ -21,10 +18,7 @@ def check_papers() -> Iterator[CheckResult]:
         yield note("no_libreoffice")
     if tesseract is None:
         yield note("no_tesseract")
-    if any(programs) or tesseract:
-        with tempfile.TemporaryDirectory() as folder:
-            reason = asyncio.run(isolation_fault(Path(folder)))
-        if reason:
-            yield note("no_isolation", reason=reason)
-        elif all(programs) and tesseract:
-            yield good("papers")
+    if reason := isolation_fault():
+        yield note("no_isolation", reason=reason)
+    elif all(programs) and tesseract:
+        yield good("papers")

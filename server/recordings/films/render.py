@@ -5,7 +5,9 @@ are inaudible.
 """
 
 import asyncio
+import os
 import shutil
+import time
 from collections.abc import Mapping
 from dataclasses import replace
 from pathlib import Path
@@ -14,7 +16,8 @@ from typing import Any
 import ffmpeg
 import structlog
 
-from server.base.child_processes import background_child
+from server.base.confined.paths import installed_with
+from server.base.confined.runner import MB, Job, LimitExceeded, Limits, run
 from server.base.errors import Conflict, Unavailable
 from server.base.texts import say
 from server.base.threads import to_thread_uninterrupted
@@ -144,46 +147,52 @@ async def _decodes(data: bytes, kind: str, folder: Path) -> bool:
 
 
 async def _run(graph: Any, folder: Path) -> None:
-    """Run ffmpeg. Cancelling the task terminates it."""
-    if shutil.which("ffmpeg") is None:
-        raise Unavailable("film_no_ffmpeg")
-    program = ["ffmpeg", "-nostdin", "-y", "-v", "error", "-filter_complex_threads", "1"]
-    program += ["-progress", "pipe:1"]
-    process = await asyncio.create_subprocess_exec(
-        *graph.compile(program),
-        cwd=folder,
-        stdout=asyncio.subprocess.PIPE,
-        stderr=asyncio.subprocess.PIPE,
-        preexec_fn=background_child(),
-    )
-    assert process.stdout
-    assert process.stderr
+    """Run ffmpeg in the confined runner. Cancelling the task terminates it."""
     try:
-        async with asyncio.timeout(FFMPEG_TIMEOUT):
-            _, stderr = await asyncio.gather(_watch_progress(process.stdout), process.stderr.read())
-            await process.wait()
-    except TimeoutError:
-        log.warning("ffmpeg_stalled")
-        raise Unavailable("film_failed") from None
-    finally:
-        if process.returncode is None:
-            process.kill()
-            await process.wait()
+        finished = await run(await asyncio.to_thread(_job, graph, folder))
+    except LimitExceeded as error:
+        log.warning("ffmpeg_stopped", limit=error.limit)
+        raise (Unavailable if error.limit == "waiting" else Conflict)("film_failed") from None
+    stderr = finished.errors
     if b"No space left" in stderr:  # some ffmpeg versions report this only on stderr
         raise Unavailable("disk_full")
     if b"Unknown encoder" in stderr or b"Unrecognized option" in stderr:
         raise Unavailable("film_no_ffmpeg")
-    if process.returncode:
+    if finished.status:
         log.warning("ffmpeg_failed", reason=stderr[-500:].decode(errors="replace"))
         raise Conflict("film_failed")
 
 
-async def _watch_progress(reports: asyncio.StreamReader) -> None:
-    """Read ffmpeg's reports to their end. Raises TimeoutError if their figures stand still."""
-    last: dict[bytes, bytes] = {}
-    async with asyncio.timeout(STALL_TIMEOUT) as limit:
-        async for line in reports:
+def _job(graph: Any, folder: Path) -> Job:
+    """The limits grow with the inputs: each has its own threads, and a film copies its parts."""
+    if (program := shutil.which("ffmpeg")) is None:
+        raise Unavailable("film_no_ffmpeg")
+    options = ["-nostdin", "-y", "-v", "error", "-filter_complex_threads", "1"]
+    command = graph.compile([os.path.abspath(program), *options, "-progress", "pipe:1"])
+    inputs = command.count("-i")
+    limits = Limits(
+        seconds=FFMPEG_TIMEOUT,
+        waiting=FFMPEG_TIMEOUT,
+        memory=(4096 + 32 * inputs) * MB,
+        output=1024 * MB + 2 * sum(file.stat().st_size for file in folder.iterdir()),
+        open_files=256 + inputs,
+    )
+    return Job(command, limits, b"", folder, installed_with(program), watch=_Progress().watch)
+
+
+class _Progress:
+    def __init__(self) -> None:
+        self._figures: dict[bytes, bytes] = {}
+        self._changed = time.monotonic()
+
+    def watch(self, reports: bytearray) -> bytes:
+        """Reads ffmpeg's reports. Raises LimitExceeded if their figures stand still."""
+        end = reports.rfind(b"\n") + 1
+        for line in bytes(reports[:end]).splitlines():
             name, _, value = line.partition(b"=")
-            if line.startswith(_PROGRESS) and last.get(name) != value:
-                last[name] = value
-                limit.reschedule(asyncio.get_running_loop().time() + STALL_TIMEOUT)
+            if line.startswith(_PROGRESS) and self._figures.get(name) != value:
+                self._figures[name], self._changed = value, time.monotonic()
+        del reports[:end]
+        if time.monotonic() - self._changed > STALL_TIMEOUT:
+            raise LimitExceeded("waiting")
+        return b""

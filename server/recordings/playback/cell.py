@@ -7,10 +7,11 @@ from starlette.responses import Response
 from recording.errors import RecordingError
 from recording.manifest import NAME as MANIFEST
 from recording.playback import CONTENT_TYPE
-from recording.thumbnail import moment, thumbnail
+from recording.thumbnail import moment
 from server.base.errors import Conflict, NotFound
 from server.base.threads import in_thread_pool
 from server.http.services import Services
+from server.recordings.decoding import thumbnail
 from server.recordings.models import Recording
 from server.recordings.playback.reader import RecordingReader, is_encrypted, open_recording
 from server.recordings.playback.responses import RangeResponse

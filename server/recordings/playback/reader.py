@@ -14,6 +14,7 @@ from server.base.errors import Conflict, NotFound
 from server.recordings.committee import segments
 from server.recordings.committee.assessment import Record, segment_basename
 from server.recordings.committee.received import load_recording_index
+from server.recordings.decoding import late_piece_as_webm
 from server.recordings.keys import session_keys
 from server.recordings.storage import segments as storage_segments
 from server.recordings.storage.disk import load_manifest_index, recording_directory
@@ -98,10 +99,8 @@ def playable_file(record: Record, data: bytes, identities: Sequence[str]) -> byt
     clear = verify_and_decrypt(record, data, identities)
     if not is_late(record):
         return clear
-    from recording import late_audio  # PyAV is slow to import, and the worker seldom needs it
-
+    form = record["statement"]["format"]
     try:
-        sound = late_audio.read_samples(clear, record["statement"]["format"], record["duration_ms"])
+        return late_piece_as_webm(clear, form, record["duration_ms"], record["silenced"])
     except BadSegment:
         raise Conflict("recording_altered") from None
-    return late_audio.to_webm(sound, record["silenced"])

@@ -1,6 +1,6 @@
 """The confined process that decodes a sample: its files come from another installation.
 
-It reads the files `N.audio` and `N.video` of its folder and writes `result.json`.
+It reads the files `N.audio` and `N.video` of its folder and prints the result as JSON.
 """
 
 import json
@@ -17,7 +17,7 @@ from server.recordings.presence.measures import Content, Trace
 
 
 def main() -> None:
-    Path("result.json").write_text(json.dumps(measure_folder(Path())))
+    print(json.dumps(measure_folder(Path())))
 
 
 def measure_folder(folder: Path) -> dict[str, Any]:

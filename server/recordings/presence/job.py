@@ -7,10 +7,10 @@ from pathlib import Path
 import structlog
 from pydantic import TypeAdapter, ValidationError
 
+from server.base.confined import runner
 from server.base.errors import Conflict
 from server.base.scratch import scratch_folder
 from server.base.threads import in_thread_pool
-from server.documents.papers import sandbox
 from server.recordings.committee.assessment import Record, segment_basename
 from server.recordings.committee.evidence import MALFORMED_DATA_ERRORS
 from server.recordings.committee.received import load_recording_index
@@ -23,7 +23,7 @@ from server.store.federation.rows import ReceivedReport
 from server.store.recordings import received_files, samples
 from server.verify.supplement import is_late
 
-LIMITS = sandbox.Limits(seconds=300)
+LIMITS = runner.Limits(seconds=300, waiting=2400, memory=2048 * runner.MB, output=400 * runner.MB)
 SETTLED = timedelta(minutes=5)  # since the last file, while more may come
 RETRY_DELAY = timedelta(minutes=10)  # the key follows the files
 FAILED_DELAY = timedelta(days=1)
@@ -49,8 +49,8 @@ async def sample_next_recording(services: CoreServices) -> datetime | None:
     except NoKey:
         retry_at = now + RETRY_DELAY
     except (
-        sandbox.NoIsolation,
-        sandbox.LimitExceeded,
+        runner.NoIsolation,
+        runner.LimitExceeded,
         ValidationError,
         IndexError,
         ZeroDivisionError,
@@ -105,7 +105,6 @@ async def _lay_out(
 
 
 async def measure_confined(folder: Path) -> Measured:
-    """Raises NoIsolation, LimitExceeded, and OSError if the process left no result."""
-    env = {"OPENBLAS_NUM_THREADS": "1"}
-    await sandbox.run_isolated(sandbox.python_command(_CHILD), folder, LIMITS, env=env)
-    return _MEASURED.validate_json(await in_thread_pool((folder / "result.json").read_bytes))
+    """Raises NoIsolation, LimitExceeded, and ValidationError if the process gave no result."""
+    job = runner.Job([_CHILD], LIMITS, folder=folder, isolation="required")
+    return _MEASURED.validate_json((await runner.run(job)).output)

@@ -24,9 +24,9 @@ class CpuLoad:
 
 
 def _spare_seconds() -> float:
-    """CPU time that is idle, in I/O wait, or ours. If unknown, one core counts as free."""
+    """CPU time that is idle, in I/O wait, or ours and our decoders'. If unknown, one core."""
     try:
         idle, waiting = Path("/proc/stat").read_text().split(maxsplit=6)[4:6]
     except OSError:
         return time.monotonic()
-    return (int(idle) + int(waiting)) / os.sysconf("SC_CLK_TCK") + time.process_time()
+    return (int(idle) + int(waiting)) / os.sysconf("SC_CLK_TCK") + sum(os.times()[:4])

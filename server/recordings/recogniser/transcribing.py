@@ -2,14 +2,16 @@
 
 from bisect import bisect_right
 from collections.abc import Callable, Iterator, Sequence
+from contextlib import suppress
 from dataclasses import dataclass, field
 from itertools import accumulate
 
 import numpy as np
 
-from recording.audio import RATE, decoded
+from recording.audio import RATE
 from recording.errors import BadSegment
 from recording.manifest import Record
+from server.recordings.decoding import samples_of_each
 from server.recordings.recogniser.interface import Recogniser, samples_of
 from server.recordings.recogniser.voice_activity import detect_speech, has_voice
 from server.recordings.transcription.protocol import (
@@ -88,10 +90,15 @@ class _Sound:
 
     def __init__(self, run: Sequence[Record], load: Callable[[Record], bytes]) -> None:
         self._run, self.unread, parts = run, list[int](), []
+        files = {}
         for one in run:
-            try:
-                parts.append(samples_of(decoded(load(one))))
-            except BadSegment:
+            with suppress(BadSegment):
+                files[one["index"]] = load(one)
+        sounds = dict(zip(files, samples_of_each(list(files.values())), strict=True))
+        for one in run:
+            if (sound := sounds.get(one["index"])) is not None:
+                parts.append(samples_of(sound))
+            else:
                 parts.append(np.zeros(one["duration_ms"] * PER_MS, np.float32))
                 self.unread.append(one["index"])
         self.samples = np.concatenate(parts)

@@ -10,13 +10,14 @@ from contextlib import asynccontextmanager
 from datetime import datetime
 from pathlib import Path
 
-from recording import late_audio, manifest
+from recording import manifest
 from recording.encryption import encryptor
 from recording.errors import BadSegment
 from recording.manifest import Record
 from server.base.errors import BadInput, Conflict, Forbidden, TooMany
 from server.base.threads import in_thread_pool
 from server.base.times import epoch_ms, from_text
+from server.recordings.decoding import check_late_piece
 from server.recordings.keys import session_keys
 from server.recordings.storage.disk import load_supplement, recording_directory
 from server.recordings.supplement.coverage import Coverage
@@ -136,7 +137,7 @@ def _require_acceptable(coverage: Coverage, line: Record, audio: bytes) -> None:
     if len(coverage.pieces) >= supplement.MAX_PIECES:
         raise Conflict("late_too_many", most=supplement.MAX_PIECES)
     try:
-        late_audio.read_samples(audio, said["format"], said["to_ms"] - said["from_ms"])
+        check_late_piece(audio, said["format"], said["to_ms"] - said["from_ms"])
     except BadSegment:
         raise BadInput("late_audio") from None
 

@@ -12,7 +12,6 @@ from typing import TypeVar
 
 from starlette.responses import Response
 
-from recording.audio import excerpt
 from recording.errors import BadSegment
 from server.accounts.access import assignments, audit_log
 from server.base.errors import Forbidden, NotFound
@@ -20,6 +19,7 @@ from server.base.revisions import require_revision
 from server.base.texts import say
 from server.federation.committee import dossiers
 from server.http.call import Call
+from server.recordings.decoding import excerpt
 from server.recordings.playback.reader import open_recording
 from server.recordings.playback.responses import RangeResponse
 from server.recordings.transcription import consent, language_model

@@ -1,13 +1,15 @@
 """The signing process as the product starts it, and as the other tests fork it."""
 
-import subprocess
+from dataclasses import replace
 
 import pytest
 
+from server.base.confined import runner
 from server.documents.render.pdf import typeset
 from server.documents.signatures import isolation
 from server.documents.signatures.messages import SignatureFault
 from tests.support.desk import NOW
+from tests.support.forked_decoders import start_anew
 
 
 @pytest.mark.parametrize("start", ["new interpreter", "fork"])
@@ -15,11 +17,11 @@ def test_it_answers_refuses_and_is_ended_in_time(start: str, monkeypatch: pytest
     pdf = typeset(b"Minutes", {}, NOW)
     with monkeypatch.context() as patch:
         if start == "new interpreter":
-            patch.setattr(isolation, "subprocess", subprocess)
+            patch.setattr(runner, "_start", start_anew)
         assert "Minutes" in repr(isolation.read_visible_text(pdf))
         with pytest.raises(SignatureFault) as unreadable:
             isolation.read_visible_text(b"not a PDF")
-        patch.setattr(isolation, "SUBPROCESS_TIMEOUT", 0.000_01)
+        patch.setattr(isolation, "LIMITS", replace(isolation.LIMITS, waiting=0))
         with pytest.raises(SignatureFault) as late:
             isolation.read_visible_text(pdf)
     assert (unreadable.value.code, late.value.code) == ("unreadable", "failed")

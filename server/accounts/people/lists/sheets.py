@@ -2,16 +2,17 @@
 
 import csv
 import io
-import json
 import re
-import subprocess
-import sys
 from collections.abc import Iterable, Iterator, Sequence
 from dataclasses import dataclass, replace
 from html.parser import HTMLParser
+from typing import Literal
+
+from pydantic import TypeAdapter, ValidationError
 
 from server.accounts.people.lists import workbook
 from server.accounts.people.lists.decoding import decode, fix_mojibake
+from server.base.confined import runner
 
 MB = 1024 * 1024
 SAMPLE = 100_000  # characters from which the separator of a large text is chosen
@@ -46,6 +47,10 @@ class Sheet:
     guessed: bool = False  # its letters were repaired, so a person must review them
     merged: Sequence[tuple[int, int, int]] = ()  # column, first and last line of a merged cell
     delimited: bool = False  # the same text, by one of its possible separators
+
+
+_Answer = list[Sheet] | Literal["locked", "not_a_table"]
+_ANSWER = TypeAdapter[_Answer](_Answer)
 
 
 def sheets_of_file(data: bytes, limits: Limits = OF_A_CELL) -> list[Sheet]:
@@ -88,25 +93,19 @@ def sheets_of_text(text: str, guessed: bool = False, limits: Limits = OF_A_CELL)
 
 
 def _workbook(data: bytes, limits: Limits) -> list[Sheet]:
-    arguments = map(str, (limits.memory, limits.seconds, limits.sheets, limits.rows))
+    """A small file may unpack to more than any machine holds, or name a millionth row."""
+    command = [workbook.__name__, str(limits.sheets), str(limits.rows)]
+    allowed = runner.Limits(limits.seconds, 2 * limits.seconds, limits.memory, limits.memory // 4)
     try:
-        child = subprocess.run(
-            [sys.executable, "-I", workbook.__file__, *arguments],
-            input=data,
-            capture_output=True,
-            timeout=2 * limits.seconds,
-            env={"LANG": "C.UTF-8"},  # none of our secrets
-        )
-    except subprocess.TimeoutExpired:
+        finished = runner.run_blocking(runner.Job(command, allowed, data, background=False))
+        answer = _ANSWER.validate_json(finished.output)
+    except (runner.LimitExceeded, ValidationError):
         raise UnreadableSheet("too_large") from None
-    if child.returncode != 0:
-        raise UnreadableSheet("too_large")
-    answer = json.loads(child.stdout)
-    if isinstance(answer, dict):
-        raise UnreadableSheet(answer["error"])
+    if isinstance(answer, str):
+        raise UnreadableSheet(answer)
     return [
-        replace(_sheet(one["rows"], limits, False), name=one["name"], merged=one["merged"])
-        for one in answer
+        replace(_sheet(sheet.rows, limits, False), name=sheet.name, merged=sheet.merged)
+        for sheet in answer[: limits.sheets]
     ]
 
 

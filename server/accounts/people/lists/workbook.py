@@ -1,13 +1,11 @@
-"""A resource-limited child process that reads an untrusted workbook's visible sheets.
+"""The confined process that reads an untrusted workbook's visible sheets.
 
-It takes its limits as arguments, reads the file from standard input and writes one JSON value:
-the sheets, or {"error": code}. It imports nothing of ours and sets its limits first: a small file
-may unpack to more than any machine holds, or name a cell in the last of a million rows.
+Its arguments are the most sheets and rows. It reads the file from standard input and writes one
+JSON value: the sheets, or the code of a refusal.
 """
 
 import io
 import json
-import resource
 import sys
 from datetime import date, datetime
 from itertools import islice
@@ -55,19 +53,11 @@ def sheets(data: bytes, max_sheets: int, max_rows: int) -> list[dict[str, object
 
 
 def main() -> None:
-    memory, seconds, max_sheets, max_rows = map(int, sys.argv[1:])
-    resource.setrlimit(resource.RLIMIT_AS, (memory, memory))
-    resource.setrlimit(resource.RLIMIT_CPU, (seconds, seconds))
-    resource.setrlimit(resource.RLIMIT_FSIZE, (0, 0))
-    resource.setrlimit(resource.RLIMIT_CORE, (0, 0))
+    max_sheets, max_rows = map(int, sys.argv[1:])
     try:
         answer: object = sheets(sys.stdin.buffer.read(), max_sheets, max_rows)
     except python_calamine.PasswordError:
-        answer = {"error": "locked"}
+        answer = "locked"
     except python_calamine.CalamineError:
-        answer = {"error": "not_a_table"}
+        answer = "not_a_table"
     sys.stdout.write(json.dumps(answer))
-
-
-if __name__ == "__main__":
-    main()

@@ -13,10 +13,10 @@ from pyhanko_certvalidator.fetchers.common_utils import format_ocsp_request
 from server.base.settings.signatures import SigningSettings
 from server.documents.issuing.offline_check import verify_signed_document
 from server.documents.issuing.record import Record, sha256_of, unsigned_file_fields
-from server.documents.signatures import isolation, revocation_fetch
+from server.documents.signatures import revocation_fetch
+from server.documents.signatures.isolation import timestamp_pdf
 from server.documents.signatures.revocation_data import RevocationData
 from server.documents.signatures.signing import add_archive_timestamp
-from server.documents.signatures.subprocess_main import task_of
 from server.documents.signatures.trust import TrustStore
 from signaling.shared.settings import SettingsReader
 from tests.server.documents.issuing.authorities import NOW, in_years, refusal
@@ -67,7 +67,8 @@ async def test_what_was_fetched_is_embedded_so_that_verify_needs_no_network(
     unsigned, _, stamping = desk
     authorities.answers[down] = NOT_FOUND
     signed = await authorities.signs(unsigned, "scribe")
-    done = await add_archive_timestamp(signed, fetching, stamping, 0)
+    done = await asyncio.to_thread(timestamp_pdf, signed, fetching, stamping, 0)
+    assert list(fetching.revocation_cache.iterdir())
     record = Record(
         session="s",
         name="minutes",
@@ -86,7 +87,6 @@ async def test_what_was_fetched_is_embedded_so_that_verify_needs_no_network(
     sealed = record.signed_json(PrivateKey.generate()).encode()
     authorities.asked.clear()
     monkeypatch.setenv("CHIBO_FETCH_REVOCATION", "1")
-    monkeypatch.setattr(isolation, "_run", lambda task, *given: asyncio.run(task_of(task)(*given)))
     found = await asyncio.to_thread(
         verify_signed_document, sealed, done.pdf, in_years(5), fetching.trust_dir
     )

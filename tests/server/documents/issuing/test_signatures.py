@@ -15,6 +15,7 @@ from pyhanko.pdf_utils.incremental_writer import IncrementalPdfFileWriter
 from pyhanko.pdf_utils.reader import PdfFileReader
 from pyhanko.sign.fields import MDPPerm
 
+from server.documents.signatures.isolation import sign_pdf, signing_queue
 from server.documents.signatures.messages import Pkcs11Token, SignatureExpectations
 from server.documents.signatures.signing import add_archive_timestamp, add_signature
 from server.documents.signatures.trust import TrustStore
@@ -67,7 +68,7 @@ async def test_another_program_signs_then_a_token_and_poppler_agrees(
     run("softhsm2-util", "--import", file, "--token", "t", "--id", "01", *named)
 
     def by_token(pin: str):
-        return add_signature(first.pdf, expected, stamping, 1, Pkcs11Token(SOFTHSM, pin))
+        return signing_queue(sign_pdf, first.pdf, expected, stamping, 1, Pkcs11Token(SOFTHSM, pin))
 
     assert await fault(by_token("2468")) == "no_token"
     with pkcs11.lib(SOFTHSM).get_token(token_label="t").open(rw=True, user_pin="2468") as session:

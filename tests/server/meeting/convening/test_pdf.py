@@ -7,6 +7,7 @@ from pathlib import Path
 import pytest
 from PIL import Image
 
+from server.base.confined.runner import Limits
 from server.base.errors import BadInput, TooLarge, Unavailable
 from server.meeting.convening import page_images as module
 from server.meeting.convening import render_subprocess
@@ -193,7 +194,7 @@ async def test_a_file_over_the_limit_is_not_even_opened(monkeypatch: pytest.Monk
 async def test_a_file_that_gets_no_turn_is_not_called_broken(
     monkeypatch: pytest.MonkeyPatch, pdf: Make
 ) -> None:
-    monkeypatch.setattr(module, "RENDER_TIMEOUT", 0.01)
+    monkeypatch.setattr(module, "LIMITS", Limits(waiting=0))
     with pytest.raises(Unavailable) as refusal:
         await page_pictures(pdf(1))
     assert refusal.value.code == "renderer_busy"

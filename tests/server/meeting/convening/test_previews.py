@@ -11,9 +11,9 @@ import pytest
 from server.base.errors import BadInput, Conflict, NotFound
 from server.meeting.convening.previews import LIFETIME, drop_stale_previews
 from server.store.attachment_blobs import file_blob, page_blob, speech_blob
-from tests.server.documents.papers.kernels import without_landlock
 from tests.server.documents.papers.office_samples import SECRET, word_file, workbook
 from tests.support.convening import SESSION, STARTS, Cell
+from tests.support.kernels import without_landlock
 
 DOCUMENT = SESSION + "/documents/{document_id}"
 PREVIEW = "/api/previews/{preview_id}"

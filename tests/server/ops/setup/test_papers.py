@@ -3,7 +3,7 @@ from pathlib import Path
 import pytest
 
 from server.ops.setup.papers import check_papers
-from tests.server.documents.papers.kernels import without_landlock
+from tests.support.kernels import without_landlock
 
 
 def test_missing_programs_are_named_with_their_packages() -> None:

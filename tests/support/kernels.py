@@ -1,10 +1,11 @@
-"""Makes the sandbox meet another kernel than this machine's."""
+"""Makes the confined runner meet another kernel than this machine's."""
 
 from pathlib import Path
 
 import pytest
 
-from server.documents.papers import confinement
+from server.base.confined import confinement, runner
+from tests.support.forked_decoders import start_anew
 
 
 def older_kernel(abi: int, folder: Path, monkeypatch: pytest.MonkeyPatch) -> None:
@@ -27,3 +28,4 @@ def _before_confinement(code: str, folder: Path, monkeypatch: pytest.MonkeyPatch
         f"{code}\nimport runpy; runpy.run_path({confinement.__file__!r}, None, '__main__')"
     )
     monkeypatch.setattr(confinement, "__file__", str(script))
+    monkeypatch.setattr(runner, "_start", start_anew)

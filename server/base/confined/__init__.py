@@ -1,0 +1,1 @@
+"""The confined runner, in which files from outside are decoded."""

@@ -1,0 +1,189 @@
+"""Confines this process, then runs a decoder in it. Started by `runner`.
+
+Landlock limits the files that the program can open, and a seccomp filter its system calls.
+Neither needs a namespace or a privilege, and neither can be lifted. The filter does not rely on
+Landlock for the network, signals or truncation, which older kernels do not cover.
+"""
+
+import ctypes
+import errno
+import importlib
+import json
+import os
+import resource
+import signal
+import socket
+import sys
+from contextlib import suppress
+from functools import partial
+from pathlib import Path
+from types import ModuleType
+from typing import TypedDict
+
+REPORT = "confinement:"  # begins the line on standard error that says what could not be enforced
+_ALLOWED = """
+    read readv pread64 preadv write writev pwrite64 pwritev lseek close close_range sendfile
+    copy_file_range dup dup2 dup3 pipe pipe2 eventfd2 flock fsync fdatasync ftruncate fadvise64
+    stat lstat fstat newfstatat statx statfs fstatfs access faccessat faccessat2 readlink
+    readlinkat getdents getdents64 getcwd chdir fchdir umask mkdir mkdirat rmdir unlink unlinkat
+    rename renameat renameat2 poll ppoll select pselect6 epoll_create1 epoll_ctl epoll_wait
+    epoll_pwait brk mmap munmap mremap mprotect madvise futex set_robust_list set_tid_address rseq
+    membarrier arch_prctl rt_sigaction rt_sigprocmask rt_sigreturn sigaltstack restart_syscall
+    nanosleep clock_nanosleep clock_gettime clock_getres gettimeofday time times sched_yield
+    sched_getaffinity getcpu getpid getppid gettid getuid geteuid getgid getegid getrlimit
+    getrusage getrandom uname sysinfo recvfrom execve exit exit_group
+"""
+# Reported as done without being done. LibreOffice does not start unless it can listen for a second
+# instance of itself, and does not save a file unless it can set its permissions.
+_IGNORED = "bind listen chmod fchmod fchmodat utime utimes utimensat"
+_CLONE_THREAD = 0x10000
+_FIOCLEX, _FIONCLEX, _FIONBIO = 0x5451, 0x5450, 0x5421
+_SOCKET_TYPE = 0xF  # without its flags
+_F_SETLKW = 7  # later commands of fcntl can direct signals to other processes
+_F_DUPFD_CLOEXEC = 1030
+_PR_SET_PDEATHSIG, _PR_SET_NAME = 1, 15
+
+
+class Request(TypedDict):
+    command: list[str]
+    packages: dict[str, str]
+    libraries: list[str]
+    readable: dict[str, bool]  # False: only the names in it
+    writes: bool  # in the working directory
+    isolation: str
+    background: bool
+    memory: int
+    seconds: int
+    file_size: int
+    open_files: int
+
+
+def main(parent: int) -> None:
+    _follow_parent(parent)
+    request: Request = json.loads(_read(int.from_bytes(_read(4), "big")))
+    _find_code(request)
+    if request["background"]:
+        from server.base.priority import lower_priority
+
+        lower_priority()
+    _set_limits(request)
+    fault = "" if request["isolation"] == "none" else _confine(request)
+    os.write(2, f"{REPORT}{' '.join(fault.split())}\n".encode(errors="replace"))
+    if fault and request["isolation"] == "required":
+        sys.exit(1)
+    sys.argv = request["command"]
+    if os.path.isabs(sys.argv[0]):
+        os.execv(sys.argv[0], sys.argv)
+    try:
+        importlib.import_module(sys.argv[0]).main()
+    except ImportError:
+        sys.exit(os.EX_UNAVAILABLE)
+    sys.stdout.flush()
+    os._exit(0)  # unloading the libraries can take longer than the work
+
+
+def _read(size: int) -> bytes:
+    """Without a buffer, because the rest of standard input is the decoder's."""
+    data = b""
+    while len(data) < size and (chunk := os.read(0, size - len(data))):
+        data += chunk
+    return data
+
+
+def _find_code(request: Request) -> None:
+    """Our packages are named one by one, because the folder above them cannot be listed."""
+    sys.path += [folder for folder in request["libraries"] if folder not in sys.path]
+    for name, folder in request["packages"].items():
+        sys.modules.setdefault(name, ModuleType(name)).__path__ = [folder]
+
+
+def _follow_parent(parent: int) -> None:
+    ctypes.CDLL(None).prctl(_PR_SET_PDEATHSIG, signal.SIGKILL)
+    if os.getppid() != parent:
+        raise ProcessLookupError("the server has ended")
+    with suppress(OSError):
+        Path("/proc/self/oom_score_adj").write_text("1000")  # ended first when memory runs out
+
+
+def _confine(request: Request) -> str:
+    """Enforces what this system can, and returns why it cannot enforce the rest."""
+    fault = ""
+    with suppress(Exception):
+        importlib.import_module("pyseccomp")  # it runs ldconfig, which Landlock would forbid
+    for restrict in (partial(_restrict_files, request), _restrict_calls):
+        try:
+            restrict()
+        except Exception as error:
+            fault = fault or f"{type(error).__name__}: {error}"
+    return fault
+
+
+def _restrict_files(request: Request) -> None:
+    from landlock import FSAccess, Ruleset
+
+    files = Ruleset()
+    for path, whole in request["readable"].items():
+        rules = FSAccess.READ_DIR if os.path.isdir(path) else FSAccess(0)
+        rules |= FSAccess.READ_FILE | FSAccess.EXECUTE if whole else 0
+        if rules and os.path.exists(path):
+            with suppress(FileNotFoundError):  # removed meanwhile
+                files.allow(path, rules=rules)
+    files.allow("/dev/null", rules=FSAccess.READ_FILE | FSAccess.WRITE_FILE)
+    if request["writes"]:
+        special = FSAccess.MAKE_SYM | FSAccess.MAKE_FIFO | FSAccess.MAKE_SOCK
+        devices = FSAccess.MAKE_CHAR | FSAccess.MAKE_BLOCK
+        files.allow(".", rules=FSAccess.all() & ~(FSAccess.EXECUTE | special | devices))
+    files.apply()
+
+
+def _restrict_calls() -> None:
+    import pyseccomp  # here, because it fails on a system without libseccomp
+
+    calls = pyseccomp.SyscallFilter(pyseccomp.ERRNO(errno.EPERM))
+
+    def allow(name: str, *conditions: tuple[int, ...]) -> None:
+        calls.add_rule(pyseccomp.ALLOW, name, *(pyseccomp.Arg(*one) for one in conditions))
+
+    equal, masked = pyseccomp.EQ, pyseccomp.MASKED_EQ
+    for name in _ALLOWED.split():
+        allow(name)
+    for name in _IGNORED.split():
+        calls.add_rule(pyseccomp.ERRNO(0), name)
+    # Before Linux 6.2, Landlock lets a file that is opened for reading be truncated.
+    for name, flags in (("open", 1), ("openat", 2)):
+        allow(name, (flags, masked, os.O_TRUNC, 0))
+        allow(name, (flags, masked, os.O_ACCMODE, os.O_WRONLY))
+        allow(name, (flags, masked, os.O_ACCMODE, os.O_RDWR))
+    # Threads, but no further process: nothing can outlive this one or escape its limits.
+    allow("clone", (0, masked, _CLONE_THREAD, _CLONE_THREAD))
+    calls.add_rule(pyseccomp.ERRNO(errno.ENOSYS), "clone3")  # the C library then uses clone
+    allow("socket", (0, equal, socket.AF_UNIX))  # which cannot connect
+    # asyncio wakes itself through a pair of sockets. Nothing can be sent to an address.
+    allow("socketpair", (0, equal, socket.AF_UNIX), (1, masked, _SOCKET_TYPE, socket.SOCK_STREAM))
+    allow("sendto", (4, equal, 0))
+    for name in ("kill", "tgkill"):
+        allow(name, (0, equal, os.getpid()))
+    allow("prlimit64", (0, equal, 0), (2, equal, 0))  # reading its own limits
+    allow("prctl", (0, equal, _PR_SET_NAME))
+    for command in (*range(_F_SETLKW + 1), _F_DUPFD_CLOEXEC):
+        allow("fcntl", (1, equal, command))
+    for command in (_FIOCLEX, _FIONCLEX, _FIONBIO):
+        allow("ioctl", (1, equal, command))
+    calls.load()
+
+
+def _set_limits(request: Request) -> None:
+    for limit, wanted in (
+        (resource.RLIMIT_AS, request["memory"]),
+        (resource.RLIMIT_CPU, request["seconds"]),
+        (resource.RLIMIT_FSIZE, request["file_size"]),
+        (resource.RLIMIT_NOFILE, request["open_files"]),
+        (resource.RLIMIT_CORE, 0),
+    ):
+        ceiling = resource.getrlimit(limit)[1]
+        value = wanted if ceiling == resource.RLIM_INFINITY else min(wanted, ceiling)
+        resource.setrlimit(limit, (value, value))
+
+
+if __name__ == "__main__":
+    main(int(sys.argv[1]))

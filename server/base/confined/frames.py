@@ -1,0 +1,49 @@
+"""Framing of the messages between the server and a decoder.
+
+Decoders import this module, so it imports neither asyncio nor the logging library.
+"""
+
+import sys
+from collections.abc import Callable, Iterable
+
+MAX_PARTS = 10_000
+
+
+def pack(parts: Iterable[bytes]) -> bytes:
+    return b"".join(len(part).to_bytes(4, "big") + part for part in parts)
+
+
+def unpack(data: bytes) -> list[bytes]:
+    """No parts if the data is cut short or has too many."""
+    parts, at = list[bytes](), 0
+    while at < len(data) and len(parts) < MAX_PARTS:
+        end = at + 4 + int.from_bytes(data[at : at + 4], "big")
+        parts.append(data[at + 4 : end])
+        at = end
+    return parts if at == len(data) else []
+
+
+def receive() -> bytes:
+    """In a decoder: the server's next frame."""
+    return sys.stdin.buffer.read(int.from_bytes(sys.stdin.buffer.read(4), "big"))
+
+
+def ask(*question: bytes) -> list[bytes]:
+    """In a decoder: the reply of a server that is `answering`."""
+    sys.stdout.buffer.write(pack([pack(question)]))
+    sys.stdout.buffer.flush()
+    return unpack(receive())
+
+
+def answering(reply: Callable[[list[bytes]], list[bytes]]) -> Callable[[bytearray], bytes]:
+    """A job's `watch` that replies to each `ask`. An empty frame ends the questions."""
+
+    def watch(output: bytearray) -> bytes:
+        end = 4 + int.from_bytes(output[:4], "big")
+        if end == 4 or len(output) < end:
+            return b""
+        question = unpack(bytes(output[4:end]))
+        del output[:end]
+        return pack([pack(reply(question))])
+
+    return watch

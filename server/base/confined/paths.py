@@ -1,0 +1,57 @@
+"""The files that a confined process may read: programs and libraries, and never our data."""
+
+import os
+import sys
+from collections.abc import Iterable, Iterator
+from contextlib import suppress
+from pathlib import Path
+
+SYSTEM = (  # programs, libraries and fonts; no folder that holds settings or data
+    *("/bin", "/lib", "/lib64", "/usr/bin", "/usr/lib", "/usr/lib64", "/usr/share"),
+    *("/usr/local/lib", "/usr/local/lib64", "/usr/local/share/fonts", "/etc/fonts"),
+    *("/var/cache/fontconfig", "/etc/ld.so.cache", "/etc/localtime", "/dev/urandom"),
+    *("/sys/devices/system/cpu", "/proc/cpuinfo"),
+)
+# Only the code: `make run` keeps its data beside it.
+PACKAGES = {
+    name: str(Path(__file__).parents[3] / name)
+    for name in ("server", "voting", "signaling", "recording")
+}
+LIBRARIES = [folder for folder in sys.path if folder.endswith(("site-packages", "dist-packages"))]
+PYTHON: tuple[Path | str, ...] = (
+    *(Path(root, lib) for root in (sys.prefix, sys.base_prefix) for lib in ("lib", sys.platlibdir)),
+    *(Path(sys.prefix, "pyvenv.cfg"), sys.executable, *LIBRARIES, *PACKAGES.values()),
+)
+_private: set[str] = set()
+
+
+def keep_private(*paths: Path | str | None) -> None:
+    """Keeps these from every confined process, even if they lie among programs or libraries."""
+    _private.update(os.path.realpath(path) for path in paths if path)
+
+
+def installed_with(program: str) -> list[Path]:
+    """What a program needs if it has its own prefix or Python environment."""
+    folder = Path(program).resolve().parent
+    python = (folder / "python").resolve()
+    prefixes = (folder.parent, python.parent.parent)
+    return [folder, python, folder.parent / "pyvenv.cfg", *(root / "lib" for root in prefixes)]
+
+
+def read_rules(wanted: Iterable[Path | str]) -> dict[str, bool]:
+    """For each path, whether the files beneath it may be read. Otherwise it may only be listed."""
+    roots = tuple({os.path.realpath(path) for path in wanted})
+    private = [Path(path) for path in _private.copy() if path.startswith(roots)]
+    return dict(rule for root in roots for rule in _rules_around(Path(root), private))
+
+
+def _rules_around(path: Path, private: list[Path]) -> Iterator[tuple[str, bool]]:
+    """Landlock can only allow, so a folder with something private is allowed entry by entry."""
+    if not any(hidden.is_relative_to(path) for hidden in private):
+        yield str(path), True
+    elif path not in private:
+        yield str(path), False  # Python lists a folder to import from it
+        with suppress(OSError):
+            for entry in path.iterdir():
+                if not entry.is_symlink():
+                    yield from _rules_around(entry, private)

@@ -1,0 +1,252 @@
+"""Runs a decoder on bytes from outside, in a process that has only its input.
+
+The process can read programs, libraries and fonts, and write to one folder if it is given one. It
+has no network, none of our environment or descriptors, and cannot start or signal another process.
+`confinement` enforces this. Its output is as untrusted as its input, so callers validate it.
+"""
+
+import asyncio
+import json
+import math
+import os
+import selectors
+import signal
+import subprocess
+import sys
+import threading
+import time
+from collections.abc import Callable, Mapping, Sequence
+from concurrent.futures import ThreadPoolExecutor
+from contextlib import suppress
+from dataclasses import dataclass, field
+from pathlib import Path
+from typing import Literal
+
+import structlog
+
+from server.base.confined import confinement, paths
+from server.base.confined.frames import pack
+from server.base.errors import Unavailable
+
+MB = 1024 * 1024
+MAX_FILES = 20_000  # in the folder
+_TICK = 0.1  # seconds between two checks of the limits
+_AWAY = (os.EX_UNAVAILABLE, -signal.SIGTERM, -signal.SIGINT)  # statuses that no file causes
+_CHUNK = 64 * 1024
+_ENVIRONMENT = {
+    "LANG": "C.UTF-8",
+    # Each thread reserves address space, so a limit would depend on the number of cores.
+    "MALLOC_ARENA_MAX": "2",
+    "OPENBLAS_NUM_THREADS": "1",
+    "RAYON_NUM_THREADS": "1",
+}
+log = structlog.get_logger()
+
+
+@dataclass(frozen=True, slots=True)
+class Limits:
+    seconds: float = 60  # of processor time
+    waiting: float = 480  # seconds of wall clock: beside a session it gets a part of a core
+    memory: int = 1024 * MB  # bytes of address space
+    output: int = 100 * MB  # bytes of standard output, and bytes in the folder
+    open_files: int = 256
+
+
+@dataclass(frozen=True, slots=True)
+class Job:
+    # A program's absolute path, or a module of ours whose `main` is called; then the arguments.
+    command: Sequence[str]
+    limits: Limits
+    input: bytes = field(default=b"", repr=False)
+    folder: Path | None = None
+    readable: Sequence[Path] = ()
+    listable: Sequence[Path] = ()
+    env: Mapping[str, str] = field(default_factory=dict, repr=False)
+    # "if possible" runs it with whatever the kernel can enforce, and "none" with only its limits.
+    isolation: Literal["required", "if possible", "none"] = "if possible"
+    background: bool = True  # at low priority
+    # Called with the output so far, when it grows and at every tick. It may remove what it has
+    # read, returns further input, and ends the process by raising.
+    watch: Callable[[bytearray], bytes] | None = None
+
+
+@dataclass(frozen=True, slots=True)
+class Finished:
+    status: int
+    output: bytes
+    errors: bytes  # both ends of standard error, which may quote the input
+
+
+class NoIsolation(Exception):
+    """This system cannot confine a process, so a job that requires it was not run."""
+
+
+class LimitExceeded(Exception):
+    """The process was stopped. One that runs out of memory fails by itself instead."""
+
+    def __init__(self, limit: Literal["time", "waiting", "output"]) -> None:
+        super().__init__(limit)
+        self.limit = limit
+
+
+def run_blocking(job: Job, cancelled: threading.Event | None = None) -> Finished:
+    """Raises NoIsolation, LimitExceeded, and OSError if the process cannot be started."""
+    home = str(job.folder.absolute()) if job.folder else "/nonexistent"
+    with _start(job, {**_ENVIRONMENT, "HOME": home, "TMPDIR": home, **job.env}) as child:
+        try:
+            output, errors = _exchange(child, job, cancelled or threading.Event())
+        finally:
+            child.kill()
+    # The first report is written before the decoder starts, so the decoder cannot forge it.
+    fault, started, errors = errors.partition(confinement.REPORT.encode())[2].partition(b"\n")
+    if not started:
+        raise ChildProcessError(f"ended with status {child.returncode} before it was confined")
+    if fault and job.isolation == "required":
+        raise NoIsolation(fault.decode(errors="replace"))
+    if child.returncode == -signal.SIGXFSZ or _overfull(job):
+        raise LimitExceeded("output")
+    if child.returncode in (-signal.SIGXCPU, -signal.SIGKILL):
+        raise LimitExceeded("time")
+    return Finished(child.returncode, output, errors)
+
+
+async def run(job: Job) -> Finished:
+    """As `run_blocking`. A cancellation waits until the process has ended."""
+    cancelled, thread = threading.Event(), ThreadPoolExecutor(1, "confined")
+    running = asyncio.wrap_future(thread.submit(run_blocking, job, cancelled))
+    thread.shutdown(wait=False)
+    try:
+        return await asyncio.shield(running)
+    except asyncio.CancelledError:
+        cancelled.set()
+        await asyncio.gather(running, return_exceptions=True)
+        raise
+
+
+def decode_blocking(job: Job) -> bytes:
+    """The job's output; empty if it failed or used up a limit, which is the file's fault.
+
+    Raises Unavailable if it cannot be started, or gets no turn on a busy machine.
+    """
+    try:
+        return _output(job, run_blocking(job))
+    except (OSError, LimitExceeded) as error:
+        return _output(job, error)
+
+
+async def decode(job: Job) -> bytes:
+    """As `decode_blocking`."""
+    try:
+        return _output(job, await run(job))
+    except (OSError, LimitExceeded) as error:
+        return _output(job, error)
+
+
+def isolation_fault() -> str | None:
+    """Why this system cannot confine a process; None if it can."""
+    trial = Job([sys.executable, "-I", "-S", "-c", ""], Limits(), isolation="required")
+    try:
+        run_blocking(trial)
+    except (NoIsolation, OSError) as error:
+        return str(error)
+    return None
+
+
+def _output(job: Job, outcome: Finished | OSError | LimitExceeded) -> bytes:
+    if isinstance(outcome, Finished) and outcome.status == 0:
+        return outcome.output
+    reason = f"status {outcome.status}" if isinstance(outcome, Finished) else repr(outcome)
+    log.warning("decoder_failed", decoder=job.command[0], reason=reason, size=len(job.input))
+    if isinstance(outcome, OSError) or (isinstance(outcome, Finished) and outcome.status in _AWAY):
+        raise Unavailable("renderer_away")
+    if isinstance(outcome, LimitExceeded) and outcome.limit == "waiting":
+        raise Unavailable("renderer_busy")
+    return b""
+
+
+def _start(job: Job, env: Mapping[str, str]) -> subprocess.Popen[bytes]:
+    return subprocess.Popen(
+        # The last argument is only for `ps`.
+        [sys.executable, "-I", "-B", confinement.__file__, str(os.getpid()), job.command[0]],
+        stdin=subprocess.PIPE,
+        stdout=subprocess.PIPE,
+        stderr=subprocess.PIPE,
+        cwd=job.folder or "/",
+        env=env,
+    )
+
+
+def _request(job: Job) -> confinement.Request:
+    listable = {os.path.realpath(folder): False for folder in job.listable}
+    return {
+        "command": list(job.command),
+        "packages": paths.PACKAGES,
+        "libraries": paths.LIBRARIES,
+        "readable": listable | paths.read_rules((*paths.SYSTEM, *paths.PYTHON, *job.readable)),
+        "writes": job.folder is not None,
+        "isolation": job.isolation,
+        "background": job.background,
+        "memory": job.limits.memory,
+        "seconds": math.ceil(job.limits.seconds),
+        "file_size": job.limits.output if job.folder or job.isolation == "none" else 0,
+        "open_files": job.limits.open_files,
+    }
+
+
+def _exchange(
+    child: subprocess.Popen[bytes], job: Job, cancelled: threading.Event
+) -> tuple[bytes, bytes]:
+    """Writes the request and the input, and reads both outputs until the process has ended."""
+    assert child.stdin and child.stdout and child.stderr  # noqa: PT018
+    unsent = memoryview(pack([json.dumps(_request(job)).encode()]) + job.input)
+    output, errors = bytearray(), bytearray()
+    began = measured = time.monotonic()
+    os.set_blocking(child.stdin.fileno(), False)
+    with selectors.PollSelector() as pipes:
+        pipes.register(child.stdin, selectors.EVENT_WRITE)
+        pipes.register(child.stdout, selectors.EVENT_READ, output)
+        pipes.register(child.stderr, selectors.EVENT_READ, errors)
+        while pipes.get_map() or child.poll() is None:
+            for pipe, _ in pipes.select(_TICK if pipes.get_map() else 0.002):
+                if pipe.fileobj is child.stdin:
+                    if not (unsent := _write(pipe.fd, unsent)):
+                        pipes.unregister(child.stdin)
+                        if not job.watch:
+                            child.stdin.close()
+                elif chunk := os.read(pipe.fd, _CHUNK):
+                    pipe.data.extend(chunk)
+                else:
+                    pipes.unregister(pipe.fileobj)
+            del errors[_CHUNK:-_CHUNK]
+            if job.watch and not unsent and (unsent := memoryview(job.watch(output))):
+                pipes.register(child.stdin, selectors.EVENT_WRITE)
+            now = time.monotonic()
+            if cancelled.is_set() or now - began > job.limits.waiting:
+                raise LimitExceeded("waiting")
+            due = now - measured >= 2 * _TICK
+            if len(output) > job.limits.output or (due and _overfull(job)):
+                raise LimitExceeded("output")
+            measured = time.monotonic() if due else measured
+    return bytes(output), bytes(errors)
+
+
+def _write(pipe: int, data: memoryview) -> memoryview:
+    """What is left to write."""
+    try:
+        return data[os.write(pipe, data[:_CHUNK]) :]
+    except BlockingIOError:
+        return data
+    except BrokenPipeError:  # the exit status says why
+        return data[:0]
+
+
+def _overfull(job: Job) -> bool:
+    size = count = 0
+    for parent, folders, files in os.walk(job.folder) if job.folder else ():
+        count += len(folders) + len(files)
+        for name in files:
+            with suppress(OSError):  # removed meanwhile
+                size += os.lstat(os.path.join(parent, name)).st_size
+        if size >= job.limits.output or count > MAX_FILES:
+            return True
+    return False

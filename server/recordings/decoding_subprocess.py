@@ -1,0 +1,27 @@
+"""The confined process behind `decoding`.
+
+Its arguments are a task and its parameters as JSON. It reads packed files, and writes packed
+results. A file that cannot be decoded ends it with an error.
+"""
+
+import json
+import sys
+
+from recording import audio, late_audio
+from server.base.confined.frames import pack, unpack
+
+
+def main() -> None:
+    task, given, files = sys.argv[1], json.loads(sys.argv[2]), unpack(sys.stdin.buffer.read())
+    if task == "samples":
+        results = [audio.decoded(file) for file in files]
+    elif task == "excerpt":
+        results = [audio.excerpt(zip(given.pop("starts"), files, strict=True), **given)]
+    elif task == "thumbnail":
+        from recording.thumbnail import thumbnail
+
+        results = [thumbnail(files[0], **given)]
+    else:
+        samples = late_audio.read_samples(files[0], given["form"], given["duration_ms"])
+        results = [late_audio.to_webm(samples, given["silenced"]) if task == "late_webm" else b""]
+    sys.stdout.buffer.write(pack(results))

@@ -1,0 +1,133 @@
+import asyncio
+import socket
+import sys
+from pathlib import Path
+
+import pytest
+
+from server.base.confined import paths
+from server.base.confined.runner import Job, LimitExceeded, Limits, NoIsolation, decode, run
+from server.base.errors import Unavailable
+from server.config import Config
+from tests.support.confinement_probe import POSSIBLE, probe
+from tests.support.kernels import older_kernel, without_landlock
+from tests.support.settings import SECRETS
+
+pytestmark = pytest.mark.needs("landlock")
+
+
+def python(code: str) -> list[str]:
+    return [sys.executable, "-I", "-S", "-c", code]
+
+
+@pytest.mark.parametrize("abi", [None, 1, 2], ids=["this kernel", "Linux 5.15", "Linux 6.1"])
+async def test_a_program_reaches_only_its_folder(
+    abi: int | None, tmp_path: Path, monkeypatch: pytest.MonkeyPatch
+) -> None:
+    monkeypatch.setenv("CHIBO_PROBE", "private")
+    if abi:
+        older_kernel(abi, tmp_path, monkeypatch)
+    assert await probe(tmp_path) == POSSIBLE
+
+
+async def test_without_landlock_only_a_job_that_requires_it_is_refused(
+    tmp_path: Path, monkeypatch: pytest.MonkeyPatch
+) -> None:
+    without_landlock(tmp_path, monkeypatch)
+    with pytest.raises(NoIsolation, match="not implemented"):
+        await run(Job(python("open('ran', 'w')"), Limits(), folder=tmp_path, isolation="required"))
+    assert not (tmp_path / "ran").exists()
+    worked = set(await probe(tmp_path))
+    assert worked >= {*POSSIBLE, "read outside"}
+    assert not worked & {"tcp", "udp", "unix", "take memory", "read our setting"}
+
+
+DECODER = """
+import pathlib, socket, sys
+
+def main():
+    here = pathlib.Path(__file__).parent
+    for name, attempt in {
+        "input": sys.stdin.read,
+        "key": (here / "data/keys/master").read_text,
+        "linked key": (here / "link/keys/master").read_text,
+        "database": (here / "elsewhere.db").read_text,
+        "write": (here / "new").mkdir,
+        "server": lambda: socket.create_connection(("127.0.0.1", int(sys.argv[1]))),
+    }.items():
+        try:
+            print(name, attempt())
+        except PermissionError:
+            pass
+"""
+
+
+async def test_a_decoder_has_only_its_input_even_if_the_data_lies_among_the_code(
+    tmp_path: Path, monkeypatch: pytest.MonkeyPatch
+) -> None:
+    (tmp_path / "decoder.py").write_text(DECODER)
+    (tmp_path / "data/keys").mkdir(parents=True)
+    (tmp_path / "link").symlink_to("data")
+    for name in ("data/keys/master", "elsewhere.db"):
+        (tmp_path / name).write_text("secret")
+    database = f"sqlite:///{tmp_path}/elsewhere.db"
+    Config.load({"CHIBO_DATA": str(tmp_path / "data"), "CHIBO_DATABASE_URL": database, **SECRETS})
+    monkeypatch.setitem(paths.PACKAGES, "trial", str(tmp_path))
+    monkeypatch.setattr(paths, "PYTHON", (*paths.PYTHON, tmp_path))
+    with socket.create_server(("127.0.0.1", 0)) as server:
+        command = ["trial.decoder", str(server.getsockname()[1])]
+        confined = await run(Job(command, Limits(), b"paper"))
+        free = await run(Job(command, Limits(), b"paper", isolation="none"))
+    assert (confined.status, confined.output) == (0, b"input paper\n")
+    assert len(free.output.splitlines()) == 6
+
+
+async def test_a_crash_is_the_files_fault_and_a_missing_library_is_not() -> None:
+    crash = "import ctypes; print('half', flush=True); ctypes.string_at(0)"
+    assert await decode(Job(python(crash), Limits())) == b""
+    with pytest.raises(Unavailable):
+        await decode(Job(["server.absent"], Limits()))
+
+
+async def test_input_and_output_may_be_larger_than_a_pipe() -> None:
+    data = bytes(range(256)) * 20_000
+    assert (await run(Job(["/bin/cat"], Limits(), data))).output == data
+    assert (await run(Job(["/bin/false"], Limits(), data))).status == 1
+
+
+async def test_a_decoder_cannot_claim_that_it_was_not_confined() -> None:
+    code = "import sys; sys.stderr.write('confinement: none\\n' * 100_000)"
+    finished = await run(Job(python(code), Limits(), isolation="required"))
+    assert 0 < len(finished.errors) < 200_000
+
+
+@pytest.mark.parametrize(
+    ("code", "limit"),
+    [
+        ("while True: pass", "time"),
+        ("while True: print('x' * 9999)", "output"),
+        ("open('a', 'wb').write(bytes(2_000_000))", "output"),
+        (
+            "import time\nfor n in 'abc': open(n, 'wb').write(bytes(500_000))\ntime.sleep(99)",
+            "output",
+        ),
+    ],
+)
+async def test_a_program_is_stopped_at_its_limits(code: str, limit: str, tmp_path: Path) -> None:
+    with pytest.raises(LimitExceeded, match=limit):
+        await run(Job(python(code), Limits(seconds=1, output=1_000_000), folder=tmp_path))
+
+
+async def test_a_program_that_waits_is_stopped(tmp_path: Path) -> None:
+    with pytest.raises(LimitExceeded, match="waiting"):
+        await run(Job(python("import time; time.sleep(99)"), Limits(waiting=0.5), folder=tmp_path))
+
+
+async def test_a_program_ends_with_its_caller(tmp_path: Path) -> None:
+    code = "import os, time; os.mkdir(str(os.getpid())); time.sleep(99)"
+    running = asyncio.create_task(run(Job(python(code), Limits(), folder=tmp_path)))
+    while not (made := await asyncio.to_thread(lambda: list(tmp_path.iterdir()))):  # noqa: ASYNC110
+        await asyncio.sleep(0.02)
+    running.cancel()
+    await asyncio.gather(running, return_exceptions=True)
+    assert not await asyncio.to_thread(Path("/proc", made[0].name).exists)

@@ -1,0 +1,91 @@
+"""Only the listed modules may import a decoder or start a process.
+
+A decoder that runs outside the confined runner also needs a row in the threat model.
+"""
+
+import re
+from functools import cache
+from pathlib import Path
+
+ROOT = Path(__file__).parent.parent
+DECODERS = "av|PIL|pillow_heif|pypdfium2|pyhanko|python_calamine|olefile|lxml|xml|docx|pickle"
+STARTS_A_PROCESS = (
+    r"^\s*(import|from) (subprocess|multiprocessing)\b|subprocess_(exec|shell)|ProcessPool"
+    r"|\bos\.(fork|exec|system|popen|spawn|posix_spawn)|\bffmpeg\.(run|probe)|\.run_async\("
+)
+
+
+def names(package: str, modules: str) -> set[str]:
+    return {f"{package}.{module}" for module in modules.split()}
+
+
+IN_THE_RUNNER = {
+    *names("recording", "audio late_audio mp3 thumbnail video"),
+    *names("server.accounts.people.lists", "workbook"),
+    *names("server.documents.papers", "docx docx_numbering extraction_subprocess office_formats"),
+    *names("server.documents.papers", "office_subprocess pdf_pages pdf_text"),
+    *names("server.documents.papers", "odf_sheets odf_text"),
+    *names("server.documents.signatures", "modifications placement revocation_data signing"),
+    *names("server.documents.signatures", "subprocess_main validation visible_text"),
+    *names("server.meeting.convening", "pictures render_subprocess"),
+    *names("server.recordings", "decoding_subprocess presence.child"),
+}
+# What other modules may take from those, beside constants. Only `Decoder` sees outside bytes.
+SHARED = {"Decoder", "Findings", "Kind", "RevocationData", "is_office", "may_be_docx"}
+SHARED |= {"moment", "wav", "__name__"}
+OUTSIDE = {
+    *names("recording", "synthetic webm"),
+    *names("server", "accounts.messages.sms base.settings.messages"),
+    *names("server", "recordings.films.cards session.law.paper_ballots"),
+    *names("server.documents.render", "docx pdf"),
+    *names("server.documents.signatures", "isolation keys timestamps token_subprocess"),
+}
+START_PROCESSES = {
+    *names("server.base.confined", "confinement runner"),
+    # chibo's own commands, and tools that get no outside bytes
+    *names("server.ops", "backup.dumps backup.schedule launch onboarding.job setup.speech"),
+    *names("server", "ops.supervisor base.machine demo.once packaging.wheel"),
+    *names("signaling", "native.build workers.fork_server"),
+    *("recording.synthetic", "server.recordings.recogniser.transducer"),
+}
+
+
+@cache
+def sources() -> dict[str, str]:
+    return {
+        ".".join(path.relative_to(ROOT).with_suffix("").parts): path.read_text()
+        for package in ("server", "recording", "signaling", "voting")
+        for path in (ROOT / package).rglob("*.py")
+    }
+
+
+def matching(pattern: str) -> set[str]:
+    return {name for name, text in sources().items() if re.search(pattern, text, re.M)}
+
+
+def test_decoders_are_imported_only_where_listed() -> None:
+    assert matching(rf"^ *(import|from) ({DECODERS})\b") - IN_THE_RUNNER == OUTSIDE
+    assert sources().keys() >= IN_THE_RUNNER
+
+
+def test_processes_are_started_only_where_listed() -> None:
+    assert matching(STARTS_A_PROCESS) == START_PROCESSES
+
+
+def test_only_children_unpickle() -> None:
+    children = names("server.documents.signatures", "subprocess_main token_subprocess")
+    assert matching(r"pickle\.(load|Unpickler)|from pickle") == children
+
+
+def test_the_server_calls_no_function_of_a_confined_decoder() -> None:
+    taken = set()
+    for name in sources().keys() - IN_THE_RUNNER:
+        text = sources()[name]
+        for module, listed in re.findall(r"^ *from (\S+) import (\([^)]*|[^#\n]*)", text, re.M):
+            for imported, alias in re.findall(r"(\w+)(?: as (\w+))?", listed):
+                if module in IN_THE_RUNNER:
+                    taken.add((name, imported))
+                elif f"{module}.{imported}" in IN_THE_RUNNER:
+                    used = re.findall(rf"\b{alias or imported}\.(\w+)", text)
+                    taken |= {(name, attribute) for attribute in used}
+    assert not {(name, what) for name, what in taken if not what.isupper() and what not in SHARED}
