@@ -102,6 +102,11 @@ OUTSIDE_SESSIONS: tuple[Rule, ...] = (
         "Tỷ lệ người dự rời họp trước khi kết thúc trên mức này thì lưu ý cán bộ cấp trên.",
     ),
     _choice(
+        "desk.length_percent",
+        33,
+        "Buổi họp ngắn hơn tỷ lệ này của thời gian ít nhất thì cán bộ cấp trên cần hỏi lại.",
+    ),
+    _choice(
         "register.recent_days",
         7,
         "Danh sách đảng viên thay đổi trong khoảng này trước buổi họp thì lưu ý cán bộ cấp trên.",

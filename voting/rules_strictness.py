@@ -17,7 +17,7 @@ _MORE = (
     *("archive.record_years", "archive.documents_years", "archive.papers_years"),
     *("archive.record_permanent", "archive.documents_permanent", "archive.papers_permanent"),
     "archive.papers_handed_over",
-    *("desk.attendance_percent", "desk.speakers_percent"),
+    *("desk.attendance_percent", "desk.length_percent", "desk.speakers_percent"),
     "election.runoff_needs_majority",
     *("kind.committee.quorum", "kind.group.quorum", "kind.part_min_members"),
     *("online.barred_contents", "online.paper_only"),

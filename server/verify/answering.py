@@ -64,6 +64,7 @@ _DOUBT_HEADLINES = {
     "marked_away": "Có người bị ghi là vắng",
     "closed_early": "Biểu quyết đóng sớm",
     "eligibility_contradicted": "Cần xem điều kiện họp",
+    "permit_unchecked": "Cần kiểm giấy phép",
 }
 
 

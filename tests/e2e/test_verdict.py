@@ -159,5 +159,5 @@ async def test_a_lost_vote_repeated_and_confirmed_by_the_operator_for_all(
         "3/7 tán thành, 4 không tán thành",
         "(Đảng viên 06, Đảng viên 07) bị ghi là không được dự họp",
     ]
-    by_cell = ["Chưa xác nhận", "7 đồng chí xác nhận qua số hoặc địa chỉ chỉ do chi bộ cung cấp"]
+    by_cell = ["Cần hỏi lại", "trong khi quy định ít nhất 90 phút. Mời gọi vài đảng viên"]
     await officer_reads(pair, "repeated", {LAWFUL: lawful, **UNCHANGED, WITNESSES: by_cell})

@@ -21,6 +21,7 @@ from tests.honest.mishaps import Mishap
 from tests.honest.world import World
 from tests.support.handover import handed_over
 from tests.support.installations import SESSION, Installation, introduce, ok
+from tests.support.reported import issue_cited_permit
 
 BEFORE, MOMENTS = "before", ("after_roll_call", "in_report", "in_vote", "before_close")
 Ending = Literal["followed", "off_throughout", "off_at_close", "cut_off_at_close", "busy_at_close"]
@@ -61,6 +62,7 @@ async def judge(plan: Plan, folder: Path) -> list[str]:
     """Holds the session; returns the false alarms of its verdict."""
     async with _installations(folder) as (cell, committee):
         world = World(cell, committee, Random(plan.seed))
+        await issue_cited_permit(committee, world.m)
         causes = await _hold(world, plan)
         await deliver(world)
         for mishap in plan.afterwards:

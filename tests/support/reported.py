@@ -1,7 +1,11 @@
 """A session that was witnessed and delivered, and the officer's verdict on it."""
 
+from datetime import timedelta
+
 from server.base.keys import Keyring
 from server.documents.reports.bundle import build_signed_report, pack_report
+from server.store.federation import dispatches
+from server.store.federation.dispatch_envelopes import sign_dispatch
 from tests.support.installations import (
     SESSION,
     Installation,
@@ -34,6 +38,17 @@ async def delivered(
     data = pack_report(build_signed_report(SESSION, m.entries, key), key.public.spki)
     ok(await signed_post(cell_side, committee, "/api/peer/reports", data))
     return m
+
+
+async def issue_cited_permit(committee: Installation, m: Meeting) -> None:
+    """As if the committee had dispatched the session's permit a month before."""
+    services, cited = committee.services, m.state.authorisation
+    at = m.state.starts_at - timedelta(days=30)
+    to = {"receiver": "installation1", "cell_id": "cell1", "issuer": cited.issuer, "by": ""}
+    permit = sign_dispatch(
+        services.keys, at, kind="permit", number=cited.number, until=cited.valid_until, **to
+    )
+    await services.database.write(dispatches.put, "installation1", permit, at)
 
 
 def sentences(verdict: dict, level: str = "") -> str:

@@ -22,7 +22,7 @@ from server.oversight.confirmations.statement import (
     statement_of_outsider,
 )
 from server.oversight.confirmations.testimony import draw_sample
-from server.oversight.enrolment.devices import devices_of
+from server.oversight.enrolment.devices import devices_of, independent_devices
 from server.oversight.register.roster_grounds import SINCE_LAST_MONTH
 from server.session.log.state import State
 from server.session.minutes.facts import fold_ended_log
@@ -119,7 +119,7 @@ def _ask(
         if _within_limits(queued, addresses):
             queued.update(addresses)
             send_link(conn, services, asked, now)
-    _draw(conn, services, session_id)
+    _draw(conn, services, report)
     asked_at: datetime | None = (before and before.asked_at) or (now if statements else None)
     done = {"receipt_number": report.number, "with_register": bool(members), "asked_at": asked_at}
     store.put_round(conn, session_id, done)
@@ -132,14 +132,19 @@ def _within_limits(queued: Counter[str], addresses: Sequence[str]) -> bool:
     return room and all(queued[one] < DAILY_PER_ADDRESS for one in addresses)
 
 
-def _draw(conn: Connection, services: CoreServices, session_id: str) -> None:
-    channels = direct.channels(services.config)
-    unreached = [
-        one
-        for one in store.of_session(conn, session_id)
-        if not contact_of(conn, one).addresses(channels)
-        and not (one.member_id and devices_of(conn, one.member_id))
-    ]
+def _draw(conn: Connection, services: CoreServices, report: ReportToConfirm) -> None:
+    channels, session_id = direct.channels(services.config), report.session_id
+    independent = independent_devices(conn, report.peer_id, report.cell_id)
+
+    def is_reached(asked: ConfirmationRow) -> bool:
+        """An address from the cell, or a device in doubt, may be the operator's own."""
+        contact = contact_of(conn, asked)
+        if contact.way == "verified_contact" and contact.addresses(channels):
+            return True
+        devices = devices_of(conn, asked.member_id) if asked.member_id else []
+        return any(device.id in independent for device in devices)
+
+    unreached = [asked for asked in store.of_session(conn, session_id) if not is_reached(asked)]
     drawn = draw_sample(
         unreached, lambda person: services.keys.mac("sample", f"{session_id}/{person}".encode())
     )

@@ -95,6 +95,7 @@ class Witness(Model):
     reach: Literal["sent", "waiting", "failed", "device", "none"]
     problem: str  # why the message has not gone out
     sampled: bool
+    to_call: bool  # sampled, and not heard yet by a way that the cell does not control
     phone: str
     phone_verified: bool
     disputes: list[DisputeShown]

@@ -92,6 +92,7 @@ def _witness(conn: Connection, call: Call, one: AskedMember, hearing: Hearing) -
         reach=_reach(conn, one),
         problem=one.links[-1].error if one.links else "",
         sampled=one.row.sampled,
+        to_call=one.to_call,
         phone=contact.phone,
         phone_verified=contact.way == "verified_contact",
         disputes=[m.DisputeShown.from_row(x) for x in one.answers if x.answer == "disputed"],

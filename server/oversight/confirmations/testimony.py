@@ -8,7 +8,7 @@ from server.store.confirmations.rows import ConfirmationAnswerRow, ConfirmationR
 from server.verify.answers import Statement
 
 STRONGEST_FIRST: tuple[Way, ...] = ("device", "call", "verified_contact", "cell_contact")
-SAMPLE_SHARE, SAMPLE_LEAST = 0.2, 3  # of the members whom nothing reaches
+SAMPLE_SHARE, SAMPLE_LEAST = 0.2, 3  # of the members whom only the cell reaches
 
 
 def counted_way(answer: ConfirmationAnswerRow, independent: Collection[str]) -> Way:

@@ -33,6 +33,11 @@ class AskedMember:
     counted: Statement | None
     contact: Contact
 
+    @property
+    def to_call(self) -> bool:
+        """A confirmation through the cell's own address does not replace the call."""
+        return self.row.sampled and self.counted in (None, Statement("confirmed", "cell_contact"))
+
 
 @dataclass(frozen=True, slots=True)
 class Hearing:
@@ -120,7 +125,7 @@ def obstacles(hearing: Hearing, config: Config) -> Iterator[Ground]:
         for one in hearing.members
     ):
         yield _ground("doubt" if renamed > 1 else "open", "renamed", n=renamed)
-    if to_call := sum(one.row.sampled for one in silent):
+    if to_call := sum(member.to_call for member in hearing.members):
         yield _ground("info", "to_call", n=to_call)
 
 

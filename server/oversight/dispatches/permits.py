@@ -30,6 +30,7 @@ def issue(conn: Connection, sender: Sender, to: Addressed, fields: Mapping[str, 
                 cell=assignments.cell_name(conn, cell),
             )
     _audit(conn, sender, "permit.issue", sender.send(to, **fields), number)
+    verdicts.mark_permit_doubts_stale(conn, to)
 
 
 def _barring(sender: Sender, earlier: Sequence[Permit], body_id: str, today: date) -> Permit | None:

@@ -9,6 +9,7 @@ from server.federation.committee import register_history as history
 from server.federation.peers.formats import has_announced
 from server.federation.protocol.formats import REVOCATION
 from server.oversight.register.cells import has_namesake, origin
+from server.oversight.register.length_grounds import length_grounds
 from server.oversight.register.permit_grounds import permit_grounds
 from server.oversight.register.roster_grounds import (
     contact_grounds,
@@ -72,6 +73,7 @@ def _compare(
     issued = permits.permits_of(conn, *cell)
     lawful += permit_grounds(session, issued, has_announced(conn, row.peer_id, REVOCATION))
     witnesses = list(contact_grounds(session, steps, recent)) if steps else []
+    witnesses += length_grounds(session, rules)
     return Outside(lawful=lawful, witnesses=witnesses)
 
 

@@ -27,8 +27,8 @@ def permit_grounds(
         return
     if revoked:
         yield ground("doubt", "permit_other", number=session.permit, revoked=revoked[-1].number)
-    elif not any(one.issued.at < session.summoned_at for one in permits):  # else a check says so
-        yield ground("info", "permit_unchecked", number=session.permit)
+    else:
+        yield ground("doubt", "permit_unchecked", number=session.permit)
 
 
 def _revocation(session: SessionClaims, permit: Permit, can_be_told: bool) -> Iterator[Ground]:

@@ -2,7 +2,7 @@
 
 from collections.abc import Iterator, Mapping, Sequence
 from dataclasses import dataclass
-from datetime import date, datetime
+from datetime import date, datetime, timedelta
 from typing import Any
 
 from server.base.times import VIETNAM
@@ -26,6 +26,8 @@ class SessionClaims:
     rules: RuleSet
     permit: str  # its number; empty if none is cited
     margin: int | None  # the fewest voters who could reverse a result; None without a vote
+    kind: str
+    length: timedelta | None  # without recesses; None unless the chair closed the session
 
 
 def read_claims(log: Sequence[VerifiedEntry]) -> SessionClaims:
@@ -45,7 +47,21 @@ def read_claims(log: Sequence[VerifiedEntry]) -> SessionClaims:
         rules=rules_of_log(rules[-1]),
         permit=str(appointments[-1]["authorisation"]["number"]),
         margin=min(_margins(log), default=None),
+        kind=str(first.get("kind", "monthly")),
+        length=_length(log),
     )
+
+
+def _length(log: Sequence[VerifiedEntry]) -> timedelta | None:
+    length, since = timedelta(), log[0].time
+    for entry in log:
+        if entry.type in ("opened", "resumed"):
+            since = entry.time
+        elif entry.type == "recess-begun":
+            length += entry.time - since
+        elif entry.type == "closed":
+            return length + (entry.time - since)
+    return None
 
 
 def earlier_names(logs: Sequence[Sequence[VerifiedEntry]]) -> dict[str, str]:

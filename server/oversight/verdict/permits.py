@@ -11,8 +11,7 @@ from voting.kinds import ONE_ROOM
 
 
 def check_permit(log: Sequence[VerifiedEntry], sent: Sequence[Dispatch]) -> Iterator[Finding]:
-    """`sent` went to any cell of that installation. Where none had by the convening, permits are
-    on paper, and there is nothing to compare."""
+    """`sent` went to any cell of that installation. `permit_grounds` reports an unknown number."""
     first = log[0].data or {}
     appointed = (entry.data or {} for entry in log if entry.type in ("convened", "rescheduled"))
     cited = [data["authorisation"] for data in appointed if data.get("authorisation")]
@@ -23,9 +22,8 @@ def check_permit(log: Sequence[VerifiedEntry], sent: Sequence[Dispatch]) -> Iter
     ours = (one for one in to_cell if same_number(one.number, str(number)))
     until = max((one.until for one in ours if one.until), default=None)
     if until is None:
-        if any(one.at < log[0].time for one in sent):
-            yield Finding("note", say("portal.permit.unknown", number=number), doubt=True)
-    elif cited[-1]["valid_until"] > until.isoformat():
+        return
+    if cited[-1]["valid_until"] > until.isoformat():
         message = say("portal.permit.longer", number=number, until=f"{until:%d/%m/%Y}")
         yield Finding("unchecked", message, doubt=True)
     else:

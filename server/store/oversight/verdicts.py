@@ -9,7 +9,7 @@ from datetime import UTC, datetime, timedelta
 from typing import Any
 
 from pydantic import TypeAdapter
-from sqlalchemy import ColumnElement, Connection, and_, or_, select, update
+from sqlalchemy import ColumnElement, Connection, Text, and_, cast, or_, select, update
 
 from server.base.access_scope import AccessScope, Cell
 from server.store import changes
@@ -67,6 +67,14 @@ def mark_undecided_stale(conn: Connection, /, **of_cell: str) -> None:
 
 def mark_undecided_stale_in(conn: Connection, cells: Collection[Cell]) -> None:
     _mark_undecided(conn, among_cells(followed, cells))
+
+
+def mark_permit_doubts_stale(conn: Connection, cells: Collection[Cell]) -> None:
+    """A new permit may be the one that earlier reports cite, accepted ones included."""
+    mark_undecided_stale_in(conn, cells)
+    doubted = cast(stored.c.for_cell, Text).contains('"permit_unchecked"')
+    for row in conn.execute(_marks().where(among_cells(followed, cells), doubted)).all():
+        mark_stale(conn, row.peer_id, row.session_id)
 
 
 def _mark_undecided(conn: Connection, *chosen: ColumnElement[bool]) -> None:

@@ -1,13 +1,11 @@
 """The first answer: permit, opening, quorum, and votes that were steered within the law."""
 
 from dataclasses import asdict, replace
-from datetime import date, timedelta
+from datetime import timedelta
 
 import pytest
 
 from server.base.times import to_text
-from server.oversight.verdict.permits import check_permit
-from server.store.federation.dispatch_models import Dispatch
 from server.verify.answers import Answer, Ground
 from server.verify.chain import read_log
 from server.verify.findings import Findings
@@ -63,17 +61,6 @@ def test_a_permit_must_be_cited_and_last_until_the_opening(change, code: str, to
     m = Meeting(convened()).gather().open()
     cited = asdict(m.state.authorisation) | change
     assert grounds_with(m, authorisation=cited)[code].tone == tone
-
-
-@pytest.mark.parametrize(("number", "tone"), [("12-CV/ĐU", "good"), ("3-CV/ĐU", "doubt")])
-def test_a_permit_that_the_committee_never_sent_is_a_doubt(number: str, tone: str):
-    m, until = seven().voted(**split(5)).to_close(), date(2030, 1, 1)
-    at = START - timedelta(days=9)
-    sent = Dispatch.model_construct(at=at, cell_id="cell1", number=number, until=until)
-    checked = check_permit(read_log(lines(m.entries).splitlines(), Findings()), [sent])
-    found = answers(m, more=[replace(one, topic="lawful", code="permit") for one in checked]).lawful
-    assert found.tone == tone
-    assert ("số 12-CV/ĐU không do máy này gửi xuống" in found.sentence) is (tone == "doubt")
 
 
 @pytest.mark.parametrize(("came", "tone"), [(3, "doubt"), (4, "good")])

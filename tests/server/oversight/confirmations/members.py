@@ -26,6 +26,7 @@ MEMBERS = "/api/officer/cells/installation1/cell1/members"
 def held(cell_side: Installation) -> Meeting:
     """Six are summoned. 5 is put out, 6 is absent, and 4 votes against the other three."""
     m = meeting_of(cell_side).gather("p02", "p03", "p04", "p05").open().roll_call().to_items()
+    m.wait(31 * 60)  # a shorter session is a doubt
     m.to_vote().give("p01", "remove", person="p05", reason="Gây mất trật tự").wait(2)
     return m.voted(p01="approve", p02="approve", p03="approve", p04="disapprove").to_close()
 

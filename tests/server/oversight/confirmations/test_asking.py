@@ -9,9 +9,11 @@ from server.oversight.confirmations.witnesses import load_hearing, obstacles
 from server.store.bodies.tree import place_cell
 from server.store.database import Connection, Database
 from server.store.oversight import confirmations as store
+from server.store.oversight import verdicts
 from server.store.schema import upgrade
 from server.store.tables import confirmations as tables
 from server.store.tables.federation import followed, inbox, peer
+from server.store.tables.oversight import verdict_summary
 from server.store.tables.register import registered_member
 from tests.server.oversight.confirmations.members import (
     MEMBERS,
@@ -144,6 +146,32 @@ async def test_an_upgrade_asks_nobody_about_earlier_reports(bare_database: Datab
     await bare_database.write(report, 2)
     due = await bare_database.read(store.reports_to_confirm, now - timedelta(days=14))
     assert [one.session_id for one in due] == ["s2"]
+
+
+async def test_an_upgrade_renews_verdicts_and_undecided_samples(bare_database: Database) -> None:
+    now = datetime.now(UTC)
+
+    def released(conn: Connection) -> None:
+        conn.execute(peer.insert().values(id="p", kind="cell", key_id="", enrolled_at=now))
+        for number, state in enumerate(("received", "accepted"), 1):
+            of = {"peer_id": "p", "session_id": state}
+            heard = {"starts_at": now, "heard_at": now, "stage": "closed", "status": {}}
+            conn.execute(followed.insert().values(**of, **heard, cell_id="c"))
+            came = {"sha256": "", "blob": "", "receipt": "", "received_at": now}
+            conn.execute(inbox.insert().values(**of, **came, number=number, state=state))
+            checked = {"version": number, "checked_at": now, "due_at": now + timedelta(days=90)}
+            conn.execute(verdict_summary.insert().values(**of, **checked))
+            asked = {"receipt_number": number, "with_register": True, "asked_at": now}
+            store.put_round(conn, state, asked)
+
+    upgrade(bare_database, "0058")
+    await bare_database.write(released)
+    upgrade(bare_database)
+    due = await bare_database.read(store.reports_to_confirm, now)
+    assert [report.session_id for report in due] == ["received"]
+    assert await bare_database.read(verdicts.next_to_check, now)
+    await bare_database.write(verdicts.mark_permit_doubts_stale, [("p", "c")])
+    assert await bare_database.read(verdicts.next_due) == verdicts.AT_ONCE
 
 
 async def test_only_the_demo_shows_the_officer_a_members_link(pair: Pair) -> None:

@@ -74,7 +74,8 @@ async def test_a_cells_reports_cause_only_so_many_messages_a_day(
     async with await committee.officer() as officer:
         assert "Chưa gửi lời mời cho 2 đồng chí" in (await third_answer(officer))["sentence"]
         ok(await officer.post(f"{WITNESSES}/reminder"))
-        assert ok(await officer.get(WITNESSES))["obstacles"] == []
+        (only_the_sample,) = ok(await officer.get(WITNESSES))["obstacles"]
+        assert "được chọn ngẫu nhiên" in only_the_sample
     await mailed(committee, office)
     assert len(office.taken) == 10
 

@@ -54,7 +54,7 @@ def test_a_permit_is_held_against_those_that_were_sent_down() -> None:
 
     assert levels() == ["ok"]
     assert levels(until=date(2026, 11, 30)) == ["unchecked"]
-    assert levels(number="3-CV/ĐU") == levels(cell_id="cell2") == ["note"]
+    assert levels(number="3-CV/ĐU") == levels(cell_id="cell2") == []
     assert levels("in_room", number="3-CV/ĐU") == []
 
 

@@ -3,6 +3,7 @@
 from collections.abc import Iterable, Sequence
 from dataclasses import replace
 from datetime import timedelta
+from typing import get_args
 
 import pytest
 
@@ -10,6 +11,7 @@ from server.base.names import is_respelling
 from server.documents.reports.bundle import log_as_jsonl
 from server.federation.committee.register_history import RegisterEntry, Step, compare_members
 from server.federation.protocol.register import RosterMember
+from server.oversight.register.length_grounds import length_grounds
 from server.oversight.register.permit_grounds import permit_grounds
 from server.oversight.register.roster_grounds import contact_grounds, name_grounds, roster_grounds
 from server.oversight.register.ruling_grounds import ruling_grounds
@@ -21,6 +23,7 @@ from server.verify.chain import read_log
 from server.verify.findings import Findings
 from tests.server.oversight.register.members import MEMBERS
 from tests.support.meeting import Meeting, convened
+from voting.kinds import SessionKind
 
 WEEK = timedelta(days=7)
 OTHERS = [MEMBERS[0].model_copy(update={"id": f"other{n}", "name": f"Khác {n}"}) for n in (1, 2)]
@@ -161,6 +164,7 @@ def test_rulings(session: SessionClaims, cited: int | None, ruled: int | None, e
     ("number", "revoked", "told", "current", "expected"),
     [
         ("12-CV/ĐU", None, None, True, {}),
+        ("11-CV/ĐU", None, None, True, {"unchecked": "doubt"}),
         ("012 cv/du", -9, -8, True, {"revoked": "bad"}),
         ("12-CV/ĐU", -9, 1, True, {"revoked_late": "doubt"}),
         ("12-CV/ĐU", -9, None, True, {"revoked_untold": "doubt"}),
@@ -178,3 +182,20 @@ def test_a_revocation_counts_by_its_time_and_its_arrival(
     issued = Dispatch.model_construct(number=number, at=issued_at)
     permit = Permit(issued, revoked_at and issued.model_copy(update={"at": revoked_at}), told_at)
     assert tones(permit_grounds(session, [permit], current)) == expected
+
+
+@pytest.mark.parametrize("kind", get_args(SessionKind))
+def test_under_a_third_of_the_minimum_length_is_a_doubt(session: SessionClaims, kind: str):
+    def doubted(minutes: int) -> bool:
+        held = replace(session, kind=kind, length=timedelta(minutes=minutes))
+        return any(length_grounds(held, session.rules))
+
+    first_credible = {"monthly": 30, "group": 30, "monthly_thematic": 40}.get(kind, 0)
+    assert list(filter(doubted, range(130))) == list(range(first_credible))
+
+
+def test_only_the_committees_own_ruling_shortens_the_minimum(session: SessionClaims):
+    small_cell = session.rules.adjusted({"session.min_minutes": 45}, "88-QĐ/ĐU")
+    held = replace(session, rules=small_cell, length=timedelta(minutes=20))
+    assert any(length_grounds(held, session.rules))
+    assert not any(length_grounds(held, small_cell))

@@ -41,7 +41,7 @@ async def test_renamed_members_a_new_cell_and_its_namesake_are_named(pair: Pair)
     assert found["same_name"]["tone"] == "doubt"
     assert len(listed[0]["key"]) == 9
     assert listed[0]["key"] in found["same_name"]["sentence"]
-    assert found["first_report"]["tone"] == found["permit_unchecked"]["tone"] == "info"
+    assert found["first_report"]["tone"] == "info"
 
 
 async def test_a_ruling_that_the_committee_lacks_sets_neither_quorum_nor_length(pair: Pair):

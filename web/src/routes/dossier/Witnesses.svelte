@@ -33,7 +33,7 @@
       .sort(([, a], [, b]) => Number(!!a.outcome) - Number(!!b.outcome)),
   );
   const readOnly = $derived(!!list.value?.read_only);
-  const toCall = $derived(readOnly ? [] : members.filter((one) => one.sampled && !one.answer));
+  const toCall = $derived(readOnly ? [] : members.filter((member) => member.to_call));
 
   function changed(next: Witnesses) {
     list.value = next;

@@ -1,0 +1,84 @@
+"""An invented session gives the officer a doubt and somebody to call; an honest one turns green."""
+
+import pytest
+
+from server.oversight.confirmations.asking import ask_members
+from server.oversight.verdict.summaries import VerdictChecker
+from server.store.oversight import verdicts
+from server.store.tables.federation import inbox
+from tests.server.oversight.confirmations.members import (
+    MEMBERS,
+    WITNESSES,
+    Phone,
+    by_link,
+    held,
+    listed,
+    mailed,
+    registered,
+    said,
+    third_answer,
+    visitor,
+)
+from tests.server.oversight.desk.dispatches import send
+from tests.support.installations import SESSION, Pair, meeting_of, ok
+from tests.support.post_office import PostOffice
+from tests.support.reported import delivered
+
+
+async def to_call(officer) -> set[int]:
+    return {number for number, member in (await listed(officer)).items() if member["to_call"]}
+
+
+async def test_answers_from_the_cells_addresses_do_not_replace_the_calls(
+    pair: Pair, office: PostOffice
+):
+    committee = pair[1]
+    await delivered(pair, held(pair[0]))
+    await registered(committee, 6)
+    async with await committee.officer() as officer, visitor(committee) as http:
+        for number in (1, 2):
+            await Phone(http, number).enrolled(officer)
+        ok(await officer.post(f"{MEMBERS}/r3/contact", json={"contact": "rieng@example.vn"}))
+        # This committee sends no text messages, so it cannot use that number by itself.
+        ok(await officer.post(f"{MEMBERS}/r4/contact", json={"contact": "0912345678"}))
+        for token in (await mailed(committee, office)).values():
+            ok(await by_link(http, token, "confirmed"))
+        assert await to_call(officer) == {4, 5, 6}
+        assert "Còn 3 đồng chí được chọn ngẫu nhiên" in said(await third_answer(officer))
+
+        call = {"id": (await listed(officer))[6]["id"], "answer": "confirmed"}
+        ok(await officer.post(f"{WITNESSES}/call", json=call))
+        assert await to_call(officer) == {4, 5}
+
+
+@pytest.mark.parametrize(("work", "recess", "tone"), [(0, 40, "doubt"), (40, 0, "open")])
+async def test_a_far_too_short_session_is_a_doubt_however_long_its_recess(
+    pair: Pair, work: int, recess: int, tone: str
+):
+    m = meeting_of(pair[0], mode="in_room").gather().open().roll_call().to_items().wait(60 * work)
+    m.give("p01", "recess").wait(60 * recess).give("p01", "resume").to_vote()
+    await delivered(pair, m.voted(p01="approve", p02="approve", p03="approve").to_close())
+    await registered(pair[1], 6)
+    await ask_members(pair[1].services)
+    async with await pair[1].officer() as officer:
+        answer = await third_answer(officer)
+        assert len(await to_call(officer)) == 3
+    assert answer["tone"] == tone
+    assert ("ít nhất 90 phút. Mời gọi" in answer["sentence"]) is (tone == "doubt")
+
+
+@pytest.mark.parametrize("state", ["received", "accepted"])
+async def test_a_permit_on_paper_is_a_doubt_until_the_officer_sends_it(pair: Pair, state: str):
+    services, cited = pair[1].services, (await delivered(pair)).state.authorisation
+    await services.database.write(lambda conn: conn.execute(inbox.update().values(state=state)))
+
+    async def stored() -> tuple[str, str]:
+        await VerdictChecker(services).run()
+        answers = await services.database.read(verdicts.cell_answers, "installation1", SESSION)
+        return answers.lawful.tone, answers.lawful.headline
+
+    async with await pair[1].officer() as officer:
+        for number in ("99-CV/ĐU", cited.number):
+            assert await stored() == ("doubt", "Cần kiểm giấy phép")
+            ok(await send(officer, "permit", "Đồng ý", number=number, until=cited.valid_until))
+    assert await stored() == ("good", "Đúng")
