@@ -191,7 +191,7 @@ def _attribute(description: Description, section: Section, value: str) -> None:
         case "ssrc-group":
             words = rest.split()
             if words[0] == "FID" and len(words) == 3:
-                section.repairs[int(words[2])] = int(words[1])
+                section.repairs[_uint32(words[2])] = _uint32(words[1])
         case "rid":
             _require_few(section.rids)
             words = rest.split()
@@ -205,9 +205,16 @@ def _attribute(description: Description, section: Section, value: str) -> None:
             pass
 
 
+def _uint32(text: str) -> int:
+    number = int(text)
+    if not 0 <= number < 1 << 32:
+        raise MalformedMessage("a number does not fit 32 bits")
+    return number
+
+
 def _ssrc(section: Section, rest: str) -> None:
     number, _, attribute = rest.partition(" ")
-    if int(number) not in section.ssrcs:
+    if _uint32(number) not in section.ssrcs:
         _require_few(section.ssrcs)
         section.ssrcs.append(int(number))
     if attribute.startswith("cname:"):
@@ -229,7 +236,7 @@ def _codec_line(section: Section, name: str, rest: str) -> None:
             changed = replace(
                 codec,
                 name=encoding.strip().lower(),
-                clock=int(clock),
+                clock=_uint32(clock),
                 channels=int(channels[0]) if channels else 1,
             )
         case "fmtp":
