@@ -48,7 +48,7 @@ const firstNeeded = [
     'src/routes/member/vote/(Receipt|TimeLeft|VoteSheet)\\.',
     // What checks signatures may come while the first picture of the room is drawn.
     'src/lib/session/(?!chain|chat-draft|draft|fault|key-|listed-name|log-verifier|NewKey|persistence|pins|verifier)',
-    'src/lib/wake-lock',
+    'src/lib/(backoff|wake-lock)',
     'src/lib/media/join-options',
     'src/lib/ui/(Chip|Digits|RecordingChip|Sheet|digits)',
     'src/texts/vi/(room|stages|vote)\\.ts',

@@ -12,6 +12,7 @@ import {
 } from 'livekit-client';
 import { ApiError, errorMessage } from '$lib/api/client';
 import type { MediaToken } from '$lib/api/types';
+import { Backoff } from '$lib/backoff';
 import type { Quality } from '$lib/ui/ConnectionBars.svelte';
 import { blur, BlurFailed } from './blur/choice.svelte';
 import { Camera } from './camera';
@@ -50,7 +51,6 @@ export type MediaState =
   /** This browser knows no such connections. */
   | 'unable';
 
-const WAITS_MS = [300, 1000, 2000, 4000, 8000];
 const MEASURE_MS = 2000;
 const SILENCED_MS = 20_000;
 const SCREEN = [Track.Source.ScreenShare, Track.Source.ScreenShareAudio];
@@ -109,7 +109,7 @@ export class MediaRoom {
   #retry = 0;
   #told = 0;
   #orders = new MuteOrders();
-  #failures = 0;
+  readonly #backoff = new Backoff();
   #failure: Failure = null;
   /** When sound and picture were last there, or first wanted. */
   #since = 0;
@@ -301,7 +301,7 @@ export class MediaRoom {
     if (!back || this.state !== 'lost') return;
     this.#since = Date.now();
     this.#failure = null;
-    this.#failures = 0;
+    this.#backoff.failures = 0;
     this.#explain();
     // An attempt begun on the dead connection would wait for answers that cannot come.
     void this.#drop().then(() => this.#connect());
@@ -344,8 +344,8 @@ export class MediaRoom {
     this.#listen(room);
     const wanted = () => this.#room === room;
     const over = (ending: Disconnection) => void this.#over(room, ending);
-    if (!(await connect(room, this.token, this.#failures, wanted, over))) return;
-    this.#failures = 0;
+    if (!(await connect(room, this.token, this.#backoff.failures, wanted, over))) return;
+    this.#backoff.connected();
     this.#failure = null;
     this.trouble = '';
     this.#back();
@@ -428,12 +428,14 @@ export class MediaRoom {
     } else {
       this.#failure = failureOf(ending);
       this.#gone();
-      const wait = WAITS_MS[Math.min(this.#failures++, WAITS_MS.length - 1)] ?? 8000;
-      const scattered = wait * (0.7 + 0.6 * Math.random());
-      this.#retry = window.setTimeout(() => void this.#connect(), scattered);
+      this.#connectLater();
       return;
     }
     this.missing = null;
+  }
+
+  #connectLater() {
+    this.#retry = window.setTimeout(() => void this.#connect(), this.#backoff.nextWait());
   }
 
   /** Sound and picture are away, and will be back. */
@@ -476,7 +478,8 @@ export class MediaRoom {
     await this.#drop(false);
     if (this.#left) return;
     this.#gone();
-    await this.#connect();
+    if (this.#backoff.ended()) await this.#connect();
+    else this.#connectLater();
   }
 
   async #drop(stop = true) {

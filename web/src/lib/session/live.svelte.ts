@@ -1,6 +1,7 @@
 /** The live session: one WebSocket that keeps the view current, verified against the log. */
 import { get, ApiError } from '$lib/api/client';
 import type { Ack, EventHeader, Installation, SessionView } from '$lib/api/types';
+import { Backoff } from '$lib/backoff';
 import { texts } from '$lib/i18n';
 import { self } from '$lib/me.svelte';
 import { loadWithRetry } from '$lib/lazy-load';
@@ -32,7 +33,6 @@ const t = texts(errors);
 const BEAT_MS = 4000;
 /** Without a word for this long the connection is dead, even if the browser has not noticed. */
 const SILENCE_MS = 15_000;
-const WAITS_MS = [300, 1000, 2000, 4000, 8000];
 
 export class LiveSession {
   view = $state.raw<SessionView | null>(null);
@@ -57,7 +57,7 @@ export class LiveSession {
   /** The view as this socket installation it; `view` may come by HTTP, and no patch belongs to that one. */
   #received: Json = null;
   #offset = 0;
-  #failures = 0;
+  readonly #backoff = new Backoff();
   #retry = 0;
   #beat = 0;
   #heard = 0;
@@ -150,6 +150,7 @@ export class LiveSession {
     };
     socket.onmessage = (event) => {
       this.#heard = Date.now();
+      this.#backoff.connected();
       const message = JSON.parse(event.data as string) as Incoming;
       this.#work = this.#work.then(() => this.#take(socket, message)).catch(console.error);
     };
@@ -162,12 +163,11 @@ export class LiveSession {
     this.#socket = null;
     if (this.#stopped) return;
     this.link = this.view ? 'lost' : 'connecting';
-    const wait = WAITS_MS[Math.min(this.#failures++, WAITS_MS.length - 1)] ?? 8000;
+    const wait = this.#backoff.nextWait();
     // A socket that is refused says nothing of the reason; the same question by HTTP does.
-    if (this.#failures > 1) await this.#ask();
+    if (this.#backoff.failures > 1) await this.#ask();
     if (this.#stopped || this.refused || this.#socket) return;
-    // Spread out, so that a restarted server is not met by everybody at once.
-    this.#retry = window.setTimeout(() => this.#connect(), wait * (0.7 + 0.6 * Math.random()));
+    this.#retry = window.setTimeout(() => this.#connect(), wait);
   }
 
   async #ask() {
@@ -219,7 +219,6 @@ export class LiveSession {
     this.#show(view);
     if (this.link !== 'open') this.outbox.wake();
     this.link = 'open';
-    this.#failures = 0;
   }
 
   /** Goes on by the keys that this device has pinned since `keyChange` was installation. */

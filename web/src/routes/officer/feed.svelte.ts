@@ -1,9 +1,9 @@
 /** The board's live data: a WebSocket with reconnection, and polling while that is down. */
 import { get } from '$lib/api/client';
 import type { CellBoard } from '$lib/api/types';
+import { Backoff } from '$lib/backoff';
 import { Resource } from '$lib/resource.svelte';
 
-const WAITS_MS = [500, 2000, 5000, 10_000];
 const POLL_MS = 15_000;
 
 export class BoardFeed {
@@ -13,7 +13,7 @@ export class BoardFeed {
   #socket: WebSocket | null = null;
   #timer = 0;
 
-  #failures = 0;
+  readonly #backoff = new Backoff();
   #stopped = false;
 
   get board(): CellBoard | null {
@@ -45,7 +45,7 @@ export class BoardFeed {
     this.#socket = socket;
     socket.onopen = () => {
       this.link = 'open';
-      this.#failures = 0;
+      this.#backoff.connected();
     };
     socket.onmessage = (event) => {
       this.#board.value = JSON.parse(event.data as string) as CellBoard;
@@ -53,8 +53,7 @@ export class BoardFeed {
     socket.onclose = () => {
       if (this.#stopped) return;
       this.link = 'lost';
-      const wait = WAITS_MS[Math.min(this.#failures++, WAITS_MS.length - 1)]!;
-      this.#timer = window.setTimeout(() => this.#connect(), wait);
+      this.#timer = window.setTimeout(() => this.#connect(), this.#backoff.nextWait());
     };
   }
 }

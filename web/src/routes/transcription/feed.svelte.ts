@@ -1,8 +1,8 @@
 /** The captions' WebSocket, shared by the room and the strip above its sheets. */
+import { Backoff } from '$lib/backoff';
 import { mergeCaptions } from './utterances';
 import type { CaptionLine } from './types';
 
-const AGAIN_MS = 2000;
 /** The server says something every five seconds. */
 const SILENCE_MS = 15_000;
 const RULED_OUT = 4409;
@@ -16,6 +16,7 @@ class Feed {
   /** Gives what ends it. */
   follow(session: string): () => void {
     const address = `${location.origin.replace('http', 'ws')}/api/sessions/${session}/captions`;
+    const backoff = new Backoff();
     let socket: WebSocket;
     let timer = 0;
     const later = (act: () => void, ms: number) => {
@@ -34,12 +35,13 @@ class Feed {
       if (last && !last.text.endsWith('…'))
         this.lines = mergeCaptions(this.lines, [{ ...last, text: `${last.text} …` }]);
       this.trouble = closed?.code === RULED_OUT ? 'ended' : 'away';
-      if (this.trouble === 'away') later(open, AGAIN_MS);
+      if (this.trouble === 'away') later(open, backoff.nextWait());
     };
     const open = () => {
       socket = new WebSocket(address);
       socket.onclose = lost;
       socket.onmessage = ({ data }) => {
+        backoff.connected();
         const received = JSON.parse(data) as { lines: CaptionLine[]; stopped?: boolean };
         this.trouble = received.stopped ? 'stopped' : '';
         this.lines = mergeCaptions(this.lines, received.lines);

@@ -23,7 +23,8 @@ export const witnesses = {
   'reach.none': 'Chưa liên lạc được',
   demo: 'Mở lời mời (trình diễn)',
   sample: 'Cần hỏi trực tiếp',
-  'sample.why': 'Chọn ngẫu nhiên trong số cấp trên chưa tự liên lạc được. Chi bộ không biết ai được chọn.',
+  'sample.why':
+    'Chọn ngẫu nhiên trong số cấp trên chưa tự liên lạc được. Chi bộ không biết ai được chọn.',
   'phone.verified': '{phone}, đã xác minh',
   'phone.cell': '{phone}, do chi bộ cung cấp',
   enter: 'Ghi câu trả lời',
