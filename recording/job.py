@@ -21,6 +21,7 @@ from recording.track import Append, Begin, Close, Effect, Gap, TrackRecorder, Wa
 from signaling.client.client import HeadlessClient
 from signaling.client.interface import Participant, RemoteTrack
 from signaling.client.transport import now_ns
+from signaling.shared.tasks import spawn
 
 log = logging.getLogger(__name__)
 
@@ -123,7 +124,7 @@ class RecordingJob:
         """Takes up what an earlier run left. Raises OSError or RecordingError if it cannot."""
         await self._open_disk("recorder-restart")
         await self._client.start()
-        self._task = asyncio.create_task(self._run())
+        self._task = spawn(self._run())
 
     def update(self, spec: JobSpec) -> None:
         self.spec = spec

@@ -22,6 +22,7 @@ from recording.job import JobSpec, RecordingJob
 from recording.signing import Signer
 from recording.status import State, not_recording
 from signaling.shared.overload import OverloadTracker
+from signaling.shared.tasks import spawn
 
 log = logging.getLogger(__name__)
 
@@ -80,12 +81,12 @@ class Recorder:
         self._disk_problem, self._disk_tried = "", -DISK_CHECK_INTERVAL
 
     async def serve(self, stop: asyncio.Event) -> None:
-        stopped = asyncio.create_task(stop.wait())
-        checkpointing = asyncio.create_task(self._checkpoint_loop())
+        stopped = spawn(stop.wait())
+        checkpointing = spawn(self._checkpoint_loop())
         jobs = Jobs()
         while not stop.is_set():
             asked_at, idle = time.monotonic(), not (jobs.mine or self._jobs or self._unreported)
-            poll = asyncio.create_task(self._ask(wait=idle))
+            poll = spawn(self._ask(wait=idle))
             await asyncio.wait([poll, stopped], return_when=asyncio.FIRST_COMPLETED)
             if not poll.done():
                 poll.cancel()
@@ -150,7 +151,7 @@ class Recorder:
     async def _pause(self, stopped: asyncio.Task[bool]) -> None:
         """Waits until the next poll, which comes early when a job's state has changed."""
         await asyncio.wait([stopped], timeout=MIN_POLL)
-        changed = asyncio.create_task(self._changed.wait())
+        changed = spawn(self._changed.wait())
         await asyncio.wait(
             [stopped, changed], timeout=POLL - MIN_POLL, return_when=asyncio.FIRST_COMPLETED
         )
@@ -223,7 +224,7 @@ class Recorder:
         if now - reported.when < CHECKPOINT_INTERVAL and new == replace(reported, when=now):
             return
         self._reported[spec.session_id] = new
-        task = asyncio.create_task(self._report(spec))
+        task = spawn(self._report(spec))
         self._reports.add(task)
         task.add_done_callback(self._reports.discard)
 

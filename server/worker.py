@@ -59,6 +59,7 @@ from server.store.core import CoreServices
 from server.store.federation import routing
 from server.store.oversight import verdicts
 from server.store.schema import require_current
+from signaling.shared.tasks import spawn
 
 PEERS = ("outbox", "peer", "peer_backoff")  # tables that wake the lanes of the outbox
 TREE = ("body", "body_parent", "cell_body")  # tables that say which committee a cell reports to
@@ -158,7 +159,7 @@ class Worker:
         return Job(f"outbox_{name}", outbox.send_due, woken_by, longest, shortest, outbox.receivers)
 
     async def __aenter__(self) -> "Worker":
-        self._task = asyncio.create_task(Leadership(self.services).run(self.scheduler.run))
+        self._task = spawn(Leadership(self.services).run(self.scheduler.run))
         self.monitor.start()
         return self
 

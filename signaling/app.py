@@ -27,6 +27,7 @@ from signaling.messages import join_parameters
 from signaling.metrics_access import may_read_metrics
 from signaling.send_queue import SendQueue
 from signaling.shared import overload
+from signaling.shared.sockets import reporting_failure
 
 SEND_TIMEOUT = 10.0  # seconds a client may take to read before its socket is given up
 
@@ -103,43 +104,40 @@ async def _signal(websocket: WebSocket, single: bool) -> None:
         await _deny(websocket, str(error), 400)
         return
     await websocket.accept()
-    send_queue = SendQueue()
-    writer = asyncio.create_task(_write(websocket, send_queue))
-    try:
+    async with reporting_failure(websocket, websocket.url.path):
+        send_queue = SendQueue()
         await engine.work_queue.wait_turn()
-        connection = engine.connect(grants, parameters, send_queue)
-    except MalformedMessage:
-        connection = None
-    if connection is None:
-        send_queue.close()
-        await writer
-        return
-    reader = asyncio.create_task(_read(websocket, engine, send_queue, connection))
-    try:
-        await asyncio.wait((reader, writer), return_when=asyncio.FIRST_COMPLETED)
-    finally:
-        send_queue.close()
-        reader.cancel()
-        with contextlib.suppress(asyncio.CancelledError):
-            await reader
-        await writer
-        engine.lost(connection, send_queue)
+        try:
+            connection = engine.connect(grants, parameters, send_queue)
+        except MalformedMessage:
+            connection = None
+        if connection is None:
+            send_queue.close()
+            await _write(websocket, send_queue)
+            return
+        try:
+            async with asyncio.TaskGroup() as group:
+                reader = group.create_task(_read(websocket, engine, send_queue, connection))
+                await _write(websocket, send_queue)
+                reader.cancel()
+        finally:
+            send_queue.close()
+            engine.lost(connection, send_queue)
 
 
 async def _read(
     websocket: WebSocket, engine: Engine, send_queue: SendQueue, connection: Connection
 ) -> None:
     """Carries out requests until the client leaves, is replaced or goes away."""
-    with contextlib.suppress(WebSocketDisconnect, RuntimeError):
-        while connection.send_queue is send_queue:
-            message = await websocket.receive()
-            if message["type"] == "websocket.disconnect":
-                return
-            data = message.get("bytes")
-            if data:
-                await engine.work_queue.wait_turn()
-                if not engine.receive(connection, data):
-                    return
+    while connection.send_queue is send_queue:
+        message = await websocket.receive()
+        if message["type"] == "websocket.disconnect":
+            break
+        if data := message.get("bytes"):
+            await engine.work_queue.wait_turn()
+            if not engine.receive(connection, data):
+                break
+    send_queue.close()
 
 
 async def _write(websocket: WebSocket, send_queue: SendQueue) -> None:

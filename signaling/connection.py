@@ -49,6 +49,7 @@ from signaling.sfu.preferences import VideoPreference
 from signaling.sfu.speakers import Speakers
 from signaling.sfu.tracks import UpTrack
 from signaling.sfu.uplink import Source, Uplink
+from signaling.shared.tasks import spawn
 from signaling.wire import rtcp, sdp
 from signaling.work_queue import WorkQueue
 
@@ -196,7 +197,7 @@ class Connection:
         for track in self.tracks.values():
             track.close()
         self.tracks.clear()
-        self._closing = asyncio.create_task(self._close_peers())
+        self._closing = spawn(self._close_peers())
 
     async def _close_peers(self) -> None:
         for peer in self.peers:

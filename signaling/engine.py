@@ -39,6 +39,7 @@ from signaling.sfu.feed import Feed
 from signaling.sfu.mux import Mux
 from signaling.sfu.tcp import TcpServer
 from signaling.shared.overload import OverloadTracker
+from signaling.shared.tasks import spawn
 from signaling.tokens import Grants
 from signaling.work_queue import WorkQueue
 
@@ -91,7 +92,7 @@ class Engine:
             raise LocalError(f"cannot open the media ports: {error.strerror}") from error
         self._candidates = tuple(where.candidates(self.udp_port, self.tcp_port))
         self._next_tokens = self.clock() + TOKEN_INTERVAL
-        self._task = asyncio.create_task(self._run())
+        self._task = spawn(self._run())
 
     async def stop(self) -> None:
         """Sends every client away and closes the ports."""

@@ -16,6 +16,8 @@ from pathlib import Path
 
 import uvicorn
 
+from signaling.shared.tasks import spawn
+
 log = logging.getLogger(__name__)
 DATE_INTERVAL = 5.0  # seconds by which the Date header may be behind
 POLL_INTERVAL = 5.0  # seconds; the readiness check reads the files and must not pass long before us
@@ -94,4 +96,4 @@ class ReloadingServer(uvicorn.Server):
             certificate = CertificateReloader(
                 config.ssl, str(config.ssl_certfile), str(config.ssl_keyfile)
             )
-            self._reloading = asyncio.create_task(certificate.watch())
+            self._reloading = spawn(certificate.watch())

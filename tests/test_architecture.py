@@ -18,7 +18,12 @@ OURS = ("voting", "signaling", "recording", "server")
 MAY_IMPORT = {
     "voting": (),
     "signaling": (),
-    "recording": ("signaling.client", "signaling.shared.overload", "signaling.shared.settings"),
+    "recording": (
+        "signaling.client",
+        "signaling.shared.overload",
+        "signaling.shared.settings",
+        "signaling.shared.tasks",
+    ),
     "server": ("voting", "recording", "signaling"),
     "server.verify": ("voting", "server.verify"),
 }

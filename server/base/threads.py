@@ -9,6 +9,8 @@ from collections.abc import Callable
 from concurrent.futures import ThreadPoolExecutor
 from typing import ParamSpec, TypeVar
 
+from signaling.shared.tasks import spawn
+
 P = ParamSpec("P")
 T = TypeVar("T")
 
@@ -30,7 +32,7 @@ async def to_thread_uninterrupted(work: Callable[P, T], *args: P.args, **kwargs:
 
     For work that writes files which the caller deletes when it is cancelled.
     """
-    running = asyncio.ensure_future(asyncio.to_thread(work, *args, **kwargs))
+    running = spawn(asyncio.to_thread(work, *args, **kwargs), handled=(Exception,))
     try:
         return await asyncio.shield(running)
     except asyncio.CancelledError:

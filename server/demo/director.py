@@ -9,8 +9,6 @@ from contextlib import asynccontextmanager
 from datetime import UTC, datetime
 from typing import Any, TypeVar
 
-import structlog
-
 from server.config import Config
 from server.demo import follow_up, short_session, terminal, tours
 from server.demo.chair import SimulatedChair
@@ -26,12 +24,12 @@ from server.store.accounts import people
 from server.store.core import CoreServices
 from server.store.database import Connection
 from server.store.meeting import convening
+from signaling.shared.tasks import spawn
 
 SAMPLE_KEY = "demo/sample"  # the id of the session that the officer's tour shows
 STUCK_MINUTES = 20  # twenty times what the sample session takes: by then it is stuck, not slow
 DISSENTER = TOUR_CAST[-1]
 T = TypeVar("T")
-log = structlog.get_logger()
 
 
 class DemoFailed(Exception):
@@ -47,15 +45,10 @@ class Director:
 
     def start(self, work: Coroutine[Any, Any, Any]) -> asyncio.Task[Any]:
         """Runs it in the background until `stop`. A failure is logged."""
-        task = asyncio.create_task(work)
+        task = spawn(work)
         self._tasks.add(task)
-        task.add_done_callback(self._finished)
+        task.add_done_callback(self._tasks.discard)
         return task
-
-    def _finished(self, task: asyncio.Task[Any]) -> None:
-        self._tasks.discard(task)
-        if not task.cancelled() and (error := task.exception()):
-            log.error("demo_task_failed", exc_info=error)
 
     async def stop(self) -> None:
         await _cancel(list(self._tasks))

@@ -19,6 +19,7 @@ from websockets.typing import Origin
 
 from server.demo.log_checks import HistoryChanged, LogVerifier
 from server.session.view.patch import apply_patch
+from signaling.shared.tasks import spawn
 from voting.ballot import Ballot
 from voting.signing import PrivateKey, statement_hash, to_base64url
 
@@ -105,7 +106,7 @@ class HeadlessMember:
 
     async def join(self) -> Self:
         """Opens the live socket and waits for the first view; then certifies the device key."""
-        self._task = asyncio.create_task(self._live())
+        self._task = spawn(self._live())
         await self.until(lambda view: bool(view), JOIN_SECONDS)
         await self.certify()
         return self

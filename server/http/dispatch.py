@@ -36,6 +36,7 @@ from server.http.routing import PEERS, Route, Who
 from server.http.services import Services
 from server.store.caller import Principal
 from signaling.shared.metrics_auth import may_scrape
+from signaling.shared.sockets import reporting_failure
 
 LARGE = 1024 * 1024  # bytes; a sender may have only a few larger bodies in flight
 BODY_GRACE_SECONDS = 30.0  # seconds allowed for any body; a large one gets more by its size
@@ -133,7 +134,8 @@ class SocketEndpoint:
             await socket.receive()  # websocket.connect comes before any answer
             await socket.send_denial_response(problem_response(error))
             return
-        await route.handler(Call(services, route, principal, path, None, now, socket), socket)
+        async with reporting_failure(socket, route.path):
+            await route.handler(Call(services, route, principal, path, None, now, socket), socket)
 
 
 def limit_body(receive: Receive, limit: int) -> Receive:

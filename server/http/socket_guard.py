@@ -14,6 +14,7 @@ import structlog
 from server.base.errors import TooMany, Unavailable
 from server.store.accounts.socket_permissions import PermissionSnapshot, permission_snapshots
 from server.store.database import Database
+from signaling.shared.tasks import spawn
 
 POLL_INTERVAL = 1.0  # seconds: no socket outlives its permission by much more
 MAX_SOCKETS = 24  # of one sign-in: its pages, and those that a bad connection has left behind
@@ -40,7 +41,7 @@ class RevocationMonitor:
         self._task: asyncio.Task[None] | None = None
 
     def start(self) -> None:
-        self._task = asyncio.create_task(self._run(), name="guard")
+        self._task = spawn(self._run(), name="guard")
 
     async def stop(self) -> None:
         if self._task is not None:

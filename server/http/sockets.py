@@ -1,11 +1,11 @@
-"""WebSocket lifetime: reauthorises an open socket and closes it."""
+"""Reauthorises an open WebSocket."""
 
 import asyncio
 import contextlib
 import time
 from collections.abc import Callable
 
-from starlette.websockets import WebSocket, WebSocketDisconnect
+from starlette.websockets import WebSocket
 
 from server.base.errors import Refused, Unavailable
 from server.http.authenticate import authenticate
@@ -18,7 +18,6 @@ RECHECK_INTERVAL = (
 )
 RECHECK_STEP = 3.0  # seconds; sockets that are due within one step are checked in one batch
 AGAIN = 1.0  # seconds until an unavailable database is retried
-CLOSING = 2.0  # seconds allowed for sending the close frame on a stalled connection
 
 
 async def wait_for_revocation(
@@ -47,9 +46,3 @@ async def wait_for_revocation(
                 return 4000 + refused.status
             else:
                 admitted(principal)
-
-
-async def close(socket: WebSocket, code: int) -> None:
-    """Closes the socket with the code, even if the client is stalled or gone."""
-    with contextlib.suppress(WebSocketDisconnect, RuntimeError, TimeoutError):
-        await asyncio.wait_for(socket.close(code), CLOSING)

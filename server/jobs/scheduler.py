@@ -15,6 +15,7 @@ from server.store.changes import Change
 from server.store.core import CoreServices
 from server.store.ops import jobs as store
 from server.store.ops.jobs import JobStatus
+from signaling.shared.tasks import spawn
 
 FIRST_BACKOFF, MAX_BACKOFF = 0.5, 30.0  # seconds; doubled by each failure in a row
 SAVE_INTERVAL = 60.0  # seconds; a failure or a recovery is saved at once
@@ -148,7 +149,7 @@ class Scheduler:
 
     async def _listen(self) -> None:
         """Wakes jobs by change notifications, and by polling while those do not work."""
-        polling = asyncio.create_task(self._poll_until_listening())
+        polling = spawn(self._poll_until_listening())
         try:
             while True:
                 try:
@@ -160,7 +161,7 @@ class Scheduler:
                     log.warning("not_listening", reason=_name(error))
                 self._listening = False
                 if polling.done():
-                    polling = asyncio.create_task(self._poll_until_listening())
+                    polling = spawn(self._poll_until_listening())
                 await asyncio.sleep(LISTEN_RETRY)
         finally:
             polling.cancel()

@@ -47,6 +47,7 @@ from server.store.installation_keys import open_keys
 from server.store.schema import current
 from signaling.client.localhost import is_local, local_address, reachable
 from signaling.config import default_workers
+from signaling.shared.tasks import spawn
 from voting.signing import PrivateKey, to_base64url
 
 T = TypeVar("T")
@@ -306,9 +307,12 @@ async def run_until_stopped(
         if after:
             await after()
 
-    stop_requested = asyncio.create_task(stop.wait())
+    stop_requested = spawn(stop.wait())
     work = (starting(), _report_awaited(supervisor), supervisor.kill_hung_children())
-    pending: set[asyncio.Task[Any]] = {stop_requested, *map(asyncio.create_task, work)}
+    pending: set[asyncio.Task[Any]] = {
+        stop_requested,
+        *(spawn(part, handled=(Exception,)) for part in work),
+    }
     try:
         while stop_requested in pending:
             done, pending = await asyncio.wait(pending, return_when=asyncio.FIRST_COMPLETED)

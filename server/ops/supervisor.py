@@ -25,6 +25,7 @@ import structlog
 
 from server.base.child_processes import die_with_parent
 from signaling.endpoint import open_port
+from signaling.shared.tasks import spawn
 
 log = structlog.get_logger()
 
@@ -98,7 +99,7 @@ class Supervisor:
             if child.program.port is not None:
                 child.held = open_port(*child.program.port)
         for child in self.children:
-            child.task = asyncio.create_task(self._keep(child), name=child.program.name)
+            child.task = spawn(self._keep(child), name=child.program.name)
 
     @property
     def awaited(self) -> list[str]:

@@ -6,6 +6,7 @@ from contextvars import Context
 from typing import Generic, TypeVar
 
 from server.base.errors import Unavailable
+from signaling.shared.tasks import spawn
 
 MAX_BATCH = 500  # items; far below both databases' limits on the parameters of a statement
 K = TypeVar("K")
@@ -30,7 +31,7 @@ class Batcher(Generic[K, T]):
         self._queue.append((item, answer))
         if self._task is None or self._task.done():
             # Not in the caller's task, whose cancellation and context must not affect the others.
-            self._task = asyncio.create_task(self._drain(), context=Context())
+            self._task = spawn(self._drain(), context=Context())
         self.waiting += 1
         try:
             return await answer

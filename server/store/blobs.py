@@ -26,6 +26,7 @@ from obstore.store import S3Store
 
 from server.base.errors import Unavailable
 from server.store.core import Blobs, BlobStream
+from signaling.shared.tasks import spawn
 
 if TYPE_CHECKING:
     from obstore import GetResult, PutMode
@@ -199,10 +200,10 @@ class S3Blobs:
 
         The library does not report an upload's progress. Raises TimeoutError.
         """
-        upload = asyncio.ensure_future(
+        upload = asyncio.ensure_future(  # noqa: TID251 (no coroutine; its result is read below)
             obstore.put_async(self._uploads, name, data, mode=mode, max_concurrency=2)
         )
-        watch = asyncio.create_task(self._until_silent())
+        watch = spawn(self._until_silent())
         try:
             limit = self.silence + len(data) / SLOWEST_UPLOAD
             await asyncio.wait([upload, watch], timeout=limit, return_when=asyncio.FIRST_COMPLETED)

@@ -13,6 +13,7 @@ from signaling.client.interface import BatchSink, ClientHandler
 from signaling.client.localhost import is_local
 from signaling.client.publication import Publication
 from signaling.client.transport import now_ns
+from signaling.shared.tasks import spawn
 
 log = logging.getLogger(__name__)
 
@@ -50,12 +51,12 @@ class HeadlessClient:
     async def start(self) -> None:
         """Begins joining in the background; the handler hears of success."""
         if self._task is None:
-            self._task = asyncio.create_task(self._reconnect_loop())
+            self._task = spawn(self._reconnect_loop())
 
     def restart(self) -> None:
         """Joins again after the server removed this client for good."""
         if self._task is not None and self._task.done():
-            self._task = asyncio.create_task(self._reconnect_loop())
+            self._task = spawn(self._reconnect_loop())
 
     async def stop(self) -> None:
         if self._task is not None:

@@ -22,7 +22,7 @@ from livekit.protocol.rtc import (
 from websockets.asyncio.client import ClientConnection, connect
 from websockets.exceptions import InvalidHandshake, WebSocketException
 
-from signaling.client.errors import ConnectionLost, Expelled
+from signaling.client.errors import ClientError, ConnectionLost, Expelled
 from signaling.client.interface import BatchSink, ClientHandler
 from signaling.client.localhost import tls_context
 from signaling.client.negotiation import udp_address
@@ -30,6 +30,7 @@ from signaling.client.publication import Publication
 from signaling.client.publisher import Publisher
 from signaling.client.roster import Roster
 from signaling.client.subscriber import Subscriber
+from signaling.shared.tasks import spawn
 from signaling.wire import feed
 
 JOIN_WITHIN = 5.0
@@ -102,11 +103,9 @@ class Connection:
         if first.WhichOneof("message") != "join":
             raise ConnectionLost("the server did not begin with join")
         self._join(first.join, socket)
-        tasks: list[asyncio.Future[Any]] = [
-            asyncio.create_task(self._read(socket)),
-            asyncio.create_task(self._write(socket)),
-            asyncio.create_task(self._tick()),
-        ]
+        parts = (self._read(socket), self._write(socket), self._tick())
+        network_errors = (ClientError, OSError, WebSocketException)
+        tasks = [spawn(part, handled=network_errors) for part in parts]
         lost: asyncio.Future[Any] = self._lost
         try:
             await asyncio.wait([*tasks, lost], return_when=asyncio.FIRST_COMPLETED)

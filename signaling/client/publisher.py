@@ -17,6 +17,7 @@ from signaling.client.ice import Address
 from signaling.client.publication import Publication
 from signaling.client.roster import SOURCE_VALUES
 from signaling.client.transport import MediaTransport, now_ns
+from signaling.shared.tasks import spawn
 from signaling.wire import rtcp, sdp
 
 
@@ -82,7 +83,7 @@ class Publisher:
             transport.add_candidates(self._early)
             server = description.transport()
             transport.set_remote(server.ufrag, server.password, lite=description.ice_lite)
-            self._connecting = asyncio.create_task(self._connect(transport, server))
+            self._connecting = spawn(self._connect(transport, server))
         if len(description.sections) < len(self._offered):
             self._offer()
         self._start_pumps()

@@ -17,6 +17,7 @@ from signaling.client.interface import BatchSink, ClientHandler, RemoteTrack
 from signaling.client.receiver import NACK_AGAIN_NS, StreamReceiver
 from signaling.client.roster import Roster, source_name, track_kind
 from signaling.client.transport import MediaTransport, now_ns
+from signaling.shared.tasks import spawn
 from signaling.wire import feed, rtcp, rtp, sdp
 
 CLOCK_RATES = {"audio": 48000, "video": 90000}
@@ -75,7 +76,7 @@ class Subscriber:
             SignalRequest(answer=SessionDescription(type="answer", sdp=answer, id=message.id))
         )
         if first:
-            self._connecting = asyncio.create_task(self._connect(transport, server))
+            self._connecting = spawn(self._connect(transport, server))
         self._offered = dict(_offered_tracks(description, message.mid_to_track_id))
         self.refresh()
 

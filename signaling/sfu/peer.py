@@ -19,6 +19,7 @@ from signaling.sfu import media_path
 from signaling.sfu.ice import Path
 from signaling.sfu.mux import Mux, UdpPath
 from signaling.sfu.native import NativeMedia, NativeTransport, sockaddr
+from signaling.shared.tasks import spawn
 
 log = logging.getLogger(__name__)
 
@@ -113,7 +114,7 @@ class Peer:
         """
         if self._task is None:
             self._wanted_channels = channels
-            self._task = asyncio.create_task(self._connect(fingerprints, client))
+            self._task = spawn(self._connect(fingerprints, client))
 
     async def _connect(self, fingerprints: list[tuple[str, str]], client: bool) -> None:
         try:
@@ -126,7 +127,7 @@ class Peer:
         self.begin(srtp)
         self.secured = True
         if self._sctp is not None:
-            self._data_task = asyncio.create_task(self._start_data())
+            self._data_task = spawn(self._start_data())
 
     def begin(self, srtp: Srtp) -> None:
         """Starts media with these keys. After a False Start it is called twice."""
@@ -155,7 +156,7 @@ class Peer:
             return
         self.closed = True
         if self._sctp is not None:  # else its timers go on sending into a closed transport
-            self._data_task = asyncio.create_task(self._sctp.stop())
+            self._data_task = spawn(self._sctp.stop())
         self.on_closed()
 
     def enable_data(self) -> None:
@@ -164,7 +165,7 @@ class Peer:
             self._sctp = RTCSctpTransport(self._handshake.transport)
             self._sctp.on("datachannel", self._on_channel)
             if self.secured:
-                self._data_task = asyncio.create_task(self._start_data())
+                self._data_task = spawn(self._start_data())
 
     async def _start_data(self) -> None:
         sctp = self._sctp

@@ -13,6 +13,8 @@ import socket
 import ssl
 from collections.abc import Awaitable, Callable
 
+from signaling.shared.tasks import spawn
+
 log = logging.getLogger(__name__)
 
 MAX_PENDING = 1000
@@ -46,7 +48,7 @@ class Acceptor:
                 oldest = next(iter(self._waiting))
                 del self._waiting[oldest]
                 oldest.cancel()
-            task = asyncio.create_task(self._handle(connection))
+            task = spawn(self._handle(connection))
             self._waiting[task] = None
             task.add_done_callback(lambda done: self._waiting.pop(done, None))
 
@@ -82,7 +84,7 @@ class Acceptor:
         inside.setblocking(False)
         inner_reader, inner_writer = await asyncio.open_connection(sock=outside, limit=CHUNK)
         for source, sink in ((reader, inner_writer), (inner_reader, writer)):
-            task = asyncio.create_task(_pump(source, sink))
+            task = spawn(_pump(source, sink))
             self._pumps.add(task)
             task.add_done_callback(self._pumps.discard)
         return inside

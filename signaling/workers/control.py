@@ -19,6 +19,7 @@ from signaling.config import MediaConfig
 from signaling.errors import Denied, LocalError
 from signaling.metrics_access import may_read_metrics, worker_key
 from signaling.shared import overload
+from signaling.shared.tasks import spawn
 from signaling.tls_reload import CertificateReloader
 from signaling.workers import metrics
 from signaling.workers.acceptor import Acceptor, linger
@@ -55,17 +56,17 @@ async def _serve(
     pool = WorkerPool(config.workers, fork_server)
     tls = _tls(config)
     acceptor = Acceptor(Control(config, pool).handle, tls)
-    stopped = asyncio.create_task(stop.wait())
-    started = asyncio.create_task(pool.start())
+    stopped = spawn(stop.wait())
+    started = spawn(pool.start(), handled=(Exception,))
     await asyncio.wait((stopped, started), return_when=asyncio.FIRST_COMPLETED)
     accepting = []
     try:
         if started.done():
             started.result()
-            accepting = [asyncio.create_task(acceptor.accept(sock)) for sock in sockets]
+            accepting = [spawn(acceptor.accept(sock)) for sock in sockets]
             if tls:
                 certificate = CertificateReloader(tls, config.tls_cert, config.tls_key)
-                accepting.append(asyncio.create_task(certificate.watch()))
+                accepting.append(spawn(certificate.watch()))
             await stopped
     finally:
         for task in (started, stopped, *accepting):

@@ -11,6 +11,7 @@ import signal
 import time
 
 from signaling.errors import LocalError
+from signaling.shared.tasks import spawn
 from signaling.workers.fork_server import ForkServer
 from signaling.workers.placement import Placement
 from signaling.workers.room_store import RoomStore
@@ -46,7 +47,7 @@ class WorkerPool:
         await self._settled.wait()
         if not self.placement.serving:
             raise LocalError("no worker could start")
-        self._monitoring = asyncio.create_task(self._monitor())
+        self._monitoring = spawn(self._monitor())
 
     async def stop(self) -> None:
         """Stops the workers gracefully, then kills those that are left."""

@@ -22,6 +22,7 @@ from signaling.app import create_app
 from signaling.config import MediaConfig
 from signaling.engine import Engine
 from signaling.room_snapshot import RoomSnapshot
+from signaling.shared.tasks import spawn
 from signaling.single_process import Server, uvicorn_config
 from signaling.workers import channel
 
@@ -70,7 +71,7 @@ class WorkerServer(Server):
             while True:
                 kind, body, connection = channel.receive(self._link)
                 if kind == channel.CONNECTION and connection is not None:
-                    task = asyncio.create_task(self._adopt(connection, body))
+                    task = spawn(self._adopt(connection, body))
                     self._adopting.add(task)
                     task.add_done_callback(self._adopting.discard)
                 elif kind == channel.RESTORE:

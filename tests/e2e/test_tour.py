@@ -37,7 +37,7 @@ def demo(tmp_path_factory: pytest.TempPathFactory) -> Iterator[Stack]:
         yield stack
     finally:
         stack.stop()
-    assert "demo_task_failed" not in stack.troubles()
+    assert "the task " not in stack.troubles()
 
 
 class Visitor:

@@ -17,6 +17,7 @@ from server.base.connection_failures import certificate_error
 from server.base.oidc import id_token
 from server.base.oidc.flow import FACTOR_MAX_AGE, Attempt, Identity, ProviderDown, ProviderError
 from server.base.settings.single_sign_on import Endpoints, SingleSignOnSettings
+from signaling.shared.tasks import spawn
 
 SECONDS = 4.0  # for one request; a sign-in makes at most four, and a page waits for twenty
 MAX_BYTES = 256 * 1024
@@ -123,7 +124,7 @@ class Provider:
     async def _document(self, url: str) -> dict[str, Any]:
         """Callers that come while it is being fetched share the request."""
         if url not in self._fetching:
-            self._fetching[url] = asyncio.create_task(self._fetch(url))
+            self._fetching[url] = spawn(self._fetch(url), handled=(ProviderError,))
         return await asyncio.shield(self._fetching[url])
 
     async def _fetch(self, url: str) -> dict[str, Any]:

@@ -37,6 +37,7 @@ from server.store import notifications, waiting_guests
 from server.store.database import Connection, Database
 from server.store.meeting import presence
 from server.store.meeting import sessions as store
+from signaling.shared.tasks import spawn
 
 TICK_SECONDS = 0.5  # seconds
 CONTEXT_EVERY_TICKS = 2  # turns
@@ -104,7 +105,7 @@ class SessionHub:
 
     def start(self) -> None:
         parts = (self._run, self._listen, self._keep_leases)
-        self._tasks = [asyncio.create_task(part()) for part in parts]
+        self._tasks = [spawn(part()) for part in parts]
 
     async def stop(self) -> None:
         for task in self._tasks:

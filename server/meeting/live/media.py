@@ -28,6 +28,7 @@ from server.session.log.state import State
 from server.store.database import Connection, Database
 from server.store.meeting import sessions
 from signaling.client.localhost import tls_context
+from signaling.shared.tasks import spawn
 
 TOKEN_TTL = timedelta(seconds=60)
 RECONCILE_INTERVAL = 3.0  # seconds; a removed member's old token is good for no longer than this
@@ -201,7 +202,7 @@ class MediaReconciler:
 
     def start(self) -> None:
         if self._config.livekit_api_key:  # an upper committee's installation holds no sessions
-            self._task = asyncio.create_task(self._run(), name="media-keeper")
+            self._task = spawn(self._run(), name="media-keeper")
 
     async def stop(self) -> None:
         if self._task is not None:

@@ -4,18 +4,17 @@ Heartbeats keep the device's presence lease alive.
 """
 
 import asyncio
-import contextlib
 import time
 from dataclasses import replace
 from typing import Literal
 
 from pydantic import TypeAdapter, ValidationError
-from starlette.websockets import WebSocket, WebSocketDisconnect
+from starlette.websockets import WebSocket
 
 from server.base.model import Model
 from server.http.call import Call
 from server.http.rate_limits import SOCKET_MESSAGE_RATE, take_token
-from server.http.sockets import close, wait_for_revocation
+from server.http.sockets import wait_for_revocation
 from server.meeting.live.hub import DeviceHeartbeat
 from server.meeting.live.media import device_id_of
 from server.meeting.live.service import SessionService
@@ -23,6 +22,8 @@ from server.session.log.state import State
 from server.session.view.context import Viewer
 from server.session.view.editions import ViewVersion
 from server.store.caller import Principal
+from signaling.shared.sockets import close
+from signaling.shared.tasks import first_result
 
 HEARTBEAT_INTERVAL = 5.0  # seconds
 MIN_RENEWAL_INTERVAL = (
@@ -81,17 +82,9 @@ class LiveConnection:
             self._removal(),
             wait_for_revocation(self.call, self.socket, self._admitted),
         )
-        tasks = [asyncio.create_task(part) for part in parts]
         try:
-            done, _ = await asyncio.wait(tasks, return_when=asyncio.FIRST_COMPLETED)
-            code = None
-            for task in done:
-                with contextlib.suppress(WebSocketDisconnect, RuntimeError):
-                    code = task.result() or code
+            code = await first_result(*parts)
         finally:
-            for task in tasks:
-                task.cancel()
-            await asyncio.gather(*tasks, return_exceptions=True)
             if person is not None:
                 hub.forget_device(self.session, person, device, self.heard)
         if code is not None:

@@ -25,6 +25,7 @@ from server.session.log.state import State
 from server.store.boxes import cell_boxes
 from server.store.database import Connection, Database
 from server.store.meeting import events as store
+from signaling.shared.tasks import spawn
 from voting.kinds import REHEARSAL
 
 MAX_BATCH = 64  # commands in one transaction: deciding them holds up everything else meanwhile
@@ -132,7 +133,7 @@ class SessionLog:
         hot.waiting.append(_PendingCommand(actor, command, now, decide, beside, answer))
         if hot.writing is None:
             # Not in the caller's task: others' commands must not end when this caller is cancelled.
-            hot.writing = asyncio.create_task(self._write_waiting(hot))
+            hot.writing = spawn(self._write_waiting(hot))
         self.appending += 1
         try:
             return await answer

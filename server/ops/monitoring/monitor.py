@@ -32,6 +32,7 @@ from server.store.core import CoreServices
 from server.store.database import Connection
 from server.store.federation import health
 from server.store.ops import downtime, heartbeats
+from signaling.shared.tasks import spawn
 
 EVERY = 10.0  # seconds
 LEASE = 30
@@ -71,7 +72,7 @@ class Monitor:
         self._task: asyncio.Task[None] | None = None
 
     def start(self) -> None:
-        self._task = asyncio.create_task(self._run())
+        self._task = spawn(self._run())
 
     async def stop(self) -> None:
         if self._task is None:

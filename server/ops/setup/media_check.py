@@ -23,6 +23,7 @@ from signaling.client.interface import QuietHandler, RemoteTrack
 from signaling.client.localhost import tls_context
 from signaling.client.publication import Publication
 from signaling.client.transport import now_ns
+from signaling.shared.tasks import spawn
 from signaling.wire.rtp import parse
 
 TIMEOUT_SECONDS = 20.0  # seconds; a busy machine at its first start takes some
@@ -136,9 +137,9 @@ async def run_echo_test(config: Config, url: str) -> None:
         auto_subscribe=False,
     )
     listener = Connection(receiver, [], now_ns(), auto_subscribe=True)
-    audio_received = asyncio.create_task(receiver.heard.wait())
+    audio_received = spawn(receiver.heard.wait())
     joined = [
-        asyncio.create_task(each.run(url, member_token(config, room, name)))
+        spawn(each.run(url, member_token(config, room, name)), handled=(ClientError,))
         for name, each in (("speaker", speaker), ("listener", listener))
     ]
     try:

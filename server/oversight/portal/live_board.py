@@ -1,10 +1,10 @@
 """Loads the officer's dashboard and pushes it over a WebSocket whenever it changes."""
 
 import asyncio
-import contextlib
 import time
+from typing import NoReturn
 
-from starlette.websockets import WebSocket, WebSocketDisconnect
+from starlette.websockets import WebSocket
 
 from server.base.access_scope import AccessScope
 from server.base.names import title_order
@@ -13,7 +13,7 @@ from server.base.tree import Tree
 from server.federation.protocol.models import CellBoard, DisputeTask
 from server.http.call import Call
 from server.http.services import Services
-from server.http.sockets import close, wait_for_revocation
+from server.http.sockets import wait_for_revocation
 from server.oversight.portal.board import (
     CellInstallation,
     build_board,
@@ -29,6 +29,8 @@ from server.store.boxes import committee as committee_boxes
 from server.store.database import Connection
 from server.store.federation import peers as store
 from server.store.oversight import confirmations, verdicts
+from signaling.shared.sockets import close
+from signaling.shared.tasks import first_result
 
 NORMAL_CLOSURE = 1000  # close code
 POLL_INTERVAL = 1.0  # seconds between polls of the reported statuses
@@ -82,31 +84,23 @@ def _installations(conn: Connection, scope: AccessScope) -> list[CellInstallatio
 async def serve(call: Call, socket: WebSocket) -> None:
     """Sends the board at once and after each change, until the officer leaves or is signed out."""
     await socket.accept()
-    ending = asyncio.create_task(wait_for_revocation(call, socket))
-    tasks = [ending, *map(asyncio.create_task, (_send(call, socket), _receive(socket)))]
-    try:
-        await asyncio.wait(tasks, return_when=asyncio.FIRST_COMPLETED)
-    finally:
-        for task in tasks:
-            task.cancel()
-        await asyncio.gather(*tasks, return_exceptions=True)
-    await close(socket, NORMAL_CLOSURE if ending.cancelled() else ending.result())
+    parts = (wait_for_revocation(call, socket), _send(call, socket), _receive(socket))
+    await close(socket, await first_result(*parts))
 
 
-async def _send(call: Call, socket: WebSocket) -> None:
+async def _send(call: Call, socket: WebSocket) -> NoReturn:
     sent: CellBoard | None = None
     while True:
         began = time.monotonic()
         newest = await current_board(call.services, call.principal.account_id or "")
         if sent is None or newest.model_copy(update={"updated_at": sent.updated_at}) != sent:
-            with contextlib.suppress(WebSocketDisconnect, RuntimeError):
-                await socket.send_text(newest.model_dump_json())
+            await socket.send_text(newest.model_dump_json())
             sent = newest
         await asyncio.sleep(max(POLL_INTERVAL, PAUSE_FACTOR * (time.monotonic() - began)))
 
 
-async def _receive(socket: WebSocket) -> None:
+async def _receive(socket: WebSocket) -> int:
     """Nothing is expected; this ends when the other side goes."""
-    with contextlib.suppress(WebSocketDisconnect):
-        while True:
-            await socket.receive_text()
+    while (await socket.receive())["type"] != "websocket.disconnect":
+        pass
+    return NORMAL_CLOSURE

@@ -39,6 +39,7 @@ from server.store.recordings.rows import HandedFileRow, ReceivedFileRow
 from server.verify import supplement
 from server.verify.chain import VerifiedEntry
 from server.verify.recordings import read_manifest
+from signaling.shared.tasks import spawn
 
 MAX_MANIFEST_COPIES = 20  # of one manifest: a recording is finished soon after its report comes
 CONCURRENT_DOWNLOADS = 4  # files on the way
@@ -270,7 +271,7 @@ async def hash_segments(
             else:
                 found.append((record["file"], digest))
 
-    tasks = [asyncio.create_task(fetch()) for _ in range(CONCURRENT_DOWNLOADS)]
+    tasks = [spawn(fetch()) for _ in range(CONCURRENT_DOWNLOADS)]
     await asyncio.wait(tasks, timeout=until - time.monotonic())
     for task in tasks:
         task.cancel()

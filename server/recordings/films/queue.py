@@ -6,6 +6,7 @@ from datetime import datetime
 from server.store.core import CoreServices
 from server.store.recordings import films as store
 from server.store.recordings.rows import FilmRow
+from signaling.shared.tasks import spawn
 
 POLL_INTERVAL = 0.5  # seconds; ffmpeg ends this soon after somebody has stopped the film
 
@@ -22,7 +23,7 @@ async def render_next_film(services: CoreServices) -> datetime | None:
         FilmRenderJob,  # which a worker need not wait for as it starts
     )
 
-    work = asyncio.create_task(FilmRenderJob(services, row).run())
+    work = spawn(FilmRenderJob(services, row).run())
     try:
         while not work.done() and await _is_still_wanted(services, row):
             await asyncio.wait([work], timeout=POLL_INTERVAL)

@@ -1,20 +1,18 @@
 """Live captions for members in the room, and catch-up text after a lost connection."""
 
-import asyncio
 import re
 import time
-from contextlib import suppress
 from datetime import datetime, timedelta
 from itertools import pairwise
 from weakref import WeakValueDictionary
 
-from starlette.websockets import WebSocket, WebSocketDisconnect
+from starlette.websockets import WebSocket
 
 from server.base.errors import Conflict, Forbidden, Refused
 from server.base.model import Done
 from server.base.times import epoch_ms
 from server.http.call import Call
-from server.http.sockets import close, wait_for_revocation
+from server.http.sockets import wait_for_revocation
 from server.meeting.live.service import session_service
 from server.recordings.keys.session_keys import session_key
 from server.recordings.transcription import consent
@@ -26,6 +24,8 @@ from server.recordings.transcription.transcript import display_lines, speaker
 from server.session.log.stages import ENDED
 from server.session.log.state import Attendance, Member, State
 from server.store.recordings import transcripts as store
+from signaling.shared.sockets import close
+from signaling.shared.tasks import first_result
 
 HEARTBEAT_INTERVAL = (
     5.0  # seconds between messages at most, so that a page can tell silence from a dead connection
@@ -60,15 +60,7 @@ async def live_captions(call: Call, socket: WebSocket) -> None:
     `"stopped": true` while the recogniser is down or failing."""
     await socket.accept()
     parts = (_send(call, socket), _listen(socket), wait_for_revocation(call, socket))
-    tasks = [asyncio.create_task(part) for part in parts]
-    try:
-        done, _ = await asyncio.wait(tasks, return_when=asyncio.FIRST_COMPLETED)
-    finally:
-        for task in tasks:
-            task.cancel()
-        await asyncio.gather(*tasks, return_exceptions=True)
-    with suppress(WebSocketDisconnect, RuntimeError):
-        await close(socket, done.pop().result())
+    await close(socket, await first_result(*parts))
 
 
 async def _listen(socket: WebSocket) -> int:

@@ -31,6 +31,7 @@ from server.store.core import CoreServices
 from server.store.recordings import transcripts as store
 from server.store.recordings.rows import TranscriptRow
 from server.store.rows import Values
+from signaling.shared.tasks import spawn
 
 LLM_TIMEOUT = timedelta(minutes=10)  # for all parts of one question
 MAX_PROMPT_CHARS = (
@@ -86,7 +87,7 @@ async def request_suggestions(
         except Refused as refusal:
             log.warning("advice_not_kept", session=session_id, reason=refusal.code)
 
-    task = asyncio.create_task(wait())
+    task = spawn(wait())
     _running_queries.add(task)
     task.add_done_callback(_running_queries.discard)
 

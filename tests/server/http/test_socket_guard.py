@@ -14,10 +14,10 @@ from sqlalchemy import insert, update
 from server.app import create_app
 from server.config import Config
 from server.http.services import Services
-from server.http.sockets import CLOSING
 from server.meeting.live import socket as live_socket
 from server.store.database import Connection
 from server.store.tables.main import account, member, role, sign_in
+from signaling.shared.sockets import CLOSING
 from tests.support.live_session import SESSION, Person, heard, inhabited, settle
 from tests.support.settings import settings
 from tests.support.waiting import until
