@@ -110,7 +110,8 @@ async def test_one_member_confirms_and_another_disputes(
         await officer.page.get_by_label("Đã xác minh thế nào").fill("Đã nghe lại bản ghi.")
         await officer.press("Ghi lại")
         await officer.sees("Ý kiến có cơ sở (officer)")
-        await officer.press("Ghi câu trả lời Đảng viên 06")
+        # The member may also have been drawn for the sample above this list.
+        await officer.page.get_by_role("button", name="Ghi câu trả lời Đảng viên 06").last.click()
         await officer.page.get_by_label("Đồng chí ấy trả lời").select_option("confirmed")
         await officer.look("confirm-call")
         await officer.press("Ghi lại")

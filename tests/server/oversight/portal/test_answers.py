@@ -19,7 +19,9 @@ async def test_the_verdict_and_its_export_count_the_same_witnesses(pair: Pair, t
     offline = verify(tmp_path / "export.zip", replay_findings).answers
     assert offline
 
-    assert online["witnesses"]["headline"] == offline.witnesses.headline == "Chưa xác nhận"
+    # Only the committee knows the minimum length that it has set.
+    assert online["witnesses"]["grounds"][0]["code"] == "far_too_short"
+    assert offline.witnesses.headline == "Chưa xác nhận"
     presence = "1/6 người có hình, 2/6 có tiếng; mọi khóa máy chỉ do chi bộ chứng nhận."
     assert presence in [one["sentence"] for one in online["witnesses"]["grounds"]]
     assert presence in [one.sentence for one in offline.witnesses.grounds]
