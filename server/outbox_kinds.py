@@ -5,61 +5,59 @@ several peers in a task of its own. Within a lane the order matters: a poll come
 that act on its answer.
 """
 
+from functools import partial
 from typing import Any
 
-from server.federation.cell.access_heads import access_heads_kind
 from server.federation.cell.app_client import AppClient
-from server.federation.cell.attachments import AttachmentSender
 from server.federation.cell.box_status import box_status_kind
-from server.federation.cell.dispatches import DispatchSync
-from server.federation.cell.documents import document_kind
+from server.federation.cell.comparison import Comparison, after_replicas
+from server.federation.cell.dispatches import cell_names_kind
 from server.federation.cell.formats import formats_kind
-from server.federation.cell.member_notices import readers_kind
 from server.federation.cell.register import register_kinds
 from server.federation.cell.report_delivery import report_kinds
-from server.federation.cell.resync import ReportReconciler
-from server.federation.cell.reviews import ReviewPoller
 from server.federation.cell.tree import tree_kind
 from server.federation.outbox import Kind
 from server.federation.peers.key_rotation import key_rotation_kind
 from server.federation.protocol.client import PeerClient
+from server.federation.replication import Link, outbox_kind
 from server.ops.fleet.reporting import health_kind
 from server.ops.recovery.outbox import Recovery
-from server.oversight.exchange.sync import HigherCommitteeSync
-from server.oversight.monthly.sending import summary_kinds
 from server.recordings.cell.handover import RecordingSender
-from server.recordings.cell.key_escrow import KeyEscrowSender
-from server.recordings.transcription.send import transcript_kind
+from server.recordings.cell.key_escrow import audit_key_kind
+from server.replicas import LANE_OF, REPLICAS
 from server.store.core import CoreServices
 
 
 def lanes(services: CoreServices, client: PeerClient, app: AppClient) -> dict[str, list[Kind[Any]]]:
+    link_to = partial(Link, services, client, app.append_event)
+    recording_requests, recording = RecordingSender(services, client).kinds()
+
+    def replicas(lane: str) -> list[Kind[Any]]:
+        return [outbox_kind(replica, link_to) for replica in REPLICAS if LANE_OF[replica] == lane]
+
     return {
         "reports": [*report_kinds(services, client), formats_kind(services, client)],
         "polls": [
             key_rotation_kind(services, client),
-            *DispatchSync(services, client).kinds(),
-            *HigherCommitteeSync(services, client).kinds(),
-            readers_kind(services, client),
-            *ReviewPoller(services, client, app).kinds(),
+            *Comparison(REPLICAS, link_to).kinds(),
+            *replicas("polls"),
             health_kind(services, client, app),
         ],
         "register": [
             tree_kind(services, client),
+            cell_names_kind(services, client),
             *register_kinds(services, client),
         ],
         "documents": [
             Recovery(services, client).kind(),
-            access_heads_kind(services, client),
-            *ReportReconciler(services, client).kinds(),
             box_status_kind(services, client),
-            document_kind(services, client),
-            *summary_kinds(services, client),
-            *AttachmentSender(services, client).kinds(),
+            *replicas("documents"),
         ],
-        "recordings": [  # the key before the files, so that what arrives can be played
-            *KeyEscrowSender(services, client).kinds(),
-            transcript_kind(services, client),
-            *RecordingSender(services, client).kinds(),
+        "recordings": [
+            audit_key_kind(services, client),
+            *replicas("recordings"),
+            recording_requests,
+            # The key goes before the files, so that what arrives can be played.
+            after_replicas(recording, ["lost_report", "destruction", "session_key"]),
         ],
     }

@@ -6,6 +6,7 @@ from itertools import starmap
 
 from starlette.responses import Response
 
+from server import replicas
 from server.accounts.access import assignments
 from server.accounts.access import models as n
 from server.accounts.access.audit_models import AccessRecord, ReadingRecord, UnusualReadings
@@ -22,6 +23,7 @@ from server.accounts.people import approvals, rules_api
 from server.accounts.people import models as p
 from server.accounts.people.lists.organisation import MAX_FILE as MAX_LIST_BYTES
 from server.archive import api as archive
+from server.archive import destruction_records
 from server.archive.disposal import Disposal, DisposalBody
 from server.base.model import Done
 from server.base.threads import in_thread_pool
@@ -52,6 +54,7 @@ from server.federation.protocol import boxes as pb
 from server.federation.protocol import models as f
 from server.federation.protocol import recovery_models as rm
 from server.federation.protocol.chunked_upload import CHUNK_BYTES
+from server.federation.protocol.comparison import ComparisonAnswer, ComparisonRequest
 from server.federation.protocol.formats import Formats
 from server.federation.protocol.health import HealthReport
 from server.federation.protocol.notices import MAX_REPORT_BYTES as MAX_READERS_BYTES
@@ -164,6 +167,7 @@ from server.oversight.register.models import CellRegister, RegisterCells, Revoca
 from server.recordings import api as recordings
 from server.recordings import models as r
 from server.recordings import retention_models as k
+from server.recordings.committee import returns
 from server.recordings.films import api as films
 from server.recordings.retention import api as retention
 from server.recordings.storage.committee_copies import MAX_FILE_BYTES
@@ -498,6 +502,12 @@ ROUTES: list[Route] = [
     Route("POST", "/api/peer/holdings", f.OwnWords, Done, Who.PEER, holdings.restore_signed_statements, max_body=256 * 1024, rate=PEER_RATE),
     Route("POST", "/api/peer/restores", rm.Restores, rm.HeldSinceBackup, Who.PEER, restores.receive_restores, rate=HEAVY_RATE),
     Route("GET", "/api/peer/restores/{session_id}/{sha256}", None, None, Who.PEER, restores.return_file, rate=PEER_RATE),
+    Route("POST", "/api/peer/comparisons", ComparisonRequest, ComparisonAnswer, Who.PEER_BELOW, replicas.compare, max_body=128 * 1024, rate=PEER_RATE),
+    Route("GET", "/api/peer/destructions/{session_id}/{name}", None, rm.DestructionRecord, Who.PEER, destruction_records.show_record, rate=PEER_RATE),
+    Route("POST", "/api/peer/destructions/{session_id}/{name}", rm.DestructionRecord, Done, Who.PEER, destruction_records.receive_record, max_body=2 * 1024 * 1024, rate=PEER_RATE),
+    Route("GET", "/api/peer/lost-recordings/{session_id}", None, returns.HeldRecording, Who.PEER, returns.list_recording, rate=HEAVY_RATE),
+    Route("GET", "/api/peer/lost-recordings/{session_id}/{file}", None, None, Who.PEER, returns.return_recording_file, rate=PEER_RATE),
+    Route("POST", "/api/peer/lost-dispatches", None, Done, Who.PEER_BELOW, dispatches.restore_dispatch, max_body=MAX_PDF, rate=PEER_RATE),
     Route("POST", "/api/peer/access-heads", rm.HeldAccessHeads, rm.NewAccessHeads, Who.PEER, access_heads.exchange_heads, max_body=256 * 1024, rate=PEER_RATE),
     Route("POST", "/api/peer/reports", None, f.ReportReceipt, Who.PEER, peers.receive_report, max_body=32 * 1024 * 1024, rate=REPORT_RATE),
     Route("POST", "/api/peer/reviews", ReviewsAsked, ReviewsListed, Who.PEER, list_reviews, rate=PEER_RATE),

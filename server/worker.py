@@ -48,7 +48,6 @@ from server.oversight.confirmations.asking import ask_members
 from server.oversight.desk.indexing import Indexer
 from server.oversight.document_rechecks import recheck_next_document
 from server.oversight.verdict.summaries import VerdictChecker
-from server.recordings.cell.key_escrow import KeyEscrowSender
 from server.recordings.committee.evidence import ManifestCollector
 from server.recordings.films.queue import render_next_film
 from server.recordings.presence.job import sample_next_recording
@@ -56,7 +55,7 @@ from server.recordings.retention.destruction import RecordingDestroyer
 from server.recordings.storage.upload import SegmentUploader
 from server.store.composition import build_core
 from server.store.core import CoreServices
-from server.store.federation import routing
+from server.store.federation import comparisons, routing
 from server.store.oversight import verdicts
 from server.store.schema import require_current
 from signaling.shared.tasks import spawn
@@ -102,7 +101,7 @@ class Worker:
         }
         self.witness = LogHeadSender(services, self.app, self.client)
         self.boxes = BoxJob(services, self.app, self.client)
-        self.destroyer = RecordingDestroyer(services, KeyEscrowSender(services, self.client))
+        self.destroyer = RecordingDestroyer(services, self.client)
         self.uploader = SegmentUploader(services)
         self.monitor = Monitor(services, ProbeState(), speaks=False, others=self._with_app)
         self.scheduler = Scheduler(services, self._jobs())
@@ -145,10 +144,10 @@ class Worker:
             Job("old_ballots", partial(destroy_old_ballots, services, client), [], 3600),
             Job("stale_previews", partial(drop_stale_previews, services), [], 600),
             self._lane("reports", PEERS, 300, 0.1),
-            self._lane("polls", [*PEERS, "dispatch", "notice_recipient"]),
-            self._lane("register", ["peer", "peer_backoff", *TREE, "cell", "member", "role"], 300, 1),
+            self._lane("polls", [*PEERS, "changed_subject"], 300, 0.5),
+            self._lane("register", ["peer", "peer_backoff", comparisons.RESTARTED, *TREE, "cell", "member", "role"], 300, 1),
             self._lane("documents", [*PEERS, "session", "issued_document", "monthly_summary"], 300, 2),
-            self._lane("recordings", [*PEERS, "session", "handover", "transcript"], 300, 1),
+            self._lane("recordings", [*PEERS, "session", "handover", "changed_subject"], 300, 1),
         ]
         # fmt: on
 

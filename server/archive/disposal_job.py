@@ -88,12 +88,19 @@ def _mark_destroyed(
         raise Conflict("keeping_changed")
     who = {"asked": now.asked["name"], "approved": now.approved["name"]}
     rule = say("archive.disposal.rule", source=now.kept.source, words=now.kept.words, **who)
-    struck = (_drop_attachments if kind == "papers" else _drop_documents)(
-        conn, row.peer_id, session_id
-    )
-    done = {"time": to_text(at), "rule": rule, "until": str(now.kept.until), **struck}
-    store.change(conn, session_id, kind, {"destroyed": done, "waits": ""})
+    decision = {"time": to_text(at), "rule": rule, "until": str(now.kept.until)}
+    done = mark_disposed(conn, row.peer_id, session_id, kind, decision)
     people.write_audit(conn, at, None, "disposal.destroy", subject_of(now, row))
+    return done
+
+
+def mark_disposed(
+    conn: Connection, sender: str, session_id: str, kind: DisposalKind, decision: dict[str, Any]
+) -> dict[str, Any]:
+    """Deletes the rows, and returns the decision with the files that the job must delete."""
+    drop = _drop_attachments if kind == "papers" else _drop_documents
+    done = decision | drop(conn, sender, session_id)
+    store.change(conn, session_id, kind, {"destroyed": done, "waits": ""})
     return done
 
 

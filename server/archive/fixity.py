@@ -20,6 +20,7 @@ from server.recordings.committee.assessment import segment_basename
 from server.recordings.films.sources import film_file_name
 from server.recordings.playback.reader import RecordingReader, open_recording, verify_and_decrypt
 from server.recordings.storage import committee_copies, derived
+from server.recordings.storage.disk import load_manifest_index, recording_directory
 from server.recordings.storage.segments import read_supplement_list
 from server.recordings.transcription import storage as words
 from server.session.log import events as e
@@ -124,7 +125,7 @@ class SessionFixityCheck:
             here = await self.read(attachments.received, self._sender, self.session)
             wanted |= {blob: sha256 for sha256, blob in here.items()}
             logged = {one["id"]: one["sha256"] for one in attachments_of(self._log).values()}
-            if await self.read(restores.is_recovered, self.session):  # only the backup's are here
+            if await self.read(restores.is_recovered, self.session):  # some may have been lost
                 kept = await self.read(sessions.documents, self.session)
                 logged = {one.id: logged[one.id] for one in kept if one.id in logged}
             wanted |= {file_blob(one): sha256 for one, sha256 in logged.items()}
@@ -190,7 +191,9 @@ class SessionFixityCheck:
         ):
             return None
         reader = await open_recording(self.services, self.session)
-        live = sum(not supplement.is_late(one) for one in reader.records.values())
+        folder = recording_directory(self.services, self.session)
+        listed = await in_long_task_pool(load_manifest_index, folder)  # also what a restore lost
+        live = sum(not supplement.is_late(one) for one in listed.records.values())
         self._found(live == ends[-1]["segments"], f"{self.session}/manifest.jsonl")
         if late := await read_supplement_list(self.services, self.session):
             found = await in_long_task_pool(read_supplement, late)

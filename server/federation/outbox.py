@@ -30,8 +30,8 @@ from server.federation.protocol.client import (
 from server.store.blobs import BlobMissing
 from server.store.core import CoreServices
 from server.store.database import Connection
+from server.store.federation import comparisons, peers
 from server.store.federation import outbox as store
-from server.store.federation import peers
 from server.store.federation.rows import OutboxRow, PeerBackoffRow, PeerRow
 from server.store.meeting import sessions
 
@@ -94,9 +94,12 @@ class Kind(Generic[T]):
 def poll(
     name: str, send: Callable[[Peer], Awaitable[object]], every: timedelta, bulk: bool = False
 ) -> Kind[None]:
-    """A kind with one request that is repeated at an interval."""
-    always = [Message("", None)]
-    return Kind(name, lambda _conn, _peer: always, lambda to, _: send(to), every=every, bulk=bulk)
+    """A kind with one request, repeated at an interval and at once after a peer's restore."""
+
+    def pending(conn: Connection, peer: Peer) -> Sequence[Message[None]]:
+        return [Message(comparisons.last_restart(conn, peer.id), None)]
+
+    return Kind(name, pending, lambda to, _: send(to), every=every, bulk=bulk)
 
 
 def address(peer: Peer) -> PeerAddress:

@@ -109,7 +109,7 @@ async def finish_recording(call: Call[m.RecordingFinished]) -> Done:
         body.session_id, e.RecordingFinished.TYPE, values, call.now
     )
     signed = {"body": posted.body.decode(), "key_id": posted.key_id, "signature": posted.signature}
-    ended = {"end_statement": json.dumps(signed), "escorted": "", "moved_at": None}
+    ended = {"end_statement": json.dumps(signed), "moved_at": None}
     await call.services.database.write(retention.change, body.session_id, ended)
     await call.services.database.write(store.finish, body.session_id, values, call.now)
     return Done()

@@ -16,7 +16,12 @@ def insert_if_absent(conn: Connection, table: Table, *rows: Values) -> bool:
     return conn.execute(statement, [dict(row) for row in rows]).rowcount > 0
 
 
+def dialect_insert(dialect: str, table: Table) -> sqlite.Insert | postgresql.Insert:
+    """An INSERT that can take ON CONFLICT."""
+    return sqlite.insert(table) if dialect == "sqlite" else postgresql.insert(table)
+
+
 @cache
 def _statement(dialect: str, table: Table) -> Insert:
-    insert = sqlite.insert if dialect == "sqlite" else postgresql.insert
-    return insert(table).on_conflict_do_nothing().execution_options(preserve_rowcount=True).inline()
+    insert = dialect_insert(dialect, table).on_conflict_do_nothing()
+    return insert.execution_options(preserve_rowcount=True).inline()

@@ -49,4 +49,4 @@ async def of_cell(side: Installation, office: str, person: str = "") -> httpx.As
 
 
 async def exchange(side: Installation) -> None:
-    await send_once(side.services, "dispatch_list", "dispatch", "reply")
+    await send_once(side.services, "cell_names", "dispatch")

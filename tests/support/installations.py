@@ -3,6 +3,7 @@
 import contextlib
 import secrets
 from collections.abc import AsyncIterator
+from contextlib import asynccontextmanager
 from dataclasses import dataclass, field
 from datetime import UTC, datetime, timedelta
 from pathlib import Path
@@ -25,6 +26,7 @@ from server.http.routing import Route, Who
 from server.http.services import Services
 from server.outbox_kinds import lanes
 from server.oversight.portal.live_board import current_board
+from server.replicas import REPLICAS
 from server.session.log.state import State
 from server.store.core import CoreServices
 from server.store.database import Connection
@@ -35,6 +37,7 @@ from server.store.meeting import events as event_store
 from server.store.tables.federation import followed, followed_header, key_directory
 from server.store.tables.federation import peer as peer_table
 from server.store.tables.main import account, cell, session
+from server.store.tables.replication import changed_subject
 from server.worker import Worker
 from tests.support.databases import with_schema
 from tests.support.http_server import HttpServer
@@ -254,13 +257,27 @@ async def signed_post(
         return await http.post(receiver.url + path, content=body, headers=headers)
 
 
-async def send_once(services: CoreServices, *names: str) -> None:
-    """One pass of a new worker's outbox over the kinds with these names."""
+@asynccontextmanager
+async def outbox_of(services: CoreServices, *names: str) -> AsyncIterator[Outbox]:
+    """A new worker's outbox with the kinds that have these names; without names, with all."""
     app = AppClient(services.config, services.keys)
     async with PeerClient(services.keys, lambda: datetime.now(UTC)) as client:
         every = {one.name: one for lane in lanes(services, client, app).values() for one in lane}
-        await Outbox(services, client, lambda: 0.0, [every[name] for name in names]).send_due()
+        yield Outbox(services, client, lambda: 0.0, [every[name] for name in names or every])
     await app.close()
+
+
+async def send_once(services: CoreServices, *names: str) -> None:
+    """One pass over these kinds.
+
+    Replicas are compared first, and again for what the pass has changed, such as receipts.
+    """
+    if compares := bool({replica.name for replica in REPLICAS}.intersection(names)):
+        names = ("comparison", "changes", *names)
+    async with outbox_of(services, *names) as outbox:
+        await outbox.send_due()
+        if compares and await services.database.read(lambda c: c.scalar(select(changed_subject))):
+            await outbox.send_due()
 
 
 async def report_delivered(cell_side: Installation) -> None:

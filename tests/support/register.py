@@ -31,7 +31,7 @@ async def change(side: Installation, member_id: str, **values: object) -> None:
 
 
 async def synchronise(side: Installation) -> None:
-    await send_once(side.services, "roster_list", "roster", "dispatch_list", "dispatch", "reply")
+    await send_once(side.services, "roster_list", "roster", "cell_names", "dispatch")
 
 
 async def page(officer: httpx.AsyncClient) -> Any:

@@ -15,7 +15,6 @@ from recording.encryption import encryptor
 from recording.signing import Signer
 from server.base.times import to_text
 from server.federation.protocol.client import PeerClient
-from server.recordings.cell.key_escrow import KeyEscrowSender
 from server.recordings.keys import session_keys
 from server.session.log import events as e
 from server.store.database import Connection
@@ -116,9 +115,9 @@ async def reported(pair: Pair, taping: Taping | None = None) -> None:
 
 
 @asynccontextmanager
-async def escort_of(side: Installation) -> AsyncIterator[KeyEscrowSender]:
+async def peer_client(side: Installation) -> AsyncIterator[PeerClient]:
     async with PeerClient(side.services.keys, side.services.clock) as client:
-        yield KeyEscrowSender(side.services, client)
+        yield client
 
 
 async def leader(cell: Installation, name: str = "secretary") -> httpx.AsyncClient:

@@ -1,35 +1,38 @@
-"""Forwards a session's attachments to the upper committee after its report.
-
-The cell asks which attachments are there and sends the rest. This one mechanism covers
-a new report, a committee that was upgraded or restored, and a copy found damaged.
-Reports never wait for attachments.
-"""
+"""The replica of a session's attachments, which follow its report and never delay it."""
 
 import hashlib
-from collections.abc import Sequence
-from typing import Any
-
-import structlog
+from collections.abc import Collection
 
 from server.base.model import Done
 from server.base.threads import in_thread_pool
 from server.base.times import VIETNAM
-from server.federation.cell.resync import RECONCILE_INTERVAL
-from server.federation.outbox import Kind, Message, Peer, address, has_failed
-from server.federation.protocol.chunked_upload import upload_resumable
-from server.federation.protocol.client import PeerClient, PeerRefused
+from server.federation.outbox import (
+    RetryLater,
+    explain_error,
+)
+from server.federation.protocol.client import PeerRefused
 from server.federation.protocol.models import PapersHeld
+from server.federation.replication import (
+    LONGEST_RETRY_DELAY,
+    Inventory,
+    Link,
+    OlderPeers,
+    Replica,
+    Scope,
+    inventory,
+    query,
+)
 from server.store.accounts.rulings import RuleBook
 from server.store.attachment_blobs import file_blob
 from server.store.blobs import BlobMissing
-from server.store.core import CoreServices
 from server.store.database import Connection
 from server.store.federation import attachments as store
+from server.store.federation import holdings, subjects
+from server.store.federation.holdings import Held
 from server.store.federation.rows import ReportedAttachment
 from voting.decision import DecisionKind
 
-KIND, PATH, RULE = "attachment", "/api/peer/papers", "archive.papers_handed_over"
-log = structlog.get_logger()
+PATH, RULE = "/api/peer/papers", "archive.papers_handed_over"
 
 
 def may_forward(paper: ReportedAttachment) -> bool:
@@ -43,63 +46,40 @@ def may_forward(paper: ReportedAttachment) -> bool:
     return general and not (paper.contents or paper.item_contents or paper.stays)
 
 
-class AttachmentSender:
-    """Asks which attachments the committee has, and sends the rest."""
-
-    def __init__(self, services: CoreServices, client: PeerClient) -> None:
-        self.services, self.client = services, client
-        self._missing: dict[str, set[str]] = {}  # ids, by the committee that lacks them
-        self._rejected: set[str] = set()  # its log does not name them, so it never accepts them
-
-    def kinds(self) -> list[Kind[Any]]:
-        return [
-            Kind("attachment_list", _lists, self._compare, every=RECONCILE_INTERVAL, bulk=True),
-            Kind(KIND, self._pending, self._send, bulk=True),
-        ]
-
-    async def _compare(self, to: Peer, _: None) -> None:
-        self._missing[to.id] = set()
-        if not (ours := await self.services.database.read(self._forwardable, to)):
-            return
-        there = set((await self.client.get(address(to), PATH, PapersHeld)).papers)
-        self._missing[to.id] = {
-            row.id
-            for row in ours
-            if (row.session_id, row.sha256) not in there and row.id not in self._rejected
-        }
-
-    def _forwardable(self, conn: Connection, to: Peer) -> list[ReportedAttachment]:
-        today = self.services.clock().astimezone(VIETNAM).date()
-        book = RuleBook(conn)
-        return [
-            row
-            for row in store.reported(conn, to.id)
-            if may_forward(row) and book.of_cell(("", row.cell_id), today).flag(RULE)
-        ]
-
-    def _pending(self, conn: Connection, to: Peer) -> Sequence[Message[ReportedAttachment]]:
-        if not (missing := self._missing.get(to.id)):
-            return []
-        # Read again, because the attachment or the rule may have changed since the comparison.
-        rows = [row for row in self._forwardable(conn, to) if row.id in missing]
-        return [Message(row.id, row, row.session_id) for row in rows]
-
-    async def _send(self, to: Peer, row: ReportedAttachment) -> None:
-        data = await self.services.blobs.get(file_blob(row.id))
-        if (await in_thread_pool(hashlib.sha256, data)).hexdigest() != row.sha256:
-            raise BlobMissing(file_blob(row.id))
-        again = await self.services.database.read(has_failed, to, KIND, row.id)
-        path = f"{PATH}/{row.session_id}"
-        try:
-            await upload_resumable(self.client, address(to), path, data, Done, again)
-        except PeerRefused as refusal:
-            if refusal.code != "paper_unknown":
-                raise
-            log.warning("paper_refused", session=row.session_id, reason=str(refusal))
-            self._rejected.add(row.id)
-        self._missing[to.id].discard(row.id)
+def _forwardable(conn: Connection, scope: Scope) -> Held:
+    book, today = RuleBook(conn), scope.services.clock().astimezone(VIETNAM).date()
+    return [
+        (row.session_id, row.sha256)
+        for row in store.reported(conn, scope.subjects)
+        if may_forward(row) and book.of_cell(("", row.cell_id), today).flag(RULE)
+    ]
 
 
-def _lists(conn: Connection, to: Peer) -> Sequence[Message[None]]:
-    """Each new receipt makes a new key, so that the comparison is due at once."""
-    return [Message(str(store.count_reports(conn, to.id)), None)]
+async def _send(link: Link, session_id: str, sha256: str) -> None:
+    rows = await link.services.database.read(store.reported, [session_id])
+    blob = next(file_blob(row.id) for row in rows if row.sha256 == sha256)
+    data = await link.services.blobs.get(blob)
+    if (await in_thread_pool(hashlib.sha256, data)).hexdigest() != sha256:
+        raise BlobMissing(blob)
+    try:
+        await link.upload(f"{PATH}/{session_id}", data, Done)
+    except PeerRefused as refusal:
+        if refusal.code != "paper_unknown":
+            raise
+        # The reported log does not name it, which no prompt retry would change.
+        raise RetryLater(explain_error(refusal), LONGEST_RETRY_DELAY) from refusal
+
+
+async def _list_older(link: Link, _changed: Collection[str] = ()) -> Inventory:
+    sessions = await link.services.database.read(subjects.reported_sessions, link.peer.id)
+    return inventory((await link.get(PATH, PapersHeld)).papers, sessions) if sessions else {}
+
+
+ATTACHMENTS = Replica(
+    "attachment",
+    _forwardable,
+    query(holdings.received_attachments),
+    send=_send,
+    older=OlderPeers(_list_older, after_change=_list_older),
+    bulk=True,
+)

@@ -3,7 +3,7 @@
 A ruling that only the cell has entered so raises an alarm before any session depends on it.
 """
 
-from datetime import date, datetime, timedelta
+from datetime import date, timedelta
 from functools import cache
 
 from server.base.model import Done
@@ -12,14 +12,17 @@ from server.federation.cell.tree import sync_tree
 from server.federation.outbox import Kind, Peer, address, poll
 from server.federation.protocol import boxes as m
 from server.federation.protocol.client import PeerClient, PeerRefused
+from server.federation.replication import Inventory, Link, OlderPeers, Replica, query
 from server.store import key_values
 from server.store.accounts.rulings import RuleBook
 from server.store.bodies.tree import placements_on
 from server.store.boxes import ballots
 from server.store.core import CoreServices
 from server.store.database import Connection
-from server.store.federation import routing
+from server.store.federation import holdings, routing
 
+PATH = "/api/peer/boxes"
+RULES_PATH = f"{PATH}?ballots=0"
 INTERVAL = timedelta(minutes=15)
 RULING_MISSING = "ruling_missing"  # the flag, and the alarm that it raises
 
@@ -30,11 +33,10 @@ def box_status_kind(services: CoreServices, client: PeerClient) -> Kind[None]:
     async def compare(to: Peer) -> None:
         database, now = services.database, services.clock()
         ours = await database.read(_allowed, to.id, vietnam_day(now))
-        voted = await database.read(_voted, to.id, vietnam_day(now))
         theirs = m.TrusteeStatus(allowed=[], ballots={}, wanted_since=now)
         try:
-            if ours or voted:
-                theirs = await client.get(address(to), "/api/peer/boxes", m.TrusteeStatus)
+            if ours:
+                theirs = await client.get(address(to), RULES_PATH, m.TrusteeStatus)
         except PeerRefused as refusal:
             if not refusal.is_unknown_route:
                 raise
@@ -43,16 +45,6 @@ def box_status_kind(services: CoreServices, client: PeerClient) -> Kind[None]:
             ours = await database.read(_allowed, to.id, vietnam_day(now))
         (lacking.add if _is_lacking(ours, theirs) else lacking.discard)(to.id)
         await database.write(key_values.set_flag, RULING_MISSING, bool(lacking), now)
-        for session_id, held in theirs.ballots.items():
-            if session_id in voted and voted[session_id] > theirs.wanted_since:
-                await send_again(to, session_id, held)
-
-    async def send_again(to: Peer, session_id: str, held: int) -> None:
-        if held < await services.database.read(ballots.count_of_session, session_id):
-            texts = await services.database.read(ballots.of_session, session_id)
-            for batch in m.batches(texts.values()):
-                body = m.SentBallots(session_id=session_id, ballots=batch)
-                await client.post_model(address(to), "/api/peer/boxes", body, Done)
 
     return poll("secret_ballots", compare, INTERVAL)
 
@@ -72,8 +64,31 @@ def _is_lacking(ours: dict[str, set[str]], theirs: m.TrusteeStatus) -> bool:
     )
 
 
-def _voted(conn: Connection, peer_id: str, today: date) -> dict[str, datetime]:
-    """That committee's sessions with counted ballots, each with the time of its last one."""
-    voted = ballots.sessions(conn)
-    committees = routing.committees_of_sessions(conn, voted, today)
-    return {one: voted[one] for one, committee in committees.items() if committee.id == peer_id}
+async def _send_ballots(link: Link, session_id: str, _count: str) -> None:
+    """Not after the committee's term for them, when it has destroyed its own."""
+    read = link.services.database.read
+    voted_at = await read(ballots.last_counted_at, session_id)
+    if voted_at and voted_at > (await link.get(RULES_PATH, m.TrusteeStatus)).wanted_since:
+        for batch in m.batches((await read(ballots.of_session, session_id)).values()):
+            await link.post(PATH, m.SentBallots(session_id=session_id, ballots=batch), Done)
+
+
+async def _list_older(link: Link) -> Inventory:
+    if not (voted := await link.services.database.read(ballots.sessions)):
+        return {}
+    theirs = await link.get(PATH, m.TrusteeStatus)
+    return {
+        session_id: [f"{count:09}"]
+        for session_id, count in theirs.ballots.items()
+        if session_id in voted and voted[session_id] > theirs.wanted_since
+    }
+
+
+LOST_BALLOTS = Replica(
+    "lost_ballots",
+    query(holdings.counted_ballots),
+    query(holdings.counted_ballots),
+    send=_send_ballots,
+    versioned=True,
+    older=OlderPeers(_list_older),
+)

@@ -1,26 +1,33 @@
-"""Cell side of dispatch synchronisation, run by the worker.
-
-The cell polls, because few cells are reachable from outside.
-"""
+"""The replica of dispatches and their replies, of which both sides hold all."""
 
 import hashlib
-from collections.abc import Sequence
+from collections.abc import Callable, Collection, Sequence
 from datetime import date, datetime, timedelta
-from typing import Any, get_args
+from functools import partial
+from typing import get_args
 
 from server.base.keys import Keyring
 from server.base.model import Done
 from server.base.texts import say
 from server.base.times import VIETNAM, vietnam_day
 from server.federation.cell.member_notices import apply_to_members
-from server.federation.outbox import Kind, Message, Peer, RetryLater, address, poll
+from server.federation.outbox import Kind, Message, Peer, RetryLater, address
 from server.federation.peers.dispatch_digest import dispatch_digest
-from server.federation.protocol.client import PeerAddress, PeerClient
+from server.federation.protocol.client import PeerClient
+from server.federation.replication import Inventory, Link, OlderPeers, Replica, inventory, query
 from server.store.accounts import accounts, people
 from server.store.accounts.rows import AuthorisationRow
 from server.store.core import CoreServices
 from server.store.database import Connection
-from server.store.federation import dispatch_envelopes, peer_keys, routing
+from server.store.federation import (
+    comparisons,
+    dispatch_envelopes,
+    holdings,
+    peer_keys,
+    peers,
+    routing,
+    subjects,
+)
 from server.store.federation import dispatches as store
 from server.store.federation.dispatch_envelopes import REPLIES, InvalidDispatch
 from server.store.federation.dispatch_models import (
@@ -29,106 +36,131 @@ from server.store.federation.dispatch_models import (
     DispatchesThere,
     Envelope,
     OnDossier,
+    OnNotice,
 )
+from server.store.federation.holdings import PRESENT
 from server.store.meeting import convening
 
 PATH = "/api/peer/dispatches"
-POLL_INTERVAL = timedelta(seconds=10)
+OLDER_POLL_INTERVAL, NAMES_INTERVAL = timedelta(seconds=10), timedelta(minutes=15)
 OTHERS_CELL_DELAY = timedelta(hours=1)
+
+Accept = Callable[[Connection, CoreServices, Envelope], None]  # stores and applies a dispatch
 
 
 class OthersCell(InvalidDispatch):
     """The dispatch is for a cell or a session that does not report to its sender."""
 
 
-class DispatchSync:
-    """Downloads the dispatches that we lack, then uploads the replies the committee lacks."""
+def dispatch_replica(
+    name: str, accept: Accept, receivers: Callable[[Connection], Sequence[Peer]]
+) -> Replica:
+    return Replica(
+        name,
+        query(holdings.dispatches),
+        query(holdings.dispatches),
+        send=_send,
+        fetch=partial(_fetch, accept),
+        subjects=subjects.DISPATCHES,
+        prerequisite=True,
+        older=OlderPeers(_list_older, OLDER_POLL_INTERVAL, _list_older),
+        receivers=receivers,
+    )
 
-    def __init__(self, services: CoreServices, client: PeerClient) -> None:
-        self.services, self.client = services, client
-        # By committee, as of the last poll: what it has sent, and the replies that it has.
-        # Both are missing while it has the same as we have.
-        self._sent: dict[str, list[str]] = {}
-        self._replies: dict[str, set[str]] = {}
 
-    def kinds(self) -> list[Kind[Any]]:
-        return [
-            poll("dispatch_list", self._compare, POLL_INTERVAL),
-            Kind("dispatch", self._to_download, self._download, longest_delay=OTHERS_CELL_DELAY),
-            Kind("reply", self._to_upload, self._upload_reply),
-        ]
+def cell_names_kind(services: CoreServices, client: PeerClient) -> Kind[dict[str, str]]:
+    """Tells the committee which cells it can address. A change makes a new key, due at once."""
 
-    async def _compare(self, to: Peer) -> None:
-        cells = await self.services.database.read(self._cells, to)
-        here = DispatchesHere(cells=cells, digest=await dispatch_digest(self.services, to.id))
-        there = await self.client.post_model(address(to), PATH, here, DispatchesThere)
-        if there.same:
-            self._sent.pop(to.id, None)
-            self._replies.pop(to.id, None)
+    def pending(conn: Connection, to: Peer) -> Sequence[Message[dict[str, str]]]:
+        cells = routing.cell_names(conn, to.id, vietnam_day(services.clock()))
+        state = sorted(cells.items()), comparisons.last_restart(conn, to.id)
+        return [Message(hashlib.sha256(repr(state).encode()).hexdigest(), cells)]
+
+    async def send(to: Peer, cells: dict[str, str]) -> None:
+        here = DispatchesHere(cells=cells, digest="")
+        await client.post_model(address(to), f"{PATH}?list=0", here, DispatchesThere)
+
+    return Kind("cell_names", pending, send, every=NAMES_INTERVAL)
+
+
+async def _list_older(link: Link, _changed: Collection[str] = ()) -> Inventory:
+    """An older committee takes back none of its own dispatches, so those are left out."""
+    services, peer = link.services, link.peer
+    read, today = services.database.read, vietnam_day(services.clock())
+    cells = await read(routing.cell_names, peer.id, today) if peer.witness else {}
+    here = DispatchesHere(cells=cells, digest=await dispatch_digest(services, peer.id))
+    there = await link.post(PATH, here, DispatchesThere)
+    if there.same:
+        return {}
+    ours, replies = await read(store.kinds, peer.id), set(there.replies)
+    unsent = [name for name, kind in ours.items() if kind in REPLIES and name not in replies]
+    new = [(name, PRESENT) for name in (*there.sent, *there.replies) if name not in ours]
+    return inventory(new, unsent)
+
+
+async def _send(link: Link, dispatch_id: str, _item: str) -> None:
+    """Sends a reply, or returns a dispatch that a restored committee has lost."""
+    (envelope,) = await link.services.database.read(store.find, id=dispatch_id)
+    dispatch = dispatch_envelopes.parse_dispatch(envelope)
+    if dispatch.kind in REPLIES:
+        path = "/api/peer/petitions" if dispatch.kind == "petition" else "/api/peer/replies"
+        await link.post(path, envelope, Done)
+        return
+    data = envelope.model_dump_json().encode() + b"\n"
+    if dispatch.file:
+        data += await link.services.blobs.get(dispatch_envelopes.enclosure_blob(dispatch.file))
+    await link.upload("/api/peer/lost-dispatches", data, Done)
+
+
+async def _fetch(accept: Accept, link: Link, dispatch_id: str, _item: str) -> None:
+    try:
+        envelope, dispatch = await _download(link, dispatch_id)
+        database, services = link.services.database, link.services
+        follows_notice = dispatch.kind in get_args(OnNotice)
+        if follows_notice and not await database.read(store.find, id=dispatch.about):
+            raise RetryLater(say("outbox.error.after_notice"))
+        if dispatch.kind in REPLIES:  # our own, which a restore has lost
+            await database.write(store.put, link.peer.id, envelope, dispatch.at)
         else:
-            self._sent[to.id], self._replies[to.id] = list(there.sent), set(there.replies)
+            await database.write(accept, services, envelope)
+        if not await database.read(store.find, id=dispatch_id, peer_id=link.peer.id):
+            raise InvalidDispatch("the id is another peer's")
+    except OthersCell as error:
+        raise RetryLater(say("outbox.error.other_cell"), OTHERS_CELL_DELAY) from error
+    except InvalidDispatch as error:
+        raise RetryLater(say("outbox.error.invalid")) from error
 
-    def _cells(self, conn: Connection, to: Peer) -> dict[str, str]:
-        return routing.cell_names(conn, to.id, vietnam_day(self.services.clock()))
 
-    def _reply_path(self, reply: Dispatch) -> str:
-        return "/api/peer/replies"
+async def _download(link: Link, dispatch_id: str) -> tuple[Envelope, Dispatch]:
+    """Verifies the dispatch, and stores its enclosure. Raises InvalidDispatch."""
+    services, peer_id = link.services, link.peer.id
+    envelope = await link.get(f"{PATH}/{dispatch_id}.json", Envelope)
+    keys = await services.database.read(peer_keys.keys_of, peer_id)
+    if is_theirs := envelope.spki in keys:
+        own_id = services.keys.installation_id
+        dispatch = dispatch_envelopes.verify_dispatch(envelope, peer_id, keys, own_id)
+    else:
+        dispatch = dispatch_envelopes.verify_own(envelope, services.keys, peer_id)
+    if dispatch.id != dispatch_id or (dispatch.kind in REPLIES) == is_theirs:
+        raise InvalidDispatch("another")
+    if dispatch.file:
+        data = await link.download(f"{PATH}/{dispatch_id}.pdf")
+        if hashlib.sha256(data).hexdigest() != dispatch.file:
+            raise InvalidDispatch("enclosure")
+        await services.blobs.put(dispatch_envelopes.enclosure_blob(dispatch.file), data)
+    return envelope, dispatch
 
-    def _to_download(self, conn: Connection, to: Peer) -> Sequence[Message[str]]:
-        sent = self._sent.get(to.id, ())
-        here = store.kinds(conn, to.id) if sent else {}
-        return [Message(name, name) for name in sent if name not in here]
 
-    def _to_upload(self, conn: Connection, to: Peer) -> Sequence[Message[str]]:
-        if (there := self._replies.get(to.id)) is None:
-            return []
-        ours = [name for name, kind in store.kinds(conn, to.id).items() if kind in REPLIES]
-        return [Message(name, name) for name in ours if name not in there]
-
-    async def _upload_reply(self, to: Peer, name: str) -> None:
-        (envelope,) = await self.services.database.read(store.find, id=name)
-        path = self._reply_path(dispatch_envelopes.parse_dispatch(envelope))
-        await self.client.post_model(address(to), path, envelope, Done)
-        self._replies[to.id].add(name)
-
-    async def _download(self, to: Peer, name: str) -> None:
-        try:
-            await self._fetch(address(to), name)
-        except OthersCell as error:
-            raise RetryLater(say("outbox.error.other_cell"), OTHERS_CELL_DELAY) from error
-        except InvalidDispatch as error:
-            raise RetryLater(say("outbox.error.invalid")) from error
-
-    async def _fetch(self, to: PeerAddress, name: str) -> None:
-        services = self.services
-        envelope = await self.client.get(to, f"{PATH}/{name}.json", Envelope)
-        keys = await services.database.read(peer_keys.keys_of, to.installation)
-        one = dispatch_envelopes.verify_dispatch(
-            envelope, to.installation, keys, services.keys.installation_id
-        )
-        if one.id != name or one.kind in REPLIES:
-            raise InvalidDispatch("another")
-        if one.file:
-            data = await self.client.fetch(to, f"{PATH}/{name}.pdf")
-            if hashlib.sha256(data).hexdigest() != one.file:
-                raise InvalidDispatch("enclosure")
-            await services.blobs.put(dispatch_envelopes.enclosure_blob(one.file), data)
-        await services.database.write(self._store_dispatch, envelope, one)
-
-    def _store_dispatch(self, conn: Connection, envelope: Envelope, one: Dispatch) -> None:
-        """In one transaction, store a dispatch, sign its receipt, apply it and notify leaders."""
-        now = self.services.clock()
-        if not _may_address(conn, one, vietnam_day(now)):
-            raise OthersCell("cell")
-        is_new = accept_dispatch(conn, self.services.keys, envelope, now)
-        # The chair learns of a visit during the session; leaders get a notice as members.
-        if is_new and one.kind != "visit" and not one.is_for_members():
-            self._notify_leaders(conn, one, now)
-
-    def _notify_leaders(self, conn: Connection, one: Dispatch, now: datetime) -> None:
-        params = {"title": one.title, "link": f"/chi-bo/{one.cell_id}?phan=above"}
-        notice = {"code": f"dispatch_{one.kind}", "params": params, "created_at": now}
-        leaders, new_id = accounts.leaders_of(conn, one.cell_id), self.services.new_id
+def _accept_and_notify(conn: Connection, services: CoreServices, envelope: Envelope) -> None:
+    dispatch, now = dispatch_envelopes.parse_dispatch(envelope), services.clock()
+    if not _may_address(conn, dispatch, vietnam_day(now)):
+        raise OthersCell("cell")
+    is_new = accept_dispatch(conn, services.keys, envelope, now)
+    # The chair learns of a visit during the session; leaders get a notice as members.
+    if is_new and dispatch.kind != "visit" and not dispatch.is_for_members():
+        params = {"title": dispatch.title, "link": f"/chi-bo/{dispatch.cell_id}?phan=above"}
+        notice = {"code": f"dispatch_{dispatch.kind}", "params": params, "created_at": now}
+        leaders, new_id = accounts.leaders_of(conn, dispatch.cell_id), services.new_id
         accounts.notify(conn, [{"id": new_id(), "account_id": who, **notice} for who in leaders])
 
 
@@ -148,7 +180,8 @@ def accept_dispatch(conn: Connection, keys: Keyring, envelope: Envelope, now: da
     one = dispatch_envelopes.parse_dispatch(envelope)
     if (cell := people.cell_by_id(conn, one.cell_id)) is None:
         raise InvalidDispatch("cell")
-    if not store.put(conn, one.sender, envelope, now):
+    # Stored under the time of signing, because dispatches may arrive in any order.
+    if not store.put(conn, one.sender, envelope, min(one.at, now)):
         return False
     receipt = dispatch_envelopes.sign_reply(
         keys, now, envelope, kind="receipt", issuer=cell.name, by=""
@@ -161,3 +194,6 @@ def accept_dispatch(conn: Connection, keys: Keyring, envelope: Envelope, now: da
     if one.is_for_members():
         apply_to_members(conn, one, now)
     return True
+
+
+DISPATCHES = dispatch_replica("dispatch", _accept_and_notify, peers.committees)

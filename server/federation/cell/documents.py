@@ -1,38 +1,66 @@
-"""The outbox kind for signed documents, which follow their session's report."""
-
-from collections.abc import Sequence
+"""The replica of signed documents, which follow their session's report."""
 
 from server.base.model import Done
 from server.base.texts import say
+from server.documents.issuing.kinds import DISPOSABLE_DOCUMENTS
 from server.documents.issuing.record import Record
 from server.federation.cell.formats import require_document_formats
-from server.federation.outbox import Kind, Message, Peer, PeerError, address, has_failed
-from server.federation.protocol.chunked_upload import upload_resumable
-from server.federation.protocol.client import PeerClient, PeerRefused, PeerUnavailable
-from server.store.core import CoreServices
+from server.federation.cell.lost_reports import HOLDINGS_PATH
+from server.federation.outbox import PeerError
+from server.federation.protocol.client import PeerRefused, PeerUnavailable
+from server.federation.protocol.models import Holdings
+from server.federation.replication import (
+    Inventory,
+    Link,
+    OlderPeers,
+    Replica,
+    Scope,
+    inventory,
+    query,
+)
 from server.store.database import Connection
 from server.store.documents import issuing as store
-from server.store.documents.rows import IssuedDocumentRow
+from server.store.federation import holdings
+from server.store.federation.holdings import Held
 
 PATH = "/api/peer/issued"
 
 
-def document_kind(services: CoreServices, client: PeerClient) -> Kind[IssuedDocumentRow]:
-    async def send(to: Peer, row: IssuedDocumentRow) -> None:
-        record = Record.from_signed_json(row.sealed)
-        await require_document_formats(services, client, to, record)
-        pdf = await services.blobs.get(record.blob_name())
-        again = await services.database.read(has_failed, to, store.OUTBOX_KIND, row.sha256)
-        data = row.sealed.encode() + b"\n" + pdf
-        await upload_resumable(client, address(to), PATH, data, Done, again)
-        sent = {"send_at": None, "received_at": row.received_at or services.clock()}
-        await services.database.write(store.put, row, sent)
-
-    return Kind(store.OUTBOX_KIND, _pending, send, _explain)
+def _signed(conn: Connection, scope: Scope) -> Held:
+    """Without delivered ones that the committee has destroyed since."""
+    destroyed = holdings.destroyed_by_peer(conn, scope.subjects)
+    for row in holdings.signed_documents(conn, scope.subjects):
+        disposed = (row.session_id, "committee-documents") in destroyed
+        if row.send_at or not (disposed and row.name in DISPOSABLE_DOCUMENTS):
+            yield row.session_id, row.sha256
 
 
-def _pending(conn: Connection, to: Peer) -> Sequence[Message[IssuedDocumentRow]]:
-    return [Message(row.sha256, row, row.session_id) for row in store.to_send(conn, to.id)]
+def _without_receipt(conn: Connection, peer_id: str) -> Held:
+    return [(row.session_id, row.sha256) for row in store.to_send(conn, peer_id)]
+
+
+async def _send(link: Link, session_id: str, sha256: str) -> None:
+    services = link.services
+    for row in await services.database.read(store.versions, store.OURS, session_id):
+        if row.sha256 == sha256:
+            record = Record.from_signed_json(row.sealed)
+            await require_document_formats(services, link.client, link.peer, record)
+            pdf = await services.blobs.get(record.blob_name())
+            await link.upload(PATH, row.sealed.encode() + b"\n" + pdf, Done)
+            sent = {"send_at": None, "received_at": row.received_at or services.clock()}
+            await services.database.write(store.put, row, sent)
+
+
+async def _list_older(link: Link) -> Inventory:
+    ours = await link.services.database.read(store.delivered, store.OURS, link.peer.id)
+    theirs = await link.get(HOLDINGS_PATH, Holdings)
+    hashes, disposed = set(theirs.documents), set(theirs.disposed)
+    unwanted = (
+        (row.session_id, row.sha256)
+        for row in ours
+        if row.sha256 in hashes or (row.name in DISPOSABLE_DOCUMENTS and row.session_id in disposed)
+    )
+    return inventory(unwanted, (row.session_id for row in ours))
 
 
 def _explain(error: PeerError) -> str:
@@ -45,3 +73,14 @@ def _explain(error: PeerError) -> str:
             return say(f"refused.{error.code}")
         case _:
             return say("issuing.sending.refused", code=error.code[:40])
+
+
+DOCUMENTS = Replica(
+    store.OUTBOX_KIND,
+    _signed,
+    query(holdings.received_documents),
+    send=_send,
+    without_receipt=_without_receipt,
+    older=OlderPeers(_list_older),
+    explain=_explain,
+)

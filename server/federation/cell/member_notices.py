@@ -1,17 +1,18 @@
 """Passes the committee's notices on to the members, and reports who has read them."""
 
-from collections.abc import Sequence
+from collections.abc import Iterable
 from datetime import datetime
 
 from server.accounts.messages import member_notices
 from server.base.model import Done
-from server.federation.outbox import Kind, Message, Peer, address
-from server.federation.protocol.client import PeerClient
+from server.base.times import to_text
 from server.federation.protocol.notices import NoticeReader, NoticeReport
+from server.federation.replication import SENT_AFTER_EACH_CHANGE, Link, Replica, Scope
 from server.store.accounts import people
-from server.store.core import CoreServices
 from server.store.database import Connection
+from server.store.federation import subjects
 from server.store.federation.dispatch_models import Dispatch
+from server.store.federation.holdings import Held
 from server.store.notebook import notices as store
 
 PATH = "/api/peer/notice-readers"
@@ -34,18 +35,34 @@ def apply_to_members(conn: Connection, one: Dispatch, now: datetime) -> None:
         member_notices.remind(conn, notice, one.at, now)
 
 
-def readers_kind(services: CoreServices, client: PeerClient) -> Kind[str]:
-    """Only a committee that knows the route sends such notices, so no format is asked for."""
+def _version(times: Iterable[datetime | None]) -> str:
+    """The last reading and the number of readers, so that a later report sorts after."""
+    read = [to_text(time) for time in times if time]
+    return f"{max(read, default='0')}/{len(read):05}"
 
-    def pending(conn: Connection, to: Peer) -> Sequence[Message[str]]:
-        return [Message(one, one) for one in store.unreported(conn, to.id)]
 
-    async def send(to: Peer, notice_id: str) -> None:
-        rows = await services.database.read(store.recipients, [notice_id])
-        readers = [NoticeReader.from_row(row) for row in rows]
-        report = NoticeReport(dispatch_id=notice_id, recipients=readers)
-        await client.post_model(address(to), PATH, report, Done)
-        told = sum(row.read_at is not None for row in rows)
-        await services.database.write(store.change, notice_id, {"reported": told})
+def _readers_below(conn: Connection, scope: Scope) -> Held:
+    for notice_id in store.from_committee(conn, scope.peer_id, scope.subjects):
+        yield notice_id, _version(row.read_at for row in store.recipients(conn, [notice_id]))
 
-    return Kind("notice_readers", pending, send)
+
+def _readers_above(conn: Connection, scope: Scope) -> Held:
+    for report in store.reports_on(conn, scope.subjects):
+        yield report.dispatch_id, _version(NoticeReader(**r).read_at for r in report.recipients)
+
+
+async def _send_readers(link: Link, notice_id: str, _version: str) -> None:
+    rows = await link.services.database.read(store.recipients, [notice_id])
+    readers = [NoticeReader.from_row(row) for row in rows]
+    await link.post(PATH, NoticeReport(dispatch_id=notice_id, recipients=readers), Done)
+
+
+NOTICE_READERS = Replica(
+    "notice_readers",
+    _readers_below,
+    _readers_above,
+    send=_send_readers,
+    subjects=subjects.DISPATCHES,
+    versioned=True,
+    older=SENT_AFTER_EACH_CHANGE,
+)

@@ -1,123 +1,150 @@
-"""Polls the upper committee for its review of each report.
+"""The replicas of the committee's review of each report.
 
 A signed review is appended to the session's log, and a return is notified to the cell's
 leaders.
 """
 
-from collections.abc import Sequence
-from datetime import timedelta
-from typing import Any
+from collections.abc import Collection
+from contextlib import suppress
+from datetime import datetime, timedelta
 
 import structlog
 
-from server.base.times import to_millisecond, to_text
-from server.federation.cell.app_client import AppClient, AppUnavailable
-from server.federation.outbox import Kind, Message, Peer, address
+from server.base.texts import say
+from server.base.times import to_text
+from server.federation.cell.app_client import AppUnavailable
+from server.federation.cell.lost_reports import HOLDINGS_PATH, return_signed_statements
+from server.federation.outbox import RetryLater
 from server.federation.protocol import statements
-from server.federation.protocol.client import PeerClient, PeerRefused
-from server.federation.protocol.models import ReportStatus
+from server.federation.protocol.client import PeerRefused
+from server.federation.protocol.models import Holdings, ReportStatus
 from server.federation.protocol.reviews import (
     MAX_SESSIONS,
-    ReviewListed,
     ReviewsAsked,
     ReviewsListed,
+)
+from server.federation.replication import (
+    Inventory,
+    Link,
+    OlderPeers,
+    Replica,
+    Scope,
 )
 from server.session.log.events import ReportReviewed
 from server.store.accounts import accounts
 from server.store.core import CoreServices
 from server.store.database import Connection
 from server.store.documents import reports as report_store
-from server.store.documents.rows import ReportUnderReview
+from server.store.federation import holdings, peers, subjects
+from server.store.federation.holdings import Held
+from server.store.federation.rows import SentReport
+from server.store.meeting.convening import session_by_id
 from voting.signing import PublicKey
 
 LIST = "/api/peer/reviews"
-POLL_INTERVAL = timedelta(seconds=30)
-POLL_PERIOD = timedelta(days=90)  # a report that nobody has reviewed by then is not polled for
+OLDER_POLL_INTERVAL = timedelta(seconds=30)
 log = structlog.get_logger()
 
 
-class ReviewPoller:
-    """Asks for the state of all open reports at once, then for each decision that is new.
+def _item(sha256: str, state: str, reviewed_at: datetime | None) -> str:
+    return f"{sha256}/{state}/{to_text(reviewed_at) if reviewed_at else ''}"
 
-    A committee before 0.3.0 has no such list, and is asked about every report each time.
-    """
 
-    def __init__(self, services: CoreServices, client: PeerClient, app: AppClient) -> None:
-        self.services, self.client, self.app = services, client, app
-        self._listed: dict[str, dict[str, ReviewListed]] = {}  # by committee and session
+def _newest_reports(conn: Connection, peer_id: str, sessions: Collection[str]) -> list[SentReport]:
+    return list({r.session_id: r for r in holdings.acknowledged(conn, peer_id, sessions)}.values())
 
-    def kinds(self) -> list[Kind[Any]]:
-        return [
-            Kind("review_list", self._open_sessions, self._list, every=POLL_INTERVAL),
-            Kind("review", self._changed, self._fetch, every=POLL_INTERVAL),
-        ]
 
-    def _open(self, conn: Connection, to: Peer) -> list[ReportUnderReview]:
-        """Each session's newest report, unless it is accepted."""
-        rows = report_store.under_review(conn, to.id, self.services.clock() - POLL_PERIOD)
-        newest = {row.session_id: row for row in reversed(rows)}
-        return [
-            row
-            for row in newest.values()
-            if (known := _known_review(row)) is None or known.state != "accepted"
-        ]
+def _known(conn: Connection, scope: Scope) -> Held:
+    for row in _newest_reports(conn, scope.peer_id, scope.subjects):
+        if review := _known_review(row):
+            yield row.session_id, _item(row.sha256, review.state, review.reviewed_at)
 
-    def _open_sessions(self, conn: Connection, to: Peer) -> Sequence[Message[list[str]]]:
-        sessions = [row.session_id for row in self._open(conn, to)]
-        return [Message("", sessions)] if sessions else []
 
-    async def _list(self, to: Peer, sessions: list[str]) -> None:
-        listed: dict[str, ReviewListed] = {}
+def _known_decisions(conn: Connection, scope: Scope) -> Held:
+    return [held for held in _known(conn, scope) if "/received/" not in held[1]]
+
+
+def _given(conn: Connection, scope: Scope) -> Held:
+    for row in peers.inbox_rows(conn, scope.peer_id, list(scope.subjects)):
+        yield row.session_id, _item(row.sha256, row.state, row.reviewed_at)
+
+
+async def _fetch(link: Link, session_id: str, _item: str) -> None:
+    services = link.services
+    for row in await services.database.read(_newest_reports, link.peer.id, [session_id]):
+        before = _known_review(row)
         try:
-            for first in range(0, len(sessions), MAX_SESSIONS):
-                asked = ReviewsAsked(sessions=sessions[first : first + MAX_SESSIONS])
-                answer = await self.client.post_model(address(to), LIST, asked, ReviewsListed)
-                listed |= {one.session_id: one for one in answer.reports}
-        except PeerRefused:
-            listed = {}
-        self._listed[to.id] = listed
-
-    def _changed(self, conn: Connection, to: Peer) -> Sequence[Message[ReportUnderReview]]:
-        listed = self._listed.get(to.id, {})
-        return [
-            Message(row.id, row, row.session_id)
-            for row in self._open(conn, to)
-            if not _agrees(listed.get(row.session_id), _known_review(row))
-        ]
-
-    async def _fetch(self, to: Peer, row: ReportUnderReview) -> None:
-        before, path = _known_review(row), f"/api/peer/reports/{row.session_id}"
-        try:
-            status = await self.client.get(address(to), path, ReportStatus)
-        except PeerRefused:  # it has lost the report, which reconciliation sends again
-            return
-        if status.sha256 != row.sha256 or (before and _same(status, before)):
+            status = await link.get(f"/api/peer/reports/{session_id}", ReportStatus)
+        except PeerRefused as refusal:
+            if refusal.status != 404:
+                raise
+            return  # it has lost the report, which is sent again
+        if status.sha256 != row.sha256 or (before and not _supersedes(status, before)):
             return
         try:
-            if status.state != "received" and not await _log_review(self.app, row, status):
+            if status.state != "received" and not await _log_review(link, row, status):
                 return
-        except AppUnavailable:  # which has an alarm of its own
-            return
-        await self.services.database.write(_store_and_notify, self.services, row, status, before)
+        except AppUnavailable:
+            raise RetryLater(say("outbox.error.app_away")) from None
+        await services.database.write(_store_and_notify, services, row, status)
 
 
-def _agrees(listed: ReviewListed | None, known: ReportStatus | None) -> bool:
-    if listed is None or known is None or listed.state != known.state:
-        return False
-    return (listed.reviewed_at and to_millisecond(listed.reviewed_at)) == known.reviewed_at
+async def _return_decision(link: Link, session_id: str, _item: str) -> None:
+    """The committee keeps a later or final decision of its own."""
+    for row in await link.services.database.read(_newest_reports, link.peer.id, [session_id]):
+        try:
+            await return_signed_statements(link, row)
+        except PeerRefused as refusal:
+            if refusal.status != 404:  # with 404, a correction has replaced that report
+                raise
 
 
-def _known_review(row: ReportUnderReview) -> ReportStatus | None:
+def _all_reports(conn: Connection, peer_id: str) -> list[SentReport]:
+    return _newest_reports(conn, peer_id, subjects.reported_sessions(conn, peer_id))
+
+
+async def _list_open_at_older(link: Link) -> Inventory:
+    """A committee before 0.3.0 has no list, so each open report counts as changed."""
+    rows = await link.services.database.read(_all_reports, link.peer.id)
+    hashes = {
+        row.session_id: row.sha256
+        for row in rows
+        if (review := _known_review(row)) is None or review.state != "accepted"
+    }
+    listed, sessions = {session_id: ["unknown"] for session_id in hashes}, list(hashes)
+    with suppress(PeerRefused):
+        for first in range(0, len(sessions), MAX_SESSIONS):
+            asked = ReviewsAsked(sessions=sessions[first : first + MAX_SESSIONS])
+            for report in (await link.post(LIST, asked, ReviewsListed)).reports:
+                if sha256 := hashes.get(report.session_id):
+                    listed[report.session_id] = [_item(sha256, report.state, report.reviewed_at)]
+    return listed
+
+
+async def _list_lost_at_older(link: Link) -> Inventory:
+    rows = await link.services.database.read(_all_reports, link.peer.id)
+    states = (await link.get(HOLDINGS_PATH, Holdings)).reports
+    return {
+        row.session_id: []
+        for row in rows
+        if (review := _known_review(row))
+        and states.get(row.sha256) not in (None, review.state, "accepted")
+    }
+
+
+def _known_review(row: SentReport) -> ReportStatus | None:
     return ReportStatus.model_validate_json(row.body) if row.body else None
 
 
-def _same(status: ReportStatus, before: ReportStatus) -> bool:
-    """Whether the officer decided nothing since; the answer is signed afresh each time."""
-    unsigned = {"key_id": "", "signature": ""}
-    return status.model_copy(update=unsigned) == before.model_copy(update=unsigned)
+def _supersedes(status: ReportStatus, before: ReportStatus) -> bool:
+    """An acceptance is final, and a restored committee may answer with an earlier state."""
+    if before.state == "accepted" or status.reviewed_at is None:
+        return False
+    later = before.reviewed_at is None or status.reviewed_at > before.reviewed_at
+    return later or status.state == "accepted"
 
 
-async def _log_review(app: AppClient, row: ReportUnderReview, status: ReportStatus) -> bool:
+async def _log_review(link: Link, row: SentReport, status: ReportStatus) -> bool:
     """Puts the review into the log; False when it is not the committee's. Raises AppUnavailable."""
     assert status.state != "received"
     key = PublicKey.from_text(row.spki)
@@ -131,21 +158,22 @@ async def _log_review(app: AppClient, row: ReportUnderReview, status: ReportStat
     event = ReportReviewed(
         status.sha256, status.state, status.note, to_text(at), key.key_id, status.signature
     )
-    await app.append_event(row.session_id, event)
+    await link.append_event(row.session_id, event)
     return True
 
 
 def _store_and_notify(
     conn: Connection,
     services: CoreServices,
-    row: ReportUnderReview,
+    row: SentReport,
     status: ReportStatus,
-    before: ReportStatus | None,
 ) -> None:
     """Stores the answer; a return is shown to secretary and deputy on their next screen."""
     report_store.put_review(conn, row.id, status.model_dump_json())
-    if status.state != "returned" or (before and before.reviewed_at == status.reviewed_at):
+    if status.state != "returned":
         return
+    session = session_by_id(conn, row.session_id)
+    assert session is not None
     accounts.notify(
         conn,
         [
@@ -154,12 +182,28 @@ def _store_and_notify(
                 "account_id": account_id,
                 "code": "report_returned",
                 "params": {
-                    "session": row.title,
+                    "session": session.title,
                     "note": status.note,
                     "link": f"/phien/{row.session_id}/sau-hop",
                 },
                 "created_at": services.clock(),
             }
-            for account_id in accounts.leaders_of(conn, row.cell_id)
+            for account_id in accounts.leaders_of(conn, session.cell_id)
         ],
     )
+
+
+REVIEWS = Replica(
+    "review",
+    _known,
+    _given,
+    fetch=_fetch,
+    older=OlderPeers(_list_open_at_older, OLDER_POLL_INTERVAL),
+)
+LOST_REVIEWS = Replica(
+    "lost_review",
+    _known_decisions,
+    _given,
+    send=_return_decision,
+    older=OlderPeers(_list_lost_at_older),
+)

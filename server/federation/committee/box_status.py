@@ -28,10 +28,12 @@ SHORTEST_MONTH = timedelta(days=28)
 
 
 async def show_status(call: Call) -> m.TrusteeStatus:
-    return await call.services.database.read(_status, call.principal.peer_id or "", call.now)
+    """`?ballots=0` leaves out the count of every session's ballots."""
+    peer_id, counts = call.principal.peer_id or "", call.request.query_params.get("ballots") != "0"
+    return await call.services.database.read(_status, peer_id, call.now, counts)
 
 
-def _status(conn: Connection, peer_id: str, now: datetime) -> m.TrusteeStatus:
+def _status(conn: Connection, peer_id: str, now: datetime, counts: bool) -> m.TrusteeStatus:
     book, today = RuleBook(conn), now.astimezone(VIETNAM).date()
     periods = cell_periods(conn, peer_id).items()
     placed = {cell[1]: at.body_id for cell, each in periods if (at := period_on(each, today))}
@@ -46,7 +48,7 @@ def _status(conn: Connection, peer_id: str, now: datetime) -> m.TrusteeStatus:
             for cell_id, one in placed.items()
             if allowed[one] != allowed[paired]
         },
-        ballots=store.ballots_by_report(conn, peer_id),
+        ballots=store.ballots_by_report(conn, peer_id) if counts else {},
         wanted_since=now - months * SHORTEST_MONTH,
     )
 

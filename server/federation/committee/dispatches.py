@@ -4,11 +4,14 @@ import hashlib
 from contextlib import suppress
 from dataclasses import replace
 
+from pydantic import ValidationError
 from starlette.responses import Response
 
 from server.accounts.access import audit_log
 from server.base.errors import BadInput, NotFound, Unavailable
 from server.base.model import Done
+from server.base.times import vietnam_day
+from server.federation.committee.chunks import read_upload
 from server.federation.peers.dispatch_digest import dispatch_digest
 from server.federation.peers.formats import has_announced
 from server.federation.protocol.formats import MEMBER_NOTICES, REVOCATION
@@ -16,6 +19,7 @@ from server.federation.protocol.replies import require_reply_quota
 from server.http.call import Call
 from server.http.files import file_response
 from server.store.blobs import BlobMissing
+from server.store.bodies.tree import body_of_cell, tree_on
 from server.store.database import Connection
 from server.store.federation import dispatch_envelopes, peer_keys, peers
 from server.store.federation import dispatches as store
@@ -37,14 +41,17 @@ LATER_KINDS = {
 
 
 async def compare_dispatches(call: Call[DispatchesHere]) -> DispatchesThere:
-    """List the dispatches and replies we hold for the caller, if its digest differs.
+    """Stores the names of the caller's cells.
 
-    There is no queue cursor, so a cell restored from a backup gets everything again.
+    Unless `?list=0`, also lists all its dispatches and replies if its digest differs, which
+    installations up to release 0.3.0 need.
     """
     database, peer_id = call.services.database, call.principal.peer_id or ""
     cells = call.body.cells if call.principal.peer_kind == "cell" else {}
     if await database.read(store.reported_cells, peer_id) != cells:
         await database.write(store.put_cells, peer_id, cells)
+    if call.request.query_params.get("list") == "0":
+        return DispatchesThere(same=True)
     unknown = await database.read(_unknown_kinds, peer_id)
     if await dispatch_digest(call.services, peer_id, unknown) == call.body.digest:
         return DispatchesThere(same=True)
@@ -108,6 +115,33 @@ async def receive_reply(call: Call[Envelope]) -> Done:
             verdicts.mark_undecided_stale(conn, peer_id=peer_id, cell_id=one.cell_id)
 
     await call.services.database.write(write)
+    return Done()
+
+
+async def restore_dispatch(call: Call) -> Done:
+    """Takes back a dispatch that we signed: one line with its envelope, then any enclosure."""
+    services, peer_id = call.services, call.principal.peer_id or ""
+    line, _, enclosure = (await read_upload(call)).partition(b"\n")
+    try:
+        envelope = Envelope.model_validate_json(line)
+        dispatch = dispatch_envelopes.verify_own(envelope, services.keys, peer_id)
+    except (ValidationError, dispatch_envelopes.InvalidDispatch):
+        raise BadInput("not_our_words") from None
+    if dispatch.file:
+        if hashlib.sha256(enclosure).hexdigest() != dispatch.file:
+            raise BadInput("not_our_words")
+        await services.blobs.put(dispatch_envelopes.enclosure_blob(dispatch.file), enclosure)
+
+    def write(conn: Connection) -> None:
+        cell, day = (peer_id, dispatch.cell_id), vietnam_day(dispatch.at)
+        tree, own = tree_on(conn, day), body_of_cell(conn, cell, day)
+        # The dispatch names the body that issued it, but does not have its id.
+        bodies = {tree.bodies[body_id].name: body_id for body_id in tree.chain(own)}
+        issuer = ({services.config.name: tree.root} | bodies).get(dispatch.issuer, own)
+        store.put_sent(conn, {cell: (issuer, envelope)}, dispatch.at)
+        verdicts.mark_undecided_stale(conn, peer_id=peer_id, cell_id=dispatch.cell_id)
+
+    await services.database.write(write)
     return Done()
 
 

@@ -18,10 +18,11 @@ from server.federation.protocol.recovery_models import (
     SignedRestore,
 )
 from server.http.call import Call
+from server.store.archive import disposals
 from server.store.blobs import BlobMissing
 from server.store.database import Connection
 from server.store.documents import issuing
-from server.store.federation import peer_keys, peers
+from server.store.federation import attachments, peer_keys, peers
 from server.store.federation import restores as store
 from server.store.federation.restores import Restore
 from server.store.federation.rows import InboxRow
@@ -93,7 +94,7 @@ def _held_session(conn: Connection, row: InboxRow) -> HeldSession:
 
 
 async def return_file(call: Call) -> Response:
-    """A sealed report or a signed document, as the caller sent it, once it declared a restore."""
+    """A report, document or attachment, as the caller sent it, once it declared a restore."""
     of, sha256 = (call.principal.peer_id or "", call.path["session_id"]), call.path["sha256"]
     services, read = call.services, call.services.database.read
     newest = await read(peers.inbox_row, *of)
@@ -101,6 +102,8 @@ async def return_file(call: Call) -> Response:
         raise NotFound
     blobs = {one.sha256: one.blob for one in await read(peers.returned_reports, *of)}
     blobs[newest.sha256] = newest.blob
+    if not await read(disposals.destroyed, of[1], "papers"):
+        blobs |= await read(attachments.received, *of)
     documents = {one.sha256: one.sealed for one in await read(issuing.versions, *of)}
     if sha256 not in blobs and sha256 not in documents:
         raise NotFound

@@ -1,5 +1,8 @@
 """What a cell reports to its committee about a notice to members."""
 
+from collections import Counter
+from collections.abc import Sequence
+
 from pydantic import AwareDatetime, Field
 
 from server.base.model import Model
@@ -17,3 +20,18 @@ class NoticeReader(Model):
 class NoticeReport(Model):
     dispatch_id: DispatchId
     recipients: list[NoticeReader] = Field(max_length=5000)
+
+
+def keep_readings(
+    before: Sequence[NoticeReader], now: Sequence[NoticeReader]
+) -> list[NoticeReader]:
+    """`now`, with the readings that a restored cell has forgotten. Members may share a name."""
+    forgotten = Counter(reader.name for reader in before if reader.read_at)
+    forgotten.subtract(reader.name for reader in now if reader.read_at)
+    earlier = {reader.name: reader for reader in before if reader.read_at}
+    merged = list(now)
+    for index, reader in enumerate(now):
+        if reader.read_at is None and forgotten[reader.name] > 0:
+            forgotten[reader.name] -= 1
+            merged[index] = earlier[reader.name]
+    return merged

@@ -41,6 +41,11 @@ class HeldSinceBackup(Model):
     unreported: list[str]  # titles of sessions that ran, but have no report
 
 
+class DestructionRecord(Model):
+    sealed: str = Field(pattern=r"^[A-Za-z0-9_-]+$")  # only the side that destroyed can decrypt it
+    certificate: dict[str, Any] | None = None  # of a cell's recording, as the committee signed it
+
+
 class AccessHead(Model):
     seq: int = Field(ge=1, lt=2**31)
     head: Digest

@@ -43,6 +43,7 @@ from server.store.accounts.rulings import rules_of_cell
 from server.store.archive import disposals
 from server.store.attachment_blobs import attachment_folder, file_blob, page_blob
 from server.store.blobs import BlobMissing, translate_os_errors
+from server.store.core import CoreServices
 from server.store.database import Connection
 from server.store.meeting import convening as store
 from server.store.meeting.rows import CellSession, DocumentRow
@@ -159,7 +160,7 @@ async def store_attachment(call: Call, upload: Upload) -> str:
     async with _one_at_a_time:
         paper = await read_paper(call, upload)
         upload = replace(upload, name=paper.name)
-        stored = await _store(services, document_id, paper)
+        stored = await store_files(services, document_id, paper)
     row = DocumentRow(
         id=document_id,
         session_id=session_id,
@@ -202,7 +203,9 @@ async def store_attachment(call: Call, upload: Upload) -> str:
     return document_id
 
 
-async def _store(services: Services, document_id: str, paper: previews.Paper) -> dict[str, Any]:
+async def store_files(
+    services: CoreServices, document_id: str, paper: previews.Paper
+) -> dict[str, Any]:
     """The file, its pages and its text; what is listed of them."""
     for number, picture in enumerate(paper.pages, 1):
         await services.blobs.put(page_blob(document_id, number), picture)

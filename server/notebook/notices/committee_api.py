@@ -12,7 +12,7 @@ from server.base.model import Done
 from server.base.names import name_order, title_order
 from server.federation.peers.formats import has_announced
 from server.federation.protocol.formats import MEMBER_NOTICES
-from server.federation.protocol.notices import NoticeReader, NoticeReport
+from server.federation.protocol.notices import NoticeReader, NoticeReport, keep_readings
 from server.http.call import Call
 from server.notebook.notices import models as m
 from server.oversight.dispatches.sender import Sender
@@ -173,7 +173,9 @@ async def receive_report(call: Call[NoticeReport]) -> Done:
 
     def write(conn: Connection) -> None:
         if store.dispatched(conn, id=body.dispatch_id, peer_id=peer_id):
-            readers = [one.model_dump(mode="json") for one in body.recipients]
+            stored = store.reports_on(conn, [body.dispatch_id])
+            before = [NoticeReader(**reader) for row in stored for reader in row.recipients]
+            readers = [r.model_dump(mode="json") for r in keep_readings(before, body.recipients)]
             store.put_report(conn, store.NoticeReportRow(body.dispatch_id, readers, call.now))
 
     await call.services.database.write(write)

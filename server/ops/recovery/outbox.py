@@ -3,17 +3,17 @@
 Until its committee has answered, a cell takes no document number.
 """
 
-import json
 from collections.abc import Sequence
 from datetime import datetime
 from typing import Any
 
 import structlog
 
+from server.base.keys import Keyring
 from server.base.shortening import shorten
 from server.base.texts import say
 from server.base.times import to_text, vietnam_day
-from server.federation.cell.resync import PATH as HOLDINGS
+from server.federation.cell.lost_reports import HOLDINGS_PATH
 from server.federation.outbox import Kind, Message, Peer, PeerError, RetryLater, address
 from server.federation.outbox import explain_error as explain_peer_error
 from server.federation.protocol.client import PeerClient, PeerRefused
@@ -25,14 +25,16 @@ from server.federation.protocol.recovery_models import (
     Restores,
     SignedRestore,
 )
+from server.federation.replication import Link, Replica, Scope
 from server.ops.recovery import notices
 from server.ops.recovery.sessions import NotOurs, recover_documents, recover_report
-from server.recordings.storage import derived
+from server.recordings.retention.destruction import mark_destroyed
 from server.store.core import CoreServices
 from server.store.database import Connection
 from server.store.documents import issuing
-from server.store.federation import holdings, peers, routing
+from server.store.federation import holdings, peers, routing, subjects
 from server.store.federation import restores as store
+from server.store.federation.holdings import Held
 from server.store.federation.restores import Restore, RestoreAnswer
 from server.store.recordings import retention
 from server.verify.destruction import certificate_fault
@@ -54,7 +56,7 @@ class Recovery:
         services = self.services
         # The oldest says how far back to list; of very many, those in the middle are left out.
         told = [restores[0], *restores[1:][1 - MAX_RESTORES :]]
-        body = Restores(restores=[self._sign(one) for one in told])
+        body = Restores(restores=[_sign(services.keys, one) for one in told])
         try:
             held = await self.client.post_model(address(to), PATH, body, HeldSinceBackup)
         except PeerRefused as refusal:
@@ -75,12 +77,6 @@ class Recovery:
             notices.tell_administrators(conn, now, _outcome_of_all(conn))
 
         await services.database.write(settle)
-
-    def _sign(self, restore: Restore) -> SignedRestore:
-        keys, times = self.services.keys, (to_text(restore.backup_at), to_text(restore.restored_at))
-        said = SignedRestore(backup=times[0], restored=times[1], signature="")
-        signature = keys.seal.sign(said.statement(keys.installation_id))
-        return said.model_copy(update={"signature": signature})
 
     async def _fetch(self, to: Peer, held: HeldSession) -> bool:
         """False if the committee's copy is unusable, which asking again would not change."""
@@ -104,7 +100,7 @@ class Recovery:
         if to.id in self._told_older or not await database.read(store.numbers_wait):
             return
         try:
-            theirs = await self.client.get(address(to), HOLDINGS, Holdings)
+            theirs = await self.client.get(address(to), HOLDINGS_PATH, Holdings)
         except PeerRefused as refusal:
             if not refusal.is_unknown_route:
                 raise
@@ -113,8 +109,15 @@ class Recovery:
         self._told_older.add(to.id)
 
 
+def _sign(keys: Keyring, restore: Restore) -> SignedRestore:
+    times = {"backup": to_text(restore.backup_at), "restored": to_text(restore.restored_at)}
+    statement = SignedRestore(**times, signature="").statement(keys.installation_id)
+    return SignedRestore(**times, signature=keys.seal.sign(statement))
+
+
 def _after_comparing(conn: Connection, now: datetime, to: Peer, theirs: Holdings | None) -> None:
-    ours = {row.sha256 for row in holdings.acknowledged(conn, to.id)}
+    sessions = subjects.reported_sessions(conn, to.id)
+    ours = {row.sha256 for row in holdings.acknowledged(conn, to.id, sessions)}
     ours |= {row.sha256 for row in issuing.delivered(conn, issuing.OURS, to.id)}
     cells = routing.cells_of_committee(conn, to.id, vietnam_day(now))
     if theirs is not None and {*theirs.reports, *theirs.documents} <= ours:
@@ -138,12 +141,8 @@ def _destroy_again(conn: Connection, services: CoreServices, certificate: dict[s
     ours = {to_base64url(key.spki) for key in services.keys.public_keys}
     if certificate_fault(certificate) or certificate["seal"]["spki"] not in ours:
         return
-    said = certificate["statement"]
-    if not retention.destroyed(conn, said["session"]):
-        decided = {"asked": said["asked"], "approved": said["approved"], "hold": None}
-        retention.change(conn, said["session"], decided | {"certificate": json.dumps(certificate)})
-        for delete_rows in derived.ROW_DELETERS:
-            delete_rows(conn, said["session"])
+    if not retention.destroyed(conn, certificate["statement"]["session"]):
+        mark_destroyed(conn, certificate)
 
 
 def _outcome_of_all(conn: Connection) -> list[str]:
@@ -163,3 +162,30 @@ def _outcome(answers: Sequence[RestoreAnswer]) -> list[str]:
     if unreported:
         found.append(say("recovery.unreported", titles="; ".join(unreported)))
     return found
+
+
+def _settled_restores(conn: Connection, scope: Scope) -> Held:
+    unsettled = store.unsettled_with(conn, scope.peer_id)
+    times = (restore.restored_at for restore in store.own(conn) if restore not in unsettled)
+    return [(subjects.INSTALLATION_ID, to_text(time)) for time in times]
+
+
+def _declared_restores(conn: Connection, scope: Scope) -> Held:
+    return [(subjects.INSTALLATION_ID, row.restored) for row in store.declared(conn, scope.peer_id)]
+
+
+async def _declare_again(link: Link, _subject: str, restored_at: str) -> None:
+    """Without the statement, a restored committee would blame us for what our restore lost."""
+    for restore in await link.services.database.read(store.own):
+        if to_text(restore.restored_at) == restored_at:
+            body = Restores(restores=[_sign(link.services.keys, restore)])
+            await link.post(PATH, body, HeldSinceBackup)
+
+
+RESTORE_STATEMENTS = Replica(
+    "restore_statement",
+    _settled_restores,
+    _declared_restores,
+    send=_declare_again,
+    subjects=subjects.INSTALLATION,
+)

@@ -1,24 +1,15 @@
-"""The outbox kinds that bring a committee's signed summaries to the committee above."""
-
-from collections.abc import Sequence
-from datetime import timedelta
-from typing import Any
+"""The replica that brings a committee's signed summaries to the committee above."""
 
 from server.base.texts import say
 from server.federation.cell.formats import exchange_formats
 from server.federation.outbox import (
-    Kind,
-    Message,
-    Peer,
     PeerError,
     RetryLater,
-    address,
     explain_error,
-    has_failed,
 )
-from server.federation.protocol.chunked_upload import upload_resumable
-from server.federation.protocol.client import PeerClient, PeerRefused
+from server.federation.protocol.client import PeerRefused
 from server.federation.protocol.formats import MONTHLY_SUMMARY
+from server.federation.replication import Inventory, Link, OlderPeers, Replica, Scope, inventory
 from server.oversight.monthly.record import (
     SummariesHeld,
     SummaryReceipt,
@@ -27,42 +18,26 @@ from server.oversight.monthly.record import (
     receipt_statement,
 )
 from server.store.bodies.tree import own_body
-from server.store.core import CoreServices
 from server.store.database import Connection
 from server.store.federation import peer_keys, peers
+from server.store.federation.holdings import Held
 from server.store.oversight import monthly_summaries as store
 from server.store.oversight.monthly_summaries import StoredSummary
 
 PATH, OUTBOX_KIND = "/api/peer/summaries", "summary"
-COMPARE_INTERVAL = timedelta(minutes=15)
 
 
-def summary_kinds(services: CoreServices, client: PeerClient) -> list[Kind[Any]]:
-    database = services.database
-
-    async def compare(to: Peer, sent: Sequence[str]) -> None:
-        held = await client.get(address(to), PATH, SummariesHeld)
-        if lost := set(sent) - set(held.ids):
-            await database.write(store.mark_lost, lost)
-
-    async def send(to: Peer, summary_id: str) -> None:
-        if (await exchange_formats(services, client, to)).lacks(MONTHLY_SUMMARY):
-            raise RetryLater(say("outbox.error.old"))
-        files = [await services.blobs.get(blob_name(summary_id, form)) for form in ("json", "pdf")]
-        again = await database.read(has_failed, to, OUTBOX_KIND, summary_id)
-        receipt = await upload_resumable(
-            client, address(to), PATH, b"\n".join(files), SummaryReceipt, again
-        )
-        keys, at = await database.read(peer_keys.keys_of, to.id), receipt.received_at
-        if not is_signed_by(keys, receipt_statement(summary_id, at), receipt.signature):
-            raise RetryLater(say("monthly.receipt_invalid"))
-        await database.write(store.put_receipt, summary_id, to.id, at, receipt.model_dump_json())
-
-    above = peers.higher_committees
-    return [
-        Kind("summary_list", _sent, compare, receivers=above, every=COMPARE_INTERVAL),
-        Kind(OUTBOX_KIND, _unsent, send, _explain, receivers=above),
-    ]
+async def _send(link: Link, summary_id: str, _item: str) -> None:
+    services, peer = link.services, link.peer
+    if (await exchange_formats(services, link.client, peer)).lacks(MONTHLY_SUMMARY):
+        raise RetryLater(say("outbox.error.old"))
+    files = [await services.blobs.get(blob_name(summary_id, form)) for form in ("json", "pdf")]
+    receipt = await link.upload(PATH, b"\n".join(files), SummaryReceipt)
+    keys, at = await services.database.read(peer_keys.keys_of, peer.id), receipt.received_at
+    if not is_signed_by(keys, receipt_statement(summary_id, at), receipt.signature):
+        raise RetryLater(say("monthly.receipt_invalid"))
+    signed = receipt.model_dump_json()
+    await services.database.write(store.put_receipt, summary_id, peer.id, at, signed)
 
 
 def _ours(conn: Connection) -> list[StoredSummary]:
@@ -70,16 +45,35 @@ def _ours(conn: Connection) -> list[StoredSummary]:
     return store.find(conn, body_id=own_body(conn), peer_id="")
 
 
-def _sent(conn: Connection, to: Peer) -> Sequence[Message[list[str]]]:
-    sent = [one.id for one in _ours(conn) if one.received_by == to.id]
-    return [Message("", sent)] if sent else []
+def _held(_conn: Connection, scope: Scope) -> Held:
+    """A summary is a subject of its own, and its id is its hash."""
+    return [(summary_id, summary_id) for summary_id in scope.subjects]
 
 
-def _unsent(conn: Connection, to: Peer) -> Sequence[Message[str]]:
-    return [Message(one.id, one.id) for one in _ours(conn) if one.received_by != to.id]
+def _without_receipt(conn: Connection, peer_id: str) -> Held:
+    return [(row.id, row.id) for row in _ours(conn) if row.received_by != peer_id]
+
+
+async def _list_older(link: Link) -> Inventory:
+    ours = [row.id for row in await link.services.database.read(_ours)]
+    theirs = (await link.get(PATH, SummariesHeld)).ids if ours else []
+    return inventory(zip(theirs, theirs, strict=True), ours)
 
 
 def _explain(error: PeerError) -> str:
     if isinstance(error, PeerRefused) and error.code == "summary_unusable":
         return say("refused.summary_unusable")
     return explain_error(error)
+
+
+SUMMARIES = Replica(
+    OUTBOX_KIND,
+    _held,
+    _held,
+    send=_send,
+    subjects=store.SUBJECTS,
+    without_receipt=_without_receipt,
+    older=OlderPeers(_list_older),
+    explain=_explain,
+    receivers=peers.higher_committees,
+)

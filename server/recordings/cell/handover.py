@@ -31,10 +31,17 @@ from server.federation.outbox import (
 )
 from server.federation.protocol.client import PeerClient, PeerRefused, PeerUnavailable
 from server.federation.protocol.models import RecordingsWanted, WantedFiles
+from server.federation.replication import (
+    LONGEST_RETRY_DELAY,
+    SENT_AFTER_EACH_CHANGE,
+    Link,
+    Replica,
+    query,
+)
 from server.recordings.storage.segments import read_raw, read_supplement_list
 from server.store.core import CoreServices
 from server.store.database import Connection
-from server.store.federation import outbox
+from server.store.federation import holdings, outbox
 from server.store.meeting import sessions
 from server.store.recordings import handovers as store
 
@@ -42,7 +49,6 @@ PATH = "/api/peer/recordings"
 SUPPLEMENT_PATH = "/api/peer/supplements"
 KIND = "recording"
 POLL_INTERVAL = timedelta(minutes=1)  # between two requests for what officers have asked for
-UNSUPPORTED_RETRY_DELAY = timedelta(days=1)  # for a committee of release 0.1.0
 SUPPLEMENT_RETRY_DELAY = timedelta(hours=1)
 log = structlog.get_logger()
 
@@ -58,7 +64,7 @@ class RecordingSender:
             poll("recording_requests", self._poll_requests, POLL_INTERVAL, bulk=True),
             Kind(KIND, _pending, self._send_batch, _explain, bulk=True),
         ]
-        return [replace(kind, longest_delay=UNSUPPORTED_RETRY_DELAY) for kind in kinds]
+        return [replace(kind, longest_delay=LONGEST_RETRY_DELAY) for kind in kinds]
 
     async def _poll_requests(self, to: Peer) -> None:
         """Ask whether the committee wants more of a recording, or an older one."""
@@ -118,7 +124,7 @@ def _unless_unsupported() -> Iterator[None]:
         yield
     except PeerRefused as refusal:
         if refusal.status in (404, 405):
-            raise RetryLater(say("submission.handover.old"), UNSUPPORTED_RETRY_DELAY) from refusal
+            raise RetryLater(say("submission.handover.old"), LONGEST_RETRY_DELAY) from refusal
         raise
 
 
@@ -140,3 +146,16 @@ def _explain(error: PeerError) -> str:
             return say("submission.handover.away")
         case _:
             return say("submission.handover.refused")
+
+
+async def _offer(link: Link, session_id: str, _item: str) -> None:
+    await link.services.database.write(store.begin, session_id, link.services.clock())
+
+
+RECORDING_OFFERS = Replica(
+    "recording_offer",
+    query(holdings.finished_recordings),
+    query(holdings.received_recordings),
+    send=_offer,
+    older=SENT_AFTER_EACH_CHANGE,
+)

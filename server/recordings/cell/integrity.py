@@ -21,7 +21,7 @@ from server.recordings.storage.disk import load_manifest_index, recording_direct
 from server.session.law.replay import replay_findings
 from server.session.log.chain import Entry
 from server.store.boxes import ballots
-from server.store.federation import peer_keys
+from server.store.federation import peer_keys, restores
 from server.store.meeting import events, sessions
 from server.store.meeting.rows import CheckpointRow
 from server.store.recordings import retention
@@ -63,6 +63,8 @@ async def verify_stored_session(services: Services, session_id: str, now: dateti
         evidence.add(DESTRUCTION, canonical_bytes(certificates))
     elif services.config.recording_url:
         await _hash_stored_files(services, session_id, evidence)
+    if not certificates:
+        evidence.lost = await database.read(restores.missing_files, session_id)
     witnesses = [PublicKey.from_text(row.spki) for row in committees]
     texts = await database.read(ballots.of_session, session_id)
     boxes = BoxEvidence(texts, services.keys.public_keys, witnesses, now, proved_on_arrival=True)
@@ -114,6 +116,7 @@ class StoredEvidence:
         self._folder = FolderSource(folder)
         self.digests: Mapping[str, str] = {}  # of segments that were read already
         self.unasked: set[str] = set()
+        self.lost: set[str] = set()  # by a restore
         self._lines = {
             LOG: json_lines(
                 {**e.header(), "hash": e.hash, "salt": e.salt, "body": e.body} for e in entries
@@ -166,7 +169,9 @@ def verify_evidence(
         if MANIFEST not in kept.names():
             findings.broken(say("verdict.recording_missing"))
             return findings
-        _verify_recording(kept, log, recorder, LocalKnowledge(witnesses, kept.unasked), findings)
+        _verify_recording(
+            kept, log, recorder, LocalKnowledge(witnesses, kept.unasked | kept.lost), findings
+        )
     return findings
 
 
@@ -178,8 +183,10 @@ def _verify_recording(
     findings: Findings,
 ) -> None:
     check_recording(kept, log, recorder, findings, home=home)
-    if home.unasked:
-        findings.unchecked(say("vault.store_away", count=len(home.unasked)))
+    if away := kept.unasked - kept.lost:
+        findings.unchecked(say("vault.store_away", count=len(away)))
+    if kept.lost:
+        findings.unchecked(say("vault.lost_in_restore", count=len(kept.lost)))
     if all(entry.type != "recording-finished" for entry in log):
         findings.note(say("verdict.recording_running"))
     try:

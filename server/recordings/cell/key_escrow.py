@@ -9,13 +9,14 @@ import asyncio
 import hashlib
 import json
 import secrets
-from collections.abc import Mapping, Sequence
-from datetime import timedelta
-from typing import Any
+from collections.abc import Mapping
+from datetime import datetime, timedelta
+from functools import partial
 
 from recording.encryption import encryptor
-from server.federation.outbox import Kind, Message, Peer, address, poll
+from server.federation.outbox import Kind, Peer, address, poll
 from server.federation.protocol.client import PeerClient, PeerUnavailable
+from server.federation.replication import SENT_AFTER_EACH_CHANGE, Link, Replica, Scope
 from server.recordings.committee.key_escrow import (
     audit_statement,
     deposit_statement,
@@ -27,6 +28,8 @@ from server.recordings.statements import enrolled_key
 from server.store import key_values
 from server.store.core import CoreServices
 from server.store.database import Connection
+from server.store.federation import comparisons, holdings, subjects
+from server.store.federation.holdings import Held
 from server.store.meeting import sessions
 from server.store.recordings import retention
 from voting.signing import PublicKey, from_base64url, to_base64url
@@ -35,77 +38,76 @@ PATH = "/api/peer/vault"
 AUDIT_KEY_REFRESH = timedelta(minutes=10)
 
 
-class KeyEscrowSender:
-    """Deposits session keys with the upper committee."""
+def audit_key_kind(services: CoreServices, client: PeerClient) -> Kind[None]:
+    return poll("audit_key", partial(fetch_audit_key, services, client), AUDIT_KEY_REFRESH)
 
-    def __init__(self, services: CoreServices, client: PeerClient) -> None:
-        self.services, self.client = services, client
-        self._audit: dict[str, str] = {}  # by committee: its key, once this worker has fetched it
 
-    def kinds(self) -> list[Kind[Any]]:
-        return [
-            poll("audit_key", self._refresh_audit_key, AUDIT_KEY_REFRESH),
-            Kind("session_key", self._pending, self._send, bulk=True),
-        ]
+async def fetch_audit_key(services: CoreServices, client: PeerClient, committee: Peer) -> str:
+    """Fetch, verify and store the committee's audit key, to which keys are then wrapped.
 
-    async def _refresh_audit_key(self, committee: Peer) -> None:
-        self._audit.pop(committee.id, None)
-        self._audit[committee.id] = await self.fetch_audit_key(committee)
+    Raises PeerUnavailable or PeerRefused.
+    """
+    nonce, to = secrets.token_hex(16), address(committee)
+    audit_key = await client.get(to, f"{PATH}?nonce={nonce}", AuditKey)
+    _require_signed(committee, audit_statement(audit_key.recipient, nonce), audit_key.signature)
+    encryptor(audit_key.recipient)  # an invalid key must not block the creation of session keys
+    keys = {"recipient": audit_key.recipient, "ours": age_key.recipient(services)}
+    await services.database.write(_remember_keys, committee.id, keys, services.clock())
+    return audit_key.recipient
 
-    def _pending(self, conn: Connection, committee: Peer) -> Sequence[Message[str]]:
-        if committee.id not in self._audit:
-            return []
-        between = self._recipient_pair(self._audit[committee.id])
-        found = retention.without_escrowed_key(conn, committee.id, between)
-        return [Message(one, one, one) for one in found]
 
-    async def _send(self, committee: Peer, session_id: str) -> None:
-        await self.deposit(committee, self._audit[committee.id], session_id)
+async def deposit(
+    services: CoreServices, client: PeerClient, committee: Peer, session_id: str
+) -> None:
+    """Deposit one session's key and statements, and merge in the key that comes back.
 
-    async def fetch_audit_key(self, committee: Peer) -> str:
-        """Fetch, verify and store the committee's audit key, to which keys are then wrapped.
+    Raises PeerUnavailable, PeerRefused or Unavailable.
+    """
+    audit = await fetch_audit_key(services, client, committee)
+    ours = await session_keys.segment_key(services, session_id)
+    # A key file that we can no longer decrypt may still be encrypted to the committee.
+    file = ours.wrap_for(audit) if ours else await session_keys.read_key_file(services, session_id)
+    recorder = await asyncio.to_thread(enrolled_key, services.config.recorder_spki_file)
+    deposit_body = Deposit(
+        key=to_base64url(file),
+        recipient=age_key.recipient(services),
+        recorder=to_base64url(recorder.spki) if recorder else "",
+        statements=await services.database.read(_statements, session_id),
+    )
+    to = address(committee)
+    back = await client.post_model(to, f"{PATH}/{session_id}", deposit_body, Deposited)
+    _require_signed(committee, deposit_statement(session_id, back.key), back.signature)
+    theirs = session_keys.unwrap_key(
+        services, session_id, from_base64url(back.key) if back.key else b""
+    )
+    if key := merge_session_keys(ours, theirs):
+        await session_keys.store_key(services, key)
 
-        Raises PeerUnavailable or PeerRefused.
-        """
-        nonce, to = secrets.token_hex(16), address(committee)
-        audit_key = await self.client.get(to, f"{PATH}?nonce={nonce}", AuditKey)
-        _require_signed(committee, audit_statement(audit_key.recipient, nonce), audit_key.signature)
-        encryptor(audit_key.recipient)  # an invalid key must not block the creation of session keys
-        known, now = {"recipient": audit_key.recipient}, self.services.clock()
-        name = session_keys.AUDIT + committee.id
-        await self.services.database.write(key_values.put, name, known, now)
-        return audit_key.recipient
 
-    async def deposit(self, committee: Peer, audit: str, session_id: str) -> None:
-        """Deposit one session's key and statements, and merge in the key that comes back.
+def _remember_keys(conn: Connection, peer_id: str, keys: dict[str, str], now: datetime) -> None:
+    """A new key on either side makes every deposit out of date."""
+    before = key_values.get(conn, session_keys.AUDIT + peer_id)
+    if before is None or before[0] != keys:
+        key_values.put(conn, session_keys.AUDIT + peer_id, keys, now)
+        comparisons.mark_all(conn, peer_id, subjects.REPORTED_SESSIONS.below(peer_id))
 
-        Raises PeerUnavailable, PeerRefused or Unavailable.
-        """
-        services, between = self.services, self._recipient_pair(audit)
-        ours = await session_keys.segment_key(services, session_id)
-        # A key file that we can no longer decrypt may still be encrypted to the committee.
-        file = (
-            ours.wrap_for(audit) if ours else await session_keys.read_key_file(services, session_id)
-        )
-        recorder = await asyncio.to_thread(enrolled_key, services.config.recorder_spki_file)
-        deposit_body = Deposit(
-            key=to_base64url(file),
-            recipient=age_key.recipient(services),
-            recorder=to_base64url(recorder.spki) if recorder else "",
-            statements=await services.database.read(_statements, session_id),
-        )
-        to = address(committee)
-        back = await self.client.post_model(to, f"{PATH}/{session_id}", deposit_body, Deposited)
-        _require_signed(committee, deposit_statement(session_id, back.key), back.signature)
-        theirs = session_keys.unwrap_key(
-            services, session_id, from_base64url(back.key) if back.key else b""
-        )
-        if key := merge_session_keys(ours, theirs):
-            await session_keys.store_key(services, key)
-        await services.database.write(retention.change, session_id, {"escorted": between})
 
-    def _recipient_pair(self, audit: str) -> str:
-        return f"{age_key.recipient(self.services)} {audit}"
+def _keys_below(conn: Connection, scope: Scope) -> Held:
+    """The item is our public key, to which the committee encrypts the key that it returns."""
+    ours = age_key.recipient(scope.services)
+    finished = holdings.finished_recordings(conn, scope.peer_id, scope.subjects)
+    return [(session_id, ours) for session_id, _ in finished]
+
+
+def _keys_above(conn: Connection, scope: Scope) -> Held:
+    """A deposit matches the cell's item only if it was made for today's audit key."""
+    audit = age_key.recipient(scope.services)
+    deposits = holdings.deposited_keys(conn, scope.peer_id, scope.subjects)
+    return [(session_id, pair.removesuffix(f" {audit}")) for session_id, pair in deposits]
+
+
+async def _send(link: Link, session_id: str, _recipient: str) -> None:
+    await deposit(link.services, link.client, link.peer, session_id)
 
 
 def _require_signed(committee: Peer, statement: Mapping[str, str], signature: str) -> None:
@@ -133,3 +135,8 @@ def _statements(conn: Connection, session_id: str) -> list[RecorderStatement]:
     if retention_row and retention_row.end_statement:
         found.append(RecorderStatement(**json.loads(retention_row.end_statement)))
     return found
+
+
+SESSION_KEYS = Replica(
+    "session_key", _keys_below, _keys_above, send=_send, older=SENT_AFTER_EACH_CHANGE, bulk=True
+)

@@ -52,6 +52,8 @@ async def store_deposit(services: CoreServices, session_id: str, told: Deposit) 
     key = merge_session_keys(had, given)
     if key and key != had:
         await session_keys.store_key(services, key, session_keys.ESCROWED_KEY_FILE)
+    pair = {"deposited_for": f"{told.recipient} {age_key.recipient(services)}"}
+    await services.database.write(retention.change, session_id, pair)
     row = await services.database.read(retention.get_row, session_id)
     gone = row and (row.certificate or row.cells_certificate)
     back = to_base64url(key.wrap_for(told.recipient)) if key and not gone else ""

@@ -54,6 +54,8 @@ async def open_recording(services: CoreServices, session_id: str) -> RecordingRe
             if await services.database.read(restores.is_recording_lost, session_id):
                 missing.with_message("recording_lost")
             raise
+        if missing := await services.database.read(restores.missing_files, session_id):
+            listed = listed.without(missing)
         return RecordingReader(
             listed.timeline,
             listed.records,

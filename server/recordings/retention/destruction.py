@@ -22,8 +22,8 @@ from server.base.texts import say
 from server.base.threads import in_thread_pool
 from server.base.times import VIETNAM, to_text
 from server.federation.cell.binding import committee_for
-from server.federation.protocol.client import PeerAddress, PeerRefused, PeerUnavailable
-from server.recordings.cell.key_escrow import PATH, KeyEscrowSender
+from server.federation.protocol.client import PeerAddress, PeerClient, PeerRefused, PeerUnavailable
+from server.recordings.cell.key_escrow import PATH, deposit
 from server.recordings.committee.assessment import segment_basename
 from server.recordings.committee.evidence import lines_of
 from server.recordings.keys import session_keys
@@ -65,11 +65,23 @@ def sign_with_key_history(ring: Keyring, statement: Any) -> dict[str, Any]:
     }
 
 
+def mark_destroyed(conn: Connection, certificate: Certificate) -> None:
+    """Stores our own certificate, after which nothing is served. The job deletes the files."""
+    statement = certificate["statement"]
+    session_id = statement["session"]
+    decided = {"asked": statement["asked"], "approved": statement["approved"], "hold": None}
+    done = {"certificate": json.dumps(certificate), "waits": ""}
+    retention.change(conn, session_id, decided | done)
+    received_files.forget(conn, session_id, kept_too=True)
+    for delete_rows in derived.ROW_DELETERS:
+        delete_rows(conn, session_id)
+
+
 class RecordingDestroyer:
     """Certifies and deletes approved recordings, with backoff. There is one per worker."""
 
-    def __init__(self, services: CoreServices, escort: KeyEscrowSender) -> None:
-        self.services, self.escort = services, escort
+    def __init__(self, services: CoreServices, client: PeerClient) -> None:
+        self.services, self.client = services, client
         self._tried: dict[tuple[str, str], tuple[float, float]] = {}  # when, and the pause after
 
     async def step(self) -> bool:
@@ -121,12 +133,7 @@ class RecordingDestroyer:
             retention.lock_row(conn, session_id)
             if self._decided(conn, session_id) != decided:
                 raise Conflict("keeping_changed")
-            retention.change(
-                conn, session_id, {"certificate": json.dumps(certificate), "waits": ""}
-            )
-            received_files.forget(conn, session_id, kept_too=True)
-            for delete_rows in derived.ROW_DELETERS:
-                delete_rows(conn, session_id)
+            mark_destroyed(conn, certificate)
             people.write_audit(conn, services.clock(), None, "recording.destroy", session_id)
 
         await services.database.write(write)
@@ -144,19 +151,19 @@ class RecordingDestroyer:
 
     async def _with_consent(self, session_id: str, certificate: Certificate) -> Certificate:
         """Get the committee's countersignature; whoever runs this server has our own key."""
-        database, escort = self.services.database, self.escort
+        database = self.services.database
         committee = await committee_for(self.services, session_id)
         if committee is None:
             raise PeerUnavailable("no committee")
         # Its copy must not be left without a key.
-        await escort.deposit(committee, await escort.fetch_audit_key(committee), session_id)
+        await deposit(self.services, self.client, committee, session_id)
         to, path = (
             PeerAddress(committee.id, committee.url),
             f"{PATH}/{session_id}/destruction",
         )
         asked = DestructionCertificate(**certificate)
         try:
-            answer = await escort.client.post_model(to, path, asked, DestructionCertificate)
+            answer = await self.client.post_model(to, path, asked, DestructionCertificate)
         except PeerRefused as refusal:
             if refusal.code == "files_wanted":
                 await database.write(handovers.begin, session_id, self.services.clock())

@@ -4,8 +4,8 @@ Files are resolved only through the manifest, which prevents path traversal.
 """
 
 import re
-from collections.abc import Mapping
-from dataclasses import dataclass
+from collections.abc import Container, Mapping
+from dataclasses import dataclass, replace
 from functools import lru_cache
 from pathlib import Path
 
@@ -38,6 +38,18 @@ class ManifestIndex:
     timeline: Timeline
     records: Mapping[tuple[str, int], Record]
     files: Mapping[str, Record]
+
+    def without(self, missing: Container[str]) -> "ManifestIndex":
+        """Leaves out the segments with these paths, and the tracks that have no other."""
+        records = {
+            at: record for at, record in self.records.items() if record["file"] not in missing
+        }
+        tracks = [
+            replace(track, segments=segments)
+            for track in self.timeline.tracks
+            if (segments := tuple(s for s in track.segments if s.file not in missing))
+        ]
+        return replace(self, timeline=replace(self.timeline, tracks=tuple(tracks)), records=records)
 
 
 def load_manifest_index(directory: Path) -> ManifestIndex:

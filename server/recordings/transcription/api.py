@@ -107,7 +107,7 @@ async def correct_utterance(call: Call[m.MendBody]) -> m.SessionWords | Response
         if one.mended_by and one.said != body.text:
             require_revision(body.before, one.said, "words_changed")
         corrected = one.model_copy(update={"mended": body.text, "mended_by": by})
-        return apply_correction(text, corrected), {"hand_at": call.now}
+        return apply_correction(text, corrected), {"revised_at": call.now}
 
     await transcription_storage.update_transcript(call.services, call.path["session_id"], correct)
     return await show_transcript(call)

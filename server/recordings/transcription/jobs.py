@@ -183,5 +183,5 @@ async def _log_transcript(
         await session_service(services).append_system_event(
             state.session, made.TYPE, e.to_data(made), now
         )
-        values["hand_at"] = now
+        values["revised_at"] = now
     await services.database.write(store.replace, row, values)

@@ -3,8 +3,9 @@
 It is stored encrypted with the committee's own key for that session.
 """
 
-from server.base.errors import Conflict
+from server.base.errors import BadInput, Conflict
 from server.base.model import Done
+from server.base.times import from_text
 from server.http.call import Call
 from server.recordings.keys.session_keys import require_not_destroyed
 from server.recordings.transcription import storage as transcription_storage
@@ -21,8 +22,13 @@ MAX_TRANSCRIPT_BYTES = 8 * 1024 * 1024  # bytes; a day of talk is a quarter of i
 
 async def receive_transcript(call: Call[HandedTranscript]) -> Done:
     """From the cell that reported the session. Corrections may follow; what the machine heard
-    stays as it first came."""
+    stays as it first came. `?revised=` is the time of the last correction."""
     services, session_id = call.services, call.path["session_id"]
+    try:
+        revised = call.request.query_params.get("revised")
+        revised_at = from_text(revised) if revised else None
+    except ValueError:
+        raise BadInput("bad_fields", fields="revised") from None
     report = await services.database.read(peers.received, session_id)
     cell = await services.database.read(assignments.cell_of, session_id)
     if report is None or cell is None or report.peer_id != call.principal.peer_id:
@@ -34,7 +40,7 @@ async def receive_transcript(call: Call[HandedTranscript]) -> Done:
     def keep(_row: TranscriptRow, text: Transcript) -> tuple[Transcript, Values]:
         if text.utterances and transcript_digest(text) != transcript_digest(transcript):
             raise Conflict("words_changed")
-        return transcript, {}
+        return transcript, {"revised_at": revised_at}
 
     await transcription_storage.update_transcript(services, session_id, keep)
     return Done()

@@ -1,38 +1,43 @@
-"""Sends a finished transcript to the upper committee, and again after each correction."""
+"""The replica of a finished transcript, which is sent again after each correction."""
 
-from collections.abc import Sequence
+from urllib.parse import quote
 
 from server.base.errors import Conflict
 from server.base.model import Done
-from server.federation.outbox import Kind, Message, Peer, RetryLater, address, explain_error
-from server.federation.protocol.client import PeerClient, PeerRefused
-from server.recordings.cell.handover import UNSUPPORTED_RETRY_DELAY
+from server.federation.outbox import RetryLater, explain_error
+from server.federation.protocol.client import PeerRefused
+from server.federation.replication import (
+    LONGEST_RETRY_DELAY,
+    SENT_AFTER_EACH_CHANGE,
+    Link,
+    Replica,
+    query,
+)
 from server.recordings.transcription import storage as transcription_storage
 from server.recordings.transcription.models import HandedTranscript
-from server.store.core import CoreServices
-from server.store.database import Connection
-from server.store.recordings import transcripts as store
+from server.store.federation import holdings
 
 
-def transcript_kind(services: CoreServices, client: PeerClient) -> Kind[str]:
-    async def send(to: Peer, session_id: str) -> None:
-        row = await services.database.read(store.get_transcript, session_id)
-        if row is None:
-            return
-        try:
-            text = await transcription_storage.decrypt_transcript(services, row)
-            body = HandedTranscript(**{n: getattr(text, n) for n in HandedTranscript.model_fields})
-            await client.post_model(address(to), f"/api/peer/words/{session_id}", body, Done)
-        except (PeerRefused, Conflict) as error:
-            if error.code == "recording_before_report":  # until reconciliation has restored it
-                raise
-            if error.code != "recording_destroyed":
-                reason = explain_error(error) if isinstance(error, PeerRefused) else error.message
-                raise RetryLater(reason, UNSUPPORTED_RETRY_DELAY) from error
-        await services.database.write(store.replace, row, {"hand_at": None})
-
-    return Kind("transcript", _pending, send, bulk=True, longest_delay=UNSUPPORTED_RETRY_DELAY)
+async def _send(link: Link, session_id: str, revised_at: str) -> None:
+    try:
+        _, text = await transcription_storage.load_transcript(link.services, session_id)
+        body = HandedTranscript(**{n: getattr(text, n) for n in HandedTranscript.model_fields})
+        if text.utterances:
+            await link.post(f"/api/peer/words/{session_id}?revised={quote(revised_at)}", body, Done)
+    except (PeerRefused, Conflict) as error:
+        if error.code == "recording_before_report":  # until the lost report has been sent again
+            raise
+        if error.code != "recording_destroyed":
+            reason = explain_error(error) if isinstance(error, PeerRefused) else error.message
+            raise RetryLater(reason, LONGEST_RETRY_DELAY) from error
 
 
-def _pending(conn: Connection, to: Peer) -> Sequence[Message[str]]:
-    return [Message(one, one, one) for one in store.to_send(conn, to.id)]
+TRANSCRIPTS = Replica(
+    "transcript",
+    query(holdings.finished_transcripts),
+    query(holdings.finished_transcripts),
+    send=_send,
+    versioned=True,
+    older=SENT_AFTER_EACH_CHANGE,
+    bulk=True,
+)

@@ -9,6 +9,7 @@ from sqlalchemy.exc import IntegrityError
 
 from server.store.accounts.access_heads import advance_access_head
 from server.store.accounts.rows import AccessLineRow
+from server.store.federation import comparisons
 from server.store.rows import fetch_all, fetch_first
 from server.store.tables.federation import access_line, inbox
 from server.store.tables.main import account
@@ -30,6 +31,8 @@ def put(conn: Connection, row: AccessLineRow) -> None:
     except IntegrityError:
         raise AccessEntryConflict from None
     advance_access_head(conn, row)
+    if sender := conn.scalar(select(inbox.c.peer_id).filter_by(session_id=row.session_id)):
+        comparisons.mark_changed(conn, sender, row.session_id)
 
 
 def list_entries(conn: Connection, session_id: str) -> Sequence[AccessLineRow]:

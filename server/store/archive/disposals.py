@@ -6,11 +6,13 @@ from typing import Any
 from sqlalchemy import Connection, select, update
 
 from server.store.archive.rows import DisposalKind, DisposalRow
+from server.store.federation import comparisons
 from server.store.inserting import insert_if_absent
 from server.store.rows import fetch_all, fetch_first
 from server.store.tables.archive import disposal
 from server.store.tables.federation import inbox
 from server.store.tables.recordings import kept_recording
+from server.store.tables.replication import peer_destruction
 
 
 def get_disposal(conn: Connection, session_id: str, kind: DisposalKind) -> DisposalRow:
@@ -26,6 +28,8 @@ def change(
     of = {"session_id": session_id, "kind": kind}
     insert_if_absent(conn, disposal, of)
     conn.execute(update(disposal).filter_by(**of).values(**values))
+    if "destroyed" in values:
+        comparisons.mark_session(conn, session_id)
 
 
 def destroyed(conn: Connection, session_id: str, kind: DisposalKind) -> dict[str, Any] | None:
@@ -61,3 +65,14 @@ def is_held(conn: Connection, session_id: str) -> bool:
         for table in (disposal, kept_recording)
     )
     return any(conn.scalar(query) for query in holds)
+
+
+def put_peers_record(conn: Connection, session_id: str, item: str, sealed: str) -> None:
+    row = {"session_id": session_id, "item": item, "sealed": sealed}
+    insert_if_absent(conn, peer_destruction, row)
+
+
+def peers_record(conn: Connection, session_id: str, item: str) -> str | None:
+    query = select(peer_destruction.c.sealed).filter_by(session_id=session_id, item=item)
+    sealed: str | None = conn.scalar(query)
+    return sealed

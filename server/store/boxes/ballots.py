@@ -32,8 +32,10 @@ def of_session(conn: Connection, session_id: str) -> dict[str, str]:
     return _texts(conn, c.session_id == session_id, c.counted)
 
 
-def count_of_session(conn: Connection, session_id: str) -> int:
-    return conn.scalar(select(func.count()).where(c.session_id == session_id, c.counted)) or 0
+def last_counted_at(conn: Connection, session_id: str) -> datetime | None:
+    query = select(func.max(c.received_at)).where(c.session_id == session_id, c.counted)
+    last: datetime | None = conn.scalar(query)
+    return last
 
 
 def hashes(conn: Connection, box: str) -> set[str]:

@@ -15,7 +15,7 @@ from server.store.documents.rows import (
     SignaturesOwedRow,
     SigningKeyRow,
 )
-from server.store.federation.outbox import reported_sessions
+from server.store.federation.outbox import is_reported, reported_sessions
 from server.store.inserting import insert_if_absent
 from server.store.rows import Values, fetch_all, fetch_first
 from server.store.tables.documents import issued_document as document
@@ -94,7 +94,7 @@ def drop(conn: Connection, peer_id: str, session_id: str, names: Sequence[str]) 
 def to_send(conn: Connection, peer_id: str) -> Sequence[IssuedDocumentRow]:
     """Signed documents that are to go to that peer, which has their session's report."""
     query = select(document).where(
-        document.c.send_at.is_not(None), document.c.session_id.in_(reported_sessions(peer_id))
+        document.c.send_at.is_not(None), is_reported(peer_id, document.c.session_id)
     )
     return fetch_all(conn, IssuedDocumentRow, query.order_by(document.c.send_at))
 

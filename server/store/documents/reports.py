@@ -7,10 +7,10 @@ from typing import Any
 from sqlalchemy import Connection, delete, func, insert, select, update
 
 from server.session.log.stages import ENDED, RUNNING
-from server.store.documents.rows import ReportRow, ReportUnderReview
+from server.store.documents.rows import ReportRow
 from server.store.federation.routing import may_be_bound_to
-from server.store.rows import fetch_all, fetch_first
-from server.store.tables.federation import outbox, peer
+from server.store.rows import fetch_first
+from server.store.tables.federation import outbox
 from server.store.tables.main import report, session
 
 _RUNNING = [stage.value for stage in RUNNING]
@@ -53,33 +53,6 @@ def unwitnessed(
     """
     query = select(session.c.id).where(session.c.stage.in_(_ENDED), session.c.closed_at >= since)
     return conn.execute(query.where(may_be_bound_to(committee_id))).scalars().all()
-
-
-def under_review(conn: Connection, peer_id: str, since: datetime) -> Sequence[ReportUnderReview]:
-    """Acknowledged reports, the newest of each session first."""
-    query = (
-        select(
-            outbox.c.id,
-            outbox.c.session_id,
-            outbox.c.peer_id,
-            outbox.c.body,
-            session.c.cell_id,
-            session.c.title,
-            outbox.c.sha256,
-            peer.c.url,
-            peer.c.spki,
-        )
-        .join(session, session.c.id == outbox.c.session_id)
-        .join(peer, peer.c.id == outbox.c.peer_id)
-        .where(
-            outbox.c.kind == "report",
-            outbox.c.state == "acknowledged",
-            outbox.c.created_at >= since,
-            peer.c.id == peer_id,
-        )
-        .order_by(outbox.c.created_at.desc())
-    )
-    return fetch_all(conn, ReportUnderReview, query)
 
 
 def put_review(conn: Connection, message_id: str, body: str) -> None:

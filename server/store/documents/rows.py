@@ -70,21 +70,6 @@ class ReportRow:
 
 
 @dataclass(frozen=True, slots=True)
-class ReportUnderReview:
-    """An acknowledged report, with its session and the committee's address and key."""
-
-    id: str
-    session_id: str
-    peer_id: str
-    body: str | None
-    cell_id: str
-    title: str
-    sha256: str
-    url: str
-    spki: str
-
-
-@dataclass(frozen=True, slots=True)
 class PassageRow:
     n: int
     session_id: str

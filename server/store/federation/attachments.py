@@ -1,25 +1,18 @@
 """Queries for the attachments of reported sessions, at a cell and at a committee."""
 
-from collections.abc import Sequence
+from collections.abc import Collection, Sequence
 
-from sqlalchemy import Connection, func, select
+from sqlalchemy import Connection, select
 
+from server.store.conditions import one_of
 from server.store.federation.rows import ReportedAttachment
 from server.store.inserting import insert_if_absent
 from server.store.rows import fetch_all
 from server.store.tables.archive import received_paper, stored_file
-from server.store.tables.federation import outbox
 from server.store.tables.main import agenda_item, document, session
 
-_ACKNOWLEDGED = select(outbox.c.session_id).filter_by(kind="report", state="acknowledged")
 
-
-def count_reports(conn: Connection, peer_id: str) -> int:
-    theirs = _ACKNOWLEDGED.filter_by(peer_id=peer_id).subquery()
-    return conn.execute(select(func.count()).select_from(theirs)).scalar_one()
-
-
-def reported(conn: Connection, peer_id: str) -> Sequence[ReportedAttachment]:
+def reported(conn: Connection, sessions: Collection[str]) -> Sequence[ReportedAttachment]:
     """The newest first, each with what its agenda item is about."""
     query = (
         select(
@@ -30,7 +23,7 @@ def reported(conn: Connection, peer_id: str) -> Sequence[ReportedAttachment]:
         )
         .outerjoin_from(document, agenda_item, agenda_item.c.id == document.c.item_id)
         .join(session, session.c.id == document.c.session_id)
-        .where(document.c.session_id.in_(_ACKNOWLEDGED.filter_by(peer_id=peer_id)))
+        .where(one_of(document.c.session_id, sessions))
     )
     return fetch_all(conn, ReportedAttachment, query.order_by(document.c.uploaded_at.desc()))
 

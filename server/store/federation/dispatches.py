@@ -2,6 +2,7 @@
 
 from collections.abc import Mapping, Sequence
 from datetime import datetime
+from itertools import groupby
 from typing import Any
 
 from sqlalchemy import Connection, delete, exists, func, insert, literal, select
@@ -9,6 +10,7 @@ from sqlalchemy import Connection, delete, exists, func, insert, literal, select
 from server.base.access_scope import AccessScope, Cell
 from server.store.accounts.scopes import work_filter
 from server.store.conditions import one_of
+from server.store.federation import comparisons
 from server.store.federation.dispatch_envelopes import REPLIES, parse_dispatch
 from server.store.federation.dispatch_models import Envelope
 from server.store.federation.rows import Unanswered
@@ -20,7 +22,9 @@ from server.store.tables.oversight import dispatch, petition, summary, told_cell
 
 def put(conn: Connection, peer_id: str, envelope: Envelope, now: datetime) -> bool:
     """False when it is here already."""
-    return insert_if_absent(conn, dispatch, _row(peer_id, envelope, now))
+    row = _row(peer_id, envelope, now)
+    comparisons.mark_changed(conn, peer_id, row["id"])
+    return insert_if_absent(conn, dispatch, row)
 
 
 def put_sent(
@@ -34,6 +38,8 @@ def put_sent(
     same = one_of(dispatch.c.id, [row["id"] for row in rows.values()])
     before = set(conn.scalars(select(dispatch.c.id).where(same)))
     new = [cell for cell, row in rows.items() if row["id"] not in before]
+    for peer_id, cells in groupby(sorted(new), key=lambda cell: cell[0]):
+        comparisons.mark_changed(conn, peer_id, *(rows[cell]["id"] for cell in cells))
     return new if insert_if_absent(conn, dispatch, *(rows[cell] for cell in new)) else []
 
 

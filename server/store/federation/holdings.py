@@ -1,33 +1,210 @@
-"""Queries to reconcile the reports a committee holds with the receipts a cell has."""
+"""Queries for what each side holds of some subjects, as pairs of subject and item.
 
-from collections.abc import Mapping, Sequence
+Each takes the peer's id and the subjects, and reads no other subject's rows.
+"""
+
+import json
+from collections.abc import Collection, Iterable, Mapping, Sequence
 from typing import Any
 
-from sqlalchemy import Connection, select, update
+from sqlalchemy import ColumnElement, Connection, Row, Table, func, select, update
 
+from recording.manifest import NAME as MANIFEST
+from server.base.times import to_text
+from server.store.conditions import one_of
 from server.store.federation.rows import InboxRow, SentReport
 from server.store.rows import fetch_all
-from server.store.tables.federation import inbox, inbox_former, outbox, peer
+from server.store.tables.archive import disposal, received_paper, stored_file
+from server.store.tables.boxes import box_ballot
+from server.store.tables.documents import issued_document
+from server.store.tables.federation import (
+    access_line,
+    followed,
+    handed_file,
+    inbox,
+    inbox_former,
+    outbox,
+    peer,
+)
+from server.store.tables.main import document, recording
+from server.store.tables.oversight import dispatch
+from server.store.tables.recordings import kept_recording
+from server.store.tables.recovery import held_access_head, recovered_session
+from server.store.tables.replication import peer_destruction
+from server.store.tables.transcripts import transcript
+
+Held = Iterable[tuple[str, str]]
+Ids = Collection[str]
+EVERYTHING = "*"  # in place of items: this side wants nothing of the subject
+PRESENT = "present"  # the item of a subject that can have only one
+
+
+def _rows(
+    conn: Connection,
+    table: Table,
+    sessions: Ids,
+    *columns: str,
+    where: Sequence[ColumnElement[bool]] = (),
+) -> Sequence[Row[Any]]:
+    """The session's id and these columns."""
+    query = select(*table.c[("session_id", *columns)]).where(one_of(table.c.session_id, sessions))
+    return conn.execute(query.where(*where)).all()
+
+
+def _each(sessions: Iterable[str], item: str) -> list[tuple[str, str]]:
+    return [(session_id, item) for session_id in sessions]
+
+
+def acknowledged(conn: Connection, peer_id: str, sessions: Ids) -> Sequence[SentReport]:
+    """Every version of the sessions' reports that was sent, the oldest first."""
+    query = (
+        select(outbox, peer.c.url, peer.c.spki)
+        .join(peer, peer.c.id == outbox.c.peer_id)
+        .where(peer.c.id == peer_id, outbox.c.kind == "report", outbox.c.state == "acknowledged")
+        .where(one_of(outbox.c.session_id, sessions))
+    )
+    return sorted(fetch_all(conn, SentReport, query), key=lambda row: row.created_at)
 
 
 def report_states(conn: Connection, peer_id: str) -> dict[str, str]:
-    """The state of each report, by its SHA-256."""
+    """The state of each of the peer's reports, by its SHA-256."""
     former = conn.execute(select(inbox_former.c.sha256).filter_by(peer_id=peer_id)).scalars()
     found = dict.fromkeys(former, "returned")
     newest = conn.execute(select(inbox.c.sha256, inbox.c.state).filter_by(peer_id=peer_id))
     return found | {row.sha256: row.state for row in newest}
 
 
-def acknowledged(conn: Connection, peer_id: str) -> Sequence[SentReport]:
-    """Every version that was sent, the oldest first."""
-    query = (
-        select(outbox, peer.c.url, peer.c.spki)
-        .join(peer, peer.c.id == outbox.c.peer_id)
-        .where(peer.c.id == peer_id, outbox.c.kind == "report", outbox.c.state == "acknowledged")
-    )
-    return fetch_all(conn, SentReport, query.order_by(outbox.c.created_at))
-
-
 def restore(conn: Connection, row: InboxRow, values: Mapping[str, Any]) -> None:
     same = {"peer_id": row.peer_id, "session_id": row.session_id, "sha256": row.sha256}
     conn.execute(update(inbox).filter_by(**same).values(**values))
+
+
+def sent_reports(conn: Connection, peer_id: str, sessions: Ids) -> Held:
+    return [(row.session_id or "", row.sha256) for row in acknowledged(conn, peer_id, sessions)]
+
+
+def received_reports(conn: Connection, peer_id: str, sessions: Ids) -> Held:
+    for table in (inbox_former, inbox):
+        rows = _rows(conn, table, sessions, "sha256", where=[table.c.peer_id == peer_id])
+        yield from ((row.session_id, row.sha256) for row in rows)
+
+
+def last_schedules(conn: Connection, peer_id: str, sessions: Ids) -> dict[str, dict[str, Any]]:
+    """By session, the newest schedule that was delivered."""
+    sent = outbox.c.peer_id == peer_id, outbox.c.kind == "schedule", outbox.c.state != "waiting"
+    bodies = [
+        {"seq": 1} | json.loads(row.body)
+        for row in _rows(conn, outbox, sessions, "body", where=sent)
+    ]
+    return {body["session_id"]: body for body in sorted(bodies, key=lambda body: body["seq"])}
+
+
+def sent_schedules(conn: Connection, peer_id: str, sessions: Ids) -> Held:
+    schedules = last_schedules(conn, peer_id, sessions)
+    return [(session_id, f"{body['seq']:09}") for session_id, body in schedules.items()]
+
+
+def received_schedules(conn: Connection, peer_id: str, sessions: Ids) -> Held:
+    for row in _rows(
+        conn, followed, sessions, "seq", "status", where=[followed.c.peer_id == peer_id]
+    ):
+        seq = max(row.seq, row.status.get("scheduled_at_seq", 0))
+        yield row.session_id, EVERYTHING if row.status.get("opened") else f"{seq:09}"
+
+
+def signed_documents(conn: Connection, sessions: Ids) -> Sequence[Row[Any]]:
+    """Session, name and SHA-256 of our own documents that have all their signatures."""
+    of = issued_document.c
+    signed = of.peer_id == "", of.send_at.is_not(None) | of.received_at.is_not(None)
+    return _rows(conn, issued_document, sessions, "name", "sha256", "send_at", where=signed)
+
+
+def received_documents(conn: Connection, peer_id: str, sessions: Ids) -> Held:
+    theirs = [issued_document.c.peer_id == peer_id]
+    return [
+        (row.session_id, row.sha256)
+        for row in _rows(conn, issued_document, sessions, "sha256", where=theirs)
+    ]
+
+
+def disposed(conn: Connection, sessions: Ids, kind: str) -> set[str]:
+    """The sessions of which that kind of thing was destroyed here."""
+    done = disposal.c.kind == kind, disposal.c.destroyed.is_not(None)
+    return {row.session_id for row in _rows(conn, disposal, sessions, where=done)}
+
+
+def destroyed_recordings(conn: Connection, sessions: Ids) -> set[str]:
+    done = [kept_recording.c.certificate != ""]
+    return {row.session_id for row in _rows(conn, kept_recording, sessions, where=done)}
+
+
+def destroyed_by_peer(conn: Connection, sessions: Ids) -> set[tuple[str, str]]:
+    return {(row.session_id, row.item) for row in _rows(conn, peer_destruction, sessions, "item")}
+
+
+def own_attachments(conn: Connection, _peer_id: str, sessions: Ids) -> Held:
+    yield from _each(disposed(conn, sessions, "papers"), EVERYTHING)
+    yield from ((row.session_id, row.sha256) for row in _rows(conn, document, sessions, "sha256"))
+
+
+def received_attachments(conn: Connection, peer_id: str, sessions: Ids) -> Held:
+    """Without those that the fixity check found damaged, so that they are sent again."""
+    destroyed, paper = disposed(conn, sessions, "papers"), received_paper.c
+    damaged = select(stored_file).where(stored_file.c.name == paper.blob, stored_file.c.fault != "")
+    intact = paper.peer_id == peer_id, ~damaged.exists()
+    rows = _rows(conn, received_paper, set(sessions) - destroyed, "sha256", where=intact)
+    return _each(destroyed, EVERYTHING) + [(row.session_id, row.sha256) for row in rows]
+
+
+def counted_ballots(conn: Connection, _peer_id: str, sessions: Ids) -> Held:
+    of = box_ballot.c
+    query = select(of.session_id, func.count()).where(one_of(of.session_id, sessions), of.counted)
+    return [(row[0], f"{row[1]:09}") for row in conn.execute(query.group_by(of.session_id))]
+
+
+def finished_recordings(conn: Connection, _peer_id: str, sessions: Ids) -> Held:
+    """Without those that were destroyed, or of which a restore left only the beginning."""
+    finished = _rows(conn, recording, sessions, where=[recording.c.finished_at.is_not(None)])
+    lost = _rows(conn, recovered_session, sessions, where=[recovered_session.c.recording_lost])
+    gone = destroyed_recordings(conn, sessions) | {row.session_id for row in lost}
+    return _each((row.session_id for row in finished if row.session_id not in gone), PRESENT)
+
+
+def received_recordings(conn: Connection, peer_id: str, sessions: Ids) -> Held:
+    """Those of which the manifest is here. The committee asks for their other files itself."""
+    destroyed, of = destroyed_recordings(conn, sessions), handed_file.c
+    stored = of.peer_id == peer_id, of.name == MANIFEST, of.kept_at.is_not(None)
+    rows = _rows(conn, handed_file, set(sessions) - destroyed, where=stored)
+    return _each(destroyed, EVERYTHING) + _each((row.session_id for row in rows), PRESENT)
+
+
+def deposited_keys(conn: Connection, _peer_id: str, sessions: Ids) -> Held:
+    for row in _rows(conn, kept_recording, sessions, "deposited_for", "certificate"):
+        yield row.session_id, EVERYTHING if row.certificate else row.deposited_for
+
+
+def finished_transcripts(conn: Connection, _peer_id: str, sessions: Ids) -> Held:
+    """On either side. The item is the time of the last correction."""
+    yield from _each(destroyed_recordings(conn, sessions), EVERYTHING)
+    of = transcript.c
+    finished = of.stage.in_(("logged", "received")), of.revised_at.is_not(None)
+    for row in _rows(conn, transcript, sessions, "revised_at", where=finished):
+        yield row.session_id, to_text(row.revised_at)
+
+
+def held_access_heads(conn: Connection, _peer_id: str, sessions: Ids) -> Held:
+    rows = _rows(conn, held_access_head, sessions, "body")
+    return [(row.session_id, json.loads(row.body)["head"]) for row in rows]
+
+
+def last_access_entries(conn: Connection, peer_id: str, sessions: Ids) -> Held:
+    entries = select(access_line.c.hash).where(access_line.c.session_id == inbox.c.session_id)
+    last = entries.order_by(access_line.c.seq.desc()).limit(1).scalar_subquery()
+    theirs = inbox.c.peer_id == peer_id, one_of(inbox.c.session_id, sessions)
+    rows = conn.execute(select(inbox.c.session_id, last).where(*theirs))
+    return [(session_id, digest) for session_id, digest in rows if digest]
+
+
+def dispatches(conn: Connection, peer_id: str, ids: Ids) -> Held:
+    query = select(dispatch.c.id).filter_by(peer_id=peer_id).where(one_of(dispatch.c.id, ids))
+    return _each(conn.scalars(query), PRESENT)

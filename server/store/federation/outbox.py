@@ -1,17 +1,21 @@
 """Queries for the outbox to peers, and for the backoff of each peer.
 
-A report or a schedule is a row from the moment it is queued. Any other message has a row only
-while it fails: the row then holds its attempts, its next try, the reason, and in `sha256` its key.
+A report, a schedule or a difference is a row from the moment it is queued. Any other message has
+a row only while it fails: the row then holds its attempts, its next try, the reason, and in
+`sha256` its key.
 """
 
-from collections.abc import Collection, Mapping
-from datetime import datetime
+from collections.abc import Collection, Mapping, Sequence
+from datetime import datetime, timedelta
 from typing import Any
 
-from sqlalchemy import Connection, Select, delete, func, insert, select, update
+from sqlalchemy import ColumnElement, Connection, Select, delete, func, insert, select, update
 
+from server.store.conditions import one_of
+from server.store.federation import comparisons
 from server.store.federation.rows import OutboxRow, PeerBackoffRow, TitledMessage
-from server.store.rows import fetch_all, fetch_first
+from server.store.inserting import insert_if_absent
+from server.store.rows import Values, fetch_all, fetch_first
 from server.store.tables.federation import outbox, peer_backoff
 from server.store.tables.main import session
 
@@ -38,6 +42,28 @@ def queue(
     conn.execute(insert(outbox).values(**about, **content, **times, state="waiting"))
 
 
+def queue_differences(
+    conn: Connection,
+    peer_id: str,
+    kind: str,
+    compared: Collection[str],
+    rows: Sequence[Values],
+    now: datetime,
+) -> None:
+    """Replaces the differences of the compared subjects. One that stays keeps its backoff."""
+    stale = (
+        one_of(outbox.c.subject, compared),
+        ~one_of(outbox.c.id, [str(row["id"]) for row in rows]),
+    )
+    conn.execute(delete(outbox).filter_by(peer_id=peer_id, kind=kind).where(*stale))
+    same = {"peer_id": peer_id, "kind": kind, "state": "waiting", "next_try_at": now}
+    in_order = (
+        {**same, **row, "created_at": now + timedelta(microseconds=index)}
+        for index, row in enumerate(rows)
+    )
+    insert_if_absent(conn, outbox, *in_order)
+
+
 def get(conn: Connection, message_id: str) -> OutboxRow | None:
     return fetch_first(conn, OutboxRow, select(outbox).filter_by(id=message_id))
 
@@ -62,6 +88,11 @@ def failing(conn: Connection) -> list[TitledMessage]:
 def reported_sessions(peer_id: str) -> Select[Any]:
     """A subquery for the sessions whose report that peer has."""
     return select(outbox.c.session_id).where(~_WAITING).filter_by(peer_id=peer_id, kind="report")
+
+
+def is_reported(peer_id: str, session_id: ColumnElement[str]) -> ColumnElement[bool]:
+    """Like `IN reported_sessions`, but does not read the whole archive."""
+    return reported_sessions(peer_id).where(outbox.c.session_id == session_id).exists()
 
 
 def errors(conn: Connection, kind: str, session_id: str | None = None) -> dict[str, str]:
@@ -97,7 +128,7 @@ def explain(conn: Connection, message_id: str, reason: str) -> None:
 
 
 def forget_failures(conn: Connection, message_ids: Collection[str]) -> None:
-    """Deletes rows that only held failures; a queued message is never deleted."""
+    """Deletes the rows of messages, except those of reports and schedules."""
     unqueued = outbox.c.kind.not_in(QUEUED_KINDS)
     conn.execute(delete(outbox).where(outbox.c.id.in_(message_ids), unqueued))
 
@@ -108,11 +139,19 @@ def acknowledge(conn: Connection, message_id: str, receipt: str | None = None) -
     values: Mapping[str, object] = {"state": state, "error": "", "fault": False, "receipt": receipt}
     changed = update(outbox).filter_by(id=message_id)
     conn.execute(changed.values(**values, attempts=outbox.c.attempts + 1))
+    _compare_session(conn, message_id)
 
 
 def finish(conn: Connection, message_id: str) -> None:
     """The receipt is in the session's log."""
     conn.execute(update(outbox).filter_by(id=message_id).values(state="acknowledged"))
+    _compare_session(conn, message_id)
+
+
+def _compare_session(conn: Connection, message_id: str) -> None:
+    """All else of a session follows its report."""
+    if (row := get(conn, message_id)) and row.kind == "report" and row.session_id:
+        comparisons.mark_changed(conn, row.peer_id, row.session_id)
 
 
 def backoff(conn: Connection, peer_id: str) -> PeerBackoffRow | None:

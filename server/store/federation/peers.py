@@ -21,6 +21,7 @@ from sqlalchemy.exc import IntegrityError
 
 from server.base.access_scope import AccessScope
 from server.store.accounts.scopes import cell_filter, scope_filter
+from server.store.federation import comparisons
 from server.store.federation.outbox import end_backoff
 from server.store.federation.rows import (
     BoardSession,
@@ -425,4 +426,5 @@ def review(
         )
         .values(state=state, review_note=note, reviewed_by=account_id, reviewed_at=now)
     )
+    comparisons.mark_changed(conn, of.peer_id, of.session_id)
     return done.rowcount == 1

@@ -4,11 +4,11 @@ from collections.abc import Sequence
 from dataclasses import asdict, dataclass
 from datetime import datetime, timedelta
 
-from sqlalchemy import Connection, insert, select
+from sqlalchemy import Connection, delete, insert, select
 
 from server.base.times import from_text, to_text
 from server.store import changes, key_values
-from server.store.federation import peers
+from server.store.federation import comparisons, peers
 from server.store.federation.rows import InboxRow
 from server.store.rows import fetch_all
 from server.store.tables.documents import issued_document
@@ -62,6 +62,7 @@ def record_own(conn: Connection, restore: Restore, is_cell: bool) -> None:
         key_values.put(conn, name, [*(before[0] if before else ()), times], restore.restored_at)
     for peer_id in answers(conn):
         key_values.forget(conn, ANSWER + peer_id)
+    comparisons.forget_progress(conn)
     key_values.set_flag(conn, NUMBERS_WAIT, is_cell, restore.restored_at)
 
 
@@ -137,6 +138,20 @@ def is_recording_lost(conn: Connection, session_id: str) -> bool:
     """Whatever lies here of it is not the recording that the session's log names."""
     query = select(recovered_session.c.recording_lost).filter_by(session_id=session_id)
     return bool(conn.execute(query).scalar())
+
+
+def mark_recording_returned(
+    conn: Connection, session_id: str, missing: Sequence[str], now: datetime
+) -> None:
+    conn.execute(delete(recovered_session).filter_by(session_id=session_id))
+    values = {"recording_lost": False, "missing_files": missing, "recovered_at": now}
+    conn.execute(insert(recovered_session).values(session_id=session_id, **values))
+
+
+def missing_files(conn: Connection, session_id: str) -> set[str]:
+    """The files of a recording that a restore lost and the committee could not return."""
+    query = select(recovered_session.c.missing_files).filter_by(session_id=session_id)
+    return set(conn.scalar(query) or ())
 
 
 def in_doubt(conn: Connection, session_ids: Sequence[str]) -> set[str]:

@@ -59,6 +59,7 @@ class OutboxRow:
     error: str
     receipt: str | None
     fault: bool
+    subject: str | None
 
 
 @dataclass(frozen=True, slots=True)

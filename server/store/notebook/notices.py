@@ -10,6 +10,7 @@ from sqlalchemy import ColumnElement, Connection, delete, func, insert, select, 
 from server.base.access_scope import AccessScope
 from server.store.accounts.scopes import cell_filter
 from server.store.conditions import one_of
+from server.store.federation import comparisons
 from server.store.rows import Values, fetch_all, fetch_first
 from server.store.tables.main import member
 from server.store.tables.notices import cell_notice, notice_recipient, notice_report
@@ -31,7 +32,6 @@ class CellNoticeRow:
     sent_at: datetime
     reminded_at: datetime | None = None
     withdrawn_at: datetime | None = None
-    reported: int | None = None
 
 
 @dataclass(frozen=True, slots=True)
@@ -116,13 +116,14 @@ def mark_read(conn: Connection, notice_id: str, member_id: str, now: datetime) -
     """The first reading counts."""
     theirs = update(notice_recipient).filter_by(notice_id=notice_id, member_id=member_id)
     conn.execute(theirs.where(~_READ).values(read_at=now))
+    if peer_id := conn.scalar(select(cell_notice.c.peer_id).filter_by(id=notice_id)):
+        comparisons.mark_changed(conn, peer_id, notice_id)
 
 
-def unreported(conn: Connection, peer_id: str) -> Sequence[str]:
-    """Ids of that committee's notices that have readers of whom it was not told."""
-    readers = select(func.count()).where(notice_recipient.c.notice_id == cell_notice.c.id, _READ)
-    behind = func.coalesce(cell_notice.c.reported, -1) != readers.scalar_subquery()
-    return conn.scalars(select(cell_notice.c.id).filter_by(peer_id=peer_id).where(behind)).all()
+def from_committee(conn: Connection, peer_id: str, ids: Collection[str]) -> Sequence[str]:
+    """Those of the ids that are notices of that committee."""
+    query = select(cell_notice.c.id).filter_by(peer_id=peer_id)
+    return conn.scalars(query.where(one_of(cell_notice.c.id, ids))).all()
 
 
 def dispatched(
@@ -170,6 +171,11 @@ def _followed_by(kind: str) -> Any:
 def put_report(conn: Connection, row: NoticeReportRow) -> None:
     conn.execute(delete(notice_report).filter_by(dispatch_id=row.dispatch_id))
     conn.execute(insert(notice_report).values(**asdict(row)))
+
+
+def reports_on(conn: Connection, dispatch_ids: Collection[str]) -> list[NoticeReportRow]:
+    query = select(notice_report).where(one_of(notice_report.c.dispatch_id, dispatch_ids))
+    return fetch_all(conn, NoticeReportRow, query)
 
 
 def reports(conn: Connection, notice_id: str) -> dict[str, NoticeReportRow]:

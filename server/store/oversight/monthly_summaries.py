@@ -7,6 +7,7 @@ from typing import Any
 
 from sqlalchemy import Connection, delete, insert, select, update
 
+from server.store.federation.subjects import Subjects
 from server.store.inserting import insert_if_absent
 from server.store.rows import Values, fetch_all, fetch_first
 from server.store.tables.bodies import body
@@ -87,7 +88,7 @@ def put_receipt(
     conn.execute(update(_table).filter_by(id=summary_id).values(**values))
 
 
-def mark_lost(conn: Connection, summary_ids: Collection[str]) -> None:
-    """The committee above no longer has these, so they are sent again."""
-    lost = update(_table).where(_table.c.id.in_(summary_ids))
-    conn.execute(lost.values(received_by="", received_at=None))
+SUBJECTS = Subjects(
+    below=lambda peer_id: select(_table.c.id).filter_by(received_by=peer_id),
+    above=lambda peer_id: select(_table.c.id).filter_by(peer_id=peer_id),
+)

@@ -5,7 +5,7 @@ from datetime import datetime
 
 from sqlalchemy import Connection, func, insert, select, update
 
-from server.store.federation.outbox import reported_sessions
+from server.store.federation.outbox import is_reported
 from server.store.recordings.rows import HandoverRow
 from server.store.rows import fetch_first
 from server.store.tables.federation import handover
@@ -26,7 +26,7 @@ def mark_requested(
     conn: Connection, peer_id: str, session_ids: Collection[str], now: datetime
 ) -> None:
     """Of what the committee names, the recordings that were finished here and reported to it."""
-    theirs = recording.c.session_id.in_(reported_sessions(peer_id))
+    theirs = is_reported(peer_id, recording.c.session_id)
     finished = recording.c.finished_at.is_not(None) & theirs
     query = select(recording.c.session_id).where(recording.c.session_id.in_(session_ids), finished)
     for session_id in conn.execute(query).scalars().all():
@@ -38,7 +38,7 @@ def to_send(conn: Connection, peer_id: str) -> Sequence[str]:
     query = (
         select(handover.c.session_id)
         .join(recording, recording.c.session_id == handover.c.session_id)
-        .where(handover.c.state == "waiting", handover.c.session_id.in_(reported_sessions(peer_id)))
+        .where(handover.c.state == "waiting", is_reported(peer_id, handover.c.session_id))
     )
     return conn.execute(query.order_by(recording.c.finished_at.desc())).scalars().all()
 

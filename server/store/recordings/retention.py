@@ -20,7 +20,7 @@ from sqlalchemy import (
 )
 
 from server.store.accounts.people import CURRENT
-from server.store.federation.outbox import reported_sessions
+from server.store.federation import comparisons
 from server.store.inserting import insert_if_absent
 from server.store.recordings.rows import (
     KeptRecordingRow,
@@ -59,6 +59,8 @@ def lock_row(conn: Connection, session_id: str) -> KeptRecordingRow:
 def change(conn: Connection, session_id: str, values: Values) -> None:
     lock_row(conn, session_id)
     conn.execute(update(kept).where(kept.c.session_id == session_id).values(**values))
+    if "certificate" in values:
+        comparisons.mark_session(conn, session_id)
 
 
 def destroyed(conn: Connection, session_id: str) -> bool:
@@ -157,16 +159,6 @@ def logged_payloads(conn: Connection, session_id: str, kind: str) -> list[Any]:
         same, event.c.session_id == session_id, event.c.type == kind
     )
     return [json.loads(body)["data"] for body in conn.execute(query).scalars() if body]
-
-
-def without_escrowed_key(conn: Connection, peer_id: str, between: str) -> Sequence[str]:
-    """Finished recordings whose report that committee has, but not their key as of today."""
-    query = _recordings().where(
-        recording.c.finished_at.is_not(None),
-        recording.c.session_id.in_(reported_sessions(peer_id)),
-        func.coalesce(kept.c.escorted, "") != between,
-    )
-    return conn.execute(query).scalars().all()
 
 
 def unmoved(conn: Connection) -> Sequence[UnmovedRecording]:

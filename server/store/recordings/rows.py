@@ -66,7 +66,7 @@ class FilmRow:
 class KeptRecordingRow:
     session_id: str
     end_statement: str
-    escorted: str
+    deposited_for: str
     uploaded: int
     moved_at: datetime | None
     hold: dict[str, Any] | None
@@ -130,7 +130,7 @@ class TranscriptProgress:
     stage: str
     version: int
     places: dict[str, Any]
-    hand_at: datetime | None
+    revised_at: datetime | None
 
 
 @dataclass(frozen=True, slots=True)

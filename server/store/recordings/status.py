@@ -4,6 +4,7 @@ from datetime import datetime
 
 from sqlalchemy import Connection, insert, select, update
 
+from server.store.federation import comparisons
 from server.store.recordings import handovers
 from server.store.recordings.rows import RecordingRow
 from server.store.rows import Values, fetch_first
@@ -33,6 +34,7 @@ def finish(conn: Connection, session_id: str, values: Values, now: datetime) -> 
         .values(**values, finished_at=now)
     )
     handovers.begin(conn, session_id, now)
+    comparisons.mark_session(conn, session_id)
     return True
 
 

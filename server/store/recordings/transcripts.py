@@ -5,7 +5,7 @@ from datetime import datetime
 
 from sqlalchemy import Connection, delete, select, update
 
-from server.store.federation.outbox import reported_sessions
+from server.store.federation import comparisons
 from server.store.inserting import insert_if_absent
 from server.store.recordings.rows import CaptionRow, TranscriptProgress, TranscriptRow
 from server.store.rows import Values, fetch_all, fetch_first
@@ -49,15 +49,9 @@ def replace(conn: Connection, row: TranscriptProgress, values: Values) -> bool:
     """False when somebody else has changed it since `row` was read."""
     same = (transcript.c.session_id == row.session_id, transcript.c.version == row.version)
     changed = update(transcript).where(*same).values(**values, version=row.version + 1)
+    if "revised_at" in values:
+        comparisons.mark_session(conn, row.session_id)
     return conn.execute(changed).rowcount == 1
-
-
-def to_send(conn: Connection, peer_id: str) -> Sequence[str]:
-    """Sessions whose transcript is to go to that peer, which has their report."""
-    reported = transcript.c.session_id.in_(reported_sessions(peer_id))
-    owed = transcript.c.stage == "logged", transcript.c.hand_at.is_not(None)
-    query = select(transcript.c.session_id).where(*owed, reported).order_by(transcript.c.hand_at)
-    return conn.execute(query).scalars().all()
 
 
 def captions_of(conn: Connection, session_id: str) -> CaptionRow | None:

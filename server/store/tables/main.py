@@ -44,6 +44,7 @@ from server.store.tables import recordings as recordings
 from server.store.tables import recovery as recovery
 from server.store.tables import register as register
 from server.store.tables import rehearsal as rehearsal
+from server.store.tables import replication as replication
 from server.store.tables import review as review
 from server.store.tables import roster as roster
 from server.store.tables import transcripts as transcripts

@@ -1,6 +1,6 @@
 """Tables for notices to a cell's members, and for who has read them."""
 
-from sqlalchemy import JSON, Column, Integer, Table
+from sqlalchemy import JSON, Column, Table
 
 from server.store.tables.columns import BoundedString, Id, at, ref, text
 from server.store.tables.federation import metadata as metadata
@@ -18,7 +18,6 @@ cell_notice = Table(
     at("sent_at"),
     at("reminded_at", nullable=True),
     at("withdrawn_at", nullable=True),
-    Column("reported", Integer),  # how many readers the committee was last told of
 )
 
 notice_recipient = Table(

@@ -64,6 +64,7 @@ dispatch = Table(  # sent down or replied, the same on both sides; never changed
     text("signature"),
     Column("body_id", BoundedString(40), nullable=False, server_default=""),  # the committee
     Index("ix_dispatch_cell", "peer_id", "cell_id"),
+    Index("ix_dispatch_peer", "peer_id", "id"),
 )
 
 told_cell = Table(  # upper committee: the cells that an installation says it serves

@@ -10,7 +10,7 @@ kept_recording = Table(
     metadata,
     Column("session_id", BoundedString(40), primary_key=True),
     text("end_statement"),  # cell: the recorder's signed statement that it has finished, as JSON
-    text("escorted"),  # cell: its own and the committee's public key when that was given the key
+    text("deposited_for"),  # committee: the cell's and its own public key at the last deposit
     Column("uploaded", Integer, nullable=False, server_default="0"),  # lines of the manifest
     at("moved_at", nullable=True),  # since when its segments lie in the store alone
     # Each of these three: who, when and why.

@@ -1,6 +1,6 @@
 """Tables for restores from a backup, and for checking the committee's own database."""
 
-from sqlalchemy import Boolean, Column, Integer, Table
+from sqlalchemy import JSON, Boolean, Column, Integer, Table
 
 from server.store.tables.columns import BoundedString, at, text
 from server.store.tables.federation import metadata
@@ -21,6 +21,7 @@ recovered_session = Table(  # cell: sessions whose log came back from the commit
     Column("session_id", BoundedString(40), primary_key=True),
     Column("recording_lost", Boolean, nullable=False),  # it had not ended at the backup
     at("recovered_at"),
+    Column("missing_files", JSON),  # of a recording that came back: those the committee lacked
 )
 
 signed_decision = Table(  # upper committee: the last decision about each version of a report

@@ -17,7 +17,7 @@ transcript = Table(
     Column("stage", BoundedString(10), nullable=False, index=True),  # open, made, logged; received
     Column("version", Integer, nullable=False, server_default="0"),
     Column("places", JSON, nullable=False),  # by track: up to where it is recognised
-    at("hand_at", nullable=True),  # since when the committee is owed it; null: nothing is owed
+    at("revised_at", nullable=True),  # when the cell finished or last corrected it
     Column("sealed", LargeBinary),  # null until something is said
 )
 

@@ -25,7 +25,7 @@ from tests.server.recordings.retention.destruction import seconded, without_term
 from tests.support.installations import SESSION, Installation, meeting_of, ok, send_once
 from tests.support.meeting import Meeting
 from tests.support.recorded import Recorded
-from tests.support.retention import escort_of
+from tests.support.retention import peer_client
 from tests.support.waiting import until
 
 PAPER: bytes = typst.compile("Kế hoạch kéo ống nước".encode())
@@ -44,7 +44,7 @@ async def acknowledged(cell: Installation, reports: int) -> bool:
 
 
 async def forwarded(cell: Installation) -> None:
-    await send_once(cell.services, "attachment_list", "attachment")
+    await send_once(cell.services, "attachment")
 
 
 async def held(
@@ -102,9 +102,9 @@ async def destroy_recording(cell: Installation, committee: Installation, chair: 
     """At the cell, as the rules let it once the report is accepted."""
     for side in (cell, committee):
         await without_term(side)
-    async with escort_of(cell) as escort:
+    async with peer_client(cell) as client:
         await send_once(cell.services, "review")
         asked = {"act": "ask", "reason": "Theo 12-QĐ/ĐU"}
         ok(await chair("POST", f"/api/sessions/{SESSION}/keeping", json=asked))
         await seconded(cell)
-        await RecordingDestroyer(cell.services, escort).step()
+        await RecordingDestroyer(cell.services, client).step()

@@ -11,10 +11,9 @@ from server.federation.protocol.client import PeerClient
 from server.store.documents import issuing
 from server.store.meeting import drafts
 from server.store.meeting.rows import DraftCommentRow
-from server.store.tables import main as t
-from server.store.tables.federation import followed
 from server.verify.command import verify_dossier
 from server.verify.dossier import Means
+from tests.server.archive.disposals import KINDS, aged, do
 from tests.server.archive.forger import files_in, zipped
 from tests.server.archive.kept import forwarded, held
 from tests.server.archive.paths import CHECKS, OURS, THEIRS, faults
@@ -23,20 +22,6 @@ from tests.server.recordings.retention.destruction import ruled
 from tests.server.recordings.retention.escrow import escorted
 from tests.support.installations import SESSION, ok, review, send_once
 from tests.support.waiting import until
-
-KINDS = ("documents", "papers")
-
-
-async def do(ask, base: str, act: str, kind: str = "papers") -> str:
-    body = {"act": act, "kind": kind, "reason": "Hết thời hạn"}
-    answer = (await ask("POST", f"{base}/disposal", json=body)).json()
-    return answer.get("state") or answer["code"]
-
-
-async def aged(cell, committee) -> None:
-    for site, table in ((cell, t.session), (committee, followed)):
-        long_ago = table.update().values(starts_at=datetime(2000, 1, 3, tzinfo=UTC))
-        await site.services.database.write(lambda conn, query: conn.execute(query), long_ago)
 
 
 def made_at(dossier: bytes, at: datetime, key) -> bytes:
@@ -113,7 +98,7 @@ async def test_two_people_destroy_a_kind_after_its_term_and_nothing_else(pair, t
             )
         assert await left(committee) == [0, 0]
         await forwarded(cell)
-        await send_once(cell.services, "holdings", "lost_report")
+        await send_once(cell.services, "destruction", "document")
         to = committee.services.keys.installation_id
         assert not await cell.services.database.read(issuing.to_send, to)
         assert (await left(committee), await left(cell)) == ([0, 0], [0, 3])  # the resolution's

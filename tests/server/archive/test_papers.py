@@ -1,14 +1,11 @@
 """A session's papers on their way to the committee."""
 
-from server.federation.cell.attachments import AttachmentSender
-from server.federation.outbox import Outbox
-from server.federation.protocol.client import PeerClient
 from server.store.tables import main as t
 from server.store.tables.archive import received_paper
 from server.verify.enclosed import unzipped
 from tests.server.archive.kept import PAPER, forwarded, held
 from tests.server.archive.paths import THEIRS, faults
-from tests.support.installations import SESSION, ok, signed_post
+from tests.support.installations import SESSION, ok, outbox_of, send_once, signed_post
 
 
 async def test_papers_follow_the_report_and_come_again_but_not_those_about_people(pair):
@@ -59,10 +56,9 @@ async def test_a_waiting_paper_stays_once_it_is_declared_to_be_about_people(pair
     await held(cell)
     await committee.services.database.write(lambda conn: conn.execute(received_paper.delete()))
     declared = t.document.update().values(contents=["discipline"])
-    async with PeerClient(cell.services.keys, cell.services.clock) as client:
-        compare, send = AttachmentSender(cell.services, client).kinds()
-        await Outbox(cell.services, client, lambda: 0.0, [compare]).send_due()
-        await cell.services.database.write(lambda conn: conn.execute(declared))
-        await Outbox(cell.services, client, lambda: 0.0, [send]).send_due()
+    await send_once(cell.services, "comparison")
+    await cell.services.database.write(lambda conn: conn.execute(declared))
+    async with outbox_of(cell.services, "attachment") as outbox:
+        assert await outbox.send_due()
     async with await committee.officer() as officer:
         assert ok(await officer.get(f"{THEIRS}/papers"))["papers"][0]["state"] == "at_the_cell"

@@ -3,37 +3,32 @@
 import json
 from collections.abc import AsyncIterator, Awaitable
 from contextlib import asynccontextmanager
-from dataclasses import dataclass, replace
+from dataclasses import replace
 from datetime import timedelta
 from pathlib import Path
-from typing import Any
 
 import pytest
 
-from server.accounts.people.rules_view import serialise_value
 from server.base.probe_state import ProbeState
 from server.federation.cell.boxes import BoxRefused, CommitteeTrustee
 from server.federation.committee.box_erasure import erase_abandoned_parts
 from server.federation.protocol import formats
-from server.federation.protocol.boxes import BoxCount
-from server.federation.protocol.client import PeerClient
 from server.ops.condition import evaluate_alarms
 from server.ops.monitoring.health_checks import check_health
 from server.oversight import peer_api
 from server.oversight.verdict.boxes import compare_counts
 from server.session.log import events as e
-from server.store.boxes import ballots, secrets
+from server.store.boxes import ballots
 from server.store.boxes import committee as store
 from server.store.composition import build_core
-from server.store.meeting import events
 from server.verify.chain import VerifiedEntry
-from tests.server.federation.secret_vote import MOTION, RULING, SecretVote
+from tests.server.federation.secret_vote import MOTION
+from tests.server.federation.trustees import Both, enter_ruling, secret_vote_between
 from tests.support.boxes import chance
 from tests.support.installations import (
     SESSION,
     Installation,
     introduce,
-    meeting_of,
     ok,
     report_delivered,
     send_once,
@@ -43,58 +38,12 @@ from tests.support.witness import say, told
 from voting import belenios
 
 
-async def enter_ruling(site: Installation, values: dict[str, Any] = RULING) -> None:
-    document = {"issuer": "Đảng ủy xã Thử", "number": "7-QĐ/ĐU", "date": "2026-01-05"}
-    async with await site.officer("administrator") as administrator:
-        settings = [{"key": key, "value": serialise_value(value)} for key, value in values.items()]
-        body = {"settings": settings, "effective_from": "2026-01-05", **document}
-        ok(await administrator.post("/api/admin/rulings", json=body))
-
-
-@dataclass
-class Both:
-    cell: Installation
-    committee: Installation
-    client: PeerClient
-    vote: SecretVote
-
-    async def trustee(self) -> CommitteeTrustee:
-        """After storing the log and the ballots as far as the vote has come."""
-        services, vote = self.cell.services, self.vote
-        head = await services.database.read(events.head, SESSION)
-        if head is None or head[0] < vote.m.state.seq:
-            await self.cell.hold(vote.m)
-        for digest, text in vote.texts.items():
-            row = SESSION, vote.id, digest, text, services.clock()
-            await services.database.write(ballots.add, *row)
-        return CommitteeTrustee(services, self.client, SESSION, vote.id)
-
-    async def opened(self) -> SecretVote:
-        await enter_ruling(self.committee)
-        trustee = await self.trustee()
-        return self.vote.open(await trustee.sign(*self.vote.make_key(await trustee.key())))
-
-    async def counted(self) -> BoxCount:
-        (await self.opened()).cast_all().close().share()
-        return await (await self.trustee()).count()
-
-    async def has_part(self, box: str = "") -> bool:
-        services = self.committee.services
-        return bool(
-            await services.database.read(secrets.of_box, services.keys, box or self.vote.id)
-        )
-
-
 @pytest.fixture
 async def both(committee: Installation, tmp_path: Path) -> AsyncIterator[Both]:
-    """The cell's application does not run, or it would log that nobody is connected."""
     cell = Installation.prepare(tmp_path / "cell", "cell", "Chi bộ bản Thử", "installation1")
-    services = cell.services = build_core(cell.config)
-    await introduce(cell, committee)
-    vote = SecretVote(meeting_of(cell, rules=RULING), services.keys.seal).request()
-    async with PeerClient(services.keys, services.clock) as client:
-        yield Both(cell, committee, client, vote)
-    services.database.close()
+    async with secret_vote_between(cell, committee) as both:
+        await introduce(cell, committee)
+        yield both
 
 
 @asynccontextmanager
@@ -169,7 +118,7 @@ async def test_the_officer_sees_a_voided_count_and_lost_ballots_come_again(both:
     other = json.dumps({"session_id": SESSION, "ballots": [vote.encrypted("p05", [0, 0, None])]})
     answer = await signed_post(both.cell, both.committee, "/api/peer/boxes", other.encode())
     assert answer.json()["code"] == "box_ballot_invalid"
-    await send_once(both.cell.services, "secret_ballots")
+    await send_once(both.cell.services, "lost_ballots")
     assert await there.read(ballots.of_session, SESSION) == vote.texts
 
 

@@ -9,7 +9,7 @@ from typing import Any
 import pytest
 from sqlalchemy import event
 
-from server.federation.cell.dispatches import DispatchSync
+from server.federation.cell.dispatches import cell_names_kind
 from server.federation.cell.register import register_kinds
 from server.federation.outbox import Outbox
 from server.federation.peers import dispatch_digest
@@ -19,7 +19,6 @@ from server.store.database import Connection
 from server.store.federation import dispatch_envelopes, dispatches
 from server.store.oversight import register
 from server.store.tables.main import cell, member
-from server.store.tables.oversight import dispatch
 from tests.support.installations import Installation, Pair
 
 
@@ -97,23 +96,15 @@ async def test_a_stored_digest_gives_way_to_a_new_dispatch(
 async def test_the_polls_of_3000_cells_take_little_time(pair: Pair, client: PeerClient) -> None:
     below, above = (side.services for side in pair)
     await below.database.write(add_cells, 3000, 30)
-
-    def add_dispatches(conn: Connection, peer_id: str) -> None:
-        same = {"peer_id": peer_id, "session_id": "", "about": "", "kind": "paper"}
-        rows = [{"id": f"{n:032}", "cell_id": f"{n % 3000:032}"} for n in range(200_000)]
-        conn.execute(dispatch.insert().values(**same, kept_at=below.clock()), rows)
-
-    await below.database.write(add_dispatches, above.keys.installation_id)
-    await above.database.write(add_dispatches, "installation1")
     roster_list, roster, office_list, offices = register_kinds(below, client)
-    dispatch_list = DispatchSync(below, client).kinds()[0]
+    cell_names = cell_names_kind(below, client)
     (to,) = await below.database.read(roster.receivers)
     for poll in (roster_list, office_list):
         await poll.send(to, None)
     steps = {
         "rosters": lambda: below.database.read(roster.pending, to),
         "offices": lambda: below.database.read(offices.pending, to),
-        "dispatches, both sides": lambda: dispatch_list.send(to, None),
+        "names": lambda: Outbox(below, client, lambda: 0.0, [cell_names]).send_due(),
     }
     for name, step in steps.items():
         took = []

@@ -9,7 +9,6 @@ from datetime import UTC, datetime, timedelta
 
 from server.federation.cell.app_client import AppClient
 from server.federation.cell.reports import ReportPreparer
-from server.federation.cell.reviews import ReviewPoller
 from server.federation.cell.witness import LogHeadSender
 from server.federation.outbox import Outbox
 from server.federation.protocol.client import PeerClient
@@ -109,7 +108,8 @@ async def test_only_a_report_with_a_new_decision_is_asked_about(pair: Pair) -> N
     await cell.hold(closed(cell))
     await report_delivered(cell)
     async with Sender(cell) as sender, await committee.officer() as officer:
-        kinds = ReviewPoller(sender.services, sender.client, sender.app).kinds()
+        polls = lanes(sender.services, sender.client, sender.app)["polls"]
+        kinds = [kind for kind in polls if kind.name in ("comparison", "review")]
         outbox = Outbox(sender.services, sender.client, lambda: 0.0, kinds)
 
         async def next_poll() -> list[str]:
@@ -119,10 +119,10 @@ async def test_only_a_report_with_a_new_decision_is_asked_about(pair: Pair) -> N
             return sender.asked
 
         await next_poll()
-        assert await next_poll() == ["reviews"]
+        assert await next_poll() == ["comparisons"]
         ok(await review(officer, accept=False, note="Thiếu phần giao việc"))
-        assert await next_poll() == ["reviews", f"reports/{SESSION}"]
-        assert await next_poll() == ["reviews"]
+        assert await next_poll() == ["comparisons", f"reports/{SESSION}"]
+        assert await next_poll() == ["comparisons"]
     assert [one.event.state for one in await cell.events("report-reviewed")] == ["returned"]
 
 

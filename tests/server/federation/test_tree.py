@@ -184,7 +184,7 @@ async def test_cells_are_placed_once_and_then_follow_the_committee(
         await cells.add_cell(at, f"Chi bộ {n}") for n, at in enumerate((by_code, by_name, unknown))
     ]
     ok(await commune.rule(police, LENGTH, "150", binding=True))
-    await cells.poll("dispatch_list")
+    await cells.poll("cell_names")
     assert [await commune.body_of(cell, cells) for cell in (one, two, three)] == [
         school,
         clinic,
@@ -250,7 +250,7 @@ async def test_a_peer_places_cells_only_within_its_body_and_learns_nothing_of_ot
 
     cell = await cells.add_cell(cells.root, "Chi bộ Một")
     ok(await commune.rule(ours, LENGTH, "300", binding=True))
-    await cells.poll("dispatch_list")
+    await cells.poll("cell_names")
     await commune.change(other, "cells", cells=[{"peer_id": cells.root, "cell_id": cell}])
     await cells.poll()
     assert await cells.names_above(cell) == ["Đảng ủy xã Bên"]
@@ -377,7 +377,7 @@ async def test_a_commune_keeps_its_own_moves_and_takes_over_the_provinces_merger
     ]
     cell = await cells.add_cell(below[0], "Chi bộ Một")
     await cells.add_cell(below[1], "Chi bộ Hai")
-    await cells.poll("dispatch_list")
+    await cells.poll("cell_names")
     await commune.poll()
     await commune.change(between[1], "cells", cells=[{"peer_id": cells.root, "cell_id": cell}])
     await commune.poll()

@@ -16,6 +16,7 @@ from tests.support.correspondence import of_cell
 from tests.support.installations import Pair, ok, send_once, signed_post
 from tests.support.peers import cell_side, committee, pair
 from tests.support.post_office import PostOffice
+from tests.support.replication import without_comparison
 
 __all__ = ["cell", "cell_side", "committee", "office", "pair", "pushes", "village"]
 SENT, MINE, ABOVE = "/api/cells/a/notices", "/api/me/notices", "/api/officer/notices"
@@ -107,8 +108,8 @@ async def test_the_committees_notice_reaches_members_and_their_reading_comes_bac
     below, above = (side.services for side in pair)
 
     async def exchange() -> None:
-        await send_once(below, "dispatch_list", "dispatch", "reply", "notice_readers")
-        await send_once(below, "dispatch_list", "reply")
+        await send_once(below, "cell_names", "dispatch", "notice_readers")
+        await send_once(below, "dispatch")
 
     async def announce(formats: Any) -> None:
         await above.database.write(remember_formats, "installation1", formats, datetime.now(UTC))
@@ -138,7 +139,8 @@ async def test_the_committees_notice_reaches_members_and_their_reading_comes_bac
         ok(await officer.post(f"{url}/remind"))
         assert (await officer.post(f"{url}/remind")).json()["code"] == "notice_reminded"
         assert ok(await officer.post(f"{url}/withdraw"))["notices"][0]["withdrawn"]
-        await exchange()  # an older release is offered nothing that it would refuse
+        with without_comparison():  # an older release is offered nothing that it would refuse
+            await exchange()
         held = await below.database.read(dispatches.kinds, above.keys.installation_id)
         assert set(held.values()) == {"notice", "receipt"}
         await announce(own_formats())

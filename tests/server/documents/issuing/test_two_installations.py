@@ -140,7 +140,7 @@ async def test_submitted_returned_corrected_signed_accepted_and_all_of_it_after_
     shutil.copytree(tmp_path / "backup", data)
     await committee.start()
     assert (await officer.get(DOSSIER)).status_code == 404
-    await send_once(cell.services, "holdings", "lost_report")
+    await send_once(cell.services, "lost_report", "lost_review", "destruction")
     await tended(cell.services)
     after = ok(await officer.get(DOSSIER))
     for same in ("sha256", "state", "received_at", "receipt_number", "review_note", "corrections"):

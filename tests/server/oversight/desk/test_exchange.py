@@ -38,7 +38,7 @@ async def commune(pair: Pair, province: Installation) -> Installation:
 
 
 async def poll_above(side: Installation) -> None:
-    await send_once(side.services, "higher_dispatch_list", "higher_dispatch", "higher_reply")
+    await send_once(side.services, "higher_dispatch")
 
 
 async def officer_of(side: Installation, body_id: str) -> httpx.AsyncClient:

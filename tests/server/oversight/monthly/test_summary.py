@@ -136,7 +136,7 @@ async def test_a_summary_goes_to_the_province_and_its_correction_follows(
 
     ok(await sign(officer, url))
     assert ok(await officer.get(url))["summaries"][0]["delivery"] == "waiting"
-    await send_once(committee.services, "summary_list", "summary")
+    await send_once(committee.services, "summary")
     (sent,) = ok(await officer.get(url))["summaries"]
     arrived = ok(await above.get(month_url(commune)))
     assert (sent["delivery"], sent["received_at"]) == (
@@ -163,7 +163,7 @@ async def test_a_summary_goes_to_the_province_and_its_correction_follows(
     assert ok(await above.get(top))["counts"]["met"] == 1
     ok(await sign(officer, url))
     await province.services.database.write(lambda conn: conn.execute(monthly_summary.delete()))
-    await send_once(committee.services, "summary_list", "summary")
+    await send_once(committee.services, "summary")
 
     both = ok(await above.get(month_url(commune)))["summaries"]
     assert [(one["number"], one["version"]) for one in both] == [("01-BC/ĐU", 2), ("01-BC/ĐU", 1)]

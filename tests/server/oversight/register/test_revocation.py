@@ -17,6 +17,7 @@ from tests.support.convening import draft_body
 from tests.support.correspondence import exchange, of_cell
 from tests.support.installations import Pair, ok
 from tests.support.register import CELL, first_answer, page, synchronise, with_members
+from tests.support.replication import without_comparison
 from tests.support.reported import delivered
 from tests.support.settings import settings
 from tests.support.waiting import until
@@ -44,7 +45,8 @@ async def test_the_cell_learns_of_it_once_its_release_can(pair: Pair):
         await standing(pair[1], "me", "none")
         ok(await officer.post(revoke, json=REASON))
         assert (await officer.post(revoke, json=REASON)).json()["code"] == "permit_revoked_already"
-        await exchange(pair[0])
+        with without_comparison():
+            await exchange(pair[0])
         shown = await page(officer)
         assert (shown["can_be_told"], shown["permits"][0]["told_at"]) == (False, None)
         assert not await pair[0].services.database.read(dispatches.find, kind="revocation")

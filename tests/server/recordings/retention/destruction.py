@@ -5,7 +5,7 @@ import httpx
 from server.recordings.retention.destruction import RecordingDestroyer
 from server.recordings.retention.rules import FOR_TERM
 from tests.support.installations import Installation, Pair, ok, review, send_once
-from tests.support.retention import escort_of
+from tests.support.retention import peer_client
 
 SEALED = b"age-encryption.org"
 
@@ -43,6 +43,6 @@ async def seconded(side: Installation) -> None:
 
 async def worked(side: Installation, who: httpx.AsyncClient, base: str) -> str:
     """What they read after the worker's next step."""
-    async with escort_of(side) as escort:
-        await RecordingDestroyer(side.services, escort).step()
+    async with peer_client(side) as client:
+        await RecordingDestroyer(side.services, client).step()
     return " ".join(ok(await who.get(f"{base}/keeping"))["sentences"])

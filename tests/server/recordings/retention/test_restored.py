@@ -14,7 +14,7 @@ from tests.server.recordings.retention.destruction import (
 from tests.support.handover import handed_over
 from tests.support.installations import Pair, send_once
 from tests.support.restoring import backed_up, restored, signed_in_again
-from tests.support.retention import LEADER, escort_of, holding, leader, reported
+from tests.support.retention import LEADER, holding, leader, peer_client, reported
 
 
 async def test_a_destroyed_recording_that_a_restore_brings_back_is_destroyed_again(pair: Pair):
@@ -36,7 +36,7 @@ async def test_a_destroyed_recording_that_a_restore_brings_back_is_destroyed_aga
         await signed_in_again(cell)
         assert holding(cell, SEALED) != []
         await send_once(cell.services, "restore")
-        async with escort_of(cell) as escort:
-            await RecordingDestroyer(cell.services, escort).step()
+        async with peer_client(cell) as client:
+            await RecordingDestroyer(cell.services, client).step()
         assert holding(cell, SEALED) == []
         assert (await secretary.get(f"{LEADER}/recording")).json()["code"] == "recording_destroyed"

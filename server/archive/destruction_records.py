@@ -1,0 +1,158 @@
+"""The replica of destructions, so that a restore brings nothing back that was destroyed.
+
+Each side keeps a record of what the other has destroyed. The record is encrypted by its author,
+so the other side learns only the session and the kind, and cannot forge one. A restored side gets
+its records back and destroys again. Neither side's record destroys the other's copy.
+"""
+
+import json
+from typing import Any, get_args
+
+from server.archive.disposal_job import mark_disposed
+from server.base.errors import BadInput, NotFound
+from server.base.keys import KeysUnusable
+from server.base.model import Done
+from server.base.texts import say
+from server.federation.outbox import RetryLater
+from server.federation.protocol.recovery_models import DestructionRecord
+from server.federation.replication import Link, Replica, Scope
+from server.http.call import Call
+from server.recordings.committee.handover import require_reported
+from server.recordings.keys.session_keys import is_cell
+from server.recordings.retention.destruction import mark_destroyed
+from server.store.archive import disposals
+from server.store.archive.rows import DisposalKind
+from server.store.core import CoreServices
+from server.store.database import Connection
+from server.store.federation import holdings
+from server.store.federation.holdings import Held
+from server.store.oversight import verdicts
+from server.store.recordings import received_files, retention
+from server.verify.destruction import certificate_fault
+from voting.errors import VotingError
+from voting.signing import from_base64url, to_base64url
+
+PATH = "/api/peer/destructions"
+# Each item with the side that destroyed, and with the kind of disposal unless it is a recording.
+ITEMS: dict[str, tuple[str, DisposalKind | None]] = {
+    f"{side}-{kind or 'recording'}": (side, kind)
+    for side in ("cell", "committee")
+    for kind in (None, *get_args(DisposalKind))
+}
+
+
+def _held(conn: Connection, scope: Scope) -> Held:
+    yield from holdings.destroyed_by_peer(conn, scope.subjects)
+    for item, (side, kind) in ITEMS.items():
+        if side == scope.services.config.installation_kind:
+            destroyed = (
+                holdings.disposed(conn, scope.subjects, kind)
+                if kind
+                else holdings.destroyed_recordings(conn, scope.subjects)
+            )
+            yield from ((session_id, item) for session_id in destroyed)
+
+
+def _own_decision(conn: Connection, session_id: str, kind: DisposalKind | None) -> Any:
+    """What it takes to repeat our destruction; None if we have not destroyed that."""
+    if kind is None:
+        kept = retention.get_row(conn, session_id)
+        return json.loads(kept.certificate) if kept and kept.certificate else None
+    row = disposals.get_disposal(conn, session_id, kind)
+    return row.destroyed and {"asked": row.asked, "approved": row.approved, "done": row.destroyed}
+
+
+def _load(
+    conn: Connection, services: CoreServices, session_id: str, item: str
+) -> DestructionRecord:
+    """Raises NotFound."""
+    if sealed := disposals.peers_record(conn, session_id, item):
+        return DestructionRecord(sealed=sealed)
+    side, kind = ITEMS.get(item, ("", None))
+    decision = _own_decision(conn, session_id, kind)
+    if side != services.config.installation_kind or not decision:
+        raise NotFound
+    encrypted = services.keys.encrypt(json.dumps(decision).encode(), _context(session_id, item))
+    certificate = decision if item == "cell-recording" else None
+    return DestructionRecord(sealed=to_base64url(encrypted), certificate=certificate)
+
+
+def _store(
+    conn: Connection,
+    services: CoreServices,
+    peer_id: str,
+    session_id: str,
+    item: str,
+    record: DestructionRecord,
+) -> None:
+    """Keeps the other side's record, or repeats our own destruction. Raises BadInput."""
+    if item not in ITEMS:
+        raise BadInput("not_our_words")
+    side, kind = ITEMS[item]
+    if side != services.config.installation_kind:
+        disposals.put_peers_record(conn, session_id, item, record.sealed)
+        if item == "cell-recording":
+            _restore_consent(conn, services, session_id, record.certificate)
+    elif not _own_decision(conn, session_id, kind):
+        decision = _decrypt(services, record, _context(session_id, item))
+        if kind is None:
+            mark_destroyed(conn, decision)
+        else:
+            done, sender = decision.pop("done"), "" if is_cell(services) else peer_id
+            disposals.change(conn, session_id, kind, decision | {"hold": None})
+            mark_disposed(conn, sender, session_id, kind, done)
+    verdicts.mark_stale(conn, peer_id, session_id)
+
+
+def _restore_consent(
+    conn: Connection, services: CoreServices, session_id: str, certificate: Any
+) -> None:
+    """Takes back a certificate that we countersigned, so that its files do not count as lost."""
+    ours = {to_base64url(key.spki) for key in services.keys.public_keys}
+    if retention.lock_row(conn, session_id).cells_certificate or certificate_fault(certificate):
+        return
+    named = certificate["statement"]["session"], certificate["statement"]["side"]
+    if named == (session_id, "cell") and certificate["consent"]["spki"] in ours:
+        retention.change(conn, session_id, {"cells_certificate": json.dumps(certificate)})
+        received_files.forget(conn, session_id, kept_too=False)
+
+
+def _context(session_id: str, item: str) -> str:
+    return f"destruction/{session_id}/{item}"
+
+
+def _decrypt(services: CoreServices, record: DestructionRecord, context: str) -> Any:
+    try:
+        return json.loads(services.keys.decrypt(from_base64url(record.sealed), context))
+    except (KeysUnusable, VotingError):
+        raise BadInput("not_our_words") from None
+
+
+async def show_record(call: Call) -> DestructionRecord:
+    services, session_id = call.services, call.path["session_id"]
+    await require_reported(services, call.principal.peer_id or "", session_id)
+    return await services.database.read(_load, services, session_id, call.path["name"])
+
+
+async def receive_record(call: Call[DestructionRecord]) -> Done:
+    services, session = call.services, (call.principal.peer_id or "", call.path["session_id"])
+    await require_reported(services, *session)
+    await services.database.write(_store, services, *session, call.path["name"], call.body)
+    return Done()
+
+
+async def _send(link: Link, session_id: str, item: str) -> None:
+    record = await link.services.database.read(_load, link.services, session_id, item)
+    await link.post(f"{PATH}/{session_id}/{item}", record, Done)
+
+
+async def _fetch(link: Link, session_id: str, item: str) -> None:
+    services = link.services
+    record = await link.get(f"{PATH}/{session_id}/{item}", DestructionRecord)
+    try:
+        await services.database.write(_store, services, link.peer.id, session_id, item, record)
+    except BadInput:
+        raise RetryLater(say("outbox.error.not_ours")) from None
+
+
+DESTRUCTIONS = Replica("destruction", _held, _held, send=_send, fetch=_fetch, prerequisite=True)

@@ -1,0 +1,179 @@
+"""Compares every replica with each committee above, and queues the differences in the outbox.
+
+A comparison covers only the subjects that changed on either side and, as a safety net, one page
+of the archive at intervals. Everything is compared after a pairing, an upgrade or a restore.
+"""
+
+from collections.abc import Callable, Collection, Mapping, Sequence
+from dataclasses import replace
+from datetime import datetime, timedelta
+from functools import cache
+from typing import Any, TypeVar
+
+import structlog
+
+from server.federation.outbox import Kind, Message, Peer
+from server.federation.protocol.client import PeerRefused
+from server.federation.protocol.comparison import PAGE, PATH, ComparisonAnswer, ComparisonRequest
+from server.federation.replication import Inventory, Link, Replica, Scope, inventory, queue
+from server.store.database import Connection
+from server.store.federation import comparisons as store
+from server.store.federation import outbox, peer_keys, peers, subjects
+from server.store.federation.comparisons import Progress
+
+POLL_INTERVAL = timedelta(seconds=10)
+ARCHIVE_INTERVAL = timedelta(minutes=15)  # between two pages of the archive
+log = structlog.get_logger()
+
+T = TypeVar("T")
+
+
+class Comparison:
+    """One for each worker. The order of `replicas` decides which wait for a prerequisite."""
+
+    def __init__(self, replicas: Sequence[Replica], link_to: Callable[[Peer], Link]) -> None:
+        self.replicas, self.link_to = replicas, link_to
+        self._to_acknowledge: dict[str, dict[str, int]] = {}  # by peer: its changes, compared
+        self._last_run: dict[tuple[str, str], datetime] = {}  # by peer and periodic step
+
+    def kinds(self) -> list[Kind[Any]]:
+        """The poll for the committee's changes, and the same at once while any change waits."""
+        changes = Kind("changes", self._changes, self._compare, receivers=peers.committees_above)
+        always = [Message("", None)]
+        poll = replace(changes, name="comparison", pending=lambda *_: always, every=POLL_INTERVAL)
+        return [poll, changes]
+
+    def _changes(self, conn: Connection, peer: Peer) -> Sequence[Message[None]]:
+        waiting = self._to_acknowledge.get(peer.id) or store.changed(conn, peer.id, 1)
+        return [Message("", None)] if waiting else []
+
+    async def _compare(self, peer: Peer, _: None) -> None:
+        link = self.link_to(peer)
+        database = link.services.database
+        progress = await database.read(store.progress, peer.id)
+        try:
+            if progress is None or not await self._compare_page(link, progress):
+                log.info("comparing_everything", peer=peer.id)
+                await self._compare_page(link, await database.write(self._restart, link))
+        except PeerRefused as refusal:
+            if refusal.status == 401 and link.services.keys.rotations:  # it may have lost one
+                await database.write(peer_keys.mark_key_delivered, peer.id, "")
+            if not refusal.is_unknown_route:
+                raise
+            await self._compare_with_older(link)
+
+    def _restart(self, conn: Connection, link: Link) -> Progress:
+        for shared in {replica.subjects for replica in self.replicas}:
+            store.mark_all(conn, link.peer.id, shared.below(link.peer.id))
+        return store.restart(conn, link.peer.id, link.services.clock())
+
+    async def _compare_page(self, link: Link, progress: Progress) -> bool:
+        """Returns False, and compares nothing, if either side has been restored."""
+        database, peer_id = link.services.database, link.peer.id
+        changed, page = await database.read(store.changed, peer_id, PAGE), list[str]()
+        if archive_is_due := self._is_due(link, "archive", ARCHIVE_INTERVAL):
+            every = [shared.below(peer_id) for shared in {one.subjects for one in self.replicas}]
+            page = await database.read(subjects.page_after, every, progress.cursor, PAGE)
+            progress = replace(progress, cursor=page[-1] if len(page) == PAGE else "")
+        request = ComparisonRequest(
+            sequence=progress.sequence,
+            subjects=list(dict.fromkeys([*changed, *page])),
+            compared=self._to_acknowledge.pop(peer_id, {}),
+        )
+        answer = await link.post(PATH, request, ComparisonAnswer)
+        if not answer.sequence:
+            return False
+        if compared := [*answer.changed, *request.subjects]:
+            theirs = {
+                name: {subject: held.get(subject, ()) for subject in compared}
+                for name, held in answer.held.items()
+            }
+            await self._queue(link, theirs, changed)
+        if archive_is_due or answer.sequence != progress.sequence:
+            progress = replace(progress, sequence=answer.sequence)
+            await database.write(store.put_progress, peer_id, progress, link.services.clock())
+        if archive_is_due:
+            self._last_run[peer_id, "archive"] = link.services.clock()
+        self._to_acknowledge[peer_id] = answer.changed
+        return True
+
+    async def _compare_with_older(self, link: Link) -> None:
+        """A listing that fails is raised only after the others have been compared."""
+        database, peer_id = link.services.database, link.peer.id
+        changed = await database.read(store.changed, peer_id, PAGE)
+        theirs: dict[str, Inventory] = {}
+        failure: PeerRefused | None = None
+        for replica in await database.read(self._replicas_for, link.peer):
+            older, own = replica.older, replica.subjects.below(peer_id)
+            try:
+                if older.poll and self._is_due(link, replica.name, older.every):
+                    theirs[replica.name] = await older.poll(link)
+                elif older.after_change and (
+                    ours := await database.read(subjects.among, own, changed)
+                ):
+                    theirs[replica.name] = await older.after_change(link, ours)
+            except PeerRefused as refusal:
+                if refusal.is_unknown_route:
+                    theirs[replica.name] = {}
+                else:
+                    failure = refusal
+        if changed or any(theirs.values()):
+            await self._queue(link, theirs, changed)
+        self._last_run |= {(peer_id, name): link.services.clock() for name in theirs}
+        if failure:
+            raise failure
+
+    async def _queue(
+        self, link: Link, theirs: Mapping[str, Inventory], changed: Mapping[str, int]
+    ) -> None:
+        """Queues the differences from `theirs`, which is by replica, and clears our changes."""
+        peer_id = link.peer.id
+
+        def write(conn: Connection) -> None:
+            named = {subject for held in theirs.values() for subject in held}
+            of_peer = cache(lambda shared: subjects.among(conn, shared.below(peer_id), named))
+            blocked = set[str]()
+            for replica in self._replicas_for(conn, link.peer):
+                above, own = theirs.get(replica.name, {}), of_peer(replica.subjects)
+                # A committee may name any subject, but learns nothing of another's.
+                new = replica.subjects.created_above
+                if not (compared := [s for s in above if s in own or (new and above[s])]):
+                    continue
+                scope = Scope(link.services, peer_id, own.intersection(compared))
+                below = inventory(replica.below(conn, scope), compared)
+                found = [
+                    difference
+                    for subject in compared
+                    if subject not in blocked
+                    for difference in replica.differences(subject, below[subject], above[subject])
+                ]
+                queue(conn, link, replica, compared, found)
+                if replica.prerequisite:
+                    blocked.update(difference.subject for difference in found)
+            store.forget_changes(conn, peer_id, changed)
+
+        await link.services.database.write(write)
+
+    def _replicas_for(self, conn: Connection, peer: Peer) -> list[Replica]:
+        receives = cache(lambda receivers: any(one.id == peer.id for one in receivers(conn)))
+        return [replica for replica in self.replicas if receives(replica.receivers)]
+
+    def _is_due(self, link: Link, step: str, interval: timedelta) -> bool:
+        last = self._last_run.get((link.peer.id, step))
+        return last is None or not last <= link.services.clock() < last + interval
+
+
+def after_replicas(kind: Kind[T], names: Collection[str]) -> Kind[T]:
+    """Holds back a session's message until it is compared and those replicas have been tried."""
+
+    def pending(conn: Connection, peer: Peer) -> Sequence[Message[T]]:
+        # A peer that is down is compared with nothing, and the message should say why it waits.
+        if outbox.backoff(conn, peer.id):
+            return kind.pending(conn, peer)
+        return [
+            message
+            for message in kind.pending(conn, peer)
+            if not store.is_unsettled(conn, peer.id, message.session_id or "", names)
+        ]
+
+    return replace(kind, pending=pending)

@@ -1,0 +1,102 @@
+"""Replicas of the reports and schedules that a restored committee has lost.
+
+A report goes with the receipt and the review that the committee once signed, so that the time of
+receipt and the officer's decision are restored too.
+"""
+
+import structlog
+
+from server.base.model import Done
+from server.base.texts import say
+from server.federation.cell.formats import require_supported_formats
+from server.federation.cell.report_delivery import PATH as REPORTS
+from server.federation.cell.tree import sync_tree
+from server.federation.outbox import RetryLater
+from server.federation.protocol.client import PeerRefused
+from server.federation.protocol.models import (
+    Holdings,
+    OwnWords,
+    ReportReceipt,
+    ReportStatus,
+    ScheduleBody,
+)
+from server.federation.replication import (
+    Inventory,
+    Link,
+    OlderPeers,
+    Replica,
+    inventory,
+    query,
+)
+from server.store.federation import holdings, subjects
+from server.store.federation.rows import SentReport
+
+HOLDINGS_PATH = "/api/peer/holdings"
+log = structlog.get_logger()
+
+
+async def return_signed_statements(link: Link, report: SentReport) -> None:
+    """Gives the committee its own receipt and decision back."""
+    receipt = ReportReceipt.model_validate_json(report.receipt or "")
+    review = ReportStatus.model_validate_json(report.body) if report.body else None
+    await link.post(HOLDINGS_PATH, OwnWords(receipt=receipt, review=review), Done)
+
+
+async def _send_report(link: Link, session_id: str, sha256: str) -> None:
+    services, peer = link.services, link.peer
+    versions = await services.database.read(holdings.acknowledged, peer.id, [session_id])
+    index = [version.sha256 for version in versions].index(sha256)
+    if index:  # a correction is accepted only after the return of the report that it corrects
+        try:
+            await return_signed_statements(link, versions[index - 1])
+        except PeerRefused as refusal:
+            if refusal.status != 404:
+                raise
+            # Either that report is missing too, or an attempt of this one has replaced it.
+            if not await _has_report(link, session_id, sha256):
+                raise RetryLater(say("outbox.error.after_earlier")) from None
+    log.warning("report_sent_again", session=session_id)
+    data = await services.blobs.get(versions[index].blob)
+    await require_supported_formats(services, link.client, peer, data)
+    await sync_tree(services, link.client, peer)  # so that only the cell's own officers read it
+    await link.upload(REPORTS, data, ReportReceipt)
+    await return_signed_statements(link, versions[index])
+
+
+async def _has_report(link: Link, session_id: str, sha256: str) -> bool:
+    try:
+        return (await link.get(f"{REPORTS}/{session_id}", ReportStatus)).sha256 == sha256
+    except PeerRefused:
+        return False
+
+
+async def _list_older(link: Link) -> Inventory:
+    read = link.services.database.read
+    sessions = await read(subjects.reported_sessions, link.peer.id)
+    ours = await read(holdings.sent_reports, link.peer.id, sessions)
+    theirs = (await link.get(HOLDINGS_PATH, Holdings)).reports
+    return inventory((held for held in ours if held[1] in theirs), sessions)
+
+
+async def _send_schedule(link: Link, session_id: str, _seq: str) -> None:
+    last = await link.services.database.read(holdings.last_schedules, link.peer.id, [session_id])
+    await sync_tree(link.services, link.client, link.peer)
+    await link.post("/api/peer/schedule", ScheduleBody(**last[session_id]), Done)
+
+
+LOST_REPORTS = Replica(
+    "lost_report",
+    query(holdings.sent_reports),
+    query(holdings.received_reports),
+    send=_send_report,
+    prerequisite=True,
+    older=OlderPeers(_list_older),
+)
+LOST_SCHEDULES = Replica(
+    "lost_schedule",
+    query(holdings.sent_schedules),
+    query(holdings.received_schedules),
+    send=_send_schedule,
+    subjects=subjects.SCHEDULED_SESSIONS,
+    versioned=True,
+)

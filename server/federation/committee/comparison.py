@@ -1,0 +1,49 @@
+"""The committee's side of a comparison: it lists what it holds, and which subjects changed."""
+
+import secrets
+from collections.abc import Collection, Sequence
+from functools import cache
+
+from server.federation.protocol.comparison import PAGE, ComparisonAnswer, ComparisonRequest
+from server.federation.replication import Replica, Scope, inventory
+from server.http.call import Call
+from server.store.database import Connection
+from server.store.federation import comparisons as store
+from server.store.federation import peer_keys, subjects
+
+
+async def answer_comparison(
+    call: Call[ComparisonRequest], replicas: Sequence[Replica]
+) -> ComparisonAnswer:
+    """Writes nothing while neither side has a subject to compare."""
+    database, request, peer_id = call.services.database, call.body, call.principal.peer_id or ""
+
+    def restart(conn: Connection) -> int:
+        for shared in {replica.subjects for replica in replicas if replica.fetch}:
+            store.mark_all(conn, peer_id, shared.above(peer_id))
+        peer_keys.mark_key_delivered(conn, peer_id, "")  # a restored peer may have lost a rotation
+        first = 1 + secrets.randbits(48)
+        store.put_progress(conn, peer_id, store.Progress(first), call.now)
+        return first
+
+    def list_held(conn: Connection, asked: Collection[str]) -> dict[str, dict[str, list[str]]]:
+        of_peer = cache(lambda shared: subjects.among(conn, shared.above(peer_id), asked))
+        scopes = {one: Scope(call.services, peer_id, of_peer(one.subjects)) for one in replicas}
+        return {
+            replica.name: inventory(replica.above(conn, scope)) if scope.subjects else {}
+            for replica, scope in scopes.items()
+        }
+
+    sequence = request.sequence or await database.write(restart)
+    progress = await database.read(store.progress, peer_id)
+    # Ours is one ahead if the last answer was lost on its way.
+    if progress is None or progress.sequence - sequence not in (0, 1):
+        return ComparisonAnswer(sequence=0)
+    if request.compared:
+        await database.write(store.forget_changes, peer_id, request.compared)
+    changed = await database.read(store.changed, peer_id, PAGE)
+    if not (asked := {*request.subjects, *changed}):
+        return ComparisonAnswer(sequence=sequence)
+    await database.write(store.put_progress, peer_id, store.Progress(sequence + 1), call.now)
+    held = await database.read(list_held, asked)
+    return ComparisonAnswer(sequence=sequence + 1, changed=changed, held=held)

@@ -1,0 +1,27 @@
+"""The request with which two installations compare what they hold of some subjects."""
+
+from typing import Annotated
+
+from pydantic import Field
+
+from server.base.model import Model
+
+PATH = "/api/peer/comparisons"
+PAGE = 200  # subjects that one side adds to a comparison
+
+Subject = Annotated[str, Field(pattern=r"^[A-Za-z0-9_-]{1,64}$")]
+Item = Annotated[str, Field(max_length=200)]
+Number = Annotated[int, Field(ge=0, lt=2**53)]
+
+
+class ComparisonRequest(Model):
+    sequence: Number  # from the last answer; 0 begins a comparison of everything
+    subjects: list[Subject] = Field(max_length=2 * PAGE)
+    compared: dict[Subject, Number] = Field(max_length=PAGE)  # `changed` of the last answer
+
+
+class ComparisonAnswer(Model):
+    sequence: Number  # 0: the request's was not the expected one, so one side was restored
+    changed: dict[Subject, Number] = Field(default={}, max_length=PAGE)  # each with its stamp
+    # By replica and subject: the items of the requested and the changed subjects.
+    held: dict[str, dict[Subject, list[Item]]] = Field(default={})

@@ -1,0 +1,224 @@
+"""The contract of every kind of durable data that two installations both hold.
+
+A `Replica` declares what the installation below and the committee above each hold, and how one
+missing item is copied. It keeps no record of what it has sent, so it stays right after a restore.
+`cell/comparison.py` finds the differences and queues them in the outbox.
+"""
+
+import hashlib
+import json
+from collections.abc import Awaitable, Callable, Collection, Iterable, Iterator, Mapping, Sequence
+from dataclasses import asdict, dataclass, replace
+from datetime import timedelta
+from typing import Literal
+
+from server.base.model import Model
+from server.federation.outbox import (
+    Kind,
+    Message,
+    Peer,
+    PeerError,
+    address,
+    explain_error,
+    has_failed,
+    row_id,
+)
+from server.federation.protocol.chunked_upload import upload_resumable
+from server.federation.protocol.client import M, PeerClient
+from server.session.log.events import Event
+from server.store.core import CoreServices
+from server.store.database import Connection
+from server.store.federation import comparisons, outbox, peers, subjects
+from server.store.federation.holdings import EVERYTHING, Held
+from server.store.federation.subjects import Subjects
+
+LONGEST_RETRY_DELAY = timedelta(days=1)  # for what only an upgrade or a repair can change
+
+Inventory = Mapping[str, Collection[str]]  # the items that one side holds, by subject
+
+
+@dataclass(frozen=True, slots=True)
+class Scope:
+    """The subjects to list. All of them are shared with this peer."""
+
+    services: CoreServices
+    peer_id: str
+    subjects: Collection[str]
+
+
+@dataclass(frozen=True, slots=True)
+class Link:
+    """The worker's connection to one committee. Requests raise PeerUnavailable or PeerRefused."""
+
+    services: CoreServices
+    client: PeerClient
+    append_event: Callable[[str, Event], Awaitable[None]]  # to a session's log
+    peer: Peer
+    is_retry: bool = False
+
+    async def get(self, path: str, answer: type[M]) -> M:
+        return await self.client.get(address(self.peer), path, answer)
+
+    async def post(self, path: str, body: Model, answer: type[M]) -> M:
+        return await self.client.post_model(address(self.peer), path, body, answer)
+
+    async def download(self, path: str) -> bytes:
+        return await self.client.fetch(address(self.peer), path)
+
+    async def upload(self, path: str, data: bytes, answer: type[M]) -> M:
+        """A retry uploads in chunks, and skips those that have arrived."""
+        to = address(self.peer)
+        return await upload_resumable(self.client, to, path, data, answer, self.is_retry)
+
+
+@dataclass(frozen=True, slots=True)
+class Difference:
+    """One item that one side lacks."""
+
+    direction: Literal["send", "fetch"]
+    subject: str
+    item: str
+
+
+Holding = Callable[[Connection, Scope], Held]
+Copy = Callable[[Link, str, str], Awaitable[object]]  # takes subject and item; idempotent
+
+
+@dataclass(frozen=True, slots=True)
+class OlderPeers:
+    """How to learn what a committee of release 0.3.0 or earlier holds, which cannot compare.
+
+    Only the subjects that are keys of the returned inventory are compared.
+    """
+
+    poll: Callable[[Link], Awaitable[Inventory]] | None = None
+    every: timedelta = timedelta(minutes=15)
+    after_change: Callable[[Link, Collection[str]], Awaitable[Inventory]] | None = None
+
+
+async def _assume_missing(_link: Link, changed: Collection[str]) -> Inventory:
+    return dict.fromkeys(changed, ())
+
+
+NOT_COPIED = OlderPeers()
+SENT_AFTER_EACH_CHANGE = OlderPeers(after_change=_assume_missing)  # they cannot list it
+
+
+@dataclass(frozen=True, slots=True)
+class Replica:
+    """One kind of durable data. A subject, such as a session, has any number of items.
+
+    An item is a short text without content, such as a hash. A side that wants nothing of a
+    subject, for example after destroying it, lists `EVERYTHING`.
+    """
+
+    name: str  # of its kind in the outbox
+    below: Holding
+    above: Holding
+    send: Copy | None = None  # an item that the committee lacks
+    fetch: Copy | None = None  # an item that we lack
+    subjects: Subjects = subjects.REPORTED_SESSIONS
+    versioned: bool = False  # items sort by age, and only a later one is copied
+    prerequisite: bool = False  # while a subject differs in this, later replicas wait
+    # Items whose receipt a screen is waiting for. They are sent without a comparison.
+    without_receipt: Callable[[Connection, str], Held] | None = None
+    older: OlderPeers = NOT_COPIED
+    bulk: bool = False
+    explain: Callable[[PeerError], str] = explain_error
+    receivers: Callable[[Connection], Sequence[Peer]] = peers.committees
+
+    def differences(
+        self, subject: str, below: Collection[str], above: Collection[str]
+    ) -> Iterator[Difference]:
+        if self.send:
+            yield from (Difference("send", subject, i) for i in self._missing(below, above))
+        if self.fetch:
+            yield from (Difference("fetch", subject, i) for i in self._missing(above, below))
+
+    def _missing(self, source: Collection[str], target: Collection[str]) -> list[str]:
+        if EVERYTHING in target:
+            return []
+        missing = [item for item in source if item != EVERYTHING and item not in target]
+        latest = max(target, default="")
+        return [item for item in missing if item > latest] if self.versioned else missing
+
+    def message(self, difference: Difference) -> Message[Difference]:
+        """Screens look up why an item with a receipt waits, so that item is its own key."""
+        digest = hashlib.sha256(repr(difference).encode()).hexdigest()
+        session_id = difference.subject if self.subjects.are_sessions else None
+        return Message(difference.item if self.without_receipt else digest, difference, session_id)
+
+
+def query(select: Callable[[Connection, str, Collection[str]], Held]) -> Holding:
+    """Makes a `Holding` of a store function that takes the peer's id and the subjects."""
+    return lambda conn, scope: select(conn, scope.peer_id, scope.subjects)
+
+
+def inventory(held: Held, of_subjects: Iterable[str] = ()) -> dict[str, list[str]]:
+    """Groups items by subject. `of_subjects` are keys even if they have no items."""
+    grouped: dict[str, list[str]] = {subject: [] for subject in of_subjects}
+    for subject, item in held:
+        grouped.setdefault(subject, []).append(item)
+    return grouped
+
+
+def queue(
+    conn: Connection,
+    link: Link,
+    replica: Replica,
+    compared: Collection[str],
+    found: Sequence[Difference],
+) -> None:
+    """Replaces the queued differences of the compared subjects with those found now."""
+    messages = [replica.message(difference) for difference in found]
+    rows = [
+        {
+            "id": row_id(link.peer, replica.name, message.key),
+            "sha256": message.key,
+            "session_id": message.session_id,
+            "subject": message.data.subject,
+            "body": json.dumps(asdict(message.data)),
+        }
+        for message in messages
+    ]
+    outbox.queue_differences(
+        conn, link.peer.id, replica.name, compared, rows, link.services.clock()
+    )
+
+
+def outbox_kind(replica: Replica, link_to: Callable[[Peer], Link]) -> Kind[Difference]:
+    """The kind of message that copies the queued differences of a replica."""
+
+    def pending(conn: Connection, peer: Peer) -> Sequence[Message[Difference]]:
+        rows = outbox.waiting(conn, peer.id, replica.name)
+        found = [Difference(**json.loads(row.body)) for row in rows if row.body]
+        if replica.without_receipt:
+            found += [Difference("send", *held) for held in replica.without_receipt(conn, peer.id)]
+        return [replica.message(difference) for difference in dict.fromkeys(found)]
+
+    def still_differs(conn: Connection, link: Link, difference: Difference) -> bool:
+        """Our item may have been destroyed or withheld since the comparison."""
+        subject, item = difference.subject, difference.item
+        ours = [i for _, i in replica.below(conn, Scope(link.services, link.peer.id, [subject]))]
+        theirs = [item] if difference.direction == "fetch" else []
+        return difference in replica.differences(subject, ours, theirs)
+
+    async def copy(peer: Peer, difference: Difference) -> None:
+        link, key = link_to(peer), replica.message(difference).key
+        database = link.services.database
+        transfer = replica.send if difference.direction == "send" else replica.fetch
+        if transfer is not None and await database.read(still_differs, link, difference):
+            is_retry = await database.read(has_failed, peer, replica.name, key)
+            await transfer(replace(link, is_retry=is_retry), difference.subject, difference.item)
+        if replica.prerequisite:
+            await database.write(comparisons.mark_changed, peer.id, difference.subject)
+
+    return Kind(
+        replica.name,
+        pending,
+        copy,
+        replica.explain,
+        replica.receivers,
+        bulk=replica.bulk,
+        longest_delay=LONGEST_RETRY_DELAY,
+    )

@@ -1,0 +1,101 @@
+"""Queries for the subjects that wait to be compared with a peer, and for the progress with it."""
+
+import time
+from collections.abc import Collection, Mapping
+from dataclasses import asdict, dataclass
+from datetime import datetime
+
+from sqlalchemy import Connection, bindparam, delete, literal, select, true
+
+from server.store import changes, key_values
+from server.store.federation.subjects import Ids
+from server.store.inserting import dialect_insert
+from server.store.tables.federation import inbox, outbox
+from server.store.tables.replication import changed_subject
+
+PREFIX = "comparison/"  # of a key in the key-value store; the peer's id follows
+RESTARTED = "comparison_restarted"  # a topic that wakes jobs
+
+
+@dataclass(frozen=True, slots=True)
+class Progress:
+    """Both sides count their comparisons in `sequence`, which a restored side has wrong."""
+
+    sequence: int = 0
+    cursor: str = ""  # the last subject of the archive that was compared
+    restarted: str = ""  # when the last comparison of everything began
+
+
+def mark_changed(conn: Connection, peer_id: str, *subjects: str) -> None:
+    """Has the subjects compared. Call it in the transaction that changes them."""
+    insert = dialect_insert(conn.dialect.name, changed_subject)
+    upsert = insert.on_conflict_do_update(
+        index_elements=["peer_id", "subject"], set_={"stamp": insert.excluded.stamp}
+    )
+    row = {"peer_id": peer_id, "stamp": time.time_ns() // 1000}
+    if subjects:
+        conn.execute(upsert, [row | {"subject": subject} for subject in subjects])
+
+
+def mark_session(conn: Connection, session_id: str) -> None:
+    """Likewise on either side for a session. Does nothing before the session has a report."""
+    sent = select(outbox.c.peer_id).filter_by(session_id=session_id, kind="report")
+    received = select(inbox.c.peer_id).filter_by(session_id=session_id)
+    for peer_id in conn.scalars(sent.union(received)).all():
+        mark_changed(conn, peer_id, session_id)
+
+
+def mark_all(conn: Connection, peer_id: str, ids: Ids) -> None:
+    """Has all these subjects compared, but after any that change meanwhile."""
+    # SQLite needs the WHERE to parse ON CONFLICT after a SELECT.
+    rows = select(literal(peer_id), ids.subquery(), literal(0)).where(true())
+    insert = dialect_insert(conn.dialect.name, changed_subject)
+    conn.execute(insert.from_select(["peer_id", "subject", "stamp"], rows).on_conflict_do_nothing())
+
+
+def changed(conn: Connection, peer_id: str, most: int) -> dict[str, int]:
+    """The newest changes with their stamps, in the order in which they were made."""
+    query = select(changed_subject).filter_by(peer_id=peer_id)
+    rows = conn.execute(query.order_by(changed_subject.c.stamp.desc()).limit(most)).all()
+    return {row.subject: row.stamp for row in reversed(rows)}
+
+
+def forget_changes(conn: Connection, peer_id: str, compared: Mapping[str, int]) -> None:
+    """Keeps a subject that has changed again, and so has another stamp."""
+    same = {"peer_id": peer_id, "subject": bindparam("id"), "stamp": bindparam("compared")}
+    if rows := [{"id": subject, "compared": stamp} for subject, stamp in compared.items()]:
+        conn.execute(delete(changed_subject).filter_by(**same), rows)
+
+
+def is_unsettled(conn: Connection, peer_id: str, session_id: str, kinds: Collection[str]) -> bool:
+    """Whether the session waits for a comparison, or for a first attempt of one of those kinds."""
+    marked = select(changed_subject).filter_by(peer_id=peer_id, subject=session_id)
+    untried = select(outbox).filter_by(session_id=session_id, attempts=0)
+    either = marked.exists() | untried.where(outbox.c.kind.in_(kinds)).exists()
+    return bool(conn.scalar(select(either)))
+
+
+def progress(conn: Connection, peer_id: str) -> Progress | None:
+    stored = key_values.get(conn, PREFIX + peer_id)
+    return Progress(**stored[0]) if stored else None
+
+
+def last_restart(conn: Connection, peer_id: str) -> str:
+    return (progress(conn, peer_id) or Progress()).restarted
+
+
+def put_progress(conn: Connection, peer_id: str, value: Progress, now: datetime) -> None:
+    key_values.put(conn, PREFIX + peer_id, asdict(value), now)
+
+
+def restart(conn: Connection, peer_id: str, now: datetime) -> Progress:
+    changes.note(conn, RESTARTED)
+    put_progress(conn, peer_id, started := Progress(restarted=now.isoformat()), now)
+    return started
+
+
+def forget_progress(conn: Connection) -> None:
+    """After a restore: compares everything again, and drops the differences found earlier."""
+    for peer_id in key_values.with_prefix(conn, PREFIX):
+        key_values.forget(conn, PREFIX + peer_id)
+    conn.execute(delete(outbox).where(outbox.c.subject.is_not(None)))

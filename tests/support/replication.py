@@ -1,0 +1,48 @@
+"""Runs an installation's whole outbox, with or without the comparison of replicas."""
+
+from collections.abc import Iterator
+from contextlib import contextmanager
+from datetime import UTC, datetime
+from unittest.mock import patch
+
+from sqlalchemy import select
+
+from server.federation.cell import comparison
+from server.federation.cell.app_client import AppClient
+from server.federation.cell.reports import ReportPreparer
+from server.store.database import Connection
+from server.store.tables.federation import handover, outbox
+from server.store.tables.replication import changed_subject
+from tests.support.installations import Installation, outbox_of
+
+
+@contextmanager
+def without_comparison() -> Iterator[None]:
+    """The two sides use only the routes that release 0.3.0 has for listing what they hold."""
+    with patch.object(comparison, "PATH", "/api/peer/unknown"):
+        yield
+
+
+def _waiting(conn: Connection) -> list[object]:
+    """Also ends every backoff."""
+    conn.execute(outbox.update().filter_by(state="waiting").values(next_try_at=datetime.now(UTC)))
+    queries = (
+        select(outbox.c.kind, outbox.c.error).where(outbox.c.state != "acknowledged"),
+        select(handover).filter_by(state="waiting"),
+        select(changed_subject),
+    )
+    return [row for query in queries for row in conn.execute(query)]
+
+
+async def settle(below: Installation) -> None:
+    """Runs a new worker's outbox until nothing waits. Fails if something never goes."""
+    services = below.services
+    app = AppClient(services.config, services.keys)
+    async with outbox_of(services) as every_kind:
+        for _ in range(12):
+            await every_kind.send_due()
+            await ReportPreparer(services, app).advance_all()
+            if not (waiting := await services.database.write(_waiting)):
+                break
+    await app.close()
+    assert waiting == [], waiting
