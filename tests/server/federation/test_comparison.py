@@ -1,0 +1,205 @@
+"""The comparison of replicas: its cost, what it notices, and what it refuses."""
+
+import json
+import shutil
+from contextlib import nullcontext
+from dataclasses import replace
+from datetime import UTC, datetime, timedelta
+
+import pytest
+from sqlalchemy import event
+
+from server.archive.fixity import SessionFixityCheck
+from server.federation.cell.comparison import ARCHIVE_INTERVAL, POLL_INTERVAL
+from server.federation.protocol.client import PeerAddress, PeerRefused
+from server.federation.protocol.comparison import PATH
+from server.federation.protocol.notices import NoticeReader, keep_readings
+from server.store.database import Connection
+from server.store.federation import comparisons, outbox
+from server.store.tables.federation import inbox, metadata
+from tests.server.federation import replicated
+from tests.server.federation.replicated import OURS, THEIRS, sound
+from tests.support import retention
+from tests.support.installations import SESSION, Pair, ok, outbox_of, review, send_once, signed_post
+from tests.support.recorded_report import anew
+from tests.support.replication import settle, without_comparison
+from tests.support.restoring import backed_up, restored
+
+
+def copy_session(conn: Connection, numbers: range) -> None:
+    """Adds sessions and dispatches with the same rows as the one that exists."""
+    for name in (
+        "session", "outbox", "recording", "handover", "kept_recording", "followed", "inbox",
+        "handed_file", "issued_document", "dispatch",
+    ):  # fmt: skip
+        table = metadata.tables[name]
+        key = "id" if name in ("session", "dispatch") else "session_id"
+        for row in (
+            conn.execute(table.select().where(~table.c[key].startswith("x"))).mappings().all()
+        ):
+            ids = {column: row[column] for column in {key, "id"} & row.keys()}
+            copies = [{**row, **{c: f"x{n}{old}" for c, old in ids.items()}} for n in numbers]
+            if name == "inbox":
+                copies = [
+                    copy | {"number": 10 + n} for n, copy in zip(numbers, copies, strict=True)
+                ]
+            conn.execute(table.insert(), copies)
+
+
+async def test_a_round_costs_the_same_with_ten_times_the_archive(pair: Pair):
+    """Counts the steps of SQLite's virtual machine on both sides, which no load disturbs."""
+    await retention.reported(pair)
+    async with await pair[1].officer() as officer:
+        body = {"kind": "reminder", "title": "Nộp báo cáo", "cells": replicated.CELLS}
+        ok(await officer.post("/api/officer/dispatches", json=body))
+    await settle(pair[0])
+    steps, costs, now = [], [], datetime.now(UTC)
+    for side in pair:
+        count = lambda conn, *_: conn.set_progress_handler(lambda: steps.append(1), 10)  # noqa: E731
+        event.listen(side.services.database.engine, "checkout", count)
+    async with outbox_of(replace(pair[0].services, clock=lambda: now)) as every_kind:
+        await every_kind.send_due()
+        for numbers in (range(600), range(600, 6000)):
+            for side in pair:
+                await side.services.database.write(copy_session, numbers)
+            for interval in (ARCHIVE_INTERVAL, POLL_INTERVAL):
+                now += interval
+                steps.clear()
+                for side in pair:
+                    await side.services.database.write(comparisons.mark_session, SESSION)
+                await every_kind.send_due()
+                costs.append(len(steps))
+    assert await pair[0].services.database.read(outbox.failing) == []
+    print(costs)
+    assert costs[2] < 1.2 * costs[0]
+    assert costs[3] < 1.2 * costs[1]
+
+
+async def test_a_running_worker_notices_a_committee_rolled_back_by_a_snapshot(pair: Pair, tmp_path):
+    cell, committee = pair
+    now = datetime.now(UTC)
+    async with outbox_of(
+        replace(cell.services, clock=lambda: now), "comparison", "lost_report"
+    ) as worker:
+        await worker.send_due()
+        await committee.stop()
+        shutil.copytree(committee.config.data_dir, tmp_path / "snapshot")
+        await committee.start()
+        await replicated.report(pair)
+        await committee.stop()
+        shutil.rmtree(committee.config.data_dir)
+        (tmp_path / "snapshot").rename(committee.config.data_dir)
+        await committee.start()
+        now += POLL_INTERVAL
+        await worker.send_due()
+    async with await committee.officer() as officer:
+        assert (await officer.get(THEIRS)).status_code == 200
+
+
+async def test_a_running_worker_copies_a_change_of_either_side_at_its_next_poll(pair: Pair):
+    cell, committee = pair
+    await replicated.transcript(pair)
+    await settle(cell)
+    now = datetime.now(UTC)
+    async with outbox_of(replace(cell.services, clock=lambda: now)) as worker:
+        await worker.send_due()
+        await replicated.correct_transcript(cell, "Sửa mương bản")
+        await worker.send_due()
+        assert await replicated.transcribed(committee) == ["Sửa mương bản"]
+        async with await committee.officer() as officer:
+            ok(await review(officer, True))
+        now += POLL_INTERVAL
+        await worker.send_due()
+    assert await replicated.logged_decisions(cell) == [("accepted", "")]
+
+
+@pytest.mark.parametrize("older", [False, True])
+async def test_a_decision_arrives_years_after_its_report(pair: Pair, older: bool):
+    await replicated.decision(pair)
+    years_later = replace(pair[0].services, clock=lambda: datetime.now(UTC) + timedelta(days=900))
+    with without_comparison() if older else nullcontext():
+        await send_once(years_later, "review")
+    assert await replicated.logged_decisions(pair[0]) == [("returned", "Thiếu phần giao việc")]
+
+
+async def test_a_restored_cell_does_not_undo_a_later_correction(pair: Pair):
+    await replicated.transcript(pair)
+    backup = await backed_up(pair[0])
+    await replicated.correct_transcript(pair[0], "Sửa mương bản")
+    await settle(pair[0])
+    await restored(pair[0], backup)
+    await settle(pair[0])
+    assert await replicated.transcribed(pair[1]) == ["Sửa mương bản"]
+
+
+def test_a_reading_is_kept_once_among_members_of_the_same_name():
+    read, unread = (NoticeReader(name="An", read_at=at) for at in (datetime.now(UTC), None))
+    assert keep_readings([unread, read], [unread, unread]) == [read, unread]
+    assert keep_readings([unread, read], [unread, read]) == [unread, read]
+
+
+async def test_nothing_is_listed_or_returned_of_another_installations_session(pair: Pair):
+    await retention.reported(pair)
+    await replicated.restore_below(pair)
+    await settle(pair[0])
+
+    async def is_listed() -> bool:
+        asked = json.dumps({"sequence": 0, "subjects": [SESSION], "compared": {}}).encode()
+        return any(
+            SESSION in held for held in ok(await signed_post(*pair, PATH, asked))["held"].values()
+        )
+
+    def give_away(conn: Connection) -> None:
+        peer = metadata.tables["peer"]
+        conn.execute(peer.insert(), {**conn.execute(peer.select()).mappings().one(), "id": "other"})
+        for table in (inbox, metadata.tables["followed"]):
+            conn.execute(table.update().values(peer_id="other"))
+
+    assert await is_listed()
+    await pair[1].services.database.write(give_away)
+    assert not await is_listed()
+    async with retention.peer_client(pair[0]) as client:
+        committee = PeerAddress(pair[1].services.keys.installation_id, pair[1].url)
+        with pytest.raises(PeerRefused, match="404"):
+            await client.fetch(committee, f"/api/peer/lost-recordings/{SESSION}")
+
+
+async def test_the_evidence_survives_a_restore_of_each_side_in_turn(pair: Pair):
+    cell, committee = pair
+    backups = [await backed_up(side) for side in pair]
+    await retention.reported(pair)
+    heard = await sound(cell)
+    for side, backup in zip(pair, backups, strict=True):
+        await restored(side, backup)
+        await settle(cell)
+        async with await committee.officer() as officer:
+            verdict = ok(await officer.get(f"{THEIRS}/verdict"))
+        print(
+            json.dumps(verdict["answers"], ensure_ascii=False),
+            [c["sentence"] for c in verdict["checks"] if c["level"] != "ok"],
+        )
+        assert [check for check in verdict["checks"] if check["level"] == "broken"] == []
+    async with await retention.leader(cell) as secretary:
+        own = ok(await secretary.get(f"{OURS}/verdict"))["checks"]
+    (unchecked,) = [check["sentence"] for check in own if check["level"] in ("broken", "unchecked")]
+    assert unchecked.startswith("1 tệp của bản ghi đã mất khi khôi phục")
+    await (fixity := SessionFixityCheck(cell.services, SESSION)).run()
+    assert not fixity.faults
+    await cell.stop()
+    assert await sound(committee) == heard
+    await cell.start()
+
+
+async def test_a_manifest_that_our_recorder_did_not_sign_is_not_taken_back(pair: Pair):
+    cell, committee = pair
+    backup, folder = await backed_up(cell), cell.config.recording_dir / SESSION
+    await retention.reported(pair)
+    anew(folder, lambda records: [one for one in records if one.get("track") != "TR_mic1"])
+    for copy in (committee.config.data_dir / "blobs/manifest").iterdir():
+        shutil.copy(folder / "manifest.jsonl", copy)
+    await restored(cell, backup)
+    with pytest.raises(AssertionError):
+        await settle(cell)
+    (waiting,) = await cell.services.database.read(outbox.failing)
+    assert (waiting.kind, "không khớp" in waiting.error) == ("lost_recording", True)
+    assert not folder.exists()

@@ -1,0 +1,105 @@
+"""What either side has lawfully destroyed never comes back through a restore."""
+
+import json
+from datetime import timedelta
+
+import pytest
+
+from server.archive.destruction_records import ITEMS, PATH
+from server.archive.disposal_job import dispose_due
+from server.recordings.retention.destruction import RecordingDestroyer
+from server.store.archive import disposals
+from server.store.recordings import retention as store
+from tests.server.archive.disposals import KINDS, aged, do
+from tests.server.archive.paths import CHECKS
+from tests.server.federation import replicated
+from tests.server.recordings.retention import destruction
+from tests.support import retention
+from tests.support.installations import SESSION, Installation, Pair, ok, signed_post
+from tests.support.replication import settle
+from tests.support.restoring import backed_up, restored
+
+CREATE = {
+    None: retention.reported,
+    "papers": replicated.attachment,
+    "documents": replicated.document,
+}
+
+
+async def files(side: Installation, kind: str | None) -> list[str]:
+    if kind is None:
+        return retention.holding(side, destruction.SEALED)
+    listed = side.services.blobs.list_folder
+    if kind == "papers":
+        return [*await listed("document"), *await listed("paper")]
+    return await replicated.signed_notices(side)
+
+
+async def run_jobs(pair: Pair) -> None:
+    for _ in range(2):  # the committee first asks for a sample of the files
+        await settle(pair[0])
+        for side in pair:
+            async with retention.peer_client(side) as client:
+                await RecordingDestroyer(side.services, client).step()
+                await dispose_due(side.services, client)
+    await settle(pair[0])
+
+
+async def destroy(pair: Pair, site: Installation, kind: str | None) -> None:
+    await destruction.accepted(pair)
+    for side in pair:
+        await destruction.without_term(side)
+        await destruction.ruled(side, "false", *(f"archive.{one}_permanent" for one in KINDS))
+        await destruction.ruled(side, "5", *(f"archive.{one}_years" for one in KINDS))
+    asker, base = await replicated.reader_of(site)
+    async with asker, await site.officer("administrator") as administrator:
+        if kind:
+            await aged(*pair)
+            assert await do(asker.request, base, "ask", kind) == "asked"
+            ok(
+                await administrator.post(
+                    f"{CHECKS}/{SESSION}", json={"act": "approve", "kind": kind}
+                )
+            )
+        else:
+            assert await destruction.do(asker, base, "ask") == "asked"
+            await destruction.seconded(site)
+    await run_jobs(pair)
+
+
+@pytest.mark.parametrize("item", ITEMS)
+async def test_it_stays_destroyed_and_the_other_copy_stays(pair: Pair, item: str):
+    side, kind = ITEMS[item]
+    site, other = pair if side == "cell" else reversed(pair)
+    empty = (await backed_up(site)).rename(site.config.data_dir.with_name("empty.tar"))
+    await CREATE[kind](pair)
+    await settle(pair[0])
+    full, others = [await backed_up(one, timedelta(0)) for one in (site, other)]
+    await destroy(pair, site, kind)
+    assert await files(site, kind) == []
+
+    await restored(other, others)  # which loses the record, and must get it again
+    await settle(pair[0])
+    if item == "cell-recording":
+        assert await other.services.database.read(store.certificates, SESSION)
+    for backup in (full, empty):
+        await restored(site, backup)
+        assert bool(await files(site, kind)) == (backup == full)
+        await run_jobs(pair)
+        assert await files(site, kind) == []
+    assert await files(other, kind)
+
+
+async def test_a_cell_cannot_forge_a_destruction_by_its_committee(pair: Pair):
+    await replicated.attachment(pair)
+    await settle(pair[0])
+    await destroy(pair, pair[1], "documents")
+    sealed = await pair[0].services.database.read(
+        disposals.peers_record, SESSION, "committee-documents"
+    )
+    for item in ("committee-papers", "committee-recording", "other"):
+        body = json.dumps({"sealed": sealed}).encode()
+        answer = await signed_post(*pair, f"{PATH}/{SESSION}/{item}", body)
+        assert answer.json()["code"] == "not_our_words"
+    await run_jobs(pair)
+    assert await files(pair[1], "papers")

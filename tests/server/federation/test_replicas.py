@@ -1,0 +1,51 @@
+"""Whichever side is restored, it gets back every kind of data that the other side holds."""
+
+from contextlib import nullcontext
+
+import pytest
+
+from tests.server.federation.replicated import CASES, COPY_NOTHING_DURABLE, TESTED_ELSEWHERE, Case
+from tests.support.installations import Pair, outbox_of, pair_committees
+from tests.support.replication import settle, without_comparison
+from tests.support.restoring import backed_up, restored
+
+RESTORES = [
+    pytest.param(case, side, older, id=f"{name}-{side}{'-older' * older}")
+    for case, name in {case: name for name, case in reversed(CASES.items())}.items()
+    for side in ("below", "above")
+    if getattr(case, side)
+    for older in {False, case.from_older}
+]
+
+
+async def test_every_kind_of_message_has_a_restore_test(cell_side):
+    async with outbox_of(cell_side.services) as outbox:
+        names = sorted(kind.name for kind in outbox.kinds)
+    assert names == sorted([*CASES, *TESTED_ELSEWHERE, *COPY_NOTHING_DURABLE])
+
+
+@pytest.mark.parametrize(("case", "side", "older"), RESTORES)
+async def test_a_restored_side_gets_it_back(
+    pair: Pair, province, case: Case, side: str, older: bool
+):
+    if case.between_committees:
+        await pair_committees(*(pair := (pair[1], province)))
+    site, other = pair if side == "below" else reversed(pair)
+
+    async def held_alone() -> object:
+        await other.stop()
+        try:
+            return await getattr(case, side)(site)
+        finally:
+            await other.start()
+
+    with without_comparison() if older else nullcontext():
+        await settle(pair[0])
+        backup = await backed_up(site)
+        await case.create(pair)
+        await settle(pair[0])
+        before = await held_alone()
+        await restored(site, backup)
+        assert await held_alone() != before
+        await settle(pair[0])
+        assert await held_alone() == before
