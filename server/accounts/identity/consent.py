@@ -45,8 +45,11 @@ def enter(conn: Connection, actor: Actor, member_id: str, *, approved_return: bo
     # A guest's cell manages the account only if no other cell does.
     manage = member.temporary != "here" or not account.cells
     asker = actor.account_id
+    # A cell that asked in vain gains nothing by waiting for the member's next transfer.
+    earlier = approvals.find(conn, kind="consent", account_id=account_id, cell_id=member.cell_id)
+    in_vain = bool(earlier) and not any(row.state == "approved" for row in earlier)
     if (
-        account.is_released
+        (account.is_released and not in_vain)
         or control.allows(conn, asker, "consent", account_id, actor.today)
         or (approved_return and control.allows(conn, asker, "administer", account_id, actor.today))
     ):

@@ -68,6 +68,9 @@ async def test_an_entry_without_consent_inherits_nothing_from_a_transfer(
     assert (await a.add())["account_waits"]
     assert "Chi bộ A" in (await b.secretary("GET", "/api/me/notices")).text
     await b.dismiss()
+    await a.secretary.ok("POST", f"{a.entry}/account-request")
+    await a.secretary.ok("DELETE", a.entry)
+    await a.add()
     assert (await a.card()).status_code == 403
     await c.add()
     (helper,) = communes.named_in(await c.card())
