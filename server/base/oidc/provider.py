@@ -15,7 +15,14 @@ from joserfc.jwk import KeySet
 
 from server.base.connection_failures import certificate_error
 from server.base.oidc import id_token
-from server.base.oidc.flow import FACTOR_MAX_AGE, Attempt, Identity, ProviderDown, ProviderError
+from server.base.oidc.flow import (
+    CLOCK_SKEW,
+    FACTOR_MAX_AGE,
+    Attempt,
+    Identity,
+    ProviderDown,
+    ProviderError,
+)
 from server.base.settings.single_sign_on import Endpoints, SingleSignOnSettings
 from signaling.shared.tasks import spawn
 
@@ -45,7 +52,8 @@ class Provider:
         settings, endpoints = self.settings, await self.reach()
         asked: dict[str, Any] = {}
         if attempt.link_to:  # whoever used this browser before may still be signed in there
-            asked = {"prompt": "login", "max_age": "0"}
+            # Some providers check the age again after the sign-in, and loop if it is zero.
+            asked = {"prompt": "login", "max_age": str(int(CLOCK_SKEW.total_seconds()))}
         elif settings.second_factor:
             asked = {"max_age": str(int(FACTOR_MAX_AGE.total_seconds()))}
             asked |= {"acr_values": " ".join(settings.acr)} if settings.acr else {}

@@ -174,6 +174,12 @@ async def test_it_returns_only_to_a_path_of_this_site(office: Office) -> None:
         assert answer.json()["return_to"] == (asked if asked.startswith("/phien") else "/")
 
 
+async def test_linking_asks_for_a_sign_in_of_an_age_that_can_be_met(office: Office) -> None:
+    asked = httpx.URL((await office.own.ok("POST", LINK))["url"]).params
+    assert asked["prompt"] == "login"
+    assert 0 < int(asked["max_age"]) <= 60
+
+
 async def test_linking_is_deliberate_and_one_to_one(office: Office) -> None:
     await office.person(CHUNG, "Lò Văn Chung")
     chung = await office.signed_in(CHUNG)
