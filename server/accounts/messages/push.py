@@ -26,7 +26,10 @@ PADDED = 256  # bytes, so that the length does not tell the kind
 TTL = {"soon": 30 * 60, "day": 12 * 3600}
 USUAL_TTL = 3 * 24 * 3600
 TOKEN_SECONDS = 12 * 3600  # RFC 8292 allows 24 hours
+TOKEN_REUSED_SECONDS = 6 * 3600  # Apple allows a new token at most hourly
 PAGES = {"notice": "/thong-bao", "answer": "/y-kien"}  # of messages without a session
+# When each token was signed, and its header, by key, sender and service. It outlives a batch.
+_tokens: dict[tuple[str, str, str], tuple[int, dict[str, str]]] = {}
 
 
 def _private_key(keys: Keyring) -> ec.EllipticCurvePrivateKey:
@@ -113,11 +116,12 @@ class PushConnections:
     def _authorisation(self, service: str) -> dict[str, str]:
         from py_vapid import Vapid02
 
-        services = self._services
-        claims = {
-            "aud": service,
-            "sub": services.config.public_url,
-            "exp": int(services.clock().timestamp()) + TOKEN_SECONDS,
-        }
-        # Its strict check refuses an address with a port.
-        return dict(Vapid02(_private_key(services.keys), {"no-strict": True}).sign(claims))
+        keys, sender = self._services.keys, self._services.config.public_url
+        now, scope = int(self._services.clock().timestamp()), (public_key(keys), sender, service)
+        signed_at, header = _tokens.get(scope, (0, {}))
+        if not 0 <= now - signed_at < TOKEN_REUSED_SECONDS:
+            claims = {"aud": service, "sub": sender, "exp": now + TOKEN_SECONDS}
+            # Its strict check refuses an address with a port.
+            header = dict(Vapid02(_private_key(keys), {"no-strict": True}).sign(claims))
+            _tokens[scope] = now, header
+        return header

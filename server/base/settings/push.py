@@ -10,6 +10,7 @@ from signaling.shared.settings import SettingsReader
 # Those of Chrome, Firefox, Safari and Edge.
 KNOWN_HOSTS = (
     "fcm.googleapis.com",
+    "jmt17.google.com",  # some builds of Chrome and Chromium
     "updates.push.services.mozilla.com",
     "*.push.apple.com",
     "*.notify.windows.com",

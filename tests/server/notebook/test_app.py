@@ -83,6 +83,22 @@ async def test_the_request_is_signed_by_a_key_that_the_key_files_restore(pushes:
     assert 0 < claims["exp"] - NOW.timestamp() <= 24 * 3600
 
 
+async def test_a_service_gets_one_token_for_hours(pushes: Pushes) -> None:
+    await pushes.subscribe(2)
+    told, write = [pushes.cell.members[2].account_id], pushes.cell.desk.services.database.write
+    for hours in (0, 1, 7):
+        now = NOW + timedelta(hours=hours)
+        await write(accounts.replace_notices, "document_replaced", told, {"title": "X"}, now)
+        await pushes.at(now)
+    first, second, third = (push.headers["authorization"] for push in pushes.service.posted)
+    assert first == second != third
+
+
+@pytest.mark.parametrize("host", ["fcm.googleapis.com", "jmt17.google.com"])
+def test_both_of_chromes_services_are_known(host: str) -> None:
+    assert PushSettings(KNOWN_HOSTS).service_of(f"https://{host}/fcm/send/a") == f"https://{host}"
+
+
 async def test_a_push_replaces_neither_mail_nor_the_warning_that_none_went(
     pushes: Pushes, sent: Sent
 ) -> None:
