@@ -87,7 +87,9 @@ def _read(question: Question, text: str, found: Settings) -> str:
     if text:
         return question.read(text, found)
     if question.needed:
-        raise BadAnswer("missing", flag=question.flag)
+        raise BadAnswer(
+            "missing_cert" if question.flag == "cert" else "missing", flag=question.flag
+        )
     return ""
 
 
@@ -97,6 +99,9 @@ def _with_answer(found: Settings, name: str, value: str) -> dict[str, str]:
     new = {key: old for key, old in found.items() if key not in outdated} | {name: value}
     if name == "CHIBO_TRUSTED_PROXIES" and value != BESIDE:
         new.setdefault("CHIBO_HOST", LOOPBACK if not value and is_here(host_of(new)) else "0.0.0.0")
+    if name == "CHIBO_PUBLIC_URL" and not _uses_https(new):
+        new.setdefault("CHIBO_HOST", LOOPBACK)
+        new.setdefault("CHIBO_MEDIA_HOST", LOOPBACK)
     was_closed, is_closed = is_loopback_only(found), is_loopback_only(new)
     if name == "CHIBO_HOST" and is_closed and not was_closed:
         new["CHIBO_MEDIA_HOST"] = value
@@ -108,6 +113,12 @@ def _with_answer(found: Settings, name: str, value: str) -> dict[str, str]:
 def _outdated_by(found: Settings, name: str, value: str) -> tuple[str, ...]:
     if name == "CHIBO_TRUSTED_PROXIES" and bool(value) != bool(found.get(name)):
         return OF_HTTPS  # somebody else terminates TLS
+    if (
+        name == "CHIBO_PUBLIC_URL"
+        and name in found
+        and _uses_https(found) != _uses_https({name: value})
+    ):
+        return (*OF_HTTPS, "CHIBO_TRUSTED_PROXIES")
     if name == "CHIBO_PUBLIC_URL" and name in found and is_loopback_only(found):
         goes_public = is_here(host_of(found)) and not is_here(host_of({name: value}))
         return ("CHIBO_HOST",) if goes_public else ()
@@ -116,7 +127,7 @@ def _outdated_by(found: Settings, name: str, value: str) -> tuple[str, ...]:
 
 def is_loopback_only(found: Settings) -> bool:
     """Whether no other machine can connect, neither directly nor through a proxy."""
-    return _own_tls(found) and is_here(found.get("CHIBO_HOST", ""))
+    return _is_direct(found) and is_here(found.get("CHIBO_HOST", ""))
 
 
 def _listen_address(text: str, found: Settings) -> str:
@@ -143,7 +154,7 @@ def _address(text: str, _: Settings) -> str:
         raise BadAnswer("address", text=text) from None
     host = urlsplit(public).hostname or ""
     named = host == "localhost" or bool(set(host) & set(".:"))
-    if not named or not public.startswith("https"):
+    if not named or not (public.startswith("https") or is_here(host)):
         raise BadAnswer("address", text=text)
     return public
 
@@ -219,12 +230,21 @@ def _letsencrypt_default(file: str) -> Callable[[Settings], str]:
     return usual
 
 
-def _own_tls(found: Settings) -> bool:
+def _is_direct(found: Settings) -> bool:
     return not found.get("CHIBO_TRUSTED_PROXIES")
 
 
+def _uses_https(found: Settings) -> bool:
+    return not found["CHIBO_PUBLIC_URL"].startswith("http://")
+
+
+def _own_tls(found: Settings) -> bool:
+    return _is_direct(found) and _uses_https(found)
+
+
 def _usual_port(found: Settings) -> str:
-    return str(urlsplit(found["CHIBO_PUBLIC_URL"]).port or 443) if _own_tls(found) else "8000"
+    port = urlsplit(found["CHIBO_PUBLIC_URL"]).port or (443 if _uses_https(found) else 80)
+    return str(port) if _is_direct(found) else "8000"
 
 
 def host_of(found: Settings) -> str:
@@ -241,7 +261,7 @@ QUESTIONS = (
     Question(
         "data", "CHIBO_DATA", lambda text, _: os.path.abspath(text), lambda _: DATA, needed=True
     ),
-    Question("proxy", "CHIBO_TRUSTED_PROXIES", _proxies),
+    Question("proxy", "CHIBO_TRUSTED_PROXIES", _proxies, asked=_uses_https),
     Question(
         "cert",
         "CHIBO_TLS_CERT",

@@ -20,7 +20,7 @@ from server.ops.launch import with_public_media
 from server.ops.settings_file import read
 from server.ops.setup import command
 from server.ops.setup.checks import check_components
-from server.ops.setup.questions import QUESTIONS
+from server.ops.setup.questions import QUESTIONS, BadAnswer, collect_answers
 from server.recordings.storage.disk_space import estimate_bytes
 from server.store.recordings.rows import PlannedSession
 from tests.server.ops.setup.administrator import Administrator
@@ -45,6 +45,23 @@ def arguments(folder: Path, *more: str) -> list[str]:
     ports = (f"CHIBO_MEDIA_{kind}PORT={free_port()}" for kind in ("", "UDP_", "TCP_"))
     where = ("--data", str(folder / "data"), "--port", str(free_port()))
     return ["setup", "--settings", str(folder / "chibo.env"), *where, *more, *ports]
+
+
+def test_each_remedy_for_a_missing_certificate_works(authority: Authority) -> None:
+    with pytest.raises(BadAnswer, match=r"--cert.*--proxy yes.*http://localhost:8000"):
+        collect_answers({}, {"address": "localhost"}, None)
+    proxied = collect_answers({}, {"address": "localhost", "proxy": "yes"}, None)
+    for before in ({}, proxied):
+        local = collect_answers(before, {"address": "http://localhost:8123"}, None)
+        config = Config.load(local, at_work=False)
+        assert (config.tls, config.port, config.trusted_proxies) == (False, 8123, "")
+        assert local["CHIBO_HOST"] == local["CHIBO_MEDIA_HOST"] == "127.0.0.1"
+    with pytest.raises(BadAnswer, match="localhost"):
+        collect_answers(local, {"address": f"http://{HOST}"}, None)
+    cert, key = map(str, authority.issue(HOST))
+    public = collect_answers(local, {"address": HOST, "cert": cert, "key": key}, None)
+    assert (public["CHIBO_HOST"], public["CHIBO_PORT"]) == ("0.0.0.0", "443")
+    assert "CHIBO_MEDIA_HOST" not in public
 
 
 def test_flags_answer_every_question(
