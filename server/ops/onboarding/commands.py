@@ -124,13 +124,19 @@ def _print_progress(progress: InvitationProgress, options: Namespace) -> None:
         print(f"{failure.n}: {one_line(failure.cause)}")
     if progress.awaiting_approval:
         print(say("invitations.command.awaiting", n=progress.awaiting_approval))
+    reached = {
+        reach.way: reach.n
+        for reach in progress.reach
+        if reach.leaders_only == options.leaders and reach.again == options.again
+    }
+    if options.by in reached and (missed := reached["card"] - reached[options.by]):
+        print(say(f"invitations.command.not_by_{options.by}", n=missed))
     if options.apply:
         return
-    for one in progress.reach:
-        chosen = one.leaders_only == options.leaders and one.again == options.again
-        if chosen and options.by in (None, one.way):
-            way = say(f"invitations.way.{one.way}")
-            print(say("invitations.command.would", n=one.n, way=way, flag=one.way))
+    for flag, n in reached.items():
+        if options.by in (None, flag):
+            way = say(f"invitations.way.{flag}")
+            print(say("invitations.command.would", n=n, way=way, flag=flag))
     if options.by and options.by not in progress.ways:
         raise BadInput(f"invitations_no_{options.by}")
 

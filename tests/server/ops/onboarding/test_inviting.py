@@ -188,3 +188,11 @@ async def test_the_commands_only_show_until_told_to_apply(
     assert await stages(province) == {"in": 1, "handed": 5, "uninvited": 4}
     audit = (await province.administrator.ok("GET", "/api/admin/audit"))["lines"]
     assert {"list.import", "invite.list", "command"} <= {one["action"] for one in audit}
+
+    officer = {"name": "Điêu Chính Quyết", "phone": "0900000141", "role": "officer"}
+    staff = f"/api/admin/bodies/{await province.body_id()}/staff"
+    await province.administrator.ok("POST", staff, officer)
+    assert await run("invite", "--by", "email", "--apply") == 0
+    assert "dùng --by card --cards" in capsys.readouterr().out
+    assert await run("invite", "--by", "card", "--cards", tmp_path / "rest", "--apply") == 0
+    assert "uninvited" not in await stages(province)
