@@ -40,7 +40,6 @@ def enter(conn: Connection, actor: Actor, member_id: str, *, approved_return: bo
     """Call it for a new or returning entry, which is written as `asked`."""
     member = _locked(conn, member_id)
     account_id = member.named_account
-    withdraw(conn, member, actor.now)
     account = control.load(conn, account_id)
     # A guest's cell manages the account only if no other cell does.
     manage = member.temporary != "here" or not account.cells
@@ -197,13 +196,16 @@ def _ask(
     conn: Connection, actor: Actor, step: Step, member: MemberRow, *, manage: bool = False
 ) -> None:
     account_id, cell_id = member.named_account, member.cell_id
+    change = {"member_id": member.id, "manage": manage}
+    waiting = approvals.find(conn, kind=step, account_id=account_id, state="waiting")
+    if any((row.change, row.asked_by) == (change, actor.account_id) for row in waiting):
+        return
     withdraw(conn, member, actor.now)
     text = f"{step}_manage" if manage else f"{step}_former" if member.left_at else step
     cell = people.cell_by_id(conn, cell_id)
     assert cell is not None
     subject = say(f"approval.{text}", name=member.name, cell=cell.name, body=cell.committee)
     to = deciders(conn, step, account_id, cell_id, actor.today)
-    change = {"member_id": member.id, "manage": manage}
     second_person.ask(conn, actor, step, account_id, cell_id, change, subject, to=to)
 
 

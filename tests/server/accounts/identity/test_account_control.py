@@ -66,7 +66,10 @@ async def test_an_entry_without_consent_inherits_nothing_from_a_transfer(
     a, b, c = communes.a, communes.b, communes.c
     sen = await communes.enrolled_in(b)
     assert (await a.add())["account_waits"]
-    assert "Chi bộ A" in (await b.secretary("GET", "/api/me/notices")).text
+    told = (await b.secretary("GET", "/api/me/notices")).text
+    assert "Chi bộ A" in told
+    await a.secretary.ok("POST", f"{a.entry}/account-request")
+    assert (await b.secretary("GET", "/api/me/notices")).text == told
     await b.dismiss()
     await a.secretary.ok("POST", f"{a.entry}/account-request")
     await a.secretary.ok("DELETE", a.entry)

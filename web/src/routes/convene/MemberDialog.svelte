@@ -245,7 +245,8 @@
       <div class="services">
         {#if member.account_waits || member.control === 'shares'}
           <Button small busy={action.busy} onclick={requestAccount}>{t('member.account')}</Button>
-        {:else if !member.has_factor && powers?.invite}
+        {/if}
+        {#if !member.has_factor && powers?.invite}
           <Button small kind="quiet" busy={action.busy} onclick={invite}>
             {#snippet icon()}<MailOpen size={20} />{/snippet}
             {t('member.invite')}
