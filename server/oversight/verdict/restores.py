@@ -1,4 +1,4 @@
-"""What a cell's declared restores explain in a verdict, and what the officer is told of them."""
+"""What restores of either side explain in a verdict, and what the officer is told of them."""
 
 from collections.abc import Sequence
 from contextlib import suppress
@@ -12,7 +12,7 @@ from server.federation.committee.inbox import load_received_package
 from server.federation.committee.restores import declared_restores
 from server.store.core import CoreServices
 from server.store.federation import peers
-from server.store.federation.restores import Restore
+from server.store.federation.restores import Restore, own
 from server.store.federation.rows import InboxRow
 from server.verify.answers import Ground, Outside
 
@@ -38,7 +38,17 @@ async def witnessed_hashes(services: CoreServices, row: InboxRow) -> dict[int, s
 
 async def restore_grounds(services: CoreServices, row: InboxRow) -> Outside:
     restores = await services.database.read(declared_restores, row.peer_id)
-    return _grounds(restores, row.received_at)
+    ours = await services.database.read(own)
+    return _grounds(restores, row.received_at) | _own_grounds(ours, row.received_at)
+
+
+def _own_grounds(restores: Sequence[Restore], received_at: datetime) -> Outside:
+    """What we witnessed of that session is lost, and its files came late through our fault."""
+    times = [restore.restored_at for restore in restores if restore.covers(received_at)]
+    if not times:
+        return Outside()
+    sentence = say("recovery.verdict.own_restore", restored=stamp_vi(times[-1]))
+    return Outside(intact=(Ground("info", "own_restore", sentence),))
 
 
 def _grounds(restores: Sequence[Restore], received_at: datetime) -> Outside:
