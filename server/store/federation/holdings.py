@@ -173,9 +173,11 @@ def finished_recordings(conn: Connection, _peer_id: str, sessions: Ids) -> Held:
 def received_recordings(conn: Connection, peer_id: str, sessions: Ids) -> Held:
     """Those of which the manifest is here. The committee asks for their other files itself."""
     destroyed, of = destroyed_recordings(conn, sessions), handed_file.c
-    stored = of.peer_id == peer_id, of.name == MANIFEST, of.kept_at.is_not(None)
-    rows = _rows(conn, handed_file, set(sessions) - destroyed, where=stored)
-    return _each(destroyed, EVERYTHING) + _each((row.session_id for row in rows), PRESENT)
+    manifests = of.peer_id == peer_id, of.name == MANIFEST
+    # With `kept_at` in the condition, SQLite would take that index and read every file's row.
+    rows = _rows(conn, handed_file, set(sessions) - destroyed, "kept_at", where=manifests)
+    stored = (row.session_id for row in rows if row.kept_at)
+    return _each(destroyed, EVERYTHING) + _each(stored, PRESENT)
 
 
 def deposited_keys(conn: Connection, _peer_id: str, sessions: Ids) -> Held:

@@ -92,10 +92,8 @@ def count_remaining(conn: Connection, peer_id: str, session_id: str, before: dat
 
 def sessions(conn: Connection, peer_id: str, before: datetime) -> Sequence[str]:
     """Those of that installation of which something is wanted."""
-    query = select(handed_file.c.session_id).distinct()
-    return (
-        conn.execute(query.where(handed_file.c.peer_id == peer_id, _wanted(before))).scalars().all()
-    )
+    query = select(handed_file.c.session_id).filter_by(peer_id=peer_id).where(_wanted(before))
+    return sorted(set(conn.scalars(query)))  # for DISTINCT, SQLite would read every file's row
 
 
 def mark_stored(conn: Connection, peer_id: str, session_id: str, file: File, now: datetime) -> None:

@@ -95,6 +95,7 @@ outbox = Table(  # queued messages to peers, and the failures of all other messa
     Column("fault", Boolean, nullable=False, server_default="0"),  # the cause is on this side
     Column("subject", BoundedString(64)),  # of a difference that a comparison found
     Index("ix_outbox_sessions", "peer_id", "kind", "session_id"),
+    Index("ix_outbox_pending", "peer_id", "kind", "state", "session_id"),
 )
 
 peer_backoff = Table(  # peers that are unreachable
@@ -167,7 +168,7 @@ handover = Table(  # cell: each finished recording on its way to the upper commi
     "handover",
     metadata,
     Column("session_id", BoundedString(40), ForeignKey("session.id"), primary_key=True),
-    Column("state", BoundedString(10), nullable=False),  # waiting, done
+    Column("state", BoundedString(10), nullable=False, index=True),  # waiting, done
     Column("files_left", Integer, nullable=False, server_default="0"),
     Column("bytes_left", BigInteger, nullable=False, server_default="0"),
     at("changed_at"),

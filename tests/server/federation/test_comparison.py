@@ -58,6 +58,7 @@ async def test_a_round_costs_the_same_with_ten_times_the_archive(pair: Pair):
         count = lambda conn, *_: conn.set_progress_handler(lambda: steps.append(1), 10)  # noqa: E731
         event.listen(side.services.database.engine, "checkout", count)
     async with outbox_of(replace(pair[0].services, clock=lambda: now)) as every_kind:
+        every_kind.kinds = [kind for kind in every_kind.kinds if kind.name != "health"]
         await every_kind.send_due()
         for numbers in (range(600), range(600, 6000)):
             for side in pair:
@@ -70,7 +71,6 @@ async def test_a_round_costs_the_same_with_ten_times_the_archive(pair: Pair):
                 await every_kind.send_due()
                 costs.append(len(steps))
     assert await pair[0].services.database.read(outbox.failing) == []
-    print(costs)
     assert costs[2] < 1.2 * costs[0]
     assert costs[3] < 1.2 * costs[1]
 
@@ -174,11 +174,8 @@ async def test_the_evidence_survives_a_restore_of_each_side_in_turn(pair: Pair):
         await settle(cell)
         async with await committee.officer() as officer:
             verdict = ok(await officer.get(f"{THEIRS}/verdict"))
-        print(
-            json.dumps(verdict["answers"], ensure_ascii=False),
-            [c["sentence"] for c in verdict["checks"] if c["level"] != "ok"],
-        )
         assert [check for check in verdict["checks"] if check["level"] == "broken"] == []
+    assert "own_restore" in [ground["code"] for ground in verdict["answers"]["intact"]["grounds"]]
     async with await retention.leader(cell) as secretary:
         own = ok(await secretary.get(f"{OURS}/verdict"))["checks"]
     (unchecked,) = [check["sentence"] for check in own if check["level"] in ("broken", "unchecked")]

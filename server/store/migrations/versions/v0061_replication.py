@@ -25,6 +25,8 @@ def upgrade() -> None:
     )
     op.add_column("outbox", sa.Column("subject", sa.String(length=64)))
     op.create_index("ix_outbox_sessions", "outbox", ["peer_id", "kind", "session_id"])
+    op.create_index("ix_outbox_pending", "outbox", ["peer_id", "kind", "state", "session_id"])
+    op.create_index("ix_handover_state", "handover", ["state"])
     op.create_index("ix_dispatch_peer", "dispatch", ["peer_id", "id"])
     # Rows of other kinds hold only failures, and some of those kinds no longer exist.
     op.execute(
