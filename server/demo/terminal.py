@@ -12,7 +12,6 @@ QUESTIONS = {
 ANSWERS = {"good": "yes", "open": "not fully checked", "doubt": "ask again", "bad": "no"}
 # Warnings that the demo itself causes, by the code of the verdict's ground.
 EXPECTED = {
-    "far_too_short": "The check rightly notices that the session is far shorter than required.",
     "sample_camera": "The check rightly notices that the simulated pictures repeat.",
     "sample_microphone": "The check rightly notices that the simulated voices repeat.",
     "same_day": "The check rightly notices that a tour held another session on the same day.",

@@ -85,7 +85,6 @@ async def test_the_officer_hears_a_vote_within_three_presses(visitor: Visitor, d
     )
     await expect(visitor.strip).to_contain_text("Record unchanged? Yes.")
     await expect(visitor.strip).to_contain_text("simulated faces or voices repeat")
-    await expect(visitor.strip).to_contain_text("far shorter than the rules ask")
     assert await barriers(page) == []
 
     await visitor.follow_to("playback")

@@ -12,7 +12,6 @@
   const REFRESH_MS = 150;
   /** Warnings that the demo itself causes, by the code of the verdict's ground. */
   const NOTES: Partial<Record<string, TextKey>> = {
-    far_too_short: 'note.short',
     same_day: 'note.sameDay',
     sample_camera: 'note.simulated',
     sample_microphone: 'note.simulated',

@@ -109,6 +109,5 @@ export const demo: Record<keyof typeof vietnamese, string> = {
   'answer.doubt': 'Ask again.',
   'answer.bad': 'No.',
   'note.simulated': 'The third answer rightly notices that the simulated faces or voices repeat.',
-  'note.short': 'The sample is far shorter than the rules ask.',
   'note.sameDay': 'The second answer rightly notices another session on the same day.',
 };

@@ -102,6 +102,5 @@ export const demo = {
   'answer.doubt': 'Cần hỏi lại.',
   'answer.bad': 'Không.',
   'note.simulated': 'Câu trả lời thứ ba phát hiện đúng rằng hình, tiếng mô phỏng lặp lại.',
-  'note.short': 'Buổi họp mẫu ngắn hơn nhiều so với quy định.',
   'note.sameDay': 'Câu trả lời thứ hai phát hiện đúng rằng cùng ngày còn buổi họp khác.',
 } as const;
