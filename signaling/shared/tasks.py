@@ -31,7 +31,8 @@ def spawn(
         if error is not None and not isinstance(error, handled):
             log.error("the task %s failed", task.get_name(), exc_info=error)
 
-    task = asyncio.create_task(work, name=name or work.__qualname__, context=context)
+    name = name or getattr(work, "__qualname__", None)
+    task = asyncio.create_task(work, name=name, context=context)
     task.add_done_callback(log_failure)
     return task
 
