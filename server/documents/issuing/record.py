@@ -180,18 +180,19 @@ def passing_findings(record: Record) -> list[Finding]:
 
 
 def signature_findings(
-    signatures: Iterable[ValidSignature], server_key: bool = True
+    signatures: Iterable[ValidSignature], server_key: bool = True, *, by_body: bool = False
 ) -> list[Finding]:
-    """A finding for each signature; only a note if it relies on the cell's server or on SHA-1.
+    """A finding for each signature; only a note if it relies on the signer's server or on SHA-1.
 
     If the rules allow no `server_key`, a signature made with one does not prove who signed.
+    That server is a cell's, or with `by_body` a committee's.
     """
-    found = []
+    found, own = [], "body_" if by_body else "own_"
     for one in signatures:
         words = (
             say("signatures.valid", name=one.name, at=stamp_vi(datetime.fromisoformat(one.at))),
-            say(f"signatures.{'' if one.independent else 'own_'}issuer", issuer=one.issuer),
-            say(f"signatures.{'' if one.stamp_independent else 'own_'}stamp", by=one.stamped_by),
+            say(f"signatures.{'' if one.independent else own}issuer", issuer=one.issuer),
+            say(f"signatures.{'' if one.stamp_independent else own}stamp", by=one.stamped_by),
         )
         sha1 = (
             [say("signatures.sha1", issuers=one.sha1_authorities)] if one.sha1_authorities else []

@@ -118,7 +118,7 @@ async def _findings(call: Call, record: SummaryRecord, pdf: bytes, body_id: str)
     else:
         if not valid:
             raise BadInput("summary_unusable")
-        found = signature_findings(valid, rules.flag(SERVER_KEY))
+        found = signature_findings(valid, rules.flag(SERVER_KEY), by_body=True)
     if await in_thread_pool(files.render, record.content, "pdf") != pdf[:size]:
         found.append(Finding("unchecked", say("monthly.pages_differ")))
     return found

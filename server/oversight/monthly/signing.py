@@ -43,7 +43,7 @@ async def sign_draft(
     )
     envelope = seal(record, services.keys.seal)
     await files.store_files(services, envelope, content, done.pdf)
-    row = files.row_of(envelope, record, signature_findings(done.signatures))
+    row = files.row_of(envelope, record, signature_findings(done.signatures, by_body=True))
 
     def keep(conn: Connection) -> None:
         store.lock(conn, content.body_id)

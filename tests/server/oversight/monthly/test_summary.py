@@ -81,6 +81,7 @@ async def test_only_what_the_officer_saw_is_signed_and_the_parent_has_it(committ
     pdf = (await above.get(f"{path}.pdf")).content
     assert pdf.startswith(shown)
     assert "Lò Thị Mai" in signed["findings"][0]["sentence"]
+    assert signed["findings"][0]["sentence"].count("máy chủ của cấp ủy") == 2
     for words in ("Số 01-BC/ĐU", "Kính gửi: Đảng ủy xã Thử", "2/2 chi bộ", "35/40", WORDS):
         assert words in text_of(pdf)
     assert (await officer.get(path.replace("base", root) + ".pdf")).status_code == 404
@@ -144,6 +145,7 @@ async def test_a_summary_goes_to_the_province_and_its_correction_follows(
         arrived["summaries"][0]["received_at"],
     )
     assert [one["level"] for one in arrived["summaries"][0]["findings"]] == ["note"]
+    assert "chi bộ" not in arrived["summaries"][0]["findings"][0]["sentence"]
     assert [(one["progress"], one["remote"]) for one in arrived["cells"]] == [
         ("silent", True),
         ("met", True),
