@@ -1,6 +1,7 @@
 """Conversion with the real LibreOffice, in the real sandbox."""
 
 import io
+import re
 import socket
 import zipfile
 from pathlib import Path
@@ -147,6 +148,10 @@ async def test_linked_content_is_not_fetched(tmp_path: Path) -> None:
         )
         content = samples.flat("text", body).replace(b"office:document", b"office:document-content")
         empty = await saved_as(tmp_path, samples.flat("text", "<text:p/>"), "fodt", "odt")
+        # LibreOffice 25.2 refuses a file whose parts are of different ODF versions.
+        saved = zipfile.ZipFile(io.BytesIO(empty)).read("content.xml")
+        version = re.compile(rb'office:version="[^"]+"')
+        content = version.sub(version.findall(saved)[0], content)
         made = await office.convert(
             samples.with_parts(empty, {"content.xml": content}), tmp_path, 9
         )
