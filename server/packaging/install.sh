@@ -35,8 +35,8 @@ fc-list 2> /dev/null | grep -q Carlito && fc-list :lang=vi | grep -q 'Liberation
 tesseract --list-langs 2> /dev/null | grep -qx vie ||
 	optional 'chưa đọc được chữ từ bản quét' tesseract-ocr tesseract-ocr-vie
 python=${PYTHON:-python3}
-"$python" -c 'import sys; sys.exit(sys.version_info < (3, 11))' ||
-	fail "Cần Python 3.11 trở lên. Nếu máy có bản khác: sudo PYTHON=python3.12 sh $0 $wheel"
+"$python" -c 'import sys; sys.exit(not (3, 11) <= sys.version_info < (3, 15))' ||
+	fail "Cần Python 3.11 đến 3.14. Nếu máy có bản khác: sudo PYTHON=python3.12 sh $0 $wheel"
 "$python" -c 'import sys, zipfile; sys.exit(bool(zipfile.ZipFile(sys.argv[1]).testzip()))' \
 	"$wheel" 2> /dev/null || fail "Tệp $wheel không nguyên vẹn. Chép lại tệp này rồi chạy lại."
 
