@@ -49,6 +49,7 @@ help:
 	echo 'make words      transcription with real models and without a network'
 	echo 'make guide      take the pictures of the guide again'
 	echo 'make picture    take the picture of the README again'
+	echo 'make audit      look up the pinned libraries in the databases of advisories'
 	echo 'make wheel      build the installable file, into build/'
 	echo 'make lock       pin the Python libraries again'
 	echo 'make clean      delete what was installed and built'
@@ -267,6 +268,10 @@ pdfa: .venv/installed-dev build/verapdf
 build/verapdf: tests/pdfa/pom.xml
 	rm -rf $@
 	mvn --quiet --batch-mode --file $< dependency:copy-dependencies -DoutputDirectory=$(CURDIR)/$@
+
+.PHONY: audit
+audit: .venv/installed-dev
+	$(BIN)/python -m server.packaging.audit $(ARGS)
 
 lock: .venv/installed-dev
 	export UV_CUSTOM_COMPILE_COMMAND='make lock'

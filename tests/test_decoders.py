@@ -44,7 +44,7 @@ START_PROCESSES = {
     *names("server.base.confined", "confinement runner"),
     # chibo's own commands, and tools that get no outside bytes
     *names("server.ops", "backup.dumps backup.schedule launch onboarding.job setup.speech"),
-    *names("server", "ops.supervisor base.machine demo.once packaging.wheel"),
+    *names("server", "ops.supervisor base.machine demo.once packaging.audit packaging.wheel"),
     *names("signaling", "native.build workers.fork_server"),
     *("recording.synthetic", "server.recordings.recogniser.transducer"),
 }
