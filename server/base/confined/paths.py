@@ -20,7 +20,7 @@ PACKAGES = {
 LIBRARIES = [folder for folder in sys.path if folder.endswith(("site-packages", "dist-packages"))]
 PYTHON: tuple[Path | str, ...] = (
     *(Path(root, lib) for root in (sys.prefix, sys.base_prefix) for lib in ("lib", sys.platlibdir)),
-    *(Path(sys.prefix, "pyvenv.cfg"), sys.executable, *LIBRARIES, *PACKAGES.values()),
+    *(os.path.join(sys.prefix, "pyvenv.cfg"), sys.executable, *LIBRARIES, *PACKAGES.values()),
 )
 _private: set[str] = set()
 
