@@ -196,7 +196,13 @@ def parser(argv: Sequence[str] = ()) -> argparse.ArgumentParser:
     restore_command.add_argument("--with-keys", type=Path, metavar="TỆP_MẬT_KHẨU")
     copy_command = add("copy-blobs", copy_blobs, "chép mọi tệp từ một kho khác vào kho đang dùng")
     copy_command.add_argument("source", metavar="KHO", help="s3://… hoặc file:///…")
-    add("take-over", take_over, "máy khôi phục này thay máy gốc, đã tắt hẳn").add_argument(
+    take_over_command = add("take-over", take_over, "máy khôi phục này thay máy gốc, đã tắt hẳn")
+    take_over_command.add_argument(
+        "--allow-sign-in",
+        action="store_true",
+        help="cho đăng nhập ngay, không chờ máy chủ đã ghép trả lại các việc thu hồi quyền",
+    )
+    take_over_command.add_argument(
         "--skip-numbers",
         type=int,
         choices=range(101),
@@ -503,7 +509,8 @@ def take_over(options: argparse.Namespace) -> int:
 
     from server.ops.backup.restored_copy import take_over as take
 
-    print(take(settings(at_work=False), datetime.now(UTC), options.skip_numbers))
+    config, now = settings(at_work=False), datetime.now(UTC)
+    print(take(config, now, options.skip_numbers, options.allow_sign_in))
     return 0
 
 

@@ -21,6 +21,7 @@ from server.federation.peers.key_rotation import key_rotation_kind
 from server.federation.protocol.client import PeerClient
 from server.federation.replication import Link, outbox_kind
 from server.ops.fleet.reporting import health_kind
+from server.ops.recovery.access_check import access_check_kind
 from server.ops.recovery.outbox import Recovery
 from server.recordings.cell.handover import RecordingSender
 from server.recordings.cell.key_escrow import audit_key_kind
@@ -44,6 +45,7 @@ def lanes(services: CoreServices, client: PeerClient, app: AppClient) -> dict[st
             health_kind(services, client, app),
         ],
         "register": [
+            access_check_kind(link_to),
             tree_kind(services, client),
             cell_names_kind(services, client),
             *register_kinds(services, client),

@@ -18,6 +18,7 @@ from server.http.call import Call
 from server.ops.recovery.attachments import LOST_ATTACHMENTS
 from server.ops.recovery.outbox import RESTORE_STATEMENTS
 from server.ops.recovery.recordings import LOST_RECORDINGS
+from server.ops.recovery.revocations import REVOCATIONS
 from server.oversight.exchange.sync import HIGHER_DISPATCHES
 from server.oversight.monthly.sending import SUMMARIES
 from server.recordings.cell.handover import RECORDING_OFFERS
@@ -28,6 +29,7 @@ from server.recordings.transcription.send import TRANSCRIPTS
 LANE_OF = {
     RESTORE_STATEMENTS: "documents",
     LOST_REPORTS: "documents",
+    REVOCATIONS: "polls",
     DESTRUCTIONS: "polls",
     DISPATCHES: "polls",
     HIGHER_DISPATCHES: "polls",

@@ -53,6 +53,7 @@ from server.federation.peers import reporting
 from server.federation.protocol import boxes as pb
 from server.federation.protocol import models as f
 from server.federation.protocol import recovery_models as rm
+from server.federation.protocol import revocations as ar
 from server.federation.protocol.chunked_upload import CHUNK_BYTES
 from server.federation.protocol.comparison import ComparisonAnswer, ComparisonRequest
 from server.federation.protocol.formats import Formats
@@ -139,6 +140,7 @@ from server.ops.fleet import api as fleet
 from server.ops.fleet.overview import FleetHealth
 from server.ops.onboarding import api as onboarding
 from server.ops.onboarding import models as ob
+from server.ops.recovery import revocations
 from server.oversight import access_alerts
 from server.oversight import leaders_view as leaders
 from server.oversight import peer_api as peers
@@ -586,6 +588,9 @@ ROUTES: list[Route] = [
     Route("POST", "/api/peer/offices", CellOffices, Done, Who.PEER, offices.receive_offices, rate=PEER_RATE),
     Route("POST", "/api/peer/tree", TreeQuestion, TreeAnswer, Who.PEER_BELOW, compare_tree, max_body=MAX_CLAIM_BYTES, rate=PEER_RATE),
     Route("GET", "/api/peer/register", None, RostersHeld, Who.PEER, rosters.list_rosters, rate=PEER_RATE),
+    Route("GET", "/api/peer/register/{cell_id}/departures", None, ar.Departures, Who.PEER, rosters.list_departures, rate=PEER_RATE),
+    Route("POST", "/api/peer/revocations", ar.MonthsRevocations, ar.MonthsRevocations, Who.PEER_BELOW, revocations.exchange_revocations, max_body=ar.MAX_BYTES, rate=PEER_RATE),
+    Route("POST", "/api/peer/revocations/digests", ar.RevocationDigests, ar.RevocationDigests, Who.PEER_BELOW, revocations.compare_revocations, max_body=256 * 1024, rate=PEER_RATE),
     Route("POST", "/api/peer/register", RosterBody, RosterHeld, Who.PEER, rosters.receive_roster, max_body=MAX_ROSTER_BYTES, rate=PEER_RATE),
     Route("POST", "/api/officer/sessions/{session_id}/signing-question", d.RemarkBody, d.SigningQuestion, Who.READER_IN_BODY, sending.ask_signature, rate=HEAVY_RATE),
     Route("POST", "/api/peer/dispatches", d.DispatchesHere, d.DispatchesThere, Who.PEER_BELOW, dispatches.compare_dispatches, max_body=3 * 1024 * 1024, rate=PEER_RATE),

@@ -55,12 +55,14 @@ def _cards(conn: Connection, account_id: str, now: datetime) -> None:
     factors.revoke(conn, account_id, now, "card")
 
 
-def _clear_password(conn: Connection, account_id: str, _now: datetime) -> None:
-    accounts.clear_password(conn, account_id)
-
-
 LINKS: tuple[End, ...] = (accounts.end_links,)
-ALL = (*LINKS, _clear_password, factors.revoke, outside_identities.unlink, sign_ins.revoke_all)
+ALL = (
+    *LINKS,
+    accounts.clear_password,
+    factors.revoke,
+    outside_identities.unlink,
+    sign_ins.revoke_all,
+)
 INVITING = "POST /api/members/{member_id}/invitation"
 ENROLLING = "POST /api/sign-in/totp/confirm"
 PAIRING_ROOM = "POST /api/sessions/{session_id}/room-pairing"

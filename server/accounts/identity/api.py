@@ -130,7 +130,7 @@ async def change_password(call: Call[models.NewPasswordBody]) -> Done:
         raise Forbidden("wrong_old_password")
     passwords.check_password_policy(body.new_password, account.phone)
     hashed = await passwords.hash_password(body.new_password)
-    await database.write(accounts.set_password, account_id, hashed)
+    await database.write(accounts.change_password, account_id, hashed, call.now)
     await database.write(slow.record_success, tries, call.now)
     await _end_other_devices(call)
     await database.write(people.write_audit, call.now, account_id, "password.change", "")

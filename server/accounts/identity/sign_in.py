@@ -11,6 +11,7 @@ from server.base.keys import Keyring
 from server.store.accounts import factors, sign_ins
 from server.store.accounts.rows import FactorRow
 from server.store.database import Connection
+from server.store.federation import restore_waits
 
 PENDING_SIGN_IN_LASTS = timedelta(minutes=10)  # to give the second factor after the password
 
@@ -28,6 +29,7 @@ class NewSignIn:
 
 def begin(conn: Connection, new: NewSignIn, replaces: str | None, now: datetime) -> None:
     """The password was right, or single sign-on succeeded. The browser's earlier sign-in ends."""
+    restore_waits.require_sign_in_allowed(conn, now)
     if replaces:
         sign_ins.supersede(conn, replaces, new.account_id, now)
     values = {

@@ -170,6 +170,8 @@ def change_member(
         tie = _asking_for(account_id)
     since = {"created_at": actor.now} if returns else {}
     store.change_member(conn, member_id, changed | tie | since)
+    if leaves and not before.left_at:
+        store.record_departure(conn, member_id, actor.now)
     if tie.get("waiting_account_id"):
         consent.enter(conn, actor, member_id, approved_return=approved)
     elif returns and accounts.was_reset(conn, account_id):  # perhaps as staff, without the cell
@@ -315,6 +317,7 @@ def delete_member(conn: Connection, actor: Actor, member_id: str) -> None:
     second_person.withdraw(conn, member.account_id or "", "role", actor.now, member_id=member_id)
     consent.withdraw(conn, member, actor.now)
     store.delete_member(conn, member)
+    store.record_departure(conn, member_id, actor.now)
     actor.audit(conn, "member.delete", f"{member.name} ({cell.name})")
 
 

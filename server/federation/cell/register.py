@@ -30,7 +30,7 @@ from server.store.accounts import accounts, people
 from server.store.accounts.rows import MemberRow
 from server.store.core import CoreServices
 from server.store.database import Connection
-from server.store.federation import roster_stamps
+from server.store.federation import restore_waits, roster_stamps
 from server.store.federation.routing import is_cell_of
 from server.store.notebook import roster
 
@@ -83,7 +83,7 @@ class _RecordSender(ABC, Generic[Record]):
             self._held[to.id] = await self.digests(to)
 
     def _differing(self, conn: Connection, to: Peer) -> Sequence[Message[str]]:
-        if (held := self._held.get(to.id)) is None:
+        if (held := self._held.get(to.id)) is None or restore_waits.rosters_wait(conn, to.id):
             return []
         found = []
         for cell_id, stamp in self.stamps(conn, to.id, vietnam_day(self.services.clock())).items():
@@ -115,9 +115,7 @@ class _Rosters(_RecordSender[CellRoster]):
         return roster_stamps.of_rosters(conn, peer_id, day)
 
     def build(self, conn: Connection, cell_id: str) -> CellRoster:
-        members = [_roster_member(row) for row in people.current_members(conn, cell_id)]
-        name = accounts.cell_name(conn, cell_id) or ""
-        return CellRoster(cell_id=cell_id, name=name, members=members)
+        return build_roster(conn, cell_id)
 
     async def digests(self, to: Peer) -> dict[str, str]:
         held = await self.client.get(address(to), ROSTERS_PATH, RostersHeld)
@@ -127,14 +125,24 @@ class _Rosters(_RecordSender[CellRoster]):
 
     async def post(self, to: Peer, record: CellRoster) -> None:
         database, key = self.services.database, f"register/{record.cell_id}"
-        stored = await database.read(key_values.get, key)
-        last = stored[0] if stored else {}  # the number of the last entry, by committee
-        if isinstance(last, int):  # from the time of a single committee
-            last = {to.id: last}
+        last = await database.read(last_entries, to.id, record.cell_id)
         body = RosterBody(roster=record, after=last.get(to.id, 0))
         held = await self.client.post_model(address(to), ROSTERS_PATH, body, RosterHeld)
         last[to.id] = held.entries
         await database.write(key_values.put, key, last, self.services.clock())
+
+
+def last_entries(conn: Connection, peer_id: str, cell_id: str) -> dict[str, int]:
+    """By committee: the number of the last entry in its register that we know of."""
+    stored = key_values.get(conn, f"register/{cell_id}")
+    last = stored[0] if stored else {}
+    return {peer_id: last} if isinstance(last, int) else last  # from the time of a single committee
+
+
+def build_roster(conn: Connection, cell_id: str) -> CellRoster:
+    members = [_roster_member(row) for row in people.current_members(conn, cell_id)]
+    name = accounts.cell_name(conn, cell_id) or ""
+    return CellRoster(cell_id=cell_id, name=name, members=members)
 
 
 def _roster_member(row: MemberRow) -> RosterMember:

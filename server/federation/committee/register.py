@@ -9,6 +9,7 @@ from server.base.times import vietnam_day
 from server.federation.committee import register_history as history
 from server.federation.committee.register_history import RegisterEntry, Step
 from server.federation.protocol.register import MAX_CELLS, RosterBody, RosterHeld, RostersHeld
+from server.federation.protocol.revocations import Departures
 from server.http.call import Call
 from server.store.bodies.tree import body_of_cell
 from server.store.core import CoreServices
@@ -24,6 +25,12 @@ async def list_rosters(call: Call) -> RostersHeld:
     peer_id = call.principal.peer_id or ""
     cells = await call.services.database.read(store.cells, peer_id=peer_id)
     return RostersHeld(cells={one.cell_id: RosterHeld.from_row(one) for one in cells})
+
+
+async def list_departures(call: Call) -> Departures:
+    of = call.principal.peer_id or "", call.path["cell_id"]
+    rows = await call.services.database.read(store.members_of, *of, former=True)
+    return Departures(members={r.person_id: vietnam_day(r.left_at) for r in rows if r.left_at})
 
 
 async def receive_roster(call: Call[RosterBody]) -> RosterHeld:

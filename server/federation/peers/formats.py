@@ -3,7 +3,7 @@
 from dataclasses import dataclass
 from datetime import datetime
 
-from server.federation.protocol.formats import Formats, own_formats
+from server.federation.protocol.formats import ACCESS_REVOCATIONS, Formats, own_formats
 from server.store import key_values
 from server.store.database import Connection
 from server.store.federation import peers
@@ -38,6 +38,7 @@ def format_mismatches(conn: Connection) -> FormatMismatches:
     ours, older, newer = own_formats(), [], []
     for peer_id, value in key_values.with_prefix(conn, PREFIX).items():
         theirs = Formats.model_construct(**value)
+        theirs.versions.update(ACCESS_REVOCATIONS.versions)  # no report waits for this one
         behind, ahead = theirs.lacks(ours), ours.lacks(theirs)
         peer = peers.peer_by_id(conn, peer_id) if behind or ahead else None
         if peer is None or peer.removed_at:

@@ -54,6 +54,8 @@ HEALTH = Formats(release=VERSION, versions={"health": 1}, entry_types=[])
 MONTHLY_SUMMARY = Formats(release=VERSION, versions={"monthly_summary": 1}, entry_types=[])
 # What it takes to place cells in bodies, and to send binding rulings down.
 TREE = Formats(release=VERSION, versions={"tree": 1}, entry_types=[])
+# What it takes to hold a peer's revocations of access, and to list the register's departures.
+ACCESS_REVOCATIONS = Formats(release=VERSION, versions={"access_revocations": 1}, entry_types=[])
 
 
 def own_formats() -> Formats:
@@ -69,6 +71,7 @@ def own_formats() -> Formats:
         **MEMBER_NOTICES.versions,
         **SECRET_BALLOT.versions,
         **TREE.versions,
+        **ACCESS_REVOCATIONS.versions,
         **HEALTH.versions,
         **MONTHLY_SUMMARY.versions,
     }

@@ -12,6 +12,8 @@ from server.base.machine import start_command
 from server.base.texts import say
 from server.base.times import VIETNAM, hour_vi
 from server.config import Config
+from server.federation.peers.formats import has_announced
+from server.federation.protocol.formats import ACCESS_REVOCATIONS
 from server.ops.recovery import notices
 from server.session.minutes.numbers import SYMBOLS, register_years
 from server.store import key_values
@@ -19,7 +21,7 @@ from server.store.accounts import people
 from server.store.accounts.rulings import RuleBook
 from server.store.database import Connection, Database
 from server.store.documents import register
-from server.store.federation import restores
+from server.store.federation import peers, restore_waits, restores
 from server.store.installation_keys import require_keys
 from server.store.meeting import sessions
 from server.store.ops import credentials
@@ -42,12 +44,26 @@ def require_original(conn: Connection, config: Config) -> None:
         raise StillACopy(say("copy.asks", made=hour_vi(found[1])))
 
 
-def take_over(config: Config, now: datetime, skip_numbers: int | None = None) -> str:
+def take_over(
+    config: Config, now: datetime, skip_numbers: int | None = None, allow_sign_in: bool = False
+) -> str:
+    """Whoever skips numbers goes on without the committee, and so allows sign-in too."""
     with closing(Database(config.database_url)) as database:
-        done = database.write_blocking(_take_over, config, now)
-        if skip_numbers is None:
-            return done
-        return f"{done}\n{database.write_blocking(_skip_numbers, skip_numbers, now)}"
+        lines = [database.write_blocking(_take_over, config, now)]
+        if skip_numbers is not None:
+            lines.append(database.write_blocking(_skip_numbers, skip_numbers, now))
+        if database.write_blocking(restore_waits.sign_in_waits, now):
+            if allow_sign_in or skip_numbers is not None:
+                lines.append(database.write_blocking(_allow_sign_in, now))
+            else:
+                lines += [say("recovery.sign_in_waits"), say("recovery.sole_administrator")]
+        return "\n".join(lines)
+
+
+def _allow_sign_in(conn: Connection, now: datetime) -> str:
+    restore_waits.allow_sign_in(conn)
+    people.write_audit(conn, now, None, "copy.allow_sign_in", "")
+    return say("recovery.sign_in_allowed")
 
 
 def _skip_numbers(conn: Connection, count: int, now: datetime) -> str:
@@ -73,6 +89,8 @@ def _take_over(conn: Connection, config: Config, now: datetime) -> str:
     key_values.forget(conn, "copy")
     people.write_audit(conn, now, None, "copy.take_over", "")
     credentials.end_outstanding(conn, now)
+    holders = [p.id for p in peers.peers(conn) if has_announced(conn, p.id, ACCESS_REVOCATIONS)]
+    restore_waits.begin(conn, holders, now)
     # A copy that was restored before 0.3.0 has recorded only when its backup ended.
     backup_at = own[-1].backup_at if (own := restores.own(conn)) else copy[1]
     lines = [say("copy.signed_out", made=hour_vi(backup_at))]

@@ -31,7 +31,7 @@ AFTER_CLOSE = timedelta(minutes=2)  # for the recording to end and the report to
 CHANGED, INTERIM = "changed", "interim_backup"  # keys, of which only the time matters
 # An idle server writes these too, when it polls its peers or checks its archive.
 _HOUSEKEEPING = {
-    *("outbox", "peer_backoff", "peer_health"),
+    *("outbox", "peer_backoff", "peer_health", "changed_subject"),
     *("stored_file", "archive_check", "verdict_summary"),
 }
 CONTENT_TABLES = sorted(metadata.tables.keys() - _HOUSEKEEPING - changes.UNPUBLISHED)

@@ -1,14 +1,18 @@
 """Tells the people of a restored installation what waits, what came back and what is lost."""
 
+from collections import defaultdict
 from collections.abc import Iterable, Sequence
 from datetime import datetime
 
+from server.accounts.identity.access_grants import notify_accounts
+from server.base.shortening import shorten
 from server.base.texts import say
 from server.base.times import hour_vi
 from server.store.accounts import accounts, assignments
 from server.store.database import Connection
 from server.store.documents import register
 from server.store.federation import restores
+from server.store.ops.reapplying import Outcome
 
 CODE = "restored"
 
@@ -48,6 +52,28 @@ def send_checklist(conn: Connection, now: datetime, backup_at: datetime, is_cell
     params = {"backup": hour_vi(backup_at)}
     accounts.replace_notices(conn, code, sorted(people), params, now)
     return say(f"notice.{code}", **params)
+
+
+def tell_reapplied(conn: Connection, now: datetime, outcomes: Sequence[Outcome]) -> None:
+    """Names whose access has ended again. A leader learns only of their own cell."""
+    administrators = accounts.administrator_ids(conn)
+    by_recipient = defaultdict[str, list[Outcome]](list)
+    for outcome in outcomes:
+        leaders = (accounts.leaders_of(conn, cell_id) for cell_id in outcome.cell_ids)
+        for account_id in set(administrators).union(*leaders):
+            by_recipient[account_id].append(outcome)
+    for account_id, theirs in by_recipient.items():
+        notify_accounts(conn, "revoked_again", [account_id], {"what": describe(theirs)}, now)
+
+
+def describe(outcomes: Sequence[Outcome]) -> str:
+    names = defaultdict[str, set[str]](set)
+    for outcome in outcomes:
+        names[outcome.what].add(outcome.name)
+    return " ".join(
+        say(f"recovery.again.{what}", names=shorten(", ".join(sorted(named)), 500))
+        for what, named in names.items()
+    )
 
 
 def tell_waiting(

@@ -16,6 +16,7 @@ from server.oversight.enrolment.models import DeviceProof
 from server.store.database import Connection
 from server.store.enrolment import devices as store
 from server.store.enrolment.rows import IssuedDevice, VerifiedContactRow
+from server.store.federation import restore_waits
 from server.store.oversight import register, verdicts
 from voting.signing import PublicKey, statement_hash
 
@@ -80,6 +81,7 @@ async def verify_proof(
 ) -> IssuedDevice:
     """The member's device that signed the statement. Raises Forbidden if none did."""
     database, signed = call.services.database, signed_statement(member_id, purpose, statement)
+    await database.read(restore_waits.require_sign_in_allowed, call.now)
     for device in await database.read(devices_of, member_id):
         if proof.credential is None:
             if PublicKey.from_text(device.spki).verify(signed, proof.signature):

@@ -102,7 +102,7 @@ def store_contact(conn: Connection, call: Call[m.VerifiedContactBody]) -> bool:
         by = call.principal.account_id or ""
         devices.put_contact(conn, VerifiedContactRow(member.id, email, phone, by, call.now))
     else:
-        devices.delete_contact(conn, member.id)
+        devices.delete_contact(conn, member.id, call.now)
     call.actor.audit(conn, "enrolment.contact", codes.subject_of(conn, member))
     return True
 

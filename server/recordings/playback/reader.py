@@ -50,9 +50,9 @@ async def open_recording(services: CoreServices, session_id: str) -> RecordingRe
             listed = await asyncio.to_thread(
                 load_manifest_index, recording_directory(services, session_id)
             )
-        except NotFound as missing:
+        except NotFound as refusal:
             if await services.database.read(restores.is_recording_lost, session_id):
-                missing.with_message("recording_lost")
+                refusal.with_message("recording_lost")
             raise
         if missing := await services.database.read(restores.missing_files, session_id):
             listed = listed.without(missing)

@@ -7,6 +7,7 @@ from typing import Any
 from sqlalchemy import CompoundSelect, Connection, delete, func, insert, select, update
 
 from server.base.keys import new_id
+from server.store import revocations
 from server.store.accounts.app_devices import push_notice
 from server.store.accounts.rows import (
     AccountRow,
@@ -134,6 +135,7 @@ def resets(
             .outerjoin(secretary, secretary.c.id == reset.c.secretary_id)
             .outerjoin(administrator, administrator.c.id == reset.c.administrator_id)
         )
+        .where(reset.c.secretary_id.is_not(None))  # else a restore has repeated it
         .order_by(reset.c.approved_at.is_not(None), reset.c.requested_at.desc())
         .limit(200)
     )
@@ -251,5 +253,11 @@ def create_installation(conn: Connection, values: Mapping[str, Any]) -> None:
     conn.execute(insert(installation).values(**values))
 
 
-def clear_password(conn: Connection, account_id: str) -> None:
+def change_password(conn: Connection, account_id: str, password_hash: str, now: datetime) -> None:
+    revocations.record(conn, "password", account_id, now)
+    set_password(conn, account_id, password_hash)
+
+
+def clear_password(conn: Connection, account_id: str, now: datetime) -> None:
+    revocations.record(conn, "reset", account_id, now)
     conn.execute(update(account).where(account.c.id == account_id).values(password_hash=None))

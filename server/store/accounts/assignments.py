@@ -21,6 +21,7 @@ from server.base.access_scope import AccessScope, Cell
 from server.base.names import name_order
 from server.base.times import VIETNAM
 from server.base.tree import Tree
+from server.store import revocations
 from server.store.accounts import scopes
 from server.store.accounts.rows import NamedGrant, ReadingGrantRow
 from server.store.accounts.scopes import access_scope as access_scope
@@ -257,7 +258,10 @@ def end_grant(conn: Connection, grant_id: str, today: date, now: datetime) -> bo
     """False unless it was running."""
     running = (reading_grant.c.until >= today) & reading_grant.c.ended_at.is_(None)
     change = update(reading_grant).where(reading_grant.c.id == grant_id, running)
-    return conn.execute(change.values(ended_at=now)).rowcount == 1
+    if not conn.execute(change.values(ended_at=now)).rowcount:
+        return False
+    revocations.record(conn, "reading_grant", grant_id, now)
+    return True
 
 
 def state_purpose(conn: Connection, values: Values) -> None:

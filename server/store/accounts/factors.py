@@ -6,6 +6,7 @@ from typing import Any
 
 from sqlalchemy import Connection, func, insert, select, update
 
+from server.store import revocations
 from server.store.accounts.rows import AccountPasskey, FactorRow
 from server.store.rows import fetch_all, fetch_first
 from server.store.tables.main import factor, passkey, recovery_code
@@ -67,10 +68,11 @@ def use_counter(conn: Connection, factor_id: str, counter: int) -> bool:
 
 def revoke(conn: Connection, account_id: str, now: datetime, kind: str | None = None) -> None:
     """Ends all factors of an account, or all of one kind."""
-    query = update(factor).where(factor.c.account_id == account_id, factor.c.revoked_at.is_(None))
+    query = select(factor.c.id).filter_by(account_id=account_id, revoked_at=None)
     if kind:
         query = query.where(factor.c.kind == kind)
-    conn.execute(query.values(revoked_at=now))
+    for factor_id in conn.scalars(query).all():
+        revoke_one(conn, factor_id, now)
 
 
 def drop_pending(conn: Connection, account_id: str, kind: str, now: datetime) -> None:
@@ -93,7 +95,7 @@ def add_recovery_codes(conn: Connection, factor_id: str, codes: list[tuple[str, 
 
 
 def use_recovery_code(conn: Connection, factor_id: str, code_hash: str, now: datetime) -> bool:
-    done = conn.execute(
+    code_id = conn.scalar(
         update(recovery_code)
         .where(
             recovery_code.c.factor_id == factor_id,
@@ -101,8 +103,11 @@ def use_recovery_code(conn: Connection, factor_id: str, code_hash: str, now: dat
             recovery_code.c.used_at.is_(None),
         )
         .values(used_at=now)
+        .returning(recovery_code.c.id)
     )
-    return done.rowcount == 1
+    if code_id:
+        revocations.record(conn, "recovery_code", code_id, now)
+    return code_id is not None
 
 
 def recovery_codes_left(conn: Connection, factor_id: str) -> int:
@@ -159,3 +164,4 @@ def rename(conn: Connection, account_id: str, factor_id: str, label: str) -> boo
 
 def revoke_one(conn: Connection, factor_id: str, now: datetime) -> None:
     conn.execute(update(factor).where(factor.c.id == factor_id).values(revoked_at=now))
+    revocations.record(conn, "factor", factor_id, now)

@@ -5,6 +5,7 @@ from datetime import datetime
 
 from sqlalchemy import Connection, delete, insert, select
 
+from server.store import revocations
 from server.store.tables.main import sign_in
 from server.store.tables.outside_identities import outside_identity
 
@@ -24,9 +25,12 @@ def link(conn: Connection, account_id: str, issuer: str, subject_hash: str, now:
     conn.execute(insert(outside_identity).values(**values, linked_at=now))
 
 
-def unlink(conn: Connection, account_id: str, _now: datetime) -> bool:
+def unlink(conn: Connection, account_id: str, now: datetime) -> bool:
     """False if the account had no link."""
-    return conn.execute(delete(outside_identity).filter_by(account_id=account_id)).rowcount == 1
+    if not conn.execute(delete(outside_identity).filter_by(account_id=account_id)).rowcount:
+        return False
+    revocations.record(conn, "outside_identity", account_id, now)
+    return True
 
 
 def sign_ins_through(conn: Connection, account_id: str) -> Sequence[str]:

@@ -8,6 +8,7 @@ from typing import Any
 from sqlalchemy import Connection, case, delete, exists, func, insert, select, update
 
 from server.base.names import stored_phone_forms
+from server.store import revocations
 from server.store.accounts.rows import (
     AccountRow,
     AuthorisationRow,
@@ -130,6 +131,13 @@ def change_member(conn: Connection, member_id: str, values: Values) -> None:
     conn.execute(update(member).where(member.c.id == member_id).values(**values))
 
 
+def record_departure(conn: Connection, member_id: str, now: datetime) -> None:
+    """Call it after the member has left or was deleted."""
+    row = member_by_id(conn, member_id)
+    detail = {"day": str(row.left_at), "reason": row.left_reason} if row else {}
+    revocations.record(conn, "member", member_id, now, **detail)
+
+
 # Whoever is on the list gets these, so they say nothing of a member who never signed in.
 _DELETED_WITH_MEMBER = (notice_recipient, message, record_reading)
 
@@ -215,6 +223,7 @@ def grant_role(conn: Connection, values: Values) -> None:
 
 def end_role(conn: Connection, role_id: str, now: datetime) -> None:
     conn.execute(update(role).where(role.c.id == role_id).values(ended_at=now))
+    revocations.record(conn, "role", role_id, now)
 
 
 def authorisations(conn: Connection, cell_id: str) -> Sequence[AuthorisationRow]:

@@ -2,9 +2,11 @@
 
 from collections.abc import Collection
 from dataclasses import asdict
+from datetime import datetime
 
 from sqlalchemy import ColumnElement, Connection, delete, insert, select, update
 
+from server.store import revocations
 from server.store.enrolment.rows import IssuedDevice, MemberDeviceRow, VerifiedContactRow
 from server.store.rows import Values, fetch_all
 from server.store.tables.enrolment import enrolment_invitation, member_device, verified_contact
@@ -37,6 +39,9 @@ def create(conn: Connection, row: MemberDeviceRow) -> None:
 
 def change(conn: Connection, device_id: str, values: Values) -> None:
     conn.execute(update(member_device).where(member_device.c.id == device_id).values(**values))
+    if isinstance(revoked_at := values.get("revoked_at"), datetime):
+        detail = {"disowned": "yes"} if values.get("disowned") else {}
+        revocations.record(conn, "member_device", device_id, revoked_at, **detail)
 
 
 def advance_counter(conn: Connection, device_id: str, counter: int) -> bool:
@@ -52,12 +57,13 @@ def contacts(conn: Connection, member_ids: Collection[str]) -> list[VerifiedCont
 
 
 def put_contact(conn: Connection, row: VerifiedContactRow) -> None:
-    delete_contact(conn, row.member_id)
+    delete_contact(conn, row.member_id, row.verified_at)
     conn.execute(insert(verified_contact).values(**asdict(row)))
 
 
-def delete_contact(conn: Connection, member_id: str) -> None:
-    conn.execute(delete(verified_contact).where(verified_contact.c.member_id == member_id))
+def delete_contact(conn: Connection, member_id: str, now: datetime) -> None:
+    if conn.execute(delete(verified_contact).filter_by(member_id=member_id)).rowcount:
+        revocations.record(conn, "verified_contact", member_id, now)
 
 
 def sessions_of_cell(conn: Connection, peer_id: str, cell_id: str) -> list[str]:

@@ -20,6 +20,7 @@ from sqlalchemy import (
 from sqlalchemy.exc import IntegrityError
 
 from server.base.access_scope import AccessScope
+from server.store import revocations
 from server.store.accounts.scopes import cell_filter, scope_filter
 from server.store.federation import comparisons
 from server.store.federation.outbox import end_backoff
@@ -137,6 +138,7 @@ def confirm_peer(conn: Connection, peer_id: str, now: datetime) -> PeerRow | Non
 
 def remove_peer(conn: Connection, peer_id: str, now: datetime) -> None:
     conn.execute(update(peer).where(peer.c.id == peer_id).values(confirmed_at=None, removed_at=now))
+    revocations.record(conn, "peer", peer_id, now)
 
 
 def put_code(conn: Connection, code_hash: str, expires_at: datetime, body_id: str = "") -> None:

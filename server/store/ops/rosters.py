@@ -10,7 +10,9 @@ from sqlalchemy import Connection, Table, bindparam, insert, select, update
 from sqlalchemy.exc import IntegrityError
 
 from server.base.errors import Conflict
+from server.store import revocations
 from server.store.accounts import approvals
+from server.store.accounts.people import record_departure
 from server.store.accounts.rows import CellRow, MemberRow, RoleRow
 from server.store.meeting.sessions import GOING_ON
 from server.store.rows import fetch_all
@@ -109,6 +111,11 @@ def _write(conn: Connection, writes: RosterWrites, now: datetime) -> None:
         _update(conn, table, changed)
     _update(conn, cell, writes.changed_cells)
     _update(conn, role, {one: {"ended_at": now} for one in writes.ended_roles})
+    for role_id in writes.ended_roles:
+        revocations.record(conn, "role", role_id, now)
+    for member_id, values in writes.changed_members.items():
+        if values.get("left_at"):
+            record_departure(conn, member_id, now)
     for ids in chunks(sorted(writes.readdressed)):
         live = one_time_link.c.account_id.in_(ids), one_time_link.c.used_at.is_(None)
         conn.execute(update(one_time_link).where(*live).values(used_at=now))

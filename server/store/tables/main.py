@@ -46,6 +46,7 @@ from server.store.tables import register as register
 from server.store.tables import rehearsal as rehearsal
 from server.store.tables import replication as replication
 from server.store.tables import review as review
+from server.store.tables import revocations as revocations
 from server.store.tables import roster as roster
 from server.store.tables import transcripts as transcripts
 from server.store.tables import tree_changes as tree_changes

@@ -15,6 +15,7 @@ from server.ops.key_rotation import rotate_key
 from server.recordings.transcription import storage
 from server.recordings.transcription.models import Transcript, Utterance
 from server.session.log import events as e
+from server.store.accounts import accounts
 from server.store.attachment_blobs import file_blob
 from server.store.boxes import ballots
 from server.store.federation import outbox
@@ -218,6 +219,17 @@ async def restore_below(pair: Pair) -> None:
     await restored(pair[0], await backed_up(pair[0]))
 
 
+async def changed_passwords(pair: Pair) -> None:
+    for side in pair:
+        await side.services.database.write(accounts.change_password, "a", "new", datetime.now(UTC))
+
+
+async def revocations(side: Installation) -> object:
+    own, held = rows("revocation", "id", "kind", "subject", "at"), rows("held_revocation", "id")
+    return await own(side), await held(side)
+
+
+REVOCATIONS = Case(changed_passwords, revocations, revocations, from_older=False)
 REPORTS = Case(
     report, rows("inbox", "sha256", "receipt"), rows("outbox", "kind", "sha256", "receipt")
 )
@@ -253,6 +265,8 @@ CASES = {
     "cell_names": Case(leaders, rows("told_cell", "name")),
     "roster": Case(leaders, rows("registered_member", "name")),
     "offices": Case(leaders, rows("registered_offices", "cell_id")),
+    "access_revocation": REVOCATIONS,
+    "access_check": REVOCATIONS,
     "key_rotation": Case(rotation, rows("peer", "key_id")),
 }
 # Kinds with restore tests of their own, by file.

@@ -242,6 +242,8 @@ export const admin = {
   'audit.do.recording.destroy': 'Lập chứng nhận và hủy bản ghi',
   'audit.do.recording.rotate': 'Đổi khóa bản ghi',
   'audit.do.keys.replace': 'Làm khóa mới thay khóa đã mất; mọi người đặt lại mật khẩu',
+  'audit.do.copy.allow_sign_in': 'Cho đăng nhập ngay sau khi khôi phục',
+  'audit.do.copy.revoke': 'Thu hồi lại quyền sau khi khôi phục',
   'audit.do.copy.skip_numbers': 'Bỏ trống số văn bản sau khi khôi phục',
   'audit.do.copy.take_over': 'Máy khôi phục từ bản sao lưu thay máy gốc',
   'audit.do.peer.key.rotate': 'Máy bên kia đổi khóa, khóa cũ đã ký',

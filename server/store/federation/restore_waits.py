@@ -1,0 +1,63 @@
+"""What a restored installation holds back until its peers have returned its revocations."""
+
+from collections.abc import Iterable
+from datetime import datetime, timedelta
+
+from sqlalchemy import Connection
+
+from server.base.errors import Conflict
+from server.store import key_values
+from server.store.federation import peers
+
+AWAITED = "revocations_awaited/"  # and the id of a peer that has not answered
+FIRST_ANSWER = "revocations_answered"
+ROSTERS_WAIT = "rosters_wait/"  # and a committee's id
+# Longer than the outbox's backoff and poll together: a peer that is still silent is off.
+PATIENCE = timedelta(minutes=10)
+
+
+def begin(conn: Connection, holders: Iterable[str], now: datetime) -> None:
+    allow_sign_in(conn)
+    for peer_id in holders:
+        key_values.put(conn, AWAITED + peer_id, {}, now)
+    for committee in peers.committees(conn):
+        key_values.put(conn, ROSTERS_WAIT + committee.id, {}, now)
+
+
+def is_awaited(conn: Connection, peer_id: str) -> bool:
+    return key_values.get(conn, AWAITED + peer_id) is not None
+
+
+def record_answer(conn: Connection, peer_id: str, now: datetime) -> None:
+    if is_awaited(conn, peer_id):
+        key_values.forget(conn, AWAITED + peer_id)
+        key_values.set_flag(conn, FIRST_ANSWER, True, now)
+
+
+def allow_sign_in(conn: Connection) -> None:
+    key_values.forget(conn, FIRST_ANSWER)
+    for peer_id in key_values.with_prefix(conn, AWAITED):
+        key_values.forget(conn, AWAITED + peer_id)
+
+
+def sign_in_waits(conn: Connection, now: datetime) -> bool:
+    """Until all peers have answered, or one has and the others have had their time."""
+    if not (silent := key_values.with_prefix(conn, AWAITED)):
+        return False
+    if (first := key_values.get(conn, FIRST_ANSWER)) and now - first[1] >= PATIENCE:
+        return False
+    return any(peer.confirmed_at and peer.id in silent for peer in peers.peers(conn))
+
+
+def require_sign_in_allowed(conn: Connection, now: datetime) -> None:
+    if sign_in_waits(conn, now):
+        raise Conflict("sign_in_waits")
+
+
+def rosters_wait(conn: Connection, peer_id: str) -> bool:
+    """The backup's rosters would put departed members back into that committee's register."""
+    return key_values.get(conn, ROSTERS_WAIT + peer_id) is not None
+
+
+def release_rosters(conn: Connection, peer_id: str) -> None:
+    key_values.forget(conn, ROSTERS_WAIT + peer_id)

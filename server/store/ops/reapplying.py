@@ -1,0 +1,166 @@
+"""Applies a revocation again that a restore has lost.
+
+A revocation only ever withdraws access, so their order does not matter. One may arrive after
+people have signed in. It then also ends what they have added with the revoked credential.
+"""
+
+from collections.abc import Callable
+from dataclasses import dataclass
+from datetime import date, datetime
+from typing import Literal
+
+from sqlalchemy import Connection, delete, select, update
+
+from server.base.keys import new_id
+from server.base.texts import say
+from server.base.times import vietnam_day
+from server.store.accounts import accounts, approvals, factors, people, sign_ins
+from server.store.enrolment import devices
+from server.store.federation import peers
+from server.store.oversight import register, verdicts
+from server.store.revocations import RevocationKind, RevocationRow
+from server.store.tables.assignments import reading_grant
+from server.store.tables.bodies import body
+from server.store.tables.enrolment import member_device, verified_contact
+from server.store.tables.federation import peer
+from server.store.tables.main import account, factor, recovery_code, reset, role
+from server.store.tables.outside_identities import outside_identity
+
+
+@dataclass(frozen=True, slots=True)
+class Outcome:
+    """What the administrators, and the leaders of these cells, are told."""
+
+    what: Literal["left", "role", "locked", "peer"]
+    name: str
+    cell_ids: tuple[str, ...] = ()
+
+
+def _member(conn: Connection, lost: RevocationRow, now: datetime) -> Outcome | None:
+    member = people.member_by_id(conn, lost.subject)
+    if member is None or member.left_at:
+        return None
+    day = date.fromisoformat(lost.detail["day"]) if "day" in lost.detail else vietnam_day(lost.at)
+    left = {"left_at": day, "left_reason": lost.detail.get("reason", "unknown")}
+    people.change_member(conn, member.id, left)
+    offices = update(role).filter_by(account_id=member.account_id, cell_id=member.cell_id)
+    conn.execute(offices.filter_by(ended_at=None).values(ended_at=now))
+    for asked in approvals.find(conn, account_id=member.named_account, state="waiting"):
+        if asked.change.get("member_id") == member.id:
+            approvals.settle(conn, asked.id, "replaced", None, now)
+    return Outcome("left", member.name, (member.cell_id,))
+
+
+def _role(conn: Connection, lost: RevocationRow, _now: datetime) -> Outcome | None:
+    held = conn.execute(select(role).filter_by(id=lost.subject, ended_at=None)).first()
+    if held is None:
+        return None
+    conn.execute(update(role).filter_by(id=held.id).values(ended_at=lost.at))
+    cell_ids = (held.cell_id,) if held.cell_id else ()
+    return Outcome("role", accounts.name_of(conn, held.account_id), cell_ids)
+
+
+def _password(conn: Connection, lost: RevocationRow, now: datetime) -> Outcome | None:
+    if _was_reset_since(conn, lost.subject, lost.at):
+        return None
+    _end_additions(conn, lost.subject, lost.at, now)
+    return _require_reset(conn, lost.subject, now)
+
+
+def _reset(conn: Connection, lost: RevocationRow, now: datetime) -> Outcome | None:
+    if _was_reset_since(conn, lost.subject, lost.at):
+        return None
+    usable = update(factor).filter_by(account_id=lost.subject, revoked_at=None)
+    conn.execute(usable.values(revoked_at=now))
+    conn.execute(delete(outside_identity).filter_by(account_id=lost.subject))
+    return _password(conn, lost, now)
+
+
+def _factor(conn: Connection, lost: RevocationRow, now: datetime) -> Outcome | None:
+    account_id = conn.scalar(select(factor.c.account_id).filter_by(id=lost.subject))
+    if account_id is None or _was_reset_since(conn, account_id, lost.at):
+        return None
+    conn.execute(update(factor).filter_by(id=lost.subject).values(revoked_at=lost.at))
+    _end_additions(conn, account_id, lost.at, now)
+    # Without any factor, the password alone would enrol a new one.
+    return None if factors.confirmed(conn, account_id) else _require_reset(conn, account_id, now)
+
+
+def _recovery_code(conn: Connection, lost: RevocationRow, _now: datetime) -> None:
+    conn.execute(update(recovery_code).filter_by(id=lost.subject).values(used_at=lost.at))
+
+
+def _outside_identity(conn: Connection, lost: RevocationRow, now: datetime) -> None:
+    linked = delete(outside_identity).filter_by(account_id=lost.subject)
+    if not _was_reset_since(conn, lost.subject, lost.at) and conn.execute(linked).rowcount:
+        sign_ins.revoke_all(conn, lost.subject, now)
+
+
+def _was_reset_since(conn: Connection, account_id: str, since: datetime) -> bool:
+    """By two people, after the restore: none of the backup's credentials is left."""
+    approved = reset.c.approved_at > since, reset.c.administrator_id.is_not(None)
+    return bool(conn.scalar(select(reset.c.id).filter_by(account_id=account_id).where(*approved)))
+
+
+def _end_additions(conn: Connection, account_id: str, since: datetime, now: datetime) -> None:
+    """Ends the account's sign-ins, and the factors and identity that it has gained since."""
+    sign_ins.revoke_all(conn, account_id, now)
+    usable = update(factor).filter_by(account_id=account_id, revoked_at=None)
+    conn.execute(usable.where(factor.c.created_at > since).values(revoked_at=now))
+    linked = delete(outside_identity).filter_by(account_id=account_id)
+    conn.execute(linked.where(outside_identity.c.linked_at > since))
+
+
+def _require_reset(conn: Connection, account_id: str, now: datetime) -> Outcome | None:
+    """Removes the password. The row of a reset keeps one leader alone from inviting again."""
+    owner = accounts.by_id(conn, account_id)
+    if owner is None or owner.password_hash is None:
+        return None
+    conn.execute(update(account).filter_by(id=account_id).values(password_hash=None))
+    done = {"reason": say("recovery.reset_reason"), "requested_at": now, "approved_at": now}
+    accounts.request_reset(conn, {"id": new_id(), "account_id": account_id, **done})
+    cell_ids = tuple(member.cell_id for member in people.members_of_account(conn, account_id))
+    return Outcome("locked", owner.name, cell_ids)
+
+
+def _reading_grant(conn: Connection, lost: RevocationRow, _now: datetime) -> None:
+    conn.execute(update(reading_grant).filter_by(id=lost.subject).values(ended_at=lost.at))
+
+
+def _member_device(conn: Connection, lost: RevocationRow, _now: datetime) -> None:
+    device = update(member_device).filter_by(id=lost.subject)
+    conn.execute(device.filter_by(revoked_at=None).values(revoked_at=lost.at))
+    member_id = conn.scalar(select(member_device.c.member_id).filter_by(id=lost.subject))
+    if lost.detail.get("disowned") and (member := register.member(conn, member_id or "")):
+        conn.execute(device.values(disowned=True))
+        for session_id in devices.sessions_of_cell(conn, member.peer_id, member.cell_id):
+            verdicts.mark_stale(conn, member.peer_id, session_id)
+
+
+def _verified_contact(conn: Connection, lost: RevocationRow, _now: datetime) -> None:
+    contact = delete(verified_contact).filter_by(member_id=lost.subject)
+    conn.execute(contact.where(verified_contact.c.verified_at <= lost.at))
+
+
+def _peer(conn: Connection, lost: RevocationRow, _now: datetime) -> Outcome | None:
+    known = peers.peer_by_id(conn, lost.subject)
+    if known is None or known.removed_at:
+        return None
+    conn.execute(update(peer).filter_by(id=known.id).values(confirmed_at=None, removed_at=lost.at))
+    conn.execute(update(body).filter_by(peer_id=known.id).values(peer_id=""))
+    return Outcome("peer", known.name)
+
+
+REAPPLY: dict[RevocationKind, Callable[[Connection, RevocationRow, datetime], Outcome | None]] = {
+    "member": _member,
+    "role": _role,
+    "password": _password,
+    "reset": _reset,
+    "factor": _factor,
+    "recovery_code": _recovery_code,
+    "outside_identity": _outside_identity,
+    "reading_grant": _reading_grant,
+    "member_device": _member_device,
+    "verified_contact": _verified_contact,
+    "peer": _peer,
+}

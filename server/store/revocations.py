@@ -1,0 +1,107 @@
+"""The log of withdrawn access, and the copies that this installation holds for its peers."""
+
+import hashlib
+import time
+from collections.abc import Collection
+from dataclasses import asdict, dataclass
+from datetime import datetime
+from typing import Any, Literal
+
+from sqlalchemy import Connection, Select, Subquery, literal, select
+
+from server.base.keys import new_id
+from server.store.inserting import dialect_insert, insert_if_absent
+from server.store.rows import fetch_all
+from server.store.tables.federation import peer
+from server.store.tables.replication import changed_subject
+from server.store.tables.revocations import held_revocation, revocation
+
+RevocationKind = Literal[
+    "member",
+    "role",
+    "password",
+    "reset",
+    "factor",
+    "recovery_code",
+    "outside_identity",
+    "reading_grant",
+    "member_device",
+    "verified_contact",
+    "peer",
+]
+
+
+@dataclass(frozen=True, slots=True)
+class RevocationRow:
+    month: str  # peers compare their revocations month by month
+    id: str
+    kind: RevocationKind
+    subject: str
+    detail: dict[str, str]
+    at: datetime
+
+
+def record(
+    conn: Connection, kind: RevocationKind, subject: str, now: datetime, **detail: str
+) -> RevocationRow:
+    """Call it in the transaction that withdraws the access."""
+    row = RevocationRow(f"{now:%Y-%m}", new_id(), kind, subject, detail, now)
+    add(conn, row)
+    return row
+
+
+def add(conn: Connection, row: RevocationRow) -> bool:
+    """False if it was known."""
+    if not insert_if_absent(conn, revocation, asdict(row)):
+        return False
+    _mark_for_all_peers(conn, row.month)
+    return True
+
+
+def _mark_for_all_peers(conn: Connection, month: str) -> None:
+    """Has the month compared, in one statement for thousands of peers."""
+    stamp, key = literal(time.time_ns() // 1000), ["peer_id", "subject"]
+    rows = select(peer.c.id, literal(month), stamp).where(peer.c.confirmed_at.is_not(None))
+    insert = dialect_insert(conn.dialect.name, changed_subject).from_select([*key, "stamp"], rows)
+    conn.execute(insert.on_conflict_do_update(index_elements=key, set_={"stamp": stamp}))
+
+
+def hold(conn: Connection, peer_id: str, month: str, record_id: str, encrypted: str) -> None:
+    values = {"peer_id": peer_id, "month": month, "id": record_id, "encrypted": encrypted}
+    insert_if_absent(conn, held_revocation, values)
+
+
+def own(conn: Connection, month: str, ids: Collection[str]) -> list[RevocationRow]:
+    query = select(revocation).filter_by(month=month).where(revocation.c.id.in_(ids))
+    return fetch_all(conn, RevocationRow, query)
+
+
+def held(conn: Connection, peer_id: str, month: str, ids: Collection[str]) -> dict[str, str]:
+    query = select(held_revocation).filter_by(peer_id=peer_id, month=month)
+    rows = conn.execute(query.where(held_revocation.c.id.in_(ids)))
+    return {row.id: row.encrypted for row in rows}
+
+
+def _shared(peer_id: str) -> Subquery:
+    """Ours and that peer's: the set that both sides should hold."""
+    theirs = select(*held_revocation.c["month", "id"]).filter_by(peer_id=peer_id)
+    return select(*revocation.c["month", "id"]).union_all(theirs).subquery()
+
+
+def months(peer_id: str) -> Select[Any]:
+    return select(_shared(peer_id).c.month).distinct()
+
+
+def shared_ids(conn: Connection, peer_id: str, month: str) -> set[str]:
+    shared = _shared(peer_id)
+    return set(conn.scalars(select(shared.c.id).where(shared.c.month == month)))
+
+
+def digests(conn: Connection, peer_id: str, of_months: Collection[str]) -> list[tuple[str, str]]:
+    """For each month, a hash of its shared ids."""
+    listed = ((month, " ".join(sorted(shared_ids(conn, peer_id, month)))) for month in of_months)
+    return [(month, hashlib.sha256(ids.encode()).hexdigest()) for month, ids in listed if ids]
+
+
+def all_digests(conn: Connection, peer_id: str) -> dict[str, str]:
+    return dict(digests(conn, peer_id, conn.scalars(months(peer_id)).all()))

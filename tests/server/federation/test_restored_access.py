@@ -1,0 +1,373 @@
+"""Access that was withdrawn after a backup stays withdrawn when either side is restored."""
+
+from dataclasses import dataclass, field
+from datetime import UTC, datetime, timedelta
+from typing import Any, get_args
+
+import httpx
+import pyotp
+import pytest
+
+from server import app
+from server.accounts.identity.installation import first_administrator_link
+from server.accounts.identity.sign_in import add_factor, add_recovery
+from server.base.keys import new_id
+from server.base.times import vietnam_day
+from server.federation.protocol.formats import own_formats
+from server.ops.backup.restored_copy import take_over
+from server.ops.recovery import revocations
+from server.oversight import peer_api
+from server.routes import ROUTES
+from server.store.accounts import accounts, assignments, outside_identities, people
+from server.store.database import Connection
+from server.store.federation import outbox, restore_waits
+from server.store.ops.reapplying import REAPPLY
+from server.store.ops.rosters import RosterWrites, write_rosters
+from server.store.oversight import register
+from server.store.revocations import RevocationKind
+from server.store.tables.main import factor, metadata, summons
+from server.store.tables.revocations import held_revocation
+from tests.server.oversight.confirmations.members import (
+    MEMBERS,
+    Phone,
+    invitation,
+    registered,
+    visitor,
+)
+from tests.support.installations import (
+    SESSION,
+    Installation,
+    Pair,
+    introduce,
+    meeting_of,
+    ok,
+    send_once,
+)
+from tests.support.people import add_role
+from tests.support.restoring import backed_up, restored
+from tests.support.site import HASHED, PASSWORD
+from tests.support.waiting import until
+
+NEW_PASSWORD = "mat khau moi de thu 2"
+NAMES = {
+    "admin": "Đinh Thị Vân",
+    "chung": "Lò Văn Chung",
+    "men": "Hà Thị Mến",
+    "thinh": "Quàng Văn Thịnh",
+}
+
+
+def now() -> datetime:
+    return datetime.now(UTC)
+
+
+async def run(site: Installation, statement: Any) -> None:
+    await site.services.database.write(lambda conn: conn.execute(statement))
+
+
+async def rows(site: Installation, table: str) -> list[Any]:
+    query = metadata.tables[table].select()
+    return await site.services.database.read(lambda conn: conn.execute(query).all())
+
+
+async def exchange(cell: Installation) -> None:
+    """The roster is tried first, as by a worker whose check has failed."""
+    for peer in await rows(cell, "peer"):
+        await cell.services.database.write(outbox.end_backoff, peer.id, now())
+    roster = "roster_list", "roster"
+    await send_once(cell.services, *roster, "comparison", "access_revocation", "access_check")
+    await send_once(cell.services, *roster)
+
+
+@dataclass
+class Person:
+    """Has a password, an authenticator and one browser. `id` is the account's and the member's."""
+
+    site: Installation
+    id: str
+    secret: str = field(default_factory=pyotp.random_base32)
+    cookies: httpx.Cookies = field(default_factory=httpx.Cookies)
+    csrf: str = ""
+
+    @property
+    def entry(self) -> dict[str, str]:
+        phone = f"090000010{list(NAMES).index(self.id)}"
+        return {"name": NAMES[self.id], "phone": phone, "kind": "official"}
+
+    def create(self, conn: Connection, role: str, cell_id: str | None) -> None:
+        people.create_account(conn, self.id, self.entry["phone"], NAMES[self.id], now())
+        accounts.set_password(conn, self.id, HASHED)
+        keys = self.site.services.keys
+        add_factor(conn, keys, self.id, new_id(), "totp", self.secret, now(), confirmed=True)
+        if cell_id:
+            ids = {"id": self.id, "account_id": self.id, "cell_id": cell_id}
+            people.create_member(conn, {**ids, **self.entry, "created_at": now()})
+        if role:
+            add_role(conn, self.id, role, now(), cell_id=cell_id, id=self.id)
+
+    async def __call__(self, method: str, path: str, **body: Any) -> httpx.Response:
+        headers = {"origin": self.site.url, "x-csrf": self.csrf}
+        async with httpx.AsyncClient(cookies=self.cookies, headers=headers, timeout=60) as http:
+            answer = await http.request(method, f"{self.site.url}/api/{path}", json=body or None)
+        self.cookies = http.cookies
+        return answer
+
+    async def sign_in(self, password: str = PASSWORD, **code: str) -> str:
+        """Returns `in`, or the refusal's code."""
+        await run(self.site, factor.update().values(counter=-1))  # spares waiting for a new code
+        code = code or {"kind": "totp", "code": pyotp.TOTP(self.secret).now()}
+        answer = await self(
+            "POST", "sign-in/password", phone=self.entry["phone"], password=password
+        )
+        if answer.is_success:
+            answer = await self("POST", "sign-in/factor", **code)
+        self.csrf = answer.json().get("csrf", "")
+        return "in" if answer.is_success else answer.json()["code"]
+
+    async def enrol_authenticator(self) -> str:
+        secret = ok(await self("POST", "sign-in/totp"))["secret"]
+        ok(await self("POST", "sign-in/totp/confirm", kind="totp", code=pyotp.TOTP(secret).now()))
+        return str(secret)
+
+    async def use_link(self, link: str, **more: str) -> None:
+        token = link.partition("#")[2]
+        ok(await self("POST", "one-time-link", token=token, new_password=NEW_PASSWORD, **more))
+
+    async def change_password(self) -> None:
+        ok(await self("POST", "me/password", old_password=PASSWORD, new_password=NEW_PASSWORD))
+
+
+class Cell:
+    def __init__(self, pair: Pair) -> None:
+        self.site, self.committee = pair
+        self.admin, self.secretary, self.deputy, self.member = (Person(self.site, n) for n in NAMES)
+
+    def create(self, conn: Connection) -> None:
+        self.admin.create(conn, "administrator", None)
+        self.secretary.create(conn, "secretary", "cell1")
+        self.deputy.create(conn, "deputy", "cell1")
+        self.member.create(conn, "", "cell1")
+        summoned = {"member_id": "thinh", "person": "p05", "sent_at": now()}
+        conn.execute(summons.insert().values(session_id=SESSION, **summoned))
+
+    async def expel(self) -> None:
+        await self.secretary.sign_in()
+        left = {"left_at": str(vietnam_day(now())), "left_reason": "expelled"}
+        ok(await self.secretary("PUT", "members/thinh", **self.member.entry, **left))
+
+    async def reset_deputy(self) -> str:
+        assert (await self.secretary.sign_in(), await self.admin.sign_in()) == ("in", "in")
+        asked = ok(await self.secretary("POST", "members/men/reset", reason="Mất điện thoại"))
+        return str(ok(await self.admin("POST", f"admin/resets/{asked['id']}/approve"))["link"])
+
+    async def member_reads(self) -> bool:
+        assert await self.member.sign_in() == "in"
+        return (await self.member("GET", f"sessions/{SESSION}")).is_success
+
+    async def registered(self) -> set[str]:
+        read = self.committee.services.database.read
+        return {row.person_id for row in await read(register.members_of, "installation1", "cell1")}
+
+
+@pytest.fixture
+async def cell(pair: Pair) -> Cell:
+    made = Cell(pair)
+    await made.site.hold(meeting_of(made.site))
+    await made.site.services.database.write(made.create)
+    await exchange(made.site)
+    return made
+
+
+def test_every_kind_of_revocation_can_be_applied_again() -> None:
+    assert set(REAPPLY) == set(get_args(RevocationKind))
+
+
+async def test_an_expelled_member_and_a_lost_phone_stay_out(cell: Cell, monkeypatch) -> None:
+    monkeypatch.setattr(revocations, "BATCH", 1)
+    phone = cell.deputy
+    assert (await cell.member_reads(), await phone.sign_in()) == (True, "in")
+    cookies, backup = phone.cookies, await backed_up(cell.site)
+    await cell.expel()
+    await cell.reset_deputy()
+    await exchange(cell.site)
+    held = [bytes.fromhex(row.encrypted) for row in await rows(cell.committee, "held_revocation")]
+    assert len({len(record) for record in held}) == 1
+    assert b"expelled" not in b"".join(held)
+    entries = await rows(cell.committee, "register_entry")
+
+    for _ in range(2):
+        assert "--allow-sign-in" in await restored(cell.site, backup)
+        phone.cookies = cookies
+        assert (await phone("GET", "me")).status_code == 401
+        assert await phone.sign_in() == "sign_in_waits"
+        await exchange(cell.site)
+        assert (await cell.member_reads(), await phone.sign_in()) == (False, "wrong_password")
+        assert await rows(cell.committee, "register_entry") == entries
+
+    await cell.secretary.sign_in()
+    told = (await cell.secretary("GET", "me/notices")).text
+    assert "Đã thôi sinh hoạt: Quàng Văn Thịnh" in told
+    assert "cấp lại mật khẩu: Hà Thị Mến" in told
+    assert (await cell.secretary("POST", "members/men/invitation")).status_code == 409
+    await phone.use_link(await cell.reset_deputy())
+    assert await phone.sign_in(NEW_PASSWORD) == "wrong_code"
+    phone.secret = await phone.enrol_authenticator()
+    ok(await cell.secretary("PUT", "members/thinh", **cell.member.entry))
+    await exchange(cell.site)
+
+    await restored(cell.site, await backed_up(cell.site))  # this backup knows of the return
+    await exchange(cell.site)
+    assert (await cell.member_reads(), await phone.sign_in(NEW_PASSWORD)) == (True, "in")
+    assert "thinh" in await cell.registered()
+
+
+@pytest.mark.parametrize("reset_again", [False, True])
+async def test_a_late_answer_ends_what_the_lost_phone_did_but_not_a_new_reset(
+    cell: Cell, reset_again: bool
+) -> None:
+    phone, backup = cell.deputy, await backed_up(cell.site)
+    await cell.reset_deputy()
+    await exchange(cell.site)
+    await cell.committee.stop()
+    await restored(cell.site, backup)
+    await exchange(cell.site)
+    assert await phone.sign_in() == "sign_in_waits"
+    take_over(cell.site.config, now(), allow_sign_in=True)
+    assert await phone.sign_in() == "in"
+    await (phone.use_link(await cell.reset_deputy()) if reset_again else phone.change_password())
+    await phone.sign_in(NEW_PASSWORD)
+    phone.secret = await phone.enrol_authenticator()
+
+    await cell.committee.start()
+    await exchange(cell.site)
+    assert (await phone("GET", "me")).is_success == reset_again
+    assert await phone.sign_in(NEW_PASSWORD) == ("in" if reset_again else "wrong_password")
+
+
+async def test_replaced_credentials_stay_ended_after_both_sides_were_restored(cell: Cell) -> None:
+    admin, services, code = cell.admin, cell.site.services, {"kind": "recovery", "code": "abcd2345"}
+    write = services.database.write
+    await write(add_recovery, services.keys, "chung", "codes", [("c", code["code"])], now())
+    await write(outside_identities.link, "chung", "issuer", "subject", now())
+    backups = [(site, await backed_up(site)) for site in (cell.committee, cell.site)]
+    assert {await admin.sign_in(), await cell.member.sign_in()} == {"in"}
+    assert await cell.secretary.sign_in(**code) == "in"
+    await admin.change_password()
+    await cell.member.enrol_authenticator()
+    ok(await admin("PUT", "members/men/roles", roles=[]))
+    await write(outside_identities.unlink, "chung", now())
+    await exchange(cell.site)
+    for site, backup in backups:
+        await restored(site, backup)
+        await exchange(cell.site)
+
+    assert {await admin.sign_in(), await cell.member.sign_in()} == {"wrong_password"}
+    assert await cell.secretary.sign_in(**code) == "wrong_code"
+    assert await rows(cell.site, "outside_identity") == []
+    write = cell.site.services.database.write
+    assert await write(accounts.leaders_of, "cell1") == ["chung"]
+    link = await write(first_administrator_link, cell.site.config, services.keys, now())
+    await admin.use_link(link, name=admin.entry["name"], phone=admin.entry["phone"])
+    assert await admin.sign_in(NEW_PASSWORD) == "in"
+    assert ok(await admin("GET", "admin/resets"))["resets"] == []
+
+
+async def test_what_an_imported_list_ended_stays_ended(cell: Cell) -> None:
+    backup, writes = await backed_up(cell.site), RosterWrites()
+    writes.changed_members["thinh"] = {"left_at": vietnam_day(now()), "left_reason": "died"}
+    writes.ended_roles.add("men")
+    await cell.site.services.database.write(write_rosters, writes, now())
+    await exchange(cell.site)
+    await restored(cell.site, backup)
+    await exchange(cell.site)
+    read = cell.site.services.database.read
+    assert (await read(people.member_by_id, "thinh")).left_reason == "died"
+    assert await read(accounts.leaders_of, "cell1") == ["chung"]
+
+
+@pytest.mark.parametrize("older", [False, True])
+async def test_the_register_tells_of_a_departure_without_a_revocation(
+    cell: Cell, older: bool, monkeypatch: pytest.MonkeyPatch
+) -> None:
+    if older:
+        formats, new = own_formats(), ("revocations", "departures", "comparisons")
+        del formats.versions["access_revocations"]
+        monkeypatch.setattr(peer_api, "own_formats", lambda: formats)
+        monkeypatch.setattr(app, "ROUTES", [r for r in ROUTES if not any(n in r.path for n in new)])
+        await cell.committee.stop()
+        await cell.committee.start()
+    backup = await backed_up(cell.site)
+    await cell.expel()
+    await exchange(cell.site)
+    await run(cell.committee, held_revocation.update().values(encrypted="00"))
+    await restored(cell.site, backup)
+    await exchange(cell.site)
+    assert (await cell.member_reads(), await cell.registered()) == (False, {"chung", "men"})
+
+
+async def test_a_restored_committee_gets_its_revocations_back_from_a_cell(pair: Pair, tmp_path):
+    site, committee = pair
+    others = [Installation.prepare(tmp_path / name, "cell", name, name) for name in ("gone", "off")]
+    for other in others:
+        await other.start()
+        await introduce(other, committee)
+        await exchange(other)
+        await other.stop()
+    former, write = Person(committee, "men"), committee.services.database.write
+    await write(former.create, "officer", None)
+    grant = {"id": "g", "peer_id": "off", "cell_id": "c", "account_id": "men", "asked_at": now()}
+    await write(assignments.request_grant, grant | {"until": now().date() + timedelta(days=9)})
+    await registered(committee)
+    await exchange(site)
+    officer, admin = await committee.officer(), await committee.officer("administrator")
+    async with officer, admin, visitor(committee) as http:
+        lost, kept = [await Phone(http, n).enrolled(officer) for n in (1, 2)]
+        await invitation(officer, 3)
+        ok(await officer.post(f"{MEMBERS}/r1/contact", json={"contact": "0900000105"}))
+        backup = await backed_up(committee)
+        device = next(
+            row for row in await rows(committee, "member_device") if row.member_id == "r1"
+        )
+        ok(await officer.post(f"{MEMBERS}/r1/devices/{device.id}/revoke", json={"disowned": True}))
+        ok(await officer.post(f"{MEMBERS}/r1/contact", json={"contact": ""}))
+        await write(assignments.end_grant, "g", now().date(), now())
+        ok(await admin.delete("/api/admin/staff/men/roles/men"))
+        ok(await admin.post("/api/admin/peers/gone/removal", json={"reason": "Mất máy"}))
+    await exchange(site)
+
+    await restored(committee, backup)
+    read, later = committee.services.database.read, now() + 2 * restore_waits.PATIENCE
+    assert await read(restore_waits.sign_in_waits, later)
+    async with visitor(committee) as http:
+        lost.http = kept.http = http
+        assert (await lost.reads()).json()["code"] == "sign_in_waits"
+        await exchange(site)
+        assert await former.sign_in() == "sign_in_waits"  # the silent cell may know more
+        assert not await read(restore_waits.sign_in_waits, later)
+        await others[1].start()
+        await exchange(others[1])
+        await others[1].stop()
+        assert [(await phone.reads()).status_code for phone in (lost, kept)] == [403, 200]
+    assert await former.sign_in() == "in"
+    assert (await former("GET", "officer/grants")).status_code == 403
+    assert [row.id for row in await rows(committee, "peer") if not row.confirmed_at] == ["gone"]
+    assert [row.id for row in await rows(committee, "member_device") if row.disowned] == [device.id]
+    assert await rows(committee, "verified_contact") == []
+    assert (await rows(committee, "reading_grant"))[0].ended_at
+    assert all(r.used_at or r.revoked_at for r in await rows(committee, "enrolment_invitation"))
+
+
+async def test_the_worker_ends_the_wait_of_either_side(cell: Cell) -> None:
+    async def is_open(site: Installation) -> bool:
+        return not await site.services.database.read(restore_waits.sign_in_waits, now())
+
+    below, above = await backed_up(cell.site), await backed_up(cell.committee)
+    async with cell.site.worker():
+        await cell.expel()
+        await until(lambda: rows(cell.committee, "held_revocation"))
+        assert "--allow-sign-in" in await restored(cell.committee, above)
+        await until(lambda: is_open(cell.committee))
+    await restored(cell.site, below)
+    async with cell.site.worker():
+        await until(lambda: is_open(cell.site))
+    assert not await cell.member_reads()
