@@ -30,7 +30,7 @@ from server.federation.protocol.client import (
 from server.store.blobs import BlobMissing
 from server.store.core import CoreServices
 from server.store.database import Connection
-from server.store.federation import comparisons, peers
+from server.store.federation import comparisons, peer_keys, peers
 from server.store.federation import outbox as store
 from server.store.federation.rows import OutboxRow, PeerBackoffRow, PeerRow
 from server.store.meeting import sessions
@@ -295,6 +295,9 @@ class Outbox:
                 reason = kind.explain(error)
                 if isinstance(error, PeerUnavailable) and error.cause in CERTIFICATE_FAILURES:
                     reason = f"{reason} {say('outbox.error.certificate')}"
+                if error.code == "peer_unknown" and self.services.keys.rotations:
+                    # A restored peer has lost our last key rotation, which is then sent again.
+                    await write(peer_keys.mark_key_delivered, entry.peer.id, "")
                 # Without an answer, a probe tells a peer that is down from a message that is too
                 # large for the connection.
                 if not error.code and not await self.client.is_reachable(address(entry.peer)):

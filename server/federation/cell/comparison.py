@@ -18,7 +18,7 @@ from server.federation.protocol.comparison import PAGE, PATH, ComparisonAnswer, 
 from server.federation.replication import Inventory, Link, Replica, Scope, inventory, queue
 from server.store.database import Connection
 from server.store.federation import comparisons as store
-from server.store.federation import outbox, peer_keys, peers, subjects
+from server.store.federation import outbox, peers, subjects
 from server.store.federation.comparisons import Progress
 
 POLL_INTERVAL = timedelta(seconds=10)
@@ -56,8 +56,6 @@ class Comparison:
                 log.info("comparing_everything", peer=peer.id)
                 await self._compare_page(link, await database.write(self._restart, link))
         except PeerRefused as refusal:
-            if refusal.status == 401 and link.services.keys.rotations:  # it may have lost one
-                await database.write(peer_keys.mark_key_delivered, peer.id, "")
             if not refusal.is_unknown_route:
                 raise
             await self._compare_with_older(link)
@@ -117,8 +115,11 @@ class Comparison:
                     theirs[replica.name] = {}
                 else:
                     failure = refusal
-        if changed or any(theirs.values()):
-            await self._queue(link, theirs, changed)
+        for name, held in theirs.items():
+            if held:  # singly: what a prerequisite held back would wait for its next listing
+                await self._queue(link, {name: held}, {})
+        if changed:
+            await database.write(store.forget_changes, peer_id, changed)
         self._last_run |= {(peer_id, name): link.services.clock() for name in theirs}
         if failure:
             raise failure

@@ -103,7 +103,7 @@ def _all_reports(conn: Connection, peer_id: str) -> list[SentReport]:
     return _newest_reports(conn, peer_id, subjects.reported_sessions(conn, peer_id))
 
 
-async def _list_open_at_older(link: Link) -> Inventory:
+async def _list_open_at_older(link: Link, _changed: Collection[str] = ()) -> Inventory:
     """A committee before 0.3.0 has no list, so each open report counts as changed."""
     rows = await link.services.database.read(_all_reports, link.peer.id)
     hashes = {
@@ -198,7 +198,7 @@ REVIEWS = Replica(
     _known,
     _given,
     fetch=_fetch,
-    older=OlderPeers(_list_open_at_older, OLDER_POLL_INTERVAL),
+    older=OlderPeers(_list_open_at_older, OLDER_POLL_INTERVAL, _list_open_at_older),
 )
 LOST_REVIEWS = Replica(
     "lost_review",

@@ -94,7 +94,7 @@ outbox = Table(  # queued messages to peers, and the failures of all other messa
     Column("receipt", Text),
     Column("fault", Boolean, nullable=False, server_default="0"),  # the cause is on this side
     Column("subject", BoundedString(64)),  # of a difference that a comparison found
-    Index("ix_outbox_sessions", "peer_id", "kind", "session_id"),
+    Index("ix_outbox_sessions", "peer_id", "kind", "session_id", "state"),
     Index("ix_outbox_pending", "peer_id", "kind", "state", "session_id"),
 )
 

@@ -24,7 +24,7 @@ def upgrade() -> None:
         sa.PrimaryKeyConstraint("session_id", "item", name=op.f("pk_peer_destruction")),
     )
     op.add_column("outbox", sa.Column("subject", sa.String(length=64)))
-    op.create_index("ix_outbox_sessions", "outbox", ["peer_id", "kind", "session_id"])
+    op.create_index("ix_outbox_sessions", "outbox", ["peer_id", "kind", "session_id", "state"])
     op.create_index("ix_outbox_pending", "outbox", ["peer_id", "kind", "state", "session_id"])
     op.create_index("ix_handover_state", "handover", ["state"])
     op.create_index("ix_dispatch_peer", "dispatch", ["peer_id", "id"])
