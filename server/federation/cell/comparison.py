@@ -72,16 +72,17 @@ class Comparison:
         if archive_is_due := self._is_due(link, "archive", ARCHIVE_INTERVAL):
             every = [shared.below(peer_id) for shared in {one.subjects for one in self.replicas}]
             page = await database.read(subjects.page_after, every, progress.cursor, PAGE)
-            progress = replace(progress, cursor=page[-1] if len(page) == PAGE else "")
+            progress = progress.after(page, PAGE)
         request = ComparisonRequest(
             sequence=progress.sequence,
             subjects=list(dict.fromkeys([*changed, *page])),
             compared=self._to_acknowledge.pop(peer_id, {}),
+            archive=archive_is_due,
         )
         answer = await link.post(PATH, request, ComparisonAnswer)
         if not answer.sequence:
             return False
-        if compared := [*answer.changed, *request.subjects]:
+        if compared := [*answer.changed, *request.subjects, *answer.page]:
             theirs = {
                 name: {subject: held.get(subject, ()) for subject in compared}
                 for name, held in answer.held.items()

@@ -2,6 +2,7 @@
 
 import secrets
 from collections.abc import Collection, Sequence
+from dataclasses import replace
 from functools import cache
 
 from server.federation.protocol.comparison import PAGE, ComparisonAnswer, ComparisonRequest
@@ -41,9 +42,16 @@ async def answer_comparison(
         return ComparisonAnswer(sequence=0)
     if request.compared:
         await database.write(store.forget_changes, peer_id, request.compared)
+    page: list[str] = []
+    if request.archive:
+        created = {replica.subjects for replica in replicas if replica.subjects.created_above}
+        queries = [shared.above(peer_id) for shared in created]
+        page = await database.read(subjects.page_after, queries, progress.cursor, PAGE)
+        progress = progress.after(page, PAGE)
     changed = await database.read(store.changed, peer_id, PAGE)
-    if not (asked := {*request.subjects, *changed}):
+    if not (asked := {*request.subjects, *changed, *page}):
         return ComparisonAnswer(sequence=sequence)
-    await database.write(store.put_progress, peer_id, store.Progress(sequence + 1), call.now)
+    progress = replace(progress, sequence=sequence + 1)
+    await database.write(store.put_progress, peer_id, progress, call.now)
     held = await database.read(list_held, asked)
-    return ComparisonAnswer(sequence=sequence + 1, changed=changed, held=held)
+    return ComparisonAnswer(sequence=sequence + 1, changed=changed, page=page, held=held)

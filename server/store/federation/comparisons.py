@@ -1,8 +1,8 @@
 """Queries for the subjects that wait to be compared with a peer, and for the progress with it."""
 
 import time
-from collections.abc import Collection, Mapping
-from dataclasses import asdict, dataclass
+from collections.abc import Collection, Mapping, Sequence
+from dataclasses import asdict, dataclass, replace
 from datetime import datetime
 
 from sqlalchemy import Connection, bindparam, delete, literal, select, true
@@ -24,6 +24,10 @@ class Progress:
     sequence: int = 0
     cursor: str = ""  # the last subject of the archive that was compared
     restarted: str = ""  # when the last comparison of everything began
+
+    def after(self, page: Sequence[str], size: int) -> "Progress":
+        """A short page is the archive's last, so the next one is its first."""
+        return replace(self, cursor=page[-1] if len(page) == size else "")
 
 
 def mark_changed(conn: Connection, peer_id: str, *subjects: str) -> None:

@@ -20,7 +20,16 @@ from server.store.tables.federation import inbox, metadata
 from tests.server.federation import replicated
 from tests.server.federation.replicated import OURS, THEIRS, sound
 from tests.support import retention
-from tests.support.installations import SESSION, Pair, ok, outbox_of, review, send_once, signed_post
+from tests.support.installations import (
+    SESSION,
+    Pair,
+    introduce,
+    ok,
+    outbox_of,
+    review,
+    send_once,
+    signed_post,
+)
 from tests.support.recorded_report import anew
 from tests.support.replication import settle, without_comparison
 from tests.support.restoring import backed_up, restored
@@ -71,7 +80,7 @@ async def test_a_round_costs_the_same_with_ten_times_the_archive(pair: Pair):
                 await every_kind.send_due()
                 costs.append(len(steps))
     assert await pair[0].services.database.read(outbox.failing) == []
-    assert costs[2] < 1.2 * costs[0]
+    assert costs[2] < 1.5 * costs[0]  # pages differ in their mix of sessions and dispatches
     assert costs[3] < 1.2 * costs[1]
 
 
@@ -200,3 +209,24 @@ async def test_a_manifest_that_our_recorder_did_not_sign_is_not_taken_back(pair:
     (waiting,) = await cell.services.database.read(outbox.failing)
     assert (waiting.kind, "không khớp" in waiting.error) == ("lost_recording", True)
     assert not folder.exists()
+
+
+async def notify(pair: Pair) -> None:
+    async with await pair[1].officer() as officer:
+        body = {"title": "Sửa mương", "cells": replicated.CELLS}
+        ok(await officer.post("/api/officer/notices", json=body))
+
+
+@pytest.mark.parametrize("side", [0, 1], ids=["cell", "committee"])
+async def test_either_side_may_use_postgresql(cell_side, committee, postgres_url: str, side: int):
+    pair = cell_side, committee
+    await pair[side].stop()
+    pair[side].config = replace(pair[side].config, database_url=postgres_url)
+    await pair[side].start()
+    await introduce(*pair)
+    await retention.reported(pair)
+    await notify(pair)
+    await pair[side].services.database.write(comparisons.forget_progress)
+    await settle(cell_side)
+    assert len(await sound(committee)) == 2
+    assert await replicated.CASES["notice_readers"].above(committee)

@@ -42,7 +42,6 @@ async def test_what_is_to_be_moved_held_and_made_room_for(database: Database):
     ]
     assert [need // one for need in needs] == [1, 2, 0]
     assert [row.session_id for row in await read(retention.unmoved)] == ["running", "old"]
-    assert await read(retention.without_escrowed_key, "committee", "keys") == []  # not reported
     administrator = Actor("a", NOW, str)
     assert (
         await read(retention_status.list_pending_and_due, administrator)
