@@ -47,8 +47,8 @@ def _own_grounds(restores: Sequence[Restore], received_at: datetime) -> Outside:
     times = [restore.restored_at for restore in restores if restore.covers(received_at)]
     if not times:
         return Outside()
-    sentence = say("recovery.verdict.own_restore", restored=stamp_vi(times[-1]))
-    return Outside(intact=(Ground("info", "own_restore", sentence),))
+    sentence = say("recovery.verdict.received_again", restored=stamp_vi(times[-1]))
+    return Outside(intact=(Ground("info", "received_again", sentence),))
 
 
 def _grounds(restores: Sequence[Restore], received_at: datetime) -> Outside:

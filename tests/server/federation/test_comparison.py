@@ -184,7 +184,7 @@ async def test_the_evidence_survives_a_restore_of_each_side_in_turn(pair: Pair):
         async with await committee.officer() as officer:
             verdict = ok(await officer.get(f"{THEIRS}/verdict"))
         assert [check for check in verdict["checks"] if check["level"] == "broken"] == []
-    assert "own_restore" in [ground["code"] for ground in verdict["answers"]["intact"]["grounds"]]
+    assert "received_again" in [ground["code"] for ground in verdict["answers"]["intact"]["grounds"]]
     async with await retention.leader(cell) as secretary:
         own = ok(await secretary.get(f"{OURS}/verdict"))["checks"]
     (unchecked,) = [check["sentence"] for check in own if check["level"] in ("broken", "unchecked")]
