@@ -53,9 +53,10 @@ from server.recordings.films.queue import render_next_film
 from server.recordings.presence.job import sample_next_recording
 from server.recordings.retention.destruction import RecordingDestroyer
 from server.recordings.storage.upload import SegmentUploader
+from server.store import comparisons
 from server.store.composition import build_core
 from server.store.core import CoreServices
-from server.store.federation import comparisons, routing
+from server.store.federation import routing
 from server.store.oversight import verdicts
 from server.store.schema import require_current
 from signaling.shared.tasks import spawn

@@ -27,11 +27,12 @@ from server.federation.protocol.client import (
     PeerRefused,
     PeerUnavailable,
 )
+from server.store import comparisons
 from server.store.blobs import BlobMissing
 from server.store.core import CoreServices
 from server.store.database import Connection
-from server.store.federation import comparisons, peer_keys, peers
 from server.store.federation import outbox as store
+from server.store.federation import peer_keys, peers
 from server.store.federation.rows import OutboxRow, PeerBackoffRow, PeerRow
 from server.store.meeting import sessions
 

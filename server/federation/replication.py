@@ -26,9 +26,10 @@ from server.federation.outbox import (
 from server.federation.protocol.chunked_upload import upload_resumable
 from server.federation.protocol.client import M, PeerClient
 from server.session.log.events import Event
+from server.store import comparisons
 from server.store.core import CoreServices
 from server.store.database import Connection
-from server.store.federation import comparisons, outbox, peers, subjects
+from server.store.federation import outbox, peers, subjects
 from server.store.federation.holdings import EVERYTHING, Held
 from server.store.federation.subjects import Subjects
 

@@ -16,10 +16,10 @@ from server.federation.outbox import Kind, Message, Peer
 from server.federation.protocol.client import PeerRefused
 from server.federation.protocol.comparison import PAGE, PATH, ComparisonAnswer, ComparisonRequest
 from server.federation.replication import Inventory, Link, Replica, Scope, inventory, queue
+from server.store import comparisons as store
+from server.store.comparisons import Progress
 from server.store.database import Connection
-from server.store.federation import comparisons as store
 from server.store.federation import outbox, peers, subjects
-from server.store.federation.comparisons import Progress
 
 POLL_INTERVAL = timedelta(seconds=10)
 ARCHIVE_INTERVAL = timedelta(minutes=15)  # between two pages of the archive

@@ -8,8 +8,8 @@ from functools import cache
 from server.federation.protocol.comparison import PAGE, ComparisonAnswer, ComparisonRequest
 from server.federation.replication import Replica, Scope, inventory
 from server.http.call import Call
+from server.store import comparisons as store
 from server.store.database import Connection
-from server.store.federation import comparisons as store
 from server.store.federation import peer_keys, subjects
 
 

@@ -17,10 +17,10 @@ from server.federation.protocol.register import RostersHeld
 from server.federation.protocol.revocations import Departures
 from server.federation.replication import Link
 from server.ops.recovery.revocations import exchange_all, reapply
-from server.store import key_values, revocations
+from server.store import comparisons, key_values, revocations
 from server.store.accounts import people
 from server.store.database import Connection
-from server.store.federation import comparisons, peers, restore_waits, restores, routing
+from server.store.federation import peers, restore_waits, restores, routing
 
 CHECKED = "access_checked/"  # and a peer's id; the value names the comparison that it followed
 MAX_GUESSES = 5000  # rosters: any 3 departures from 30 members, or 2 from 99

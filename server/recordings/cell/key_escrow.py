@@ -25,10 +25,10 @@ from server.recordings.committee.key_escrow import (
 from server.recordings.keys import age_key, session_keys
 from server.recordings.retention_models import AuditKey, Deposit, Deposited, RecorderStatement
 from server.recordings.statements import enrolled_key
-from server.store import key_values
+from server.store import comparisons, key_values
 from server.store.core import CoreServices
 from server.store.database import Connection
-from server.store.federation import comparisons, holdings, subjects
+from server.store.federation import holdings, subjects
 from server.store.federation.holdings import Held
 from server.store.meeting import sessions
 from server.store.recordings import retention

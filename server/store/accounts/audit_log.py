@@ -7,9 +7,9 @@ from datetime import datetime
 from sqlalchemy import Connection, insert, select
 from sqlalchemy.exc import IntegrityError
 
+from server.store import comparisons
 from server.store.accounts.access_heads import advance_access_head
 from server.store.accounts.rows import AccessLineRow
-from server.store.federation import comparisons
 from server.store.rows import fetch_all, fetch_first
 from server.store.tables.federation import access_line, inbox
 from server.store.tables.main import account

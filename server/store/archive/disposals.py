@@ -5,8 +5,8 @@ from typing import Any
 
 from sqlalchemy import Connection, select, update
 
+from server.store import comparisons
 from server.store.archive.rows import DisposalKind, DisposalRow
-from server.store.federation import comparisons
 from server.store.inserting import insert_if_absent
 from server.store.rows import fetch_all, fetch_first
 from server.store.tables.archive import disposal

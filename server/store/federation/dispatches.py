@@ -8,9 +8,9 @@ from typing import Any
 from sqlalchemy import Connection, delete, exists, func, insert, literal, select
 
 from server.base.access_scope import AccessScope, Cell
+from server.store import comparisons
 from server.store.accounts.scopes import work_filter
 from server.store.conditions import one_of
-from server.store.federation import comparisons
 from server.store.federation.dispatch_envelopes import REPLIES, parse_dispatch
 from server.store.federation.dispatch_models import Envelope
 from server.store.federation.rows import Unanswered

@@ -11,8 +11,8 @@ from typing import Any
 
 from sqlalchemy import ColumnElement, Connection, Select, delete, func, insert, select, update
 
+from server.store import comparisons
 from server.store.conditions import one_of
-from server.store.federation import comparisons
 from server.store.federation.rows import OutboxRow, PeerBackoffRow, TitledMessage
 from server.store.inserting import insert_if_absent
 from server.store.rows import Values, fetch_all, fetch_first

@@ -20,9 +20,8 @@ from sqlalchemy import (
 from sqlalchemy.exc import IntegrityError
 
 from server.base.access_scope import AccessScope
-from server.store import revocations
+from server.store import comparisons, revocations
 from server.store.accounts.scopes import cell_filter, scope_filter
-from server.store.federation import comparisons
 from server.store.federation.outbox import end_backoff
 from server.store.federation.rows import (
     BoardSession,

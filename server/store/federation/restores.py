@@ -7,8 +7,8 @@ from datetime import datetime, timedelta
 from sqlalchemy import Connection, delete, insert, select
 
 from server.base.times import from_text, to_text
-from server.store import changes, key_values
-from server.store.federation import comparisons, peers
+from server.store import changes, comparisons, key_values
+from server.store.federation import peers
 from server.store.federation.rows import InboxRow
 from server.store.rows import fetch_all
 from server.store.tables.documents import issued_document

@@ -8,9 +8,9 @@ from typing import Any
 from sqlalchemy import ColumnElement, Connection, delete, func, insert, select, update
 
 from server.base.access_scope import AccessScope
+from server.store import comparisons
 from server.store.accounts.scopes import cell_filter
 from server.store.conditions import one_of
-from server.store.federation import comparisons
 from server.store.rows import Values, fetch_all, fetch_first
 from server.store.tables.main import member
 from server.store.tables.notices import cell_notice, notice_recipient, notice_report

@@ -19,8 +19,8 @@ from sqlalchemy import (
     update,
 )
 
+from server.store import comparisons
 from server.store.accounts.people import CURRENT
-from server.store.federation import comparisons
 from server.store.inserting import insert_if_absent
 from server.store.recordings.rows import (
     KeptRecordingRow,

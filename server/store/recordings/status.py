@@ -4,7 +4,7 @@ from datetime import datetime
 
 from sqlalchemy import Connection, insert, select, update
 
-from server.store.federation import comparisons
+from server.store import comparisons
 from server.store.recordings import handovers
 from server.store.recordings.rows import RecordingRow
 from server.store.rows import Values, fetch_first

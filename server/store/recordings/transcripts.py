@@ -5,7 +5,7 @@ from datetime import datetime
 
 from sqlalchemy import Connection, delete, select, update
 
-from server.store.federation import comparisons
+from server.store import comparisons
 from server.store.inserting import insert_if_absent
 from server.store.recordings.rows import CaptionRow, TranscriptProgress, TranscriptRow
 from server.store.rows import Values, fetch_all, fetch_first

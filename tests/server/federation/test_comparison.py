@@ -14,8 +14,9 @@ from server.federation.cell.comparison import ARCHIVE_INTERVAL, POLL_INTERVAL
 from server.federation.protocol.client import PeerAddress, PeerRefused
 from server.federation.protocol.comparison import PATH
 from server.federation.protocol.notices import NoticeReader, keep_readings
+from server.store import comparisons
 from server.store.database import Connection
-from server.store.federation import comparisons, outbox
+from server.store.federation import outbox
 from server.store.tables.federation import inbox, metadata
 from tests.server.federation import replicated
 from tests.server.federation.replicated import OURS, THEIRS, sound
@@ -184,7 +185,9 @@ async def test_the_evidence_survives_a_restore_of_each_side_in_turn(pair: Pair):
         async with await committee.officer() as officer:
             verdict = ok(await officer.get(f"{THEIRS}/verdict"))
         assert [check for check in verdict["checks"] if check["level"] == "broken"] == []
-    assert "received_again" in [ground["code"] for ground in verdict["answers"]["intact"]["grounds"]]
+    assert "received_again" in [
+        ground["code"] for ground in verdict["answers"]["intact"]["grounds"]
+    ]
     async with await retention.leader(cell) as secretary:
         own = ok(await secretary.get(f"{OURS}/verdict"))["checks"]
     (unchecked,) = [check["sentence"] for check in own if check["level"] in ("broken", "unchecked")]

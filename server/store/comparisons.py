@@ -4,11 +4,11 @@ import time
 from collections.abc import Collection, Mapping, Sequence
 from dataclasses import asdict, dataclass, replace
 from datetime import datetime
+from typing import Any
 
-from sqlalchemy import Connection, bindparam, delete, literal, select, true
+from sqlalchemy import Connection, Select, bindparam, delete, literal, select, true
 
 from server.store import changes, key_values
-from server.store.federation.subjects import Ids
 from server.store.inserting import dialect_insert
 from server.store.tables.federation import inbox, outbox
 from server.store.tables.replication import changed_subject
@@ -49,7 +49,7 @@ def mark_session(conn: Connection, session_id: str) -> None:
         mark_changed(conn, peer_id, session_id)
 
 
-def mark_all(conn: Connection, peer_id: str, ids: Ids) -> None:
+def mark_all(conn: Connection, peer_id: str, ids: Select[Any]) -> None:
     """Has all these subjects compared, but after any that change meanwhile."""
     # SQLite needs the WHERE to parse ON CONFLICT after a SELECT.
     rows = select(literal(peer_id), ids.subquery(), literal(0)).where(true())
