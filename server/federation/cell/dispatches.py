@@ -15,12 +15,12 @@ from server.federation.outbox import Kind, Message, Peer, RetryLater, address
 from server.federation.peers.dispatch_digest import dispatch_digest
 from server.federation.protocol.client import PeerClient
 from server.federation.replication import Inventory, Link, OlderPeers, Replica, inventory, query
+from server.store import comparisons
 from server.store.accounts import accounts, people
 from server.store.accounts.rows import AuthorisationRow
 from server.store.core import CoreServices
 from server.store.database import Connection
 from server.store.federation import (
-    comparisons,
     dispatch_envelopes,
     holdings,
     peer_keys,
