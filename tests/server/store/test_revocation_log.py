@@ -2,9 +2,9 @@
 
 from datetime import UTC, datetime
 
-from server.store import revocations
+from server.store import comparisons, revocations
 from server.store.database import Connection, Database
-from server.store.federation import comparisons, peers, subjects
+from server.store.federation import peers, subjects
 from server.store.ops.reapplying import REAPPLY
 
 NOW = datetime(2027, 3, 1, tzinfo=UTC)
