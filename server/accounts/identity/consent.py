@@ -10,7 +10,7 @@ from dataclasses import replace
 from datetime import date, datetime
 from typing import Literal
 
-from server.accounts.identity import second_person
+from server.accounts.identity import access_grants, second_person
 from server.base.errors import Conflict, Forbidden, NotFound, Refused
 from server.base.texts import say
 from server.store.accounts import accounts, approvals, control, factors, invitations, people
@@ -207,6 +207,9 @@ def _ask(
     subject = say(f"approval.{text}", name=member.name, cell=cell.name, body=cell.committee)
     to = deciders(conn, step, account_id, cell_id, actor.today)
     second_person.ask(conn, actor, step, account_id, cell_id, change, subject, to=to)
+    if step == "confirm" and not member.left_at:
+        words = {"cell": cell.name, "names": control.names(conn, to)}
+        access_grants.notify_accounts(conn, "account_unconfirmed", [account_id], words, actor.now)
 
 
 def _locked(conn: Connection, member_id: str) -> MemberRow:
