@@ -138,22 +138,23 @@ def change_member(
     # Leaving ends access at once, and the session's log would show only a lost connection.
     if leaves and not before.left_at and (title := convening.running_session_of(conn, member_id)):
         raise Conflict("leaves_during_session", name=before.name, title=title)
+    switches = "phone" in changed and _switches_account(conn, actor, before, values)
     if "phone" in changed:
         other = store.member_by_phone(conn, before.cell_id, values["phone"])
         if other is not None and other.id != member_id:
             raise Conflict("phone_in_cell", name=other.name)
         owner = store.account_by_phone(conn, values["phone"])
-        if owner is not None and owner.id != before.named_account:
+        if owner is not None and owner.id != before.named_account and not switches:
             raise Conflict("phone_of_another", phone=values["phone"])
     account_id, returns = before.named_account, before.left_at is not None and not leaves
     if returns and account_id and not approved:
         _require_may_return(conn, actor, account_id, cell.id)
     tie: dict[str, Any] = {}
-    if _wants_own_account(conn, actor, before, changed):
-        consent.withdraw(conn, before, actor.now)
+    if switches:
         tie, account_id = _account_for(conn, actor, cell, values, approved=approved), ""
+        _leave_account(conn, actor, before)
     elif account_id and ("phone" in changed or "name" in changed):
-        _rename_account(conn, actor, account_id, values["phone"], values["name"])
+        _rename_account(conn, actor, before, values["phone"], values["name"])
     if account_id and "email" in changed:
         _prepare_new_address(conn, actor, before, account_id)
     if returns and account_id:
@@ -186,21 +187,51 @@ def change_member(
     return True
 
 
-def _wants_own_account(
-    conn: Connection, actor: Actor, member: MemberRow, changed: Mapping[str, Any]
+def _switches_account(
+    conn: Connection, actor: Actor, member: MemberRow, values: Mapping[str, Any]
 ) -> bool:
-    """A leader empties the number of a waiting entry, so no other cell can keep a member out."""
-    waits = member.waiting_account_id is not None and member.control != "manages"
-    emptied = "phone" in changed and is_generated_number(changed["phone"])
-    return waits and emptied and is_leader(conn, actor, member.cell_id)
+    """Whether the entry's new number means another account, not a new number for the same one.
+
+    A leader can always empty the number of a waiting entry, so no other cell keeps a member out.
+    """
+    owner = store.account_by_phone(conn, values["phone"])
+    same = owner is not None and owner.id == member.named_account
+    if same or values["left_at"] or not is_leader(conn, actor, member.cell_id):
+        return False
+    if member.waiting_account_id:
+        return member.control == "asked" or is_generated_number(values["phone"])
+    return owner is not None and _is_unused(conn, member.named_account)
 
 
-def _rename_account(conn: Connection, actor: Actor, account_id: str, phone: str, name: str) -> None:
+def _is_unused(conn: Connection, account_id: str) -> bool:
+    """Whether the account has never had a password, and has one entry and no role."""
+    account = accounts.by_id(conn, account_id)
+    if account is None or account.password_hash or accounts.was_reset(conn, account_id):
+        return False
+    return len(control.entries_of(conn, account_id)) == 1 and not store.roles_of(conn, [account_id])
+
+
+def _leave_account(conn: Connection, actor: Actor, member: MemberRow) -> None:
+    """An unused account gives up its mistyped number, which may be somebody else's."""
+    consent.withdraw(conn, member, actor.now)
+    if account_id := member.account_id:
+        accounts.end_links(conn, account_id, actor.now)
+        for kind in ("role", "office"):
+            second_person.withdraw(conn, account_id, kind, actor.now, member_id=member.id)
+        store.change_account(conn, account_id, _generate_sign_in_number(conn, actor), member.name)
+
+
+def _rename_account(
+    conn: Connection, actor: Actor, member: MemberRow, phone: str, name: str
+) -> None:
     """Name and phone are the account's, by which its owner signs in everywhere."""
+    account_id = member.named_account
     account = accounts.by_id(conn, account_id)
     if account is None or (account.phone, account.name) == (phone, name):
         return
     control.require(conn, actor.account_id, "contact", account_id, actor.today)
+    if member.waiting_account_id and not member.left_at:  # it may be a namesake's account
+        raise Conflict("account_elsewhere").with_message("account_waits_unchanged")
     if phone != account.phone:
         _prepare_access_grant(conn, access_grants.NUMBER, actor, account_id, phone=phone)
     store.change_account(conn, account_id, phone, name)

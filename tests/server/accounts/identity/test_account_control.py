@@ -283,3 +283,45 @@ async def test_a_cell_without_a_leader_is_given_one_before_a_reset(communes: Com
     assert a.administrator in communes.named_in(refused)
     await a.administrator.ok("PUT", f"{a.entry}/roles", {"roles": ["deputy"]})
     await sen.ok("POST", f"{secretary}/reset", LOST)
+
+
+@pytest.mark.parametrize("transferred", [False, True])
+async def test_correcting_a_waiting_entry_leaves_a_namesakes_account_alone(
+    communes: Communes, transferred: bool
+) -> None:
+    a, b, number = communes.a, communes.b, "0900000199"
+    namesake = await communes.enrolled_in(a)
+    if transferred:
+        await a.dismiss()
+    await b.add()
+    for change in ({"phone": number}, {"name": "Lường Thị Mai"}):
+        who = b.secretary if transferred else communes.admin
+        assert await refusal(who, "PUT", b.entry, SEN | change) == "account_elsewhere"
+    if transferred:
+        await b.secretary.ok("PUT", b.entry, SEN | {"phone": ""})
+    await b.secretary.ok("PUT", b.entry, SEN | {"phone": number})
+    assert await communes.opened_by(await communes.come_in(await b.invitation(), number)) == "b"
+    assert (await namesake.ok("GET", "/api/me"))["phone"] == SEN["phone"]
+    assert not (await namesake.ok("GET", "/api/me/approvals"))["approvals"]
+    assert await communes.opened_by(namesake) == "a"
+
+
+async def test_a_corrected_number_asks_for_the_members_own_account(communes: Communes) -> None:
+    a, b, mistyped = communes.a, communes.b, "0900000199"
+    sen = await communes.enrolled_in(a)
+    await b.add(phone=mistyped)
+    link = await b.invitation()
+    await b.secretary.ok("PUT", b.entry, SEN)
+    assert await use(communes, link) == 400
+    await decide(sen)
+    assert await communes.opened_by(sen) == "a"
+    await decide(b.secretary)
+    assert await communes.opened_by(sen) == "ab"
+    await communes.c.add(name="Lường Thị Mai", phone=mistyped)
+
+
+async def test_a_waiting_member_is_told_who_confirms(communes: Communes) -> None:
+    sen, b = await communes.enrolled_in(communes.a), communes.b
+    await communes.a.dismiss()
+    await b.administrator.ok("POST", f"/api/cells/{b.id}/members", SEN)
+    assert "gọi đồng chí Lò Văn Bình" in (await sen("GET", "/api/me/notices")).text

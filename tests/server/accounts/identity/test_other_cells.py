@@ -75,10 +75,10 @@ async def test_no_other_phone_for_an_account_of_others(
     """The phone is what people sign in with: changed, it would shut them out."""
     mine = await entered(hostile, phone)
     body = {"name": NAMES[phone], "phone": "0900000199", "kind": "official"}
-    answer = await hostile("PUT", f"/api/members/{mine}", body)
+    corrected = await hostile.ok("PUT", f"/api/members/{mine}", body)
     village.clock.forward(seconds=60)
-    await village.signed_in(phone)  # as ever
-    assert (answer.status_code, answer.json()["code"]) == (409, "account_elsewhere")
+    owner = await (await village.signed_in(phone)).ok("GET", "/api/me")  # as ever
+    assert corrected["account_id"] not in (None, owner["account_id"])
     # What concerns this cell alone is theirs to change.
     await hostile.ok("PUT", f"/api/members/{mine}", {**body, "phone": phone, "exempt": True})
 
