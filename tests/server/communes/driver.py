@@ -1,0 +1,281 @@
+"""Does what people do in two communes, and reports what they can then read. It judges nothing."""
+
+import asyncio
+from collections.abc import Iterator
+from contextlib import contextmanager
+from dataclasses import dataclass, field
+from datetime import datetime
+from hashlib import sha256
+from typing import Any
+
+from server.base.times import vietnam_day
+from server.ops.onboarding.stored_lists import handle_list
+from tests.server.communes.browser import Browser, Login, Official, accepted
+from tests.server.communes.model import CELLS, COMMUNES, PEOPLE, Credential, Session
+from tests.server.communes.servers import Clock, Server, work_until_idle
+from tests.server.communes.sessions import HeldSession, hold_session
+from tests.support.installations import Installation, ok
+
+PHONES = {person: f"091200000{n}" for n, person in enumerate(PEOPLE)}
+REASON = "Theo Quyết định 12-QĐ/TU"
+
+
+@dataclass
+class Records:
+    """What the test must remember about the installations, by the model's names."""
+
+    ids: dict[str, str] = field(default_factory=dict)  # of cells, and of the committee's communes
+    officials: dict[str, tuple[str, Login]] = field(default_factory=dict)  # side and login
+    secrets: dict[Credential, Any] = field(default_factory=dict)
+    sessions: dict[Session, HeldSession] = field(default_factory=dict)
+
+
+def member_body(name: str, phone: str) -> dict[str, str]:
+    usual = {"kind": "official", "circumstance": "work_far_from_home"}
+    return {"name": f"Lò Văn {name}", "phone": phone, **usual}
+
+
+class Driver:
+    def __init__(self, sites: dict[str, Installation], records: Records, now: datetime) -> None:
+        self.records, self.clock, self.loop = records, Clock(now), asyncio.new_event_loop()
+        self.servers = {side: Server(site, self.clock, self.loop) for side, site in sites.items()}
+        self._officials: dict[str, Official] = {}
+        for server in self.servers.values():
+            server.start()
+
+    def close(self) -> None:
+        for server in reversed(self.servers.values()):
+            server.stop()
+        self.loop.run_until_complete(self.loop.shutdown_default_executor())
+        self.loop.close()
+
+    def official(self, role: str, of: str) -> Official:
+        side, login = self.records.officials[f"{role} {of}"]
+        return self._officials.setdefault(f"{role} {of}", Official(self.servers[side], login))
+
+    @property
+    def today(self) -> str:
+        return vietnam_day(self.clock()).isoformat()
+
+    # Memberships
+
+    def _roster(self, cell: str) -> list[dict[str, Any]]:
+        path = f"/cells/{self.records.ids[cell]}/members"
+        return self.official("secretary", cell).get(path)["members"]
+
+    def _member_path(self, person: str, cell: str) -> str:
+        ids = [member["id"] for member in self._roster(cell) if member["phone"] == PHONES[person]]
+        return f"/members/{ids[0] if ids else 'unknown'}"
+
+    def members(self) -> set[tuple[str, str]]:
+        rows = [(row, cell) for cell in CELLS for row in self._roster(cell) if not row["left_at"]]
+        return _memberships(rows)
+
+    def registered_members(self) -> set[tuple[str, str]]:
+        rows = []
+        for cell in CELLS:
+            path = f"/officer/cells/installation1/{self.records.ids[cell]}/register"
+            rows += [(row, cell) for row in self.official("officer", cell[0]).get(path)["members"]]
+        return _memberships(rows)
+
+    def enter(self, person: str, cell: str, way: str) -> None:
+        """Asks for a membership. A guest attends the cell only temporarily."""
+        path, body = f"/cells/{self.records.ids[cell]}/members", member_body(person, PHONES[person])
+        secretary = self.official("secretary", cell)
+        body["temporary"] = "here" if way == "guest" else "none"
+        match way:
+            case "secretary" | "guest":
+                accepted(secretary.send("POST", path, body))
+            case "administrator":
+                accepted(self.official("administrator", "cells").send("POST", path, body))
+            case "cell's list":
+                text = f"Họ và tên,Số điện thoại\n{body['name']},{body['phone']}"
+                secretary.post(
+                    f"{path}/csv", {"text": text, "kind": "official", "notes_shown": True}
+                )
+
+    def import_list(self, person: str, cell: str) -> None:
+        """Imports the province's list, in which that person now stands under that cell."""
+        rows = [(row, home) for home in CELLS for row in self._roster(home) if not row["left_at"]]
+        rows = [(row, home) for row, home in rows if row["phone"] != PHONES[person]]
+        rows.append((member_body(person, PHONES[person]), cell))
+        administrator = self.official("administrator", "cells")
+        communes = {row["id"]: row["committee"] for row in administrator.get("/cells")["cells"]}
+        lines = ["Đảng bộ xã,Chi bộ,Mã tổ chức đảng,Họ và tên,Số điện thoại"] + [
+            f"{communes[self.records.ids[home]]},Chi bộ {home},{cell_code(home)},"
+            f"{row['name']},{row['phone']}"
+            for row, home in rows
+        ]
+        upload = {"files": {"file": ("list.csv", "\n".join(lines))}, "data": {"kind": "official"}}
+        list_id = administrator.post("/admin/list", **upload)["latest"]["id"]
+        # The job would start a process for each of these two calls.
+        services = administrator.server.services
+        handle_list(services.database, services.keys, list_id, self.clock())
+        answer = administrator.send("POST", "/admin/list/import", {"id": list_id})
+        assert answer.is_success, administrator.get("/admin/list")
+        handle_list(services.database, services.keys, list_id, self.clock())
+
+    def leave(self, person: str, cell: str, reason: str) -> None:
+        body = member_body(person, PHONES[person]) | {"left_at": self.today, "left_reason": reason}
+        ok(self.official("secretary", cell).send("PUT", self._member_path(person, cell), body))
+
+    def ask_again(self, person: str, cell: str) -> None:
+        self.official("secretary", cell).post(f"{self._member_path(person, cell)}/account-request")
+
+    def decide(self, asking_cell: str | None, consent: bool) -> set[str]:
+        """That cell approves all requests, and the others as told. Returns those that approved."""
+        for cell in CELLS:
+            secretary = self.official("secretary", cell)
+            for request in secretary.get("/me/approvals")["approvals"]:
+                if request["may_decide"]:
+                    answer = {"approve": consent or cell == asking_cell}
+                    secretary.post(f"/me/approvals/{request['id']}", answer)
+                    later = self.decide(asking_cell, consent)
+                    return later | {cell} if answer["approve"] else later
+        return set()
+
+    def merge(self) -> None:
+        ended, successor = (self.records.ids[commune] for commune in COMMUNES)
+        body = {"day": self.today, "document": REASON, "successor_id": successor}
+        answer = self.official("administrator", "committee").post(
+            f"/admin/bodies/{ended}/merge", body
+        )
+        assert not answer["awaits_approval"]
+
+    # Credentials
+
+    def ask_for_card(self, person: str, cell: str) -> list[str] | None:
+        path = self._member_path(person, cell)
+        answer = self.official("secretary", cell).send("POST", f"{path}/card")
+        return answer.json()["codes"] if accepted(answer) else None
+
+    def ask_for_link(self, person: str, cell: str) -> str | None:
+        """An invitation, or else a reset that the commune's administrator approves."""
+        secretary, path = self.official("secretary", cell), self._member_path(person, cell)
+        answer = secretary.send("POST", f"{path}/invitation")
+        if accepted(answer):
+            return answer.json()["link"]
+        answer = secretary.send("POST", f"{path}/reset", {"reason": "Mất điện thoại"})
+        if accepted(answer):
+            path = f"/admin/resets/{answer.json()['id']}/approve"
+            for of in (cell[0], "cells"):  # a merger ends the role of the commune's
+                if accepted(answer := self.official("administrator", of).send("POST", path)):
+                    return answer.json()["link"]
+        return None
+
+    def use_link(self, link: Credential) -> tuple[Login, str] | None:
+        """Returns the new password and cookie."""
+        browser, password = Browser(self.servers["cells"]), f"mat khau de thu {link.number}"
+        login = browser.use_link(self.records.secrets[link], PHONES[link.person], password)
+        return (login, browser.cookie) if login else None
+
+    def browser_with(self, credential: Credential, password: Credential | None = None) -> Browser:
+        """The browser of somebody who has tried that credential. A card needs a password too."""
+        secret, browser = self.records.secrets[credential], Browser(self.servers["cells"])
+        match credential.kind:
+            case "cookie":
+                browser.cookie = secret
+            case "password":
+                browser.sign_in(secret)
+            case "card":
+                browser.sign_in(self.records.secrets[password], secret)
+        return browser
+
+    def cells_read(self, browser: Browser) -> set[str]:
+        """The cells of which the browser reads the members' page or any session."""
+        paths = [(cell, f"/cells/{self.records.ids[cell]}/opinions/own") for cell in CELLS]
+        paths += [(key.cell, f"/sessions/{held.id}") for key, held in self.records.sessions.items()]
+        return {cell for cell, path in paths if browser.can_read(path)}
+
+    # Sessions
+
+    def report(self, session: Session) -> None:
+        secretary, title = self.official("secretary", session.cell), "Sinh hoạt {} số {}"
+        held = hold_session(secretary, self.records.ids[session.cell], title.format(*session))
+        self.records.sessions[session] = held
+
+    def _keeper(self, side: str, session: Session) -> tuple[Official, str]:
+        """Who looks after the session on that side, and its path there."""
+        path = f"/sessions/{self.records.sessions[session].id}"
+        if side == "cells":
+            return self.official("secretary", session.cell), path
+        return self.official("officer", session.cell[0]), f"/officer{path}"
+
+    def officer_reads(self, commune: str, session: Session) -> bool:
+        _, path = self._keeper("committee", session)
+        return self.official("officer", commune).can_read(f"{path}/papers")
+
+    def accept(self, session: Session) -> bool:
+        officer, path = self._keeper("committee", session)
+        review = {"sha256": officer.get(path)["sha256"], "accept": True, "note": REASON}
+        return accepted(officer.send("POST", f"{path}/review", review))  # only the first time
+
+    def destroy(self, side: str, session: Session, part: str) -> None:
+        keeper, path = self._keeper(side, session)
+        ask, approve, kind = {
+            "recording": ("keeping", "recordings", {}),
+            "attachment": ("disposal", "archive", {"kind": "papers"}),
+        }[part]
+        keeper.post(f"{path}/{ask}", {"act": "ask", "reason": REASON, **kind})
+        path = f"/admin/{approve}/{self.records.sessions[session].id}"
+        self.official("administrator", side).post(path, {"act": "approve", **kind})
+
+    def served(self, side: str) -> set[tuple[Session, str]]:
+        """What that side serves unaltered while the other cannot be reached."""
+        with self._disconnected():
+            sessions = self.records.sessions
+            return {(session, part) for session in sessions for part in self._parts(side, session)}
+
+    def _parts(self, side: str, session: Session) -> Iterator[str]:
+        (keeper, path), held = self._keeper(side, session), self.records.sessions[session]
+        if keeper.can_read(path):
+            yield "report"
+        file = f"documents/{held.attachment_id}/file"
+        if side == "committee":
+            file = f"papers/{sha256(held.attachment).hexdigest()}"
+        if keeper.send("GET", f"{path}/{file}").content == held.attachment:
+            yield "attachment"
+        for track in keeper.send("GET", f"{path}/recording").json().get("tracks", ()):
+            for segment in track["segments"]:
+                if keeper.send("GET", segment["url"].removeprefix("/api")).content == held.sound:
+                    yield "recording"
+
+    def stored(self, side: str) -> set[tuple[Session, str]]:
+        """The recordings and attachments on that side's disk, whether it serves them or not."""
+        files = {path.read_bytes() for path in self.servers[side].files()}
+        return {
+            (session, part)
+            for session, held in self.records.sessions.items()
+            for part, data in (("recording", held.encrypted_sound), ("attachment", held.attachment))
+            if data in files
+        }
+
+    def broken_checks(self, session: Session) -> list[str]:
+        officer, path = self._keeper("committee", session)
+        checks = officer.get(f"{path}/verdict")["checks"]
+        return [check["sentence"] for check in checks if check["level"] == "broken"]
+
+    # The connection and the workers
+
+    def connect(self, connected: bool) -> None:
+        for server in self.servers.values():
+            server.reachable = connected
+
+    @contextmanager
+    def _disconnected(self) -> Iterator[None]:
+        before = self.servers["cells"].reachable
+        self.connect(False)
+        yield
+        self.connect(before)
+
+    def wait_until_idle(self) -> None:
+        work_until_idle(self.clock, *self.servers.values())
+
+
+def cell_code(cell: str) -> str:
+    return f"14.00{COMMUNES.index(cell[0]) + 1}.000.000.00{cell[1]}"
+
+
+def _memberships(rows: list[tuple[dict[str, Any], str]]) -> set[tuple[str, str]]:
+    people = {phone: person for person, phone in PHONES.items()}
+    return {(people[row["phone"]], cell) for row, cell in rows if row["phone"] in people}
