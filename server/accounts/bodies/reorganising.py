@@ -201,9 +201,10 @@ def _merge(
     cells.transfer_cells(conn, actor, tree, _cells_in(conn, actor, body), successor, decision)
     cells.tell_staff(conn, actor, both, rules.with_decision(subject, decision))
     for held in people.roles_in_body(conn, body.id):
-        people.end_role(conn, held.id, actor.now)
-        if (held.role, successor.id) not in administration.staff_roles(conn, held.account_id):
-            staff.write_role(conn, actor, held.account_id, held.role, successor.id)
+        if (held.role, successor.id) in administration.staff_roles(conn, held.account_id):
+            people.end_role(conn, held.id, actor.now)
+        else:
+            people.move_role(conn, held.id, successor.id)
     administration.pass_peers_on(conn, body.id, successor.id)
     store.change_body(conn, body.id, {"until": decision.day, "successor_id": successor.id})
     rules.record(conn, actor, "merged", decision, body.id, subject, other_id=successor.id)

@@ -221,6 +221,11 @@ def grant_role(conn: Connection, values: Values) -> None:
     conn.execute(insert(role).values(**values))
 
 
+def move_role(conn: Connection, role_id: str, body_id: str) -> None:
+    """The role keeps its id, so that after a restore only its real end is applied again."""
+    conn.execute(update(role).where(role.c.id == role_id).values(body_id=body_id))
+
+
 def end_role(conn: Connection, role_id: str, now: datetime) -> None:
     conn.execute(update(role).where(role.c.id == role_id).values(ended_at=now))
     revocations.record(conn, "role", role_id, now)

@@ -31,6 +31,10 @@ HISTORIES = {
         ("report", "B2"),
         ("restore", "committee", True, True),
     ],
+    "a restore takes the role from a merged commune's officer": [
+        ("merge",),
+        ("restore", "committee", True, True),
+    ],
 }
 
 
