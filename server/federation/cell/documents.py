@@ -27,12 +27,7 @@ PATH = "/api/peer/issued"
 
 
 def _signed(conn: Connection, scope: Scope) -> Held:
-    """Without delivered ones that the committee has destroyed since."""
-    destroyed = holdings.destroyed_by_peer(conn, scope.subjects)
-    for row in holdings.signed_documents(conn, scope.subjects):
-        disposed = (row.session_id, "committee-documents") in destroyed
-        if row.send_at or not (disposed and row.name in DISPOSABLE_DOCUMENTS):
-            yield row.session_id, row.sha256
+    return holdings.signed_documents(conn, scope.subjects, DISPOSABLE_DOCUMENTS)
 
 
 def _without_receipt(conn: Connection, peer_id: str) -> Held:

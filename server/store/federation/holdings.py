@@ -112,11 +112,15 @@ def received_schedules(conn: Connection, peer_id: str, sessions: Ids) -> Held:
         yield row.session_id, EVERYTHING if row.status.get("opened") else f"{seq:09}"
 
 
-def signed_documents(conn: Connection, sessions: Ids) -> Sequence[Row[Any]]:
-    """Session, name and SHA-256 of our own documents that have all their signatures."""
+def signed_documents(conn: Connection, sessions: Ids, disposable: Collection[str]) -> Held:
+    """Our own with all their signatures, except delivered ones that the committee has destroyed."""
     of = issued_document.c
     signed = of.peer_id == "", of.send_at.is_not(None) | of.received_at.is_not(None)
-    return _rows(conn, issued_document, sessions, "name", "sha256", "send_at", where=signed)
+    destroyed = destroyed_by_peer(conn, sessions)
+    for row in _rows(conn, issued_document, sessions, "name", "sha256", "send_at", where=signed):
+        unwanted = row.name in disposable and (row.session_id, "committee-documents") in destroyed
+        if row.send_at or not unwanted:
+            yield row.session_id, row.sha256
 
 
 def received_documents(conn: Connection, peer_id: str, sessions: Ids) -> Held:
