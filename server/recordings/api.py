@@ -2,12 +2,13 @@
 
 import asyncio
 import json
+from datetime import datetime
 
 from starlette.requests import Request
 from starlette.responses import Response
 
 from server.accounts.access import audit_log
-from server.base.errors import BadInput, Conflict
+from server.base.errors import BadInput, Conflict, Unavailable
 from server.base.model import Done
 from server.http.call import Call
 from server.meeting.live.long_poll import hold_while_idle
@@ -23,9 +24,12 @@ from server.recordings.timeline import THUMBNAIL
 from server.recordings.transcription import jobs as words
 from server.session.law.checkpoint import Checkpoint
 from server.session.log import events as e
+from server.store.database import Connection
+from server.store.federation import restores
 from server.store.meeting import sessions
 from server.store.recordings import retention, transcripts
 from server.store.recordings import status as store
+from server.store.rows import Values
 
 
 async def list_jobs(call: Call) -> m.RecorderJobs:
@@ -101,10 +105,20 @@ async def receive_checkpoint(call: Call[Checkpoint]) -> Done:
 
 
 async def finish_recording(call: Call[m.RecordingFinished]) -> Done:
-    """Record that the recorder has closed its files. Idempotent."""
+    """Record that the recorder has closed its files. Idempotent.
+
+    After a restore the recorder ends whatever the backup had of a recording. That end must not
+    enter a log which comes back from the committee, so it waits for the committee's answer.
+    """
     posted = await _verified_body(call)
     body = call.body
     values = body.model_dump(exclude={"session_id"})
+    database = call.services.database
+    if await database.read(restores.in_doubt, [body.session_id]):
+        raise Unavailable("recording_after_restore")
+    if await database.read(restores.is_recovered, body.session_id):
+        await database.write(_finish_remnant, body.session_id, values, call.now)
+        return Done()
     await session_service(call.services).append_system_event(
         body.session_id, e.RecordingFinished.TYPE, values, call.now
     )
@@ -113,6 +127,12 @@ async def finish_recording(call: Call[m.RecordingFinished]) -> Done:
     await call.services.database.write(retention.change, body.session_id, ended)
     await call.services.database.write(store.finish, body.session_id, values, call.now)
     return Done()
+
+
+def _finish_remnant(conn: Connection, session_id: str, values: Values, now: datetime) -> None:
+    """Another end than the stored one means that the folder needs the committee's copy."""
+    if store.finish(conn, session_id, values, now):
+        restores.mark_recording_lost(conn, session_id)
 
 
 async def show_recording(call: Call) -> m.Recording:

@@ -87,11 +87,14 @@ class Taping:
         told = {name: value for name, value in facts.items() if name != "session_id"}
         m.append([e.RecordingFinished(**told)], e.RECORDER)
         await self.cell.hold(m)
+        ok(await self.report_end(facts))
+
+    async def report_end(self, facts: dict) -> httpx.Response:
         body = json.dumps(facts).encode()
         bearer = f"Bearer {self.cell.config.recorder_service_key.value}"
         headers = {"authorization": bearer, "content-type": "application/json"}
         async with httpx.AsyncClient(headers=headers | self.signer.headers(body)) as http:
-            ok(await http.post(f"{self.cell.url}/api/recorder/finished", content=body))
+            return await http.post(f"{self.cell.url}/api/recorder/finished", content=body)
 
 
 async def reported(pair: Pair, taping: Taping | None = None) -> None:

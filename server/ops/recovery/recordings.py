@@ -34,7 +34,7 @@ from server.store.blobs import LocalBlobs
 from server.store.database import Connection
 from server.store.federation import holdings, restores
 from server.store.federation.holdings import EVERYTHING, Held
-from server.store.meeting import convening, sessions
+from server.store.meeting import convening, recovery, sessions
 from server.store.recordings import retention, status
 from server.verify import supplement
 from server.verify.recordings import read_manifest
@@ -143,12 +143,11 @@ def _finish(
     conn: Connection, link: Link, session_id: str, verified: _Verified, missing: list[str]
 ) -> None:
     now, session = link.services.clock(), convening.session_by_id(conn, session_id)
-    known = {row.body for row in sessions.checkpoints(conn, session_id)}
+    recovery.forget_checkpoints(conn, session_id)  # the restored recorder may have added others
     for statement in verified.checkpoints:
-        if statement.body not in known:
-            body = json.loads(statement.body)
-            row = {name: body[name] for name in ("session_id", "seq", "head")}
-            sessions.add_checkpoint(conn, row | statement.model_dump() | {"received_at": now})
+        body = json.loads(statement.body)
+        row = {name: body[name] for name in ("session_id", "seq", "head")}
+        sessions.add_checkpoint(conn, row | statement.model_dump() | {"received_at": now})
     ended = {"end_statement": verified.end.model_dump_json(), "moved_at": None, "wiped_at": None}
     retention.change(conn, session_id, ended)
     # The retention period runs from the close, not from the return.

@@ -140,6 +140,11 @@ def is_recording_lost(conn: Connection, session_id: str) -> bool:
     return bool(conn.execute(query).scalar())
 
 
+def mark_recording_lost(conn: Connection, session_id: str) -> None:
+    recovered = recovered_session.update().filter_by(session_id=session_id)
+    conn.execute(recovered.values(recording_lost=True))
+
+
 def mark_recording_returned(
     conn: Connection, session_id: str, missing: Sequence[str], now: datetime
 ) -> None:

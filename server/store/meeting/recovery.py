@@ -11,7 +11,15 @@ from server.session.log.state import State
 from server.store.meeting import convening, events
 from server.store.tables.documents import issued_draft
 from server.store.tables.federation import outbox
-from server.store.tables.main import cell, event, event_payload, member, session, summons
+from server.store.tables.main import (
+    cell,
+    checkpoint,
+    event,
+    event_payload,
+    member,
+    session,
+    summons,
+)
 from server.store.tables.oversight import summary
 
 
@@ -59,6 +67,10 @@ def replace_log(conn: Connection, state: State, entries: Sequence[Entry], common
 
 def forget_reports(conn: Connection, session_id: str) -> None:
     conn.execute(delete(outbox).filter_by(session_id=session_id, kind="report"))
+
+
+def forget_checkpoints(conn: Connection, session_id: str) -> None:
+    conn.execute(delete(checkpoint).filter_by(session_id=session_id))
 
 
 def number_draft(conn: Connection, session_id: str, name: str, number: int | None) -> None:

@@ -9,6 +9,7 @@ from datetime import UTC, datetime, timedelta
 import pytest
 from sqlalchemy import event
 
+from recording.disk import SessionDisk
 from server.archive.fixity import SessionFixityCheck
 from server.federation.cell.comparison import ARCHIVE_INTERVAL, POLL_INTERVAL
 from server.federation.protocol.client import PeerAddress, PeerRefused
@@ -197,6 +198,30 @@ async def test_the_evidence_survives_a_restore_of_each_side_in_turn(pair: Pair):
     await cell.stop()
     assert await sound(committee) == heard
     await cell.start()
+
+
+async def test_the_end_of_a_half_recording_in_the_backup_never_enters_the_log(pair: Pair, tmp_path):
+    cell = pair[0]
+    taping = await retention.Taping.begun(cell)
+    backup = await backed_up(cell)
+    await retention.reported(pair, taping)
+    (true_end,) = await cell.events("recording-finished")
+    await restored(cell, backup)
+    convened = metadata.tables["session"].update().values(convened_at=true_end.time)
+    await cell.services.database.write(lambda conn: conn.execute(convened))
+    resumed = SessionDisk(cell.config.recording_dir, SESSION, SESSION)
+    resumed.open()
+    other_end = resumed.end(False)
+
+    assert (await taping.report_end(other_end)).status_code == 503  # the recorder retries
+    await send_once(cell.services, "restore")
+    for _ in ("before the recording is back", "after"):
+        ok(await taping.report_end(other_end))
+        await settle(cell)
+    assert [one.event for one in await cell.events("recording-finished")] == [true_end.event]
+    async with await retention.leader(cell) as secretary:
+        findings = await retention.checked_export(secretary, OURS, tmp_path)
+    assert retention.said(findings, "broken") == ""
 
 
 async def test_a_manifest_that_our_recorder_did_not_sign_is_not_taken_back(pair: Pair):
