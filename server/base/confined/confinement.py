@@ -42,6 +42,7 @@ _SOCKET_TYPE = 0xF  # without its flags
 _F_SETLKW = 7  # later commands of fcntl can direct signals to other processes
 _F_DUPFD_CLOEXEC = 1030
 _PR_SET_PDEATHSIG, _PR_SET_NAME = 1, 15
+_STACK = 8 * 1024 * 1024  # bytes of address space that each thread reserves
 
 
 class Request(TypedDict):
@@ -178,11 +179,17 @@ def _set_limits(request: Request) -> None:
         (resource.RLIMIT_CPU, request["seconds"]),
         (resource.RLIMIT_FSIZE, request["file_size"]),
         (resource.RLIMIT_NOFILE, request["open_files"]),
+        (resource.RLIMIT_STACK, _STACK),
         (resource.RLIMIT_CORE, 0),
     ):
         ceiling = resource.getrlimit(limit)[1]
         value = wanted if ceiling == resource.RLIM_INFINITY else min(wanted, ceiling)
         resource.setrlimit(limit, (value, value))
+    # The C library of this process has already read the inherited stack limit.
+    libc, attributes = ctypes.CDLL(None), (ctypes.c_long * 16)()
+    libc.pthread_attr_init(attributes)
+    libc.pthread_attr_setstacksize(attributes, ctypes.c_size_t(_STACK))
+    libc.pthread_setattr_default_np(attributes)
 
 
 if __name__ == "__main__":

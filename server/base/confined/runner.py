@@ -178,11 +178,13 @@ def _start(job: Job, env: Mapping[str, str]) -> subprocess.Popen[bytes]:
 
 def _request(job: Job) -> confinement.Request:
     listable = {os.path.realpath(folder): False for folder in job.listable}
+    program = paths.installed_with(job.command[0]) if os.path.isabs(job.command[0]) else []
+    readable = paths.read_rules((*paths.SYSTEM, *paths.PYTHON, *program, *job.readable))
     return {
         "command": list(job.command),
         "packages": paths.PACKAGES,
         "libraries": paths.LIBRARIES,
-        "readable": listable | paths.read_rules((*paths.SYSTEM, *paths.PYTHON, *job.readable)),
+        "readable": listable | readable,
         "writes": job.folder is not None,
         "isolation": job.isolation,
         "background": job.background,

@@ -5,7 +5,6 @@ import shutil
 import sys
 from pathlib import Path
 
-from server.base.confined.paths import installed_with
 from server.base.confined.runner import MB, Job, LimitExceeded, Limits, run
 
 # For a passage. Piper starts a thread for each core, and each reserves address space.
@@ -25,7 +24,7 @@ def piper_program() -> str | None:
 async def synthesise(program: str, model: Path, words: str, folder: Path) -> bytes:
     """The words as MP3. `folder` is empty and the caller's to delete."""
     program, model = os.path.abspath(program), model.absolute()  # noqa: ASYNC240
-    readable = [*installed_with(program), model, model.with_suffix(".onnx.json")]
+    readable = [model, model.with_suffix(".onnx.json")]
     command = [program, "--model", str(model), "--output_file", "speech.wav"]
     await _output(Job(command, LIMITS, f"{words}\n".encode(), folder, readable))
     return await _output(Job(["recording.mp3", "speech.wav"], LIMITS, folder=folder))

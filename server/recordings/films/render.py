@@ -16,7 +16,6 @@ from typing import Any
 import ffmpeg
 import structlog
 
-from server.base.confined.paths import installed_with
 from server.base.confined.runner import MB, Job, LimitExceeded, Limits, run
 from server.base.errors import Conflict, Unavailable
 from server.base.texts import say
@@ -177,7 +176,7 @@ def _job(graph: Any, folder: Path) -> Job:
         output=1024 * MB + 2 * sum(file.stat().st_size for file in folder.iterdir()),
         open_files=256 + inputs,
     )
-    return Job(command, limits, b"", folder, installed_with(program), watch=_Progress().watch)
+    return Job(command, limits, b"", folder, watch=_Progress().watch)
 
 
 class _Progress:

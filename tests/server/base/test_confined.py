@@ -1,4 +1,6 @@
 import asyncio
+import resource
+import shutil
 import socket
 import sys
 from pathlib import Path
@@ -87,6 +89,27 @@ async def test_a_crash_is_the_files_fault_and_a_missing_library_is_not() -> None
     assert await decode(Job(python(crash), Limits())) == b""
     with pytest.raises(Unavailable):
         await decode(Job(["server.absent"], Limits()))
+
+
+async def test_a_program_may_be_installed_anywhere(tmp_path: Path) -> None:
+    (tmp_path / "opt/bin").mkdir(parents=True)
+    (tmp_path / "echo").symlink_to(shutil.copy("/bin/echo", tmp_path / "opt/bin"))
+    assert await decode(Job([str(tmp_path / "echo"), "ran"], Limits())) == b"ran\n"
+
+
+async def test_threads_start_whatever_the_servers_stack_limit(
+    tmp_path: Path, monkeypatch: pytest.MonkeyPatch
+) -> None:
+    code = "import threading; threading.Thread().start(); print('ran')"
+    (tmp_path / "threaded.py").write_text(f"def main(): {code}")
+    monkeypatch.setitem(paths.PACKAGES, "sample", str(tmp_path))
+    before = resource.getrlimit(resource.RLIMIT_STACK)
+    resource.setrlimit(resource.RLIMIT_STACK, (Limits().memory, before[1]))
+    try:
+        for command in (python(code), ["sample.threaded"]):
+            assert await decode(Job(command, Limits(), readable=[tmp_path])) == b"ran\n"
+    finally:
+        resource.setrlimit(resource.RLIMIT_STACK, before)
 
 
 async def test_input_and_output_may_be_larger_than_a_pipe() -> None:
