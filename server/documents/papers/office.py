@@ -5,6 +5,7 @@ one form, and the PDF and the text are both made from the result.
 """
 
 import asyncio
+import shutil
 from collections.abc import AsyncIterator
 from contextlib import asynccontextmanager
 from dataclasses import dataclass
@@ -129,8 +130,7 @@ async def _workspace(data_dir: Path) -> AsyncIterator[Path]:
 async def _step(step: str, path: Path) -> Findings:
     command = [office_subprocess.__name__, step, path.name]
     if (await run(Job(command, LIMITS, folder=path.parent, isolation="required"))).status != 0:
-        log.warning("conversion_failed", step=step)
-        raise BadInput("office_broken")
+        raise _failure(step, path.parent)
     try:
         findings = Findings.model_validate_json(await _read(path.with_name(FINDINGS)))
     except ValidationError:
@@ -143,9 +143,15 @@ async def _step(step: str, path: Path) -> Findings:
 async def _convert(program: Path, source: Path, reader: str, target: str) -> Path:
     made = await libreoffice.convert_file(program, source, reader, target, LIMITS)
     if made is None:
-        log.warning("conversion_failed", step=reader)
-        raise BadInput("office_broken")
+        raise _failure(reader, source.parent)
     return made
+
+
+def _failure(step: str, folder: Path) -> BadInput | Unavailable:
+    """An exit status does not tell a full disk from a damaged file."""
+    log.warning("conversion_failed", step=step)
+    is_full = shutil.disk_usage(folder).free < MAX_RESULT
+    return Unavailable("disk_full") if is_full else BadInput("office_broken")
 
 
 async def _read(path: Path) -> bytes:

@@ -4,6 +4,7 @@ import io
 import re
 import socket
 import zipfile
+from collections.abc import Iterator
 from pathlib import Path
 
 import pypdfium2
@@ -11,12 +12,13 @@ import pytest
 import xlsxwriter
 from PIL import Image
 
-from server.base.errors import BadInput
+from server.base.errors import BadInput, Unavailable
 from server.documents.papers import libreoffice, office
 from server.documents.papers.docx import docx_text
 from server.documents.papers.office_formats import FORMATS
 from tests.server.documents.papers import office_samples as samples
 from tests.server.documents.papers.office_samples import SECRET
+from tests.support import disks
 
 pytestmark = [pytest.mark.needs("soffice"), pytest.mark.timeout(600)]
 
@@ -182,3 +184,15 @@ async def test_a_cell_that_is_struck_through_does_not_read_as_valid(tmp_path: Pa
     made = await office.convert(out.getvalue(), tmp_path, 10)
     assert made.text is not None
     assert [block.text for block in made.text.blocks] == ["[gạch bỏ: Lò Văn An]; 10³ cây"]
+
+
+@pytest.fixture
+def small_disk(tmp_path: Path) -> Iterator[Path]:
+    with disks.small_disk(tmp_path / "disk", 1) as folder:
+        yield folder
+
+
+async def test_a_full_disk_is_not_blamed_on_the_file(small_disk: Path) -> None:
+    (small_disk / "filler").write_bytes(bytes(850_000))
+    with pytest.raises(Unavailable, match="disk_full"):
+        await office.convert(samples.word_file(), small_disk, 10)
