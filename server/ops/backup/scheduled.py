@@ -87,17 +87,28 @@ class _Series:
         if unreadable:  # reported once, last: a bad old backup must not prevent a new one
             aside = [path.replace(path.with_suffix(".damaged")).name for path in unreadable]
             raise BackupFailed(say("backup.old_damaged", files=", ".join(aside)))
-        self._require_folders(target, earlier)
-        for path in self.made(self.interim_name).values():
+        interim = list(self.made(self.interim_name).values())
+        if lost := self._lost_folders(target, [*earlier, *interim]):
+            if earlier:
+                self._drop_repeat(target, earlier[-1])
+            raise BackupFailed(say("backup.folder_away", folder=min(lost.values())))
+        for path in interim:
             path.unlink()
         return f"{message} {say('backup.checked', left=self._thin(pool, now))}"
 
     def add_interim(self, now: datetime) -> str:
         """Leaves the pool and the nightly backups for the night to prune."""
         earlier, known = self.made(self.interim_name), self._newest_listing()
-        _, message = self._write(self.interim_name, now, self._pool(known), known)
-        for time in sorted(earlier)[: 1 - INTERIM_KEPT]:
-            earlier[time].unlink()
+        target, message = self._write(self.interim_name, now, self._pool(known), known)
+        last_night = sorted(self.made().values())[-1:]
+        lost = self._lost_folders(target, [*last_night, *earlier.values()])
+        # One that is dated ahead would be taken for the newest at a restore.
+        recent = sorted(time for time in earlier if time <= now)[1 - INTERIM_KEPT :]
+        for time, path in earlier.items():
+            if time not in recent and path not in (target, *lost):
+                path.unlink()
+        if lost:
+            raise BackupFailed(say("backup.folder_away", folder=min(lost.values())))
         return message
 
     def _pool(self, known: dict[str, str]) -> BackupPool:
@@ -154,12 +165,18 @@ class _Series:
                 whole.append(path)
         return whole, unreadable
 
-    def _require_folders(self, new: Path, earlier: list[Path]) -> None:
-        """A folder that has lost all that should last of an earlier backup is a disk that is not
-        mounted. Thinned night by night, the backups would lose its files as well."""
+    def _lost_folders(self, new: Path, earlier: list[Path]) -> dict[Path, Path]:
+        """By earlier backup, a folder that now has none of the lasting files in that backup.
+
+        Its disk is lost or not mounted, so the backup may hold the only copies.
+        """
         stored = {f"blobs/{name}" for name in self.database.write_blocking(stored_files.names)}
-        there = read_listing(new)
-        for names in map(read_listing, earlier):  # one at a time: years of segments make long lists
+        there, lost = read_listing(new), {}
+        for path in earlier:  # one at a time: years of segments make long lists
+            try:
+                names = read_listing(path)
+            except (BackupUnreadable, PermissionError):
+                continue
             lasting = {
                 "blobs": stored.intersection(names),
                 # Manifests outlast the moving and the destruction of a recording.
@@ -167,8 +184,8 @@ class _Series:
             }
             for kind, folder in copied_folders(self.config):
                 if lasting[kind] and not any(name in there for name in lasting[kind]):
-                    self._drop_repeat(new, earlier[-1])
-                    raise BackupFailed(say("backup.folder_away", folder=folder))
+                    lost[path] = folder
+        return lost
 
     def _drop_repeat(self, new: Path, last: Path) -> None:
         """It is tried again every hour: of one day, what the next holds too need not stay."""
@@ -177,10 +194,15 @@ class _Series:
             last.unlink()
 
     def _require_room(self, pool: BackupPool) -> None:
+        """On a full disk it first removes the files of backups that the operator has deleted."""
         needed = SPARE
         for name, path in files(self.config):
             with suppress(FileNotFoundError):  # a running recorder renames its parts
                 needed += 0 if pool.unchanged_digest(name, path) else path.stat().st_size
+        if shutil.disk_usage(self.folder).free < needed:
+            with suppress(BackupUnreadable, OSError):  # then it is unknown which files are needed
+                backups = [path for path in self.folder.iterdir() if path.suffix == ".tar"]
+                pool.prune({digest for path in backups for digest in read_listing(path).values()})
         if (free := shutil.disk_usage(self.folder).free) < needed:
             raise BackupFailed(
                 say("backup.no_room", needed=format_size(needed), free=format_size(free))

@@ -4,7 +4,7 @@ import datetime as dt
 import os
 import shutil
 import sqlite3
-from contextlib import closing
+from contextlib import closing, suppress
 from dataclasses import replace
 from pathlib import Path
 
@@ -17,6 +17,7 @@ from server.cli import main
 from server.config import Config
 from server.documents.reports.bundle import LOG, unpack_report
 from server.federation.cell.attachments import may_forward
+from server.ops.backup import scheduled
 from server.ops.backup.backup import files, restore_backup
 from server.ops.backup.reader import BackupFailed
 from server.ops.backup.restored_copy import StillACopy, take_over
@@ -424,3 +425,53 @@ def test_what_was_removed_on_purpose_is_not_missed(config: Config) -> None:
     shutil.rmtree(config.recording_dir / HELD / "segments")
     shutil.rmtree(config.data_dir / "blobs")  # none of which the database lists
     assert "khôi phục thử" in back_up(config, NIGHT + DAY)
+
+
+def test_deleting_an_old_backup_makes_room_on_a_full_disk(
+    config: Config, small_disk: Path, tmp_path: Path, monkeypatch: pytest.MonkeyPatch
+) -> None:
+    config, size = replace(config, upkeep=replace(config.upkeep, backup_dir=small_disk)), 2**23
+    for day, name in enumerate(("old", "kept")):
+        (config.recording_dir / name).write_bytes(name.encode().ljust(size))
+        monkeypatch.setattr(scheduled, "SPARE", 0)
+        back_up(config, NIGHT + day * DAY, interim=name == "kept")
+        (config.recording_dir / name).unlink()
+    old, kept = sorted(small_disk.glob("*.tar"))
+    kept = kept.rename(small_disk / "kept.tar")
+    monkeypatch.setattr(scheduled, "SPARE", shutil.disk_usage(small_disk).free + size // 2)
+    with pytest.raises(BackupFailed, match="không đủ chỗ"):
+        back_up(config, NIGHT + 2 * DAY)
+    old.unlink()
+    back_up(config, NIGHT + 2 * DAY)
+    restore_backup(new := installation(tmp_path / "two"), kept, None)
+    assert (new.recording_dir / "kept").stat().st_size == size
+
+
+def test_after_the_clock_is_set_back_the_latest_name_has_the_latest_data(
+    config: Config, tmp_path: Path
+) -> None:
+    for hour in (8, 9, 3):
+        (config.recording_dir / "hour").write_text("x" * hour)
+        back_up(config, NIGHT + hour * DAY / 24, interim=True)
+    latest = max((tmp_path / "one/backups").glob("*.tar"))
+    restore_backup(new := installation(tmp_path / "two"), latest, None)
+    assert (new.recording_dir / "hour").read_text() == "xxx"
+
+
+def test_a_lost_recordings_disk_does_not_displace_the_interim_backup_that_has_its_files(
+    config: Config, tmp_path: Path
+) -> None:
+    shutil.rmtree(config.recording_dir)
+    back_up(config, NIGHT)
+    (config.recording_dir / "today").mkdir(parents=True)
+    (config.recording_dir / "today/manifest.jsonl").write_text("recorded")
+    back_up(config, NIGHT + DAY / 24, interim=True)
+    shutil.rmtree(config.recording_dir)
+    for hour in (2, 3, 4, 5, 24):
+        with suppress(BackupFailed):
+            back_up(config, NIGHT + hour * DAY / 24, interim=hour < 24)
+        assert str(config.recording_dir) in outcome(config).problem
+    made = sorted((tmp_path / "one/backups").glob("*-interim-*.tar"))
+    assert [path.stem[-4:] for path in made] == ["0330", "0530", "0630", "0730"]
+    restore_backup(new := installation(tmp_path / "two"), made[0], None)
+    assert (new.recording_dir / "today/manifest.jsonl").read_text() == "recorded"
