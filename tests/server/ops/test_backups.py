@@ -40,7 +40,7 @@ from server.store import key_values, schema
 from server.store.archive import stored_files
 from server.store.composition import build_core
 from server.store.database import Connection, Database
-from server.store.federation import attachments, peers
+from server.store.federation import attachments, peers, subjects
 from server.store.meeting.sessions import GOING_ON
 from server.store.ops.integrity import check_integrity
 from server.store.tables.main import session
@@ -112,7 +112,8 @@ def test_a_backup_of_the_released_version_opens_whole(config: Config) -> None:
 def test_an_upgrade_sends_up_no_paper_that_was_attached_before_it(config: Config) -> None:
     database = Database(config.database_url)
     (committee,) = database.write_blocking(peers.committees)
-    reported = database.write_blocking(attachments.reported, committee.id)
+    sessions = database.write_blocking(subjects.reported_sessions, committee.id)
+    reported = database.write_blocking(attachments.reported, sessions)
     database.close()
     assert reported
     assert not any(map(may_forward, reported))
