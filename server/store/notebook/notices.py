@@ -32,6 +32,7 @@ class CellNoticeRow:
     sent_at: datetime
     reminded_at: datetime | None = None
     withdrawn_at: datetime | None = None
+    reported: int | None = None
 
 
 @dataclass(frozen=True, slots=True)

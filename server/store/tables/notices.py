@@ -1,6 +1,6 @@
 """Tables for notices to a cell's members, and for who has read them."""
 
-from sqlalchemy import JSON, Column, Table
+from sqlalchemy import JSON, Column, Integer, Table
 
 from server.store.tables.columns import BoundedString, Id, at, ref, text
 from server.store.tables.federation import metadata as metadata
@@ -18,6 +18,7 @@ cell_notice = Table(
     at("sent_at"),
     at("reminded_at", nullable=True),
     at("withdrawn_at", nullable=True),
+    Column("reported", Integer),  # unused; SQLite before 3.35 cannot drop it
 )
 
 notice_recipient = Table(

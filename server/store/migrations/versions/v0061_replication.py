@@ -40,5 +40,3 @@ def upgrade() -> None:
         "UPDATE transcript SET revised_at = held_at"
         " WHERE revised_at IS NULL AND sealed IS NOT NULL AND stage = 'logged'"
     )
-    with op.batch_alter_table("cell_notice") as notice:
-        notice.drop_column("reported")
