@@ -9,6 +9,8 @@ from server.base.account_control import Giver, may
 from server.store.accounts import control, permissions
 from server.store.accounts.rulings import standing_rulings
 from server.store.database import Connection, Database
+from server.store.federation.holdings import finished_transcripts
+from server.store.notebook import notices
 from server.store.schema import upgrade
 from server.store.tables.main import metadata
 
@@ -110,3 +112,19 @@ async def test_memberships_stay_open_and_none_inherits_control(bare_database: Da
             assert not account.is_released
             assert not may(Giver("leader", frozenset({("secretary", "1")})), "vouch", account)
             assert may(Giver("administrator", cells=frozenset("12")), "consent", account)
+
+
+async def test_notices_and_transcripts_survive_and_are_compared(bare_database: Database) -> None:
+    def released(conn: Connection) -> None:
+        put(conn, "cell_notice", id="n", cell_id="c", peer_id="above", sent_at=NOW, reported=1)
+        put(conn, "notice_recipient", notice_id="n", member_id="m", read_at=NOW)
+        sent = {"stage": "logged", "places": {}, "sealed": b"words", "held_at": NOW}
+        put(conn, "transcript", session_id="s", peer_id="", cell_id="c", **sent)
+
+    for revision, rows in (("0030", fill), ("0058", released)):
+        upgrade(bare_database, revision)
+        await bare_database.write(rows)
+    upgrade(bare_database)
+    assert [row.read_at for row in await bare_database.read(notices.recipients, ["n"])] == [NOW]
+    held = await bare_database.read(lambda conn: dict(finished_transcripts(conn, "above", ["s"])))
+    assert held == {"s": "2025-03-03T00:00:00.000Z"}
