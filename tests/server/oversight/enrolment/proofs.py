@@ -23,7 +23,9 @@ async def proves(site: Committee, n: int, signer: PrivateKey | Phone, signed: st
         proof = DeviceProof(credential=signer.unlock(options))
     else:
         proof = DeviceProof(signature=signer.sign(statement))
-    call: Any = SimpleNamespace(services=site.services, request=SimpleNamespace(headers={}))
+    call: Any = SimpleNamespace(
+        services=site.services, now=site.services.clock(), request=SimpleNamespace(headers={})
+    )
     try:
         await devices.verify_proof(call, f"m{n}", "answer", "yes", proof)
     except Forbidden:
