@@ -171,6 +171,10 @@ async def request_reset(call: Call[models.ResetBody]) -> models.Reset:
 
     def ask(conn: Connection) -> str:
         access_grants.prepare_grant(conn, access_grants.ASKED, actor, account.id)
+        approvers = set(control.holders(conn, "administer", account.id, actor.today))
+        words = {"name": account.name, "link": "/quan-tri?phan=resets"}
+        to = approvers - {actor.account_id or ""}
+        access_grants.notify_accounts(conn, "reset_waits", to, words, actor.now)
         return vouch_for_reset(conn, actor, account.id, reason)
 
     return await _reset(call.services, await database.write(ask))

@@ -101,6 +101,8 @@ async def test_a_lost_phone_is_reset_by_two_people_and_told(village: Village) ->
     await lost.ok("GET", "/api/me")  # nothing has happened yet
     village.clock.forward(minutes=1)
     administrator = await village.signed_in(ADMINISTRATOR)
+    told = (await administrator.ok("GET", "/api/me/notices"))["notices"]
+    assert "cấp lại mật khẩu cho đồng chí Hà Thị Mến" in told[-1]["text"]
     listed = (await administrator.ok("GET", "/api/admin/resets"))["resets"]
     assert [(one["name"], one["reason"]) for one in listed] == [
         ("Hà Thị Mến", "Mất điện thoại ở chợ")
