@@ -13,10 +13,10 @@ import pytest_asyncio
 from playwright.async_api import Page, async_playwright
 
 from server import cli
+from server.base.confined import runner
 from server.documents.issuing.log_check import verify_dossier_document
 from server.documents.signatures import isolation, visible_text
 from server.documents.signatures.authority import CertificateAuthority
-from server.documents.signatures.subprocess_main import task_of
 from server.recordings.committee.key_escrow import load_recorder_statements
 from server.session.law.replay import replay_findings
 from server.verify.command import verify_dossier
@@ -29,6 +29,7 @@ from tests.server.documents.issuing.authorities import Authorities, running
 from tests.server.documents.issuing.office import tended
 from tests.server.documents.issuing.voted import SECTIONED
 from tests.server.federation.corrections import corrected
+from tests.support import forked_decoders
 from tests.support.installations import SESSION, Installation, introduce, ok, review
 from tests.support.waiting import until
 
@@ -42,10 +43,10 @@ signatures = cache(lambda trust, *given: verify_dossier_document(*given, datetim
 
 
 @pytest.fixture(scope="module", autouse=True)
-def _signing_in_this_process() -> Iterator[None]:
-    """A process of its own for each signature and check would be most of this file's time."""
+def _forked_signing() -> Iterator[None]:
+    """Starting Python for each signature and check would be most of this file's time."""
     with pytest.MonkeyPatch.context() as patch:
-        patch.setattr(isolation, "_run", lambda task, *given: asyncio.run(task_of(task)(*given)))
+        patch.setattr(runner, "_start", forked_decoders.start)
         patch.setattr(isolation, "read_visible_text", cache(visible_text.extract_visible_text))
         yield
 
