@@ -71,6 +71,7 @@ def test_no_table_with_sealed_or_signed_rows_goes_unread():
     otherwise |= {"restore_statement"}  # verified at each use; a damaged one explains nothing
     otherwise |= {"register_entry"}  # verified by each verdict, and when the register is shown
     otherwise |= {"box_ballot"}  # compared with the log's hash by each count and each verdict
+    otherwise |= {"peer_destruction"}  # only the peer that wrote it can decrypt it
     passing = {"box_secret", "caption", "list_import", "parcel_piece"}
     replaceable = {"factor", "member_device", "passkey", "signing_key"}  # owners make new ones
     found = {name for name, table in t.metadata.tables.items() if any(map(sealed, table.c))}

@@ -12,7 +12,7 @@ from server import worker as worker_module
 from server.archive.fixity_job import CHECK_REQUESTED_KEY
 from server.base.errors import Unavailable
 from server.base.texts import catalogue
-from server.store import changes
+from server.store import changes, comparisons
 from server.store.ops import jobs as store
 from server.store.oversight import verdicts
 from server.store.tables.main import metadata
@@ -26,7 +26,8 @@ async def test_every_job_has_a_title_and_is_woken_by_what_is_published(tmp_path:
     async with site.running(), Worker(site.services, lambda: 0.0) as worker:
         jobs = worker.scheduler.jobs
     assert {f"jobs.{name}" for name in jobs} == {c for c in catalogue() if c.startswith("jobs.")}
-    published = {*metadata.tables, CHECK_REQUESTED_KEY, verdicts.STALE} - changes.UNPUBLISHED
+    topics = {CHECK_REQUESTED_KEY, verdicts.STALE, comparisons.RESTARTED}
+    published = {*metadata.tables, *topics} - changes.UNPUBLISHED
     assert {topic for job in jobs.values() for topic in job.woken_by} <= published
 
 
