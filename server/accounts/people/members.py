@@ -231,7 +231,7 @@ def _rename_account(
         return
     control.require(conn, actor.account_id, "contact", account_id, actor.today)
     if member.waiting_account_id and not member.left_at:  # it may be a namesake's account
-        raise Conflict("account_elsewhere").with_message("account_waits_unchanged")
+        raise Conflict("account_waits_unchanged")
     if phone != account.phone:
         _prepare_access_grant(conn, access_grants.NUMBER, actor, account_id, phone=phone)
     store.change_account(conn, account_id, phone, name)

@@ -296,7 +296,7 @@ async def test_correcting_a_waiting_entry_leaves_a_namesakes_account_alone(
     await b.add()
     for change in ({"phone": number}, {"name": "Lường Thị Mai"}):
         who = b.secretary if transferred else communes.admin
-        assert await refusal(who, "PUT", b.entry, SEN | change) == "account_elsewhere"
+        assert await refusal(who, "PUT", b.entry, SEN | change) == "account_waits_unchanged"
     if transferred:
         await b.secretary.ok("PUT", b.entry, SEN | {"phone": ""})
     await b.secretary.ok("PUT", b.entry, SEN | {"phone": number})
