@@ -95,19 +95,14 @@ def add_recovery_codes(conn: Connection, factor_id: str, codes: list[tuple[str, 
 
 
 def use_recovery_code(conn: Connection, factor_id: str, code_hash: str, now: datetime) -> bool:
-    code_id = conn.scalar(
-        update(recovery_code)
-        .where(
-            recovery_code.c.factor_id == factor_id,
-            recovery_code.c.code_hash == code_hash,
-            recovery_code.c.used_at.is_(None),
-        )
-        .values(used_at=now)
-        .returning(recovery_code.c.id)
-    )
-    if code_id:
+    # Two statements, because SQLite before 3.35 has no RETURNING.
+    code = {"factor_id": factor_id, "code_hash": code_hash}
+    unused = update(recovery_code).filter_by(**code, used_at=None)
+    if not conn.execute(unused.values(used_at=now)).rowcount:
+        return False
+    for code_id in conn.scalars(select(recovery_code.c.id).filter_by(**code)).all():
         revocations.record(conn, "recovery_code", code_id, now)
-    return code_id is not None
+    return True
 
 
 def recovery_codes_left(conn: Connection, factor_id: str) -> int:
