@@ -169,7 +169,7 @@ from server.oversight.register.models import CellRegister, RegisterCells, Revoca
 from server.recordings import api as recordings
 from server.recordings import models as r
 from server.recordings import retention_models as k
-from server.recordings.committee import returns
+from server.recordings.committee import lost_recordings
 from server.recordings.films import api as films
 from server.recordings.retention import api as retention
 from server.recordings.storage.committee_copies import MAX_FILE_BYTES
@@ -507,8 +507,8 @@ ROUTES: list[Route] = [
     Route("POST", "/api/peer/comparisons", ComparisonRequest, ComparisonAnswer, Who.PEER_BELOW, replicas.compare, max_body=128 * 1024, rate=PEER_RATE),
     Route("GET", "/api/peer/destructions/{session_id}/{name}", None, rm.DestructionRecord, Who.PEER, destruction_records.show_record, rate=PEER_RATE),
     Route("POST", "/api/peer/destructions/{session_id}/{name}", rm.DestructionRecord, Done, Who.PEER, destruction_records.receive_record, max_body=2 * 1024 * 1024, rate=PEER_RATE),
-    Route("GET", "/api/peer/lost-recordings/{session_id}", None, returns.HeldRecording, Who.PEER, returns.list_recording, rate=HEAVY_RATE),
-    Route("GET", "/api/peer/lost-recordings/{session_id}/{file}", None, None, Who.PEER, returns.return_recording_file, rate=PEER_RATE),
+    Route("GET", "/api/peer/lost-recordings/{session_id}", None, lost_recordings.HeldRecording, Who.PEER, lost_recordings.list_recording, rate=HEAVY_RATE),
+    Route("GET", "/api/peer/lost-recordings/{session_id}/{file}", None, None, Who.PEER, lost_recordings.return_recording_file, rate=PEER_RATE),
     Route("POST", "/api/peer/lost-dispatches", None, Done, Who.PEER_BELOW, dispatches.restore_dispatch, max_body=MAX_PDF, rate=PEER_RATE),
     Route("POST", "/api/peer/access-heads", rm.HeldAccessHeads, rm.NewAccessHeads, Who.PEER, access_heads.exchange_heads, max_body=256 * 1024, rate=PEER_RATE),
     Route("POST", "/api/peer/reports", None, f.ReportReceipt, Who.PEER, peers.receive_report, max_body=32 * 1024 * 1024, rate=REPORT_RATE),
