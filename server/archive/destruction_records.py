@@ -108,11 +108,10 @@ def _restore_consent(
     conn: Connection, services: CoreServices, session_id: str, certificate: Any
 ) -> None:
     """Takes back a certificate that we countersigned, so that its files do not count as lost."""
-    ours = {to_base64url(key.spki) for key in services.keys.public_keys}
     if retention.lock_row(conn, session_id).cells_certificate or certificate_fault(certificate):
         return
     named = certificate["statement"]["session"], certificate["statement"]["side"]
-    if named == (session_id, "cell") and certificate["consent"]["spki"] in ours:
+    if named == (session_id, "cell") and certificate["consent"]["spki"] in services.keys.spkis:
         retention.change(conn, session_id, {"cells_certificate": json.dumps(certificate)})
         received_files.forget(conn, session_id, kept_too=False)
 

@@ -46,6 +46,11 @@ class Keyring:
         former = [PublicKey.from_text(one.former) for one in self.rotations]
         return [self.seal.public, *reversed(former)]
 
+    @property
+    def spkis(self) -> set[str]:
+        """The current and former public signing keys in base64url, as signed records name them."""
+        return {to_base64url(key.spki) for key in self.public_keys}
+
     @classmethod
     def open(cls, folder: Path) -> Self:
         """Reads the key files, or creates them if there are none.

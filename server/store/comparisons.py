@@ -6,11 +6,11 @@ from dataclasses import asdict, dataclass, replace
 from datetime import datetime
 from typing import Any
 
-from sqlalchemy import Connection, Select, bindparam, delete, literal, select, true
+from sqlalchemy import Connection, Insert, Select, bindparam, delete, literal, select, true
 
 from server.store import changes, key_values
 from server.store.inserting import dialect_insert
-from server.store.tables.federation import inbox, outbox
+from server.store.tables.federation import inbox, outbox, peer
 from server.store.tables.replication import changed_subject
 
 PREFIX = "comparison/"  # of a key in the key-value store; the peer's id follows
@@ -32,17 +32,31 @@ class Progress:
 
 def mark_changed(conn: Connection, peer_id: str, *subjects: str) -> None:
     """Has the subjects compared. Call it in the transaction that changes them."""
+    row = {"peer_id": peer_id, "stamp": _new_stamp()}
+    if subjects:
+        conn.execute(_upsert(conn), [row | {"subject": subject} for subject in subjects])
+
+
+def mark_for_all_peers(conn: Connection, subject: str) -> None:
+    """Has the subject compared with every confirmed peer, in one statement for thousands."""
+    rows = select(peer.c.id, literal(subject), literal(_new_stamp()))
+    confirmed = rows.where(peer.c.confirmed_at.is_not(None))
+    conn.execute(_upsert(conn).from_select(["peer_id", "subject", "stamp"], confirmed))
+
+
+def _new_stamp() -> int:
+    return time.time_ns() // 1000
+
+
+def _upsert(conn: Connection) -> Insert:
     insert = dialect_insert(conn.dialect.name, changed_subject)
-    upsert = insert.on_conflict_do_update(
+    return insert.on_conflict_do_update(
         index_elements=["peer_id", "subject"], set_={"stamp": insert.excluded.stamp}
     )
-    row = {"peer_id": peer_id, "stamp": time.time_ns() // 1000}
-    if subjects:
-        conn.execute(upsert, [row | {"subject": subject} for subject in subjects])
 
 
 def mark_session(conn: Connection, session_id: str) -> None:
-    """Likewise on either side for a session. Does nothing before the session has a report."""
+    """Has a session compared, on either side. Does nothing before the session has a report."""
     sent = select(outbox.c.peer_id).filter_by(session_id=session_id, kind="report")
     received = select(inbox.c.peer_id).filter_by(session_id=session_id)
     for peer_id in conn.scalars(sent.union(received)).all():

@@ -1,19 +1,17 @@
 """The log of withdrawn access, and the copies that this installation holds for its peers."""
 
 import hashlib
-import time
 from collections.abc import Collection
 from dataclasses import asdict, dataclass
 from datetime import datetime
 from typing import Any, Literal
 
-from sqlalchemy import Connection, Select, Subquery, literal, select
+from sqlalchemy import Connection, Select, Subquery, select
 
 from server.base.keys import new_id
-from server.store.inserting import dialect_insert, insert_if_absent
+from server.store import comparisons
+from server.store.inserting import insert_if_absent
 from server.store.rows import fetch_all
-from server.store.tables.federation import peer
-from server.store.tables.replication import changed_subject
 from server.store.tables.revocations import held_revocation, revocation
 
 RevocationKind = Literal[
@@ -54,16 +52,8 @@ def add(conn: Connection, row: RevocationRow) -> bool:
     """False if it was known."""
     if not insert_if_absent(conn, revocation, asdict(row)):
         return False
-    _mark_for_all_peers(conn, row.month)
+    comparisons.mark_for_all_peers(conn, row.month)
     return True
-
-
-def _mark_for_all_peers(conn: Connection, month: str) -> None:
-    """Has the month compared, in one statement for thousands of peers."""
-    stamp, key = literal(time.time_ns() // 1000), ["peer_id", "subject"]
-    rows = select(peer.c.id, literal(month), stamp).where(peer.c.confirmed_at.is_not(None))
-    insert = dialect_insert(conn.dialect.name, changed_subject).from_select([*key, "stamp"], rows)
-    conn.execute(insert.on_conflict_do_update(index_elements=key, set_={"stamp": stamp}))
 
 
 def hold(conn: Connection, peer_id: str, month: str, record_id: str, encrypted: str) -> None:

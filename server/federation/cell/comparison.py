@@ -136,7 +136,9 @@ class Comparison:
             of_peer = cache(lambda shared: subjects.among(conn, shared.below(peer_id), named))
             blocked = set[str]()
             for replica in self._replicas_for(conn, link.peer):
-                above, own = theirs.get(replica.name, {}), of_peer(replica.subjects)
+                if not (above := theirs.get(replica.name)):
+                    continue
+                own = of_peer(replica.subjects)
                 # A committee may name any subject, but learns nothing of another's.
                 new = replica.subjects.created_above
                 if not (compared := [s for s in above if s in own or (new and above[s])]):

@@ -35,11 +35,15 @@ HOLDINGS_PATH = "/api/peer/holdings"
 log = structlog.get_logger()
 
 
+def known_review(report: SentReport) -> ReportStatus | None:
+    """The committee's last answer about the report, if the cell has fetched one."""
+    return ReportStatus.model_validate_json(report.body) if report.body else None
+
+
 async def return_signed_statements(link: Link, report: SentReport) -> None:
     """Gives the committee its own receipt and decision back."""
     receipt = ReportReceipt.model_validate_json(report.receipt or "")
-    review = ReportStatus.model_validate_json(report.body) if report.body else None
-    await link.post(HOLDINGS_PATH, OwnWords(receipt=receipt, review=review), Done)
+    await link.post(HOLDINGS_PATH, OwnWords(receipt=receipt, review=known_review(report)), Done)
 
 
 async def _send_report(link: Link, session_id: str, sha256: str) -> None:

@@ -13,7 +13,11 @@ import structlog
 from server.base.texts import say
 from server.base.times import to_text
 from server.federation.cell.app_client import AppUnavailable
-from server.federation.cell.lost_reports import HOLDINGS_PATH, return_signed_statements
+from server.federation.cell.lost_reports import (
+    HOLDINGS_PATH,
+    known_review,
+    return_signed_statements,
+)
 from server.federation.outbox import RetryLater
 from server.federation.protocol import statements
 from server.federation.protocol.client import PeerRefused
@@ -56,7 +60,7 @@ def _newest_reports(conn: Connection, peer_id: str, sessions: Collection[str]) -
 
 def _known(conn: Connection, scope: Scope) -> Held:
     for row in _newest_reports(conn, scope.peer_id, scope.subjects):
-        if review := _known_review(row):
+        if review := known_review(row):
             yield row.session_id, _item(row.sha256, review.state, review.reviewed_at)
 
 
@@ -72,7 +76,7 @@ def _given(conn: Connection, scope: Scope) -> Held:
 async def _fetch(link: Link, session_id: str, _item: str) -> None:
     services = link.services
     for row in await services.database.read(_newest_reports, link.peer.id, [session_id]):
-        before = _known_review(row)
+        before = known_review(row)
         try:
             status = await link.get(f"/api/peer/reports/{session_id}", ReportStatus)
         except PeerRefused as refusal:
@@ -109,7 +113,7 @@ async def _list_open_at_older(link: Link, _changed: Collection[str] = ()) -> Inv
     hashes = {
         row.session_id: row.sha256
         for row in rows
-        if (review := _known_review(row)) is None or review.state != "accepted"
+        if (review := known_review(row)) is None or review.state != "accepted"
     }
     listed, sessions = {session_id: ["unknown"] for session_id in hashes}, list(hashes)
     with suppress(PeerRefused):
@@ -127,13 +131,9 @@ async def _list_lost_at_older(link: Link) -> Inventory:
     return {
         row.session_id: []
         for row in rows
-        if (review := _known_review(row))
+        if (review := known_review(row))
         and states.get(row.sha256) not in (None, review.state, "accepted")
     }
-
-
-def _known_review(row: SentReport) -> ReportStatus | None:
-    return ReportStatus.model_validate_json(row.body) if row.body else None
 
 
 def _supersedes(status: ReportStatus, before: ReportStatus) -> bool:

@@ -38,7 +38,6 @@ from server.store.federation.holdings import Held
 from server.store.federation.restores import Restore, RestoreAnswer
 from server.store.recordings import retention
 from server.verify.destruction import certificate_fault
-from voting.signing import to_base64url
 
 PATH = "/api/peer/restores"
 log = structlog.get_logger()
@@ -138,8 +137,7 @@ def _explain(error: PeerError) -> str:
 
 def _destroy_again(conn: Connection, services: CoreServices, certificate: dict[str, Any]) -> None:
     """The backup may hold a recording that was destroyed since. The worker deletes it again."""
-    ours = {to_base64url(key.spki) for key in services.keys.public_keys}
-    if certificate_fault(certificate) or certificate["seal"]["spki"] not in ours:
+    if certificate_fault(certificate) or certificate["seal"]["spki"] not in services.keys.spkis:
         return
     if not retention.destroyed(conn, certificate["statement"]["session"]):
         mark_destroyed(conn, certificate)

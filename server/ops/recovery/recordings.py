@@ -7,7 +7,6 @@ import hashlib
 import json
 from contextlib import suppress
 from dataclasses import dataclass
-from pathlib import PurePosixPath
 from typing import Any
 from urllib.parse import quote
 
@@ -23,8 +22,9 @@ from server.federation.outbox import RetryLater
 from server.federation.protocol.client import PeerRefused
 from server.federation.replication import LONGEST_RETRY_DELAY, Link, Replica, Scope, query
 from server.recordings.cell.key_escrow import deposit
+from server.recordings.committee.assessment import segment_basename
 from server.recordings.committee.evidence import lines_of
-from server.recordings.committee.returns import HeldRecording
+from server.recordings.committee.lost_recordings import HeldRecording
 from server.recordings.retention_models import RecorderStatement
 from server.recordings.statements import enrolled_key
 from server.recordings.storage.disk import load_manifest_index, recording_directory
@@ -125,7 +125,7 @@ async def _download(link: Link, session_id: str, record: Record) -> bytes:
     """Empty if the committee's copy is gone or altered."""
     if await link.services.database.read(sessions.running):
         raise RetryLater(say("outbox.error.after_session"))
-    name = quote(PurePosixPath(record["file"]).name, safe="")
+    name = quote(segment_basename(record), safe="")
     try:
         data = await link.download(f"{PATH}/{session_id}/{name}")
     except PeerRefused as refusal:

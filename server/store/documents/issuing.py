@@ -15,7 +15,7 @@ from server.store.documents.rows import (
     SignaturesOwedRow,
     SigningKeyRow,
 )
-from server.store.federation.outbox import is_reported, reported_sessions
+from server.store.federation.outbox import is_reported
 from server.store.inserting import insert_if_absent
 from server.store.rows import Values, fetch_all, fetch_first
 from server.store.tables.documents import issued_document as document
@@ -112,7 +112,7 @@ def delivered(conn: Connection, peer_id: str, to: str = "") -> Sequence[Delivere
         document.c.send_at.is_(None),
     )
     if to:
-        query = query.where(document.c.session_id.in_(reported_sessions(to)))
+        query = query.where(is_reported(to, document.c.session_id))
     return fetch_all(conn, DeliveredDocument, query)
 
 

@@ -2,7 +2,7 @@
 
 from collections.abc import Collection, Sequence
 
-from sqlalchemy import Connection, select
+from sqlalchemy import Connection, exists, select
 
 from server.store.conditions import one_of
 from server.store.federation.rows import ReportedAttachment
@@ -10,6 +10,9 @@ from server.store.inserting import insert_if_absent
 from server.store.rows import fetch_all
 from server.store.tables.archive import received_paper, stored_file
 from server.store.tables.main import agenda_item, document, session
+
+# A received attachment that the fixity check has not found damaged.
+INTACT = ~exists().where(stored_file.c.name == received_paper.c.blob, stored_file.c.fault != "")
 
 
 def reported(conn: Connection, sessions: Collection[str]) -> Sequence[ReportedAttachment]:
@@ -41,8 +44,5 @@ def received(conn: Connection, peer_id: str, session_id: str) -> dict[str, str]:
 
 def intact_attachments(conn: Connection, peer_id: str) -> list[tuple[str, str]]:
     """Session and SHA-256 of each, but for those that were found damaged: they are to come anew."""
-    damaged = select(stored_file).where(
-        stored_file.c.name == received_paper.c.blob, stored_file.c.fault != ""
-    )
-    query = select(received_paper).filter_by(peer_id=peer_id).where(~damaged.exists())
+    query = select(received_paper).filter_by(peer_id=peer_id).where(INTACT)
     return [(row.session_id, row.sha256) for row in conn.execute(query)]

@@ -70,8 +70,7 @@ def verify_dispatch(
 
 def verify_own(envelope: Envelope, keys: Keyring, receiver: str) -> Dispatch:
     """Verify a dispatch that we once signed and its receiver returns. Raises InvalidDispatch."""
-    ours = [to_base64url(key.spki) for key in keys.public_keys]
-    return verify_dispatch(envelope, keys.installation_id, ours, receiver)
+    return verify_dispatch(envelope, keys.installation_id, keys.spkis, receiver)
 
 
 def digest(texts: Iterable[str]) -> str:

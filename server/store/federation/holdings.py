@@ -12,9 +12,10 @@ from sqlalchemy import ColumnElement, Connection, Row, Table, func, select, upda
 from recording.manifest import NAME as MANIFEST
 from server.base.times import to_text
 from server.store.conditions import one_of
+from server.store.federation.attachments import INTACT
 from server.store.federation.rows import InboxRow, SentReport
 from server.store.rows import fetch_all
-from server.store.tables.archive import disposal, received_paper, stored_file
+from server.store.tables.archive import disposal, received_paper
 from server.store.tables.boxes import box_ballot
 from server.store.tables.documents import issued_document
 from server.store.tables.federation import (
@@ -153,9 +154,8 @@ def own_attachments(conn: Connection, _peer_id: str, sessions: Ids) -> Held:
 
 def received_attachments(conn: Connection, peer_id: str, sessions: Ids) -> Held:
     """Without those that the fixity check found damaged, so that they are sent again."""
-    destroyed, paper = disposed(conn, sessions, "papers"), received_paper.c
-    damaged = select(stored_file).where(stored_file.c.name == paper.blob, stored_file.c.fault != "")
-    intact = paper.peer_id == peer_id, ~damaged.exists()
+    destroyed = disposed(conn, sessions, "papers")
+    intact = received_paper.c.peer_id == peer_id, INTACT
     rows = _rows(conn, received_paper, set(sessions) - destroyed, "sha256", where=intact)
     return _each(destroyed, EVERYTHING) + [(row.session_id, row.sha256) for row in rows]
 
@@ -175,7 +175,7 @@ def finished_recordings(conn: Connection, _peer_id: str, sessions: Ids) -> Held:
 
 
 def received_recordings(conn: Connection, peer_id: str, sessions: Ids) -> Held:
-    """Those of which the manifest is here. The committee asks for their other files itself."""
+    """The recordings whose manifest has arrived. The handover requests their other files."""
     destroyed, of = destroyed_recordings(conn, sessions), handed_file.c
     manifests = of.peer_id == peer_id, of.name == MANIFEST
     # With `kept_at` in the condition, SQLite would take that index and read every file's row.

@@ -7,13 +7,13 @@ a row only while it fails: the row then holds its attempts, its next try, the re
 
 from collections.abc import Collection, Mapping, Sequence
 from datetime import datetime, timedelta
-from typing import Any
 
-from sqlalchemy import ColumnElement, Connection, Select, delete, func, insert, select, update
+from sqlalchemy import ColumnElement, Connection, delete, func, insert, select, update
 
 from server.store import comparisons
 from server.store.conditions import one_of
 from server.store.federation.rows import OutboxRow, PeerBackoffRow, TitledMessage
+from server.store.federation.subjects import REPORTED_SESSIONS
 from server.store.inserting import insert_if_absent
 from server.store.rows import Values, fetch_all, fetch_first
 from server.store.tables.federation import outbox, peer_backoff
@@ -85,14 +85,9 @@ def failing(conn: Connection) -> list[TitledMessage]:
     return fetch_all(conn, TitledMessage, query)
 
 
-def reported_sessions(peer_id: str) -> Select[Any]:
-    """A subquery for the sessions whose report that peer has."""
-    return select(outbox.c.session_id).where(~_WAITING).filter_by(peer_id=peer_id, kind="report")
-
-
 def is_reported(peer_id: str, session_id: ColumnElement[str]) -> ColumnElement[bool]:
-    """Like `IN reported_sessions`, but does not read the whole archive."""
-    return reported_sessions(peer_id).where(outbox.c.session_id == session_id).exists()
+    """Whether that peer has the session's report. It reads no other session's rows."""
+    return REPORTED_SESSIONS.below(peer_id).where(outbox.c.session_id == session_id).exists()
 
 
 def errors(conn: Connection, kind: str, session_id: str | None = None) -> dict[str, str]:
