@@ -1,4 +1,4 @@
-"""What docs/development/benchmarks.md says was measured."""
+"""What bench/README.md says was measured."""
 
 from tests.bench.document import DOCUMENT, TABLES, filled_in
 from tests.bench.results import RESULTS, percentile

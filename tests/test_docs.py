@@ -8,7 +8,8 @@ from pathlib import Path
 import pytest
 
 ROOT = Path(__file__).parent.parent
-PAGES = sorted([*ROOT.glob("docs/**/*.md"), *ROOT.glob("README*.md"), ROOT / "web/README.md"])
+READMES = ("README.md", "README.vi.md", "bench/README.md", "web/README.md")
+PAGES = sorted([*ROOT.glob("docs/**/*.md"), *(ROOT / name for name in READMES)])
 # Built, or in an export.
 NOT_IN_REPOSITORY = {
     "web/dist",

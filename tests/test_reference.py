@@ -11,7 +11,7 @@ REFERENCE = Path(__file__).parent.parent / "docs/reference"
 
 
 def test_federation_has_a_row_for_every_peer_route() -> None:
-    page = (REFERENCE / "federation.md").read_text("utf-8")
+    page = (REFERENCE / "../specifications/federation.md").read_text("utf-8")
     documented = set(re.findall(r"^\| `([A-Z]+) (/api/peer/[^`]+)` \|", page, re.MULTILINE))
     served = {(route.method, route.path) for route in ROUTES if route.path.startswith("/api/peer/")}
     assert documented == served

@@ -1,7 +1,7 @@
 """Verifies certificates of destruction: that a recording was destroyed under a rule.
 
 A certificate counts only with the upper committee's signature, because a cell's
-operator holds the cell's signing key. The format is in docs/reference/recording-format.md.
+operator holds the cell's signing key. The format is in docs/specifications/recording-format.md.
 """
 
 import calendar

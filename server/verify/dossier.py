@@ -1,6 +1,6 @@
 """Verifies a session's dossier: its signature, its BagIt bag and all its contents.
 
-The result is one of five verdicts. docs/reference/dossier-format.md specifies the checks.
+The result is one of five verdicts. docs/specifications/dossier-format.md specifies the checks.
 """
 
 from collections.abc import Iterator, Mapping, Sequence

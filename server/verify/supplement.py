@@ -1,7 +1,7 @@
 """The supplement of a recording: speech that a device sent after a lost connection. Pure.
 
 The cell, the committee and `chibo verify` judge a piece by the same rule, `PieceRule`.
-docs/reference/late-speech.md describes the format. Times are milliseconds since 1970.
+docs/specifications/late-speech.md describes the format. Times are milliseconds since 1970.
 """
 
 import re

@@ -1,4 +1,4 @@
-"""`make bench`: measures, writes bench/results, and updates docs/development/benchmarks.md.
+"""`make bench`: measures, writes bench/results, and updates bench/README.md.
 
 `make bench ARGS='media'` measures one part only."""
 

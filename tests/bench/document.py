@@ -1,4 +1,4 @@
-"""Makes the tables of docs/development/benchmarks.md from what bench/results keeps."""
+"""Makes the tables of bench/README.md from what bench/results keeps."""
 
 from collections.abc import Callable, Mapping
 from typing import Any
@@ -28,7 +28,7 @@ from tests.bench import (
 from tests.bench.results import RESULTS, ROOT, describe_circumstances, kept
 from tests.faults import table
 
-DOCUMENT = ROOT / "docs/development/benchmarks.md"
+DOCUMENT = ROOT / "bench/README.md"
 TABLES: dict[str, Callable[[Mapping[str, Any]], str]] = {
     table.NAME: table.as_table,
     ballots.NAME: ballots.as_table,

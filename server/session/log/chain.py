@@ -1,6 +1,6 @@
 """The log's hash chain: linked headers over salted payload hashes.
 
-docs/reference/log-format.md specifies it.
+docs/specifications/log-format.md specifies it.
 """
 
 import hashlib

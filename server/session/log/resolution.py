@@ -1,6 +1,6 @@
 """The text of a draft resolution: its structure, limits, numbering and hash.
 
-docs/reference/log-format.md specifies the hash.
+docs/specifications/log-format.md specifies the hash.
 """
 
 from collections import Counter

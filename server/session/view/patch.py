@@ -1,6 +1,6 @@
 """Diff and patch for JSON values, used to send incremental view updates.
 
-The patch format is specified in docs/reference/http-api.md; the web client implements it too.
+The patch format is specified in docs/specifications/http-api.md; the web client implements it too.
 """
 
 from collections.abc import Callable

@@ -1,4 +1,4 @@
-"""Every row of the table in docs/reference/dossier-format.md, done to a true dossier."""
+"""Every row of the table in docs/specifications/dossier-format.md, done to a true dossier."""
 
 import hashlib
 import io

@@ -1,4 +1,4 @@
-"""The rows of docs/reference/dossier-format.md in which a PDF is set, signed or stamped anew."""
+"""The rows of docs/specifications/dossier-format.md that render, sign or stamp a PDF again."""
 
 import asyncio
 from collections.abc import Callable

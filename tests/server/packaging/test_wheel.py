@@ -51,7 +51,8 @@ def python(tmp_path: Path) -> Path:
     for package in ("server", "signaling", "recording", "voting"):
         left_out = shutil.ignore_patterns("__pycache__", "_media-*")
         shutil.copytree(ROOT / package, source / package, ignore=left_out)
-    shutil.copytree(ROOT / "docs", source / "docs")
+    for folder_name in ("docs", "bench"):
+        shutil.copytree(ROOT / folder_name, source / folder_name)
     for file in ("pyproject.toml", "requirements.txt", "README.md", "README.vi.md"):
         shutil.copy(ROOT / file, source)
     pages_built(source / "web")

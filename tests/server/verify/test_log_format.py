@@ -1,4 +1,4 @@
-"""docs/reference/log-format.md names every kind of line as it is written."""
+"""docs/specifications/log-format.md names every kind of line as it is written."""
 
 from dataclasses import MISSING, fields
 from pathlib import Path
@@ -16,5 +16,5 @@ def row_of(kind: str) -> str:
 
 
 def test_the_page_has_each_line_with_its_authors_and_fields():
-    page = (Path(__file__).parents[3] / "docs/reference/log-format.md").read_text().splitlines()
-    assert [row for row in map(row_of, BY_TYPE) if row not in page] == []
+    page = (Path(__file__).parents[3] / "docs/specifications/log-format.md").read_text()
+    assert [row for row in map(row_of, BY_TYPE) if row not in page.splitlines()] == []

@@ -19,7 +19,7 @@ interface OfBox {
   box: string;
 }
 
-/** The fields that are read here; docs/reference/log-format.md has them all. */
+/** The fields that are read here; docs/specifications/log-format.md has them all. */
 interface Fields {
   'device-certified': { person: string; key_id: string; spki: string };
   'device-key-revoked': { key_id: string };

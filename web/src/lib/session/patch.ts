@@ -1,4 +1,4 @@
-/** Applies the server's patches to this device's view. The format: docs/reference/http-api.md. */
+/** Applies the server's patches to this device's view. The format: docs/specifications/http-api.md. */
 import type { Json } from './canonical';
 
 interface ListPatch {
