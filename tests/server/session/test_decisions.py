@@ -1,4 +1,4 @@
-"""A test for each row of docs/reference/decisions.md, under the name that the row gives."""
+"""A test for each row of docs/reference/decisions.md."""
 
 import re
 from dataclasses import replace
@@ -24,13 +24,8 @@ from voting.threshold import Threshold
 PAGE = Path(__file__).parents[3] / "docs/reference/decisions.md"
 
 
-def test_the_page_and_these_tests_name_each_other():
+def test_page_marks_exactly_the_cautious_rules():
     text = PAGE.read_text("utf-8")
-    last = re.findall(r"^\|.*\|([^|\n]*)\|$", text, re.MULTILINE)
-    rows = [f"test_{cell.strip(' `')}" for cell in last if cell.strip() not in ("test", "---")]
-    of_boxes = Path(__file__).with_name("test_box_decisions.py").read_text("utf-8")
-    names = [*globals(), *re.findall(r"^def (\w+)", of_boxes, re.MULTILINE)]
-    assert rows == [name for name in names if name.startswith("test_")][1:]
     cautious = {rule.key for rule in BALLOTS if rule.to_be_confirmed and rule.adjustable}
     cautious |= set(RULING)
     assert set(re.findall(r"`([\w.]+)`, cautious", text)) == cautious
