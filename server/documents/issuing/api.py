@@ -49,7 +49,7 @@ async def write_draft(call: Call[WritingBody]) -> IssuedDocuments:
 
 
 async def show_draft(call: Call) -> Response:
-    """The page that the draft would make now."""
+    """Returns an HTML preview of the document's current draft."""
     folder = await _require_writer(call)
     issue = writing.next_version_input(folder, call.path["name"], call.now)
     return files.issued_file_response(
@@ -60,7 +60,7 @@ async def show_draft(call: Call) -> Response:
 async def fix_version(call: Call[IssueBody]) -> IssuedDocuments:
     folder = await _require_writer(call)
     await writing.freeze_version(call.services, call.actor, folder, call.path["name"], call.body)
-    return await _moved_on(call)
+    return await _remind_and_list(call)
 
 
 async def read_issued(call: Call) -> Response:
@@ -75,53 +75,54 @@ async def read_issued(call: Call) -> Response:
 
 
 async def sign_here(call: Call[SignBody]) -> IssuedDocuments:
-    """With the personal key on the server, or a token that is plugged in there."""
+    """Signs a document with the caller's key on the server, or a token plugged in there."""
     folder, version, signer = await _require_signing_turn(call)
     if call.body.sha256 != version.record.sha256:
         raise Conflict("issue_changed")
     ways = await _signing_methods(call)
     async with signing_key(call, ways, call.body.way, call.body.secret, signer.name) as key:
         await signing.sign_version(call.services, call.actor, folder, version, key)
-    return await _moved_on(call)
+    return await _remind_and_list(call)
 
 
 async def sign_all(call: Call[SignAllBody]) -> SignedAll:
-    """Signs nothing if any of the documents has changed since it was shown."""
+    """Signs several documents at once, or none if any has changed since it was shown."""
     folder, shown = await _folder(call), call.body.documents
     person, session_id = folder.person(call.principal.account_id), call.path["session_id"]
-    if len({one.name for one in shown}) < len(shown):
+    if len({document.name for document in shown}) < len(shown):
         raise BadInput("sign_twice")
     signers = [
-        await in_thread_pool(batch.require_as_shown, folder, one, person, call.now) for one in shown
+        await in_thread_pool(batch.require_as_shown, folder, document, person, call.now)
+        for document in shown
     ]
     ways = await _signing_methods(call)
     async with signing_key(call, ways, call.body.way, call.body.secret, signers[0].name) as key:
         signed, failure = await batch.sign_in_turn(
             call.services, call.actor, session_id, shown, key
         )
-    return SignedAll(signed=signed, failure=failure, listing=await _moved_on(call))
+    return SignedAll(signed=signed, failure=failure, listing=await _remind_and_list(call))
 
 
 async def take_signed(call: Call) -> IssuedDocuments:
-    """The file as the signer's own program has signed it."""
+    """Accepts an uploaded PDF that the caller signed with their own software."""
     data = await signed_upload(call)
     folder, version, _ = await _require_signing_turn(call)
     if not data.startswith(b"%PDF"):
         raise BadInput("sign_file")
     await signing.sign_version(call.services, call.actor, folder, version, data)
-    return await _moved_on(call)
+    return await _remind_and_list(call)
 
 
 async def pass_on(call: Call[PassBody]) -> IssuedDocuments:
-    """Passes on the signature of somebody who has left the cell or may no longer sign."""
+    """Reassigns or waives the signature of a signer who has left or may no longer sign."""
     folder = await _folder(call)
     version = folder.version(call.path["name"], call.path["version"])
     await passing.pass_signature(call.services, call.actor, folder, version, call.body.person)
-    return await _moved_on(call)
+    return await _remind_and_list(call)
 
 
 async def _folder(call: Call) -> SessionDocuments:
-    """Raises NotFound for a former member who has nothing to sign in this session."""
+    """Loads the session's documents. Raises NotFound for a former member with none to sign."""
     folder = await load_session_documents(call.services, call.path["session_id"])
     if _is_former(call) and not folder.signable_by(folder.person(call.principal.account_id)):
         raise NotFound
@@ -137,7 +138,7 @@ def _readable(call: Call, folder: SessionDocuments, name: str) -> list[DocumentV
     if _is_former(call):
         signable = folder.signable_by(folder.person(call.principal.account_id))
         return versions[-1:] if name in signable else []
-    return versions if _writes(call, folder) else list(filter(_for_members, versions))
+    return versions if _may_write(call, folder) else list(filter(_for_members, versions))
 
 
 def _readable_version(call: Call, folder: SessionDocuments) -> DocumentVersion:
@@ -147,7 +148,7 @@ def _readable_version(call: Call, folder: SessionDocuments) -> DocumentVersion:
     return version
 
 
-def _writes(call: Call, folder: SessionDocuments) -> bool:
+def _may_write(call: Call, folder: SessionDocuments) -> bool:
     state, person = folder.course.state, folder.person(call.principal.account_id)
     in_office = bool(person) and not _is_former(call) and person in (state.chair, state.secretary)
     return in_office or leads(call.principal, state.convened.cell_id)
@@ -159,7 +160,7 @@ def _for_members(version: DocumentVersion) -> bool:
 
 async def _require_writer(call: Call) -> SessionDocuments:
     folder = await _folder(call)
-    if not _writes(call, folder):
+    if not _may_write(call, folder):
         raise Forbidden("issue_not_yours")
     if not folder.may_be_written(call.path["name"]):
         raise NotFound("report_not_ready" if folder.awaits_sealed_report else "not_found")
@@ -182,22 +183,22 @@ async def _signing_methods(call: Call) -> list[Way]:
     return signing_methods(call, rules)
 
 
-async def _moved_on(call: Call) -> IssuedDocuments:
+async def _remind_and_list(call: Call) -> IssuedDocuments:
     folder = await load_session_documents(call.services, call.path["session_id"])
     await send_reminders(call.services, folder)
     return await _document_listing(call, folder)
 
 
 async def _document_listing(call: Call, folder: SessionDocuments) -> IssuedDocuments:
-    writes, reader = _writes(call, folder), folder.person(call.principal.account_id)
+    writes, reader = _may_write(call, folder), folder.person(call.principal.account_id)
     base, documents = f"/api/sessions/{call.path['session_id']}", []
     for name, versions in folder.versions.items():
-        seen = _readable(call, folder, name)
+        readable = _readable(call, folder, name)
         signer = reader if folder.may_sign(name, reader) else ""
-        one = listing.document_listing(folder.course, name, seen, base, signer)
+        document = listing.document_listing(folder.course, name, readable, base, signer)
         if versions and leads(call.principal, folder.course.state.convened.cell_id):
             impeded = passing.impeded_signer(folder, versions[-1].record)
-            one = one.model_copy(update={"impeded": impeded})
+            document = document.model_copy(update={"impeded": impeded})
         if writes and folder.may_be_written(name):
             revision = folder.drafts[name].revision if name in folder.drafts else 0
             signable = await in_thread_pool(batch.signable_draft, folder, name, reader, call.now)
@@ -207,9 +208,9 @@ async def _document_listing(call: Call, folder: SessionDocuments) -> IssuedDocum
                 "passages": writing.correctable_passages(folder, name),
                 "revision": revision,
             }
-            documents.append(one.model_copy(update=draft))
-        elif seen:
-            documents.append(one)
+            documents.append(document.model_copy(update=draft))
+        elif readable:
+            documents.append(document)
     more = {
         "sealing": folder.awaits_sealed_report,
         "ways": await _signing_methods(call),

@@ -25,10 +25,10 @@ def _revision(folder: SessionDocuments, name: str) -> int:
 def signable_draft(
     folder: SessionDocuments, name: str, person: str, now: datetime
 ) -> tuple[Signer, str] | None:
-    """For a required document without a version, if that person would sign it first: the signer,
-    and a hash of the page that the draft makes now.
+    """Returns the signer and a hash of the draft's page if `person` would sign it first.
 
-    The revision is hashed too, so a draft that was changed and changed back counts as changed.
+    Only for a required document that has no version yet. The revision is hashed too, so a draft
+    that was changed and changed back counts as changed.
     """
     if name not in REQUIRED_DOCUMENTS or not folder.may_be_written(name) or folder.versions[name]:
         return None
@@ -61,7 +61,7 @@ async def sign_in_turn(
     documents: Sequence[ShownDocument],
     key: SoftwareKey | Pkcs11Token,
 ) -> tuple[list[str], str]:
-    """Returns the names that were signed, and the reason if it stopped before the last.
+    """Signs the documents in order. Returns the names signed, and why it stopped early.
 
     Each signature is stored on its own. Raises Refused if the first one fails.
     """

@@ -1,4 +1,4 @@
-"""Corrections of form: how they differ from the decided words, and which are refused. Pure.
+"""Diffs spelling corrections to decided text, and refuses larger changes. Pure.
 
 No program can tell spelling from meaning. So every correction is shown with its difference, and
 only what is surely more than form is refused. The committee applies the same rules to documents
@@ -34,7 +34,7 @@ class Correction:
 
     @property
     def weighty(self) -> bool:
-        """It changes a letter (mương, đường), or respells a word that denies or counts."""
+        """Whether it changes a letter (mương, đường) or respells a negation or a numeral."""
         return any(
             not _same_letters(old, new) or _among(f"{old} {new}".lower(), _NEGATIONS | _NUMERALS)
             for old, new in self.changes
@@ -42,7 +42,7 @@ class Correction:
 
     @property
     def excess(self) -> Excess | None:
-        """Why it is surely no correction of form."""
+        """The reason why this change exceeds a spelling correction, or None."""
         before, changes = self.passage.words, self.changes
         if not self.words.strip() or self.words.count("\n") != before.count("\n"):
             return "point"
@@ -65,7 +65,7 @@ def corrections_of(passages: Iterable[Passage], texts: Mapping[str, str]) -> Ite
 
 
 def _changes(old: str, new: str) -> Iterator[tuple[str, str]]:
-    """Signed documents print these, so they do not follow the difference that screens show."""
+    """Returns (removed, inserted) words. Signed documents print this diff, not the screens'."""
     before, after = old.split(), new.split()
     for tag, old_from, old_to, new_from, new_to in SequenceMatcher(
         None, before, after
@@ -79,7 +79,7 @@ def _among(words: str, vocabulary: frozenset[str]) -> list[str]:
 
 
 def _alters(old: str, new: str, vocabulary: frozenset[str]) -> bool:
-    """A typing error may make or unmake such a word: sửa chưa, khôgn. Nothing else may."""
+    """Whether the change adds, drops or swaps a vocabulary word, typos (khôgn) aside."""
     before, after = _among(old, vocabulary), _among(new, vocabulary)
     exchanged = len(before) == len(after)
     return before != after and (exchanged or not _respelled(old, new))

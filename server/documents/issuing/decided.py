@@ -30,7 +30,7 @@ KEY_PREFIX = "decided."  # of a passage's correction among the texts of a versio
 
 @dataclass(frozen=True, slots=True)
 class Passage:
-    """Words from the log. A later version of the document may correct their form."""
+    """A piece of decided text from the log. A later version may correct its spelling."""
 
     id: str
     name: str  # by which people find it: điểm 2 phần II
@@ -62,15 +62,17 @@ class Passage:
         corrected = self.corrected(texts)
         words = self.words if corrected is None else corrected
         lines = [words] if self.form == "paragraph" else list(filter(None, words.splitlines()))
-        found = [paragraph(line, "" if n else self.label) for n, line in enumerate(lines)]
-        if corrected is not None and found:
-            found[-1] = Paragraph((*found[-1].runs, Run(f" {text('later.mark')}", bold=True)))
-        return [*found]
+        paragraphs = [paragraph(line, "" if n else self.label) for n, line in enumerate(lines)]
+        if corrected is not None and paragraphs:
+            paragraphs[-1] = Paragraph(
+                (*paragraphs[-1].runs, Run(f" {text('later.mark')}", bold=True))
+            )
+        return [*paragraphs]
 
 
 @dataclass(frozen=True, slots=True)
 class TaskTable:
-    """The tasks of an adopted text: each with the name of who does it, and its deadline."""
+    """The table of an adopted resolution's tasks, each with assignee and deadline."""
 
     rows: tuple[tuple[Passage, str, str], ...]
 
@@ -90,9 +92,9 @@ def passed_motions(course: SessionHistory, *kinds: str) -> Iterator[Block | Deci
 
 
 def adopted_resolutions(course: SessionHistory) -> Iterator[Block | Decided]:
-    """Each adopted draft in full, and any resolution that was passed without one."""
-    texts = {one.motion: one for one in adopted_texts(course.state)}
-    resolving = (one for one in passed_votes(course) if one.decision == DecisionKind.RESOLUTION)
+    """Yields each adopted draft in full, and any resolution passed without a draft."""
+    texts = {adopted.motion: adopted for adopted in adopted_texts(course.state)}
+    resolving = (vote for vote in passed_votes(course) if vote.decision == DecisionKind.RESOLUTION)
     votes = [vote for vote in resolving if vote.matter is None]
     for vote in votes:
         if adopted := texts.get(vote.motion):
@@ -109,7 +111,7 @@ def _passed_motion(facts: SessionFacts, vote: VoteFacts) -> Iterator[Block | Dec
 
 
 def _adopted_text(course: SessionHistory, adopted: AdoptedText, alone: bool) -> Iterator[Decided]:
-    """The title of a text that is `alone` in the document continues the document's own."""
+    """Yields an adopted draft's passages. If it is `alone`, its title becomes the subject."""
 
     def passage(own_id: str, name: str, words: str, form: Form, label: str = "") -> Passage:
         name = name if alone else text("name.in_item", name=name, item=adopted.item_number)
@@ -134,7 +136,7 @@ def _adopted_text(course: SessionHistory, adopted: AdoptedText, alone: bool) -> 
 
 
 def _after_kind(title: str) -> str:
-    """The word NGHỊ QUYẾT is printed above the subject, and not twice."""
+    """Strips a leading NGHỊ QUYẾT from the title, as the heading already prints it."""
     return re.sub(rf"^{re.escape(title_of('resolution'))}(?:\s+|$)", "", title, flags=re.I)
 
 
@@ -145,10 +147,10 @@ def motion_passage(facts: SessionFacts, vote: VoteFacts) -> Passage:
 
 def conclusions(facts: SessionFacts) -> Iterator[Passage]:
     for item in facts.items:
-        noted = [one.text for one in item.said if one.kind == "conclusion"]
+        noted = [remark.text for remark in item.said if remark.kind == "conclusion"]
         if words := " ".join(map(sentence, filter(None, (*noted, item.conclusion)))):
             name = text("name.item_conclusion", item=item.number)
             yield Passage(f"item{item.number}", name, words, "paragraph", sentence(item.title))
-    noted = [one.text for one in facts.said if one.kind == "conclusion"]
+    noted = [remark.text for remark in facts.said if remark.kind == "conclusion"]
     for n, words in enumerate(filter(None, (*noted, facts.conclusion)), 1):
         yield Passage(f"end{n}", text("name.conclusion"), sentence(words), "paragraph")

@@ -33,22 +33,25 @@ def declared_corrections(record: Record, course: SessionHistory) -> list[Correct
 
 
 def excess_correction(record: Record, course: SessionHistory) -> Finding | None:
-    """A correction that the cell's server would have refused."""
-    for one in declared_corrections(record, course):
-        excess = one.excess or (None if record.version > 1 and record.reason else "no_reason")
+    """Returns a finding if the record has a correction that the server should have refused."""
+    for correction in declared_corrections(record, course):
+        excess = correction.excess or (
+            None if record.version > 1 and record.reason else "no_reason"
+        )
         if excess:
             why = say(f"issuing.found.excess.{excess}")
-            return Finding("broken", _say("not_form", why=why, **_described(one)))
+            return Finding("broken", _say("not_form", why=why, **_described(correction)))
     return None
 
 
 def declared_changes(record: Record, course: SessionHistory) -> Finding:
-    """For pages that are as the log and the record give them."""
+    """Returns a finding that lists the corrections and additions of a matching document."""
     corrections, added = declared_corrections(record, course), _added(record, course)
     if not corrections:
         return Finding("ok", " ".join((_say(_agreement(record, course)), *added)))
     listed = (
-        _say("weighty" if one.weighty else "respelled", **_described(one)) for one in corrections
+        _say("weighty" if correction.weighty else "respelled", **_described(correction))
+        for correction in corrections
     )
     return Finding("note", " ".join((_say("corrected", reason=record.reason), *listed, *added)))
 
@@ -65,16 +68,20 @@ def _agreement(record: Record, course: SessionHistory) -> str:
 def alteration(
     course: SessionHistory, record: Record, document: Document, printed: VisibleText, row: str
 ) -> Finding | None:
-    """Names decided words that the pages surely alter; `row` is the first that differs."""
+    """Returns a finding if the PDF alters decided text; `row` is the first differing line."""
     passages, convened = decided_passages(course, record.name), course.state.convened
-    for one in passages:
-        if any(lacks_words(document, printed, line) for line in _lines(one, record)):
-            return _altered(one)
+    for passage in passages:
+        if any(lacks_words(document, printed, line) for line in _lines(passage, record)):
+            return _altered(passage)
     if len(convened.accepted_wordings) > 1 or convened.wording > events.WORDING:
         return None  # the sentences around them are not known for certain
     if cells := altered_table_row(document, printed, row):
-        task = (one for one in passages if cells[:2] == (one.label, one.marked(record.texts)))
-        name = next((one.name for one in task), _say("table"))
+        task = (
+            passage
+            for passage in passages
+            if cells[:2] == (passage.label, passage.marked(record.texts))
+        )
+        name = next((passage.name for passage in task), _say("table"))
         words = quoted(" | ".join(filter(None, cells)))
         return Finding("broken", _say("altered", name=name, words=words))
     lacking, surplus = letter_balance(document, printed)
@@ -91,11 +98,11 @@ def _lines(passage: Passage, record: Record) -> list[str]:
 
 
 def _printed_in(row: str, passages: Sequence[Passage], record: Record) -> Iterator[Passage]:
-    for one in passages:
-        words = one.marked(record.texts)
-        forms = (words, *_lines(one, record))
-        if any(row in (form, f"{one.label} {form}") for form in forms):
-            yield one
+    for passage in passages:
+        words = passage.marked(record.texts)
+        forms = (words, *_lines(passage, record))
+        if any(row in (form, f"{passage.label} {form}") for form in forms):
+            yield passage
 
 
 def _altered(passage: Passage) -> Finding:
@@ -108,11 +115,11 @@ def _described(correction: Correction) -> dict[str, str]:
 
 
 def _added(record: Record, course: SessionHistory) -> list[str]:
-    """The recipients in full, because the pages do not set them apart."""
+    """Quotes each text that the secretary added; recipients in full, as they are not framed."""
     written = (
-        (one.key, " ".join(record.texts[one.key].split()))
-        for one in editable_texts(course, record.name)
-        if record.texts.get(one.key, one.proposed) != one.proposed
+        (field.key, " ".join(record.texts[field.key].split()))
+        for field in editable_texts(course, record.name)
+        if record.texts.get(field.key, field.proposed) != field.proposed
     )
     return [
         _say("added", words=shorten(words, MAX_RECIPIENTS if key == "recipients" else MAX_QUOTED))

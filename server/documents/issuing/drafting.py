@@ -68,7 +68,7 @@ ROMAN = ("I", "II", "III", "IV", "V", "VI", "VII", "VIII")
 
 @dataclass(frozen=True, slots=True)
 class EditableText:
-    """A place for the secretary's words, and what is proposed for it."""
+    """A field of a document that the secretary fills in, with its default text."""
 
     key: str
     proposed: str = ""
@@ -87,7 +87,7 @@ Part = Block | Decided | EditableText | Section
 
 @dataclass(frozen=True, slots=True)
 class VersionInput:
-    """All that a version is made of beside the log."""
+    """The inputs of a document version other than the session log."""
 
     name: str
     version: int
@@ -101,39 +101,40 @@ class VersionInput:
 
 @in_session_wording
 def editable_texts(course: SessionHistory, name: str) -> list[EditableText]:
-    """Where the secretary writes, in the order of the page."""
+    """Returns the document's editable fields in page order."""
     kind, convened = kind_of(name), course.state.convened
-    found = [EditableText("subject", _subject(course, name))]
-    found += [one for one in _leaves(course, name) if isinstance(one, EditableText)]
+    fields = [EditableText("subject", _subject(course, name))]
+    fields += [part for part in _leaves(course, name) if isinstance(part, EditableText)]
     if kind not in ANNEXES:
-        found.append(EditableText("recipients", text("recipients", committee=convened.committee)))
-    return found
+        fields.append(EditableText("recipients", text("recipients", committee=convened.committee)))
+    return fields
 
 
 @in_session_wording
 def decided_passages(course: SessionHistory, name: str) -> list[Passage]:
-    """What the document quotes of votes and conclusions, in the order of the page."""
-    found: list[Passage] = []
-    for one in () if name in IN_SEALED_REPORT else _leaves(course, name):
-        if isinstance(one, Passage):
-            found.append(one)
-        elif isinstance(one, TaskTable):
-            found += [task for task, _, _ in one.rows]
-    return found
+    """Returns the document's quotations of votes and conclusions in page order."""
+    quotes: list[Passage] = []
+    for part in () if name in IN_SEALED_REPORT else _leaves(course, name):
+        if isinstance(part, Passage):
+            quotes.append(part)
+        elif isinstance(part, TaskTable):
+            quotes += [task for task, _, _ in part.rows]
+    return quotes
 
 
 def is_later_text(name: str, key: str) -> bool:
-    """Whether words in that place could be taken for something that the session decided."""
+    """Whether text in this field must be marked as added after the session."""
     return name != "summons" and key != "recipients"
 
 
 @in_session_wording
 def later_texts(course: SessionHistory, name: str, texts: Mapping[str, str]) -> dict[str, str]:
-    """By place, what the secretary wrote after the session."""
+    """Returns the texts that the secretary added after the session, by field key."""
     return {
-        one.key: texts[one.key]
-        for one in ([] if name in IN_SEALED_REPORT else editable_texts(course, name))
-        if is_later_text(name, one.key) and texts.get(one.key, "").strip() not in ("", one.proposed)
+        field.key: texts[field.key]
+        for field in ([] if name in IN_SEALED_REPORT else editable_texts(course, name))
+        if is_later_text(name, field.key)
+        and texts.get(field.key, "").strip() not in ("", field.proposed)
     }
 
 
@@ -146,7 +147,9 @@ def sets_apart(_course: SessionHistory, issue: VersionInput | Record) -> bool:
 @in_session_wording
 def draft_document(course: SessionHistory, issue: VersionInput) -> Document:
     kind, state, convened = kind_of(issue.name), course.state, course.state.convened
-    texts = {one.key: one.proposed for one in editable_texts(course, issue.name)} | {**issue.texts}
+    texts = {field.key: field.proposed for field in editable_texts(course, issue.name)} | {
+        **issue.texts
+    }
     if sets_apart(course, issue):
         subject, blocks = _subject(course, issue.name, texts), _set_apart(course, issue)
     else:
@@ -168,7 +171,7 @@ def draft_document(course: SessionHistory, issue: VersionInput) -> Document:
         subject=subject,
         addressee=text("summons.to", cell=convened.cell_name) if kind == "summons" else "",
         blocks=tuple(blocks),
-        left=next((Signature((one.line,), one.name) for one in scribes), None),
+        left=next((Signature((scribe.line,), scribe.name) for scribe in scribes), None),
         recipients=() if annex else _recipients(texts["recipients"]),
         right=Signature(
             (last.line,) if annex or last.line == behalf else (behalf, last.line), last.name
@@ -204,7 +207,7 @@ def document_of(record: Record, course: SessionHistory) -> Document:
 
 
 def source_log_head(course: SessionHistory) -> tuple[int, str]:
-    """The log entry from which documents are drafted: the end, once there is one."""
+    """Returns seq and hash of the log entry to draft from: the session's end, or the latest."""
     facts, state = course.facts, course.state
     return (facts.head_seq, facts.head) if facts else (state.seq, state.head)
 
@@ -221,9 +224,9 @@ def _subject(course: SessionHistory, name: str, texts: Mapping[str, str] | None 
 
 
 def _recipients(written: str) -> tuple[str, ...]:
-    named = filter(None, (line.strip(" -;.,") for line in written.splitlines()))
+    names = filter(None, (line.strip(" -;.,") for line in written.splitlines()))
     first, last = say("reports.report.recipients"), say("reports.report.recipient_keep")
-    return (first, *(f"- {one};" for one in named), last)
+    return (first, *(f"- {name};" for name in names), last)
 
 
 def _leaves(course: SessionHistory, name: str) -> Iterator[Block | Decided | EditableText]:
@@ -260,7 +263,7 @@ def _replacing(issue: VersionInput) -> list[Paragraph]:
 
 
 def _set_apart(course: SessionHistory, issue: VersionInput) -> list[Block]:
-    """The log's text, then one frame. Only a decision's grounds have theirs where they belong."""
+    """Lays out the decided text, then later additions in a frame; grounds get their own frame."""
     later = later_texts(course, issue.name, issue.texts)
     grounds = later_text.frame(later_text.written("grounds", later.pop("grounds", "")))
 
@@ -272,8 +275,8 @@ def _set_apart(course: SessionHistory, issue: VersionInput) -> list[Block]:
     blocks += later_text.frame(
         (
             *_replacing(issue),
-            *(line for one in corrections for line in later_text.stated(one)),
-            *(line for one in later.items() for line in later_text.written(*one)),
+            *(line for correction in corrections for line in later_text.stated(correction)),
+            *(line for addition in later.items() for line in later_text.written(*addition)),
         )
     )
     if any(isinstance(block, Aside) for block in blocks):
@@ -282,7 +285,7 @@ def _set_apart(course: SessionHistory, issue: VersionInput) -> list[Block]:
 
 
 def _introduction(facts: SessionFacts) -> Iterable[Block]:
-    """Without amendments of the summons: their reasons are personal, and the minutes have them."""
+    """Returns the opening paragraphs without roster amendments, whose reasons are personal."""
     return session_blocks(replace(facts, amendments=()))
 
 
@@ -295,7 +298,7 @@ def _resolution(course: SessionHistory, _name: str) -> Iterator[Part]:
 
 
 def _adopted(course: SessionHistory) -> Iterator[Part]:
-    """The voted text stands first. Reviews, other tasks and the score are in the minutes."""
+    """Yields a resolution that had a draft; reviews, other tasks and score stay in the minutes."""
     yield from decided.adopted_resolutions(course)
     yield from _introduction(course.ended)
     yield EditableText("more")

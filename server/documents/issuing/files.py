@@ -37,7 +37,7 @@ async def read_issued_blob(services: CoreServices, blob: str) -> bytes:
 async def read_version_file(
     services: CoreServices, course: SessionHistory, version: DocumentVersion, form: str
 ) -> bytes:
-    """Raises NotFound, Conflict, Unavailable."""
+    """Returns a version as PDF, HTML or DOCX. Raises NotFound, Conflict, Unavailable."""
     if form not in TYPES:
         raise NotFound
     if form != "docx":
@@ -49,14 +49,14 @@ async def read_version_file(
 
 
 def _sealed_as_docx(course: SessionHistory, record: Record, page: bytes) -> bytes:
-    """The Word file, in the wording of the sealed page."""
+    """Renders a sealed document as DOCX, in the wording version of its sealed HTML."""
     from server.documents.render.docx import render_docx
 
-    made = correction_facts(course.state)[: record.version - 1]
+    corrections = correction_facts(course.state)[: record.version - 1]
     for version in course.state.convened.accepted_wordings:
         with in_wording(version):
             if record.name == "addendum":
-                document = addendum_document(course.ended, made)
+                document = addendum_document(course.ended, corrections)
             elif record.name == "minutes":
                 document = minutes_document(course.ended, course.read)
             else:
@@ -67,10 +67,10 @@ def _sealed_as_docx(course: SessionHistory, record: Record, page: bytes) -> byte
 
 
 def issued_file_response(title: str, form: str, data: bytes) -> Response:
-    """Under a name that people find again in their downloads: bien-ban-05-ban-1.pdf."""
-    shown = f'inline; filename="{file_stem(title)}.{form}"'
+    """Returns the file under a readable download name, such as bien-ban-05-ban-1.pdf."""
+    disposition = f'inline; filename="{file_stem(title)}.{form}"'
     return Response(
-        data, 200, {"Content-Disposition": shown, "Cache-Control": "no-store"}, TYPES[form]
+        data, 200, {"Content-Disposition": disposition, "Cache-Control": "no-store"}, TYPES[form]
     )
 
 
@@ -79,9 +79,9 @@ def download_title(record: Record) -> str:
 
 
 async def issued_files(services: CoreServices, session_id: str) -> dict[str, bytes]:
-    """Every version that is stored here, at the cell or at the committee, with its signed record.
+    """Returns the files and signed records of all stored versions, by file name.
 
-    A file that is lost is left out; its record still names it.
+    A lost file is left out; its record still names it.
     """
     sent = await services.database.read(peers.received, session_id)
     sender, files = sent.peer_id if sent else store.OURS, {}

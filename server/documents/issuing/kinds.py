@@ -78,7 +78,7 @@ def in_session_wording(
 
 def fold_history(entries: Sequence[Entry]) -> SessionHistory:
     session, log = entries[0].session, [entry.logged() for entry in entries]
-    summoned = max((one.seq for one in entries if one.type == "rescheduled"), default=1)
+    summoned = max((entry.seq for entry in entries if entry.type == "rescheduled"), default=1)
     try:
         history = fold_ended_log(session, log)
     except NotEnded:
@@ -89,7 +89,7 @@ def fold_history(entries: Sequence[Entry]) -> SessionHistory:
 
 
 def kind_of(name: str) -> str:
-    """A session has one document of a kind, but a decision for each motion: `decision-m2`."""
+    """Returns the kind in a document's name: `decision` for `decision-m2`."""
     return name.partition("-")[0]
 
 
@@ -99,10 +99,10 @@ def decisions(course: SessionHistory) -> dict[str, VoteFacts]:
 
 
 def passed_votes(course: SessionHistory) -> Iterator[VoteFacts]:
-    """Without those on a point or an amendment, which only shape a draft."""
+    """Yields the votes that passed, except those on a draft's single point or amendment."""
     for vote in course.facts.votes if course.facts else ():
-        asked = course.state.motions[vote.motion].draft
-        if vote.passed and (asked is None or asked.whole):
+        question = course.state.motions[vote.motion].draft
+        if vote.passed and (question is None or question.whole):
             yield vote
 
 
@@ -133,10 +133,10 @@ def needs_cell_leader(course: SessionHistory, name: str) -> bool:
 
 @in_session_wording
 def signers_of(course: SessionHistory, name: str, leaders: Collection[str]) -> tuple[Signer, ...]:
-    """The signers in signing order; empty if nobody is entitled.
+    """Returns a document's signers in signing order; empty if nobody is entitled.
 
-    For the cell signs one of `leaders` who also holds office on the roster: the one who
-    presided, else the secretary, else the deputy.
+    The signer for the cell is one of `leaders` who also holds office on the roster: the chair, else
+    the secretary, else the deputy.
     """
     state = course.state
 

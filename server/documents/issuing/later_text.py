@@ -11,7 +11,7 @@ from server.session.minutes.document import Aside, Paragraph, paragraph
 
 
 def frame(paragraphs: Iterable[Paragraph]) -> list[Aside]:
-    """None for no paragraphs."""
+    """Wraps the paragraphs in the "added after the session" frame, unless there are none."""
     inside = tuple(paragraphs)
     return [Aside(text("later.heading"), inside)] if inside else []
 
@@ -32,8 +32,8 @@ def stated(correction: Correction) -> Iterator[Paragraph]:
 
 
 def changes_in_words(correction: Correction) -> str:
-    def told(old: str, new: str) -> str:
+    def describe(old: str, new: str) -> str:
         key = "replaced" if old and new else "removed" if old else "added" if new else "spacing"
         return text(f"later.change.{key}", old=old, new=new)
 
-    return "; ".join(told(*change) for change in correction.changes or [("", "")])
+    return "; ".join(describe(*change) for change in correction.changes or [("", "")])

@@ -51,8 +51,8 @@ def document_listing(
         owed=name in REQUIRED_DOCUMENTS,
         outdated=last is not None and last.seq < course.summoned_seq,
         versions=[
-            _version(course, one, base, reader if one.record is last else "")
-            for one in reversed(versions)
+            _version(course, version, base, reader if version.record is last else "")
+            for version in reversed(versions)
         ],
     )
 
@@ -69,7 +69,7 @@ def _version(
         url=f"{base}/issued/{record.name}/{record.version}",
         waits_for=signer.name if signer else "",
         mine=signer is not None and signer.person == reader,
-        mine_later=any(one.person == reader for one in record.unsigned[1:]),
+        mine_later=any(later.person == reader for later in record.unsigned[1:]),
         findings=list(map(_finding, row.findings)) if row else [],
         received_at=row.received_at if row else None,
         error=version.error,
@@ -77,7 +77,7 @@ def _version(
 
 
 def _finding(stored: Mapping[str, Any]) -> IssuedFinding:
-    """Rows of earlier releases hold only level and sentence, so the sentence tells the kind."""
+    """Converts a stored finding for the API, inferring its kind, which old rows lack."""
     level, words = stored["level"], stored["sentence"]
     begins, _, rest = template("signatures.valid").partition("{name}")
     valid = level in ("ok", "note") and words.startswith(begins) and rest.split("{")[0] in words
@@ -85,7 +85,7 @@ def _finding(stored: Mapping[str, Any]) -> IssuedFinding:
 
 
 def _after_the_session(course: SessionHistory, record: Record) -> dict[str, object]:
-    """Nothing for a document that the log does not give: its findings say so."""
+    """Returns a version's corrections and later additions; empty if the log is unusable."""
     with suppress(*UNUSABLE_LOG_ERRORS):
         later = later_texts(course, record.name, record.texts)
         return {
@@ -97,8 +97,8 @@ def _after_the_session(course: SessionHistory, record: Record) -> dict[str, obje
 
 
 def _correction(correction: Correction) -> IssuedCorrection:
-    found = word_runs(correction.passage.words, correction.words)
-    runs = [ChangedWords(kind=run.kind, text=run.text) for run in found]
+    difference = word_runs(correction.passage.words, correction.words)
+    runs = [ChangedWords(kind=run.kind, text=run.text) for run in difference]
     return IssuedCorrection(name=correction.passage.title, runs=runs, weighty=correction.weighty)
 
 
@@ -106,7 +106,11 @@ def session_listing(
     course: SessionHistory, documents: list[IssuedDocument], now: datetime
 ) -> IssuedDocuments:
     """The listing of all documents, with the deadline while a required one is unsigned."""
-    owed = [one for one in documents if one.owed and all(v.waits_for for v in one.versions)]
+    owed = [
+        document
+        for document in documents
+        if document.owed and all(v.waits_for for v in document.versions)
+    ]
     due, title = due_at(course) if owed else None, course.state.convened.title
     return IssuedDocuments(
         title=title, due_at=due, overdue=bool(due and due < now), documents=documents

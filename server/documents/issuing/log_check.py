@@ -35,7 +35,7 @@ def parse_log_entries(log: bytes) -> list[Entry]:
 
 
 def convened_of(log: bytes) -> Convened:
-    """Raises ValueError, KeyError or TypeError if the log does not begin with a convening."""
+    """Parses the log's first entry, Convened. Raises ValueError, KeyError or TypeError."""
     event = Entry(**json.loads(log.partition(b"\n")[0])).logged().event
     if not isinstance(event, Convened):
         raise ValueError(event.TYPE)
@@ -45,17 +45,20 @@ def convened_of(log: bytes) -> Convened:
 def verify_dossier_document(
     sealed: bytes, file: bytes, log: bytes, now: datetime, trust_dir: Path | None = None
 ) -> list[Finding]:
-    """Signatures and wording; `log` is empty where some of it was destroyed.
+    """Verifies a document's signatures and, unless `log` is empty (destroyed), its text.
 
-    That minutes, report and addendum are the sealed ones is the caller's to check.
+    The caller must check that minutes, report and addendum are the sealed ones.
     """
-    found = offline_check.verify_signed_document(sealed, file, now, trust_dir)
-    if not log or any(one.level == "broken" for one in found):
-        return found
+    findings = offline_check.verify_signed_document(sealed, file, now, trust_dir)
+    if not log or any(finding.level == "broken" for finding in findings):
+        return findings
     record = Record.from_signed_json(sealed)
-    one = compare_with_log(record, file, log)
+    finding = compare_with_log(record, file, log)
     of = {"title": record.title, "version": record.version}
-    return [*found, Finding(one.level, say("issuing.found.of", **of, sentence=one.sentence))]
+    return [
+        *findings,
+        Finding(finding.level, say("issuing.found.of", **of, sentence=finding.sentence)),
+    ]
 
 
 def compare_with_log(record: Record, file: bytes, log: bytes, as_sealed: str = "") -> Finding:
@@ -65,17 +68,17 @@ def compare_with_log(record: Record, file: bytes, log: bytes, as_sealed: str = "
     subprocess that reads the PDF.
     """
     try:
-        found = _against(record, file, parse_log_entries(log), as_sealed)
+        finding = _compare(record, file, parse_log_entries(log), as_sealed)
         with in_wording(convened_of(log).wording):
-            mislabelled = found.level == "ok" and record.title != title_of(record.name)
+            mislabelled = finding.level == "ok" and record.title != title_of(record.name)
     except SignatureFault as fault:
         return Finding("unchecked", fault.sentence)
     except UNUSABLE_LOG_ERRORS:
         return _finding("unchecked", "not_drafted")
-    return _finding("unchecked", "not_drafted") if mislabelled else found
+    return _finding("unchecked", "not_drafted") if mislabelled else finding
 
 
-def _against(record: Record, file: bytes, entries: Sequence[Entry], as_sealed: str) -> Finding:
+def _compare(record: Record, file: bytes, entries: Sequence[Entry], as_sealed: str) -> Finding:
     name = record.name
     if record.seq > len(entries) or entries[record.seq - 1].hash != record.head:
         return _finding("broken", "other_log")
@@ -86,17 +89,17 @@ def _against(record: Record, file: bytes, entries: Sequence[Entry], as_sealed: s
     if name not in issuable_names(course) or numbered != record.number:
         return _finding("broken", "other_log")
     printed = record.printed_signers
-    named_rightly = printed == signers_of(course, name, [one.person for one in printed])
+    named_rightly = printed == signers_of(course, name, [signer.person for signer in printed])
     if not named_rightly or not _passed_lawfully(record, course):
         return _finding("broken", "other_signers")
-    found = _check_text(record, file, entries, course, as_sealed)
-    return Finding(found.level, " ".join((found.sentence, *_substitute_notes(record, course))))
+    finding = _check_text(record, file, entries, course, as_sealed)
+    return Finding(finding.level, " ".join((finding.sentence, *_substitute_notes(record, course))))
 
 
 def _passed_lawfully(record: Record, course: SessionHistory) -> bool:
-    """The writer's signature may only lapse. The other may only pass to an official member."""
-    sides = {one.signer.left for one in record.passed}
-    expected = [one for one in record.printed_signers if one.left not in sides]
+    """Whether signatures were validly reassigned: the writer's waived, or to an official member."""
+    sides = {passed.signer.left for passed in record.passed}
+    expected = [signer for signer in record.printed_signers if signer.left not in sides]
     if False in sides:
         person, state = record.signers[-1].person, course.state
         if person not in state.members or not state.members[person].line.official:
@@ -146,7 +149,7 @@ def _check_wording(
         passage = first_difference(document, printed)
     if excess := decided_check.excess_correction(record, course):
         return excess
-    if passage is None or any(_has_wording(one, record, entries, printed) for one in others):
+    if passage is None or any(_has_wording(other, record, entries, printed) for other in others):
         if record.name in IN_SEALED_REPORT:
             return _finding("ok", "worded")
         return decided_check.declared_changes(record, course)

@@ -38,23 +38,30 @@ def verify_signatures(
         ]
     missing = [
         Finding(
-            "broken" if turn < record.signed else "note", say("issuing.found.waits", name=one.name)
+            "broken" if turn < record.signed else "note",
+            say("issuing.found.waits", name=signer.name),
         )
-        for turn, one in enumerate(record.signers)
+        for turn, signer in enumerate(record.signers)
         if turn >= len(valid)
     ]
-    found = _back_dated(record, valid) or signature_findings(valid, server_key)
-    return [*found, *passing_findings(record), *record.name_findings(), *missing]
+    findings = _back_dated(record, valid) or signature_findings(valid, server_key)
+    return [*findings, *passing_findings(record), *record.name_findings(), *missing]
 
 
 def _back_dated(record: Record, valid: Sequence[ValidSignature]) -> list[Finding]:
-    """An earlier date would make a revoked certificate good again. The cell's own stamps come from
-    the clock that dated the document; against an authority's, that clock may be the wrong one."""
-    before, one_clock = record.issued_at, not any(one.stamp_independent for one in valid)
-    for one in valid:
-        at = datetime.fromisoformat(one.at)
+    """Returns a finding if a signature's timestamp predates the document or an earlier signature.
+
+    Backdating would make a revoked certificate good again. Against an outside authority's timestamp
+    the cell's clock may be wrong, so that finding is only "unchecked".
+    """
+    before, one_clock = (
+        record.issued_at,
+        not any(signature.stamp_independent for signature in valid),
+    )
+    for signature in valid:
+        at = datetime.fromisoformat(signature.at)
         if at < before - CLOCKS_DIFFER:
-            words = say("issuing.found.stamp_early", name=one.name, at=stamp_vi(at))
+            words = say("issuing.found.stamp_early", name=signature.name, at=stamp_vi(at))
             return [Finding("broken" if one_clock else "unchecked", words)]
         before = max(before, at)
     return []
@@ -63,13 +70,14 @@ def _back_dated(record: Record, valid: Sequence[ValidSignature]) -> list[Finding
 def verify_signed_document(
     sealed: bytes, pdf: bytes, now: datetime, trust_dir: Path | None = None
 ) -> list[Finding]:
-    """Findings that each name the document. The caller verifies the record's signature."""
+    """Verifies a PDF's signatures against its record. The caller verifies the record's own."""
     try:
         record = Record.from_signed_json(sealed)
-        found = verify_signatures(record, pdf, now, trust_dir)
+        findings = verify_signatures(record, pdf, now, trust_dir)
     except (ValueError, VotingError):
         return [Finding("broken", SignatureFault("unreadable").sentence)]
     of = {"title": record.title, "version": record.version}
     return [
-        replace(one, sentence=say("issuing.found.of", **of, sentence=one.sentence)) for one in found
+        replace(finding, sentence=say("issuing.found.of", **of, sentence=finding.sentence))
+        for finding in findings
     ]

@@ -12,25 +12,25 @@ from server.store.documents import issuing as store
 async def open_signatures(
     services: CoreServices, member_id: str, *, signable: bool = False
 ) -> list[OpenSignatures]:
-    """The newest session first. `signable` leaves out what the member may no longer sign."""
-    found = []
+    """Lists documents awaiting the member, newest first; with `signable`, only those allowed."""
+    pending = []
     for session_id, person in await services.database.read(_candidates, member_id):
         folder = await load_session_documents(services, session_id)
         names = folder.signable_by(person) if signable else folder.waiting_for(person)
         if titles := list(dict.fromkeys(map(title_of, names))):
             title = folder.course.state.convened.title
-            found.append(OpenSignatures(session_id=session_id, title=title, documents=titles))
-    return found
+            pending.append(OpenSignatures(session_id=session_id, title=title, documents=titles))
+    return pending
 
 
 def _candidates(conn: Connection, member_id: str) -> list[tuple[str, str]]:
-    """Sessions, with the member's pseudonym, whose log is worth folding."""
-    found = []
+    """Returns (session id, pseudonym) for sessions that may await the member's signature."""
+    candidates = []
     for session_id, person, corrections in store.sessions_of(conn, member_id):
         rows = store.versions(conn, store.OURS, session_id)
         newest = {row.name: Record.from_signed_json(row.sealed) for row in rows}
-        named = any(one.person == person for r in newest.values() for one in r.unsigned)
+        named = any(signer.person == person for r in newest.values() for signer in r.unsigned)
         begun = all(name in newest for name in IN_SEALED_REPORT if name != "addendum")
         if named or ((corrections or not begun) and store.held_office(conn, session_id, person)):
-            found.append((session_id, person))
-    return found
+            candidates.append((session_id, person))
+    return candidates

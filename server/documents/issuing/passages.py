@@ -39,12 +39,12 @@ def approval_share(vote: VoteFacts) -> str:
 
 def task_blocks(facts: SessionFacts) -> Iterator[Block]:
     yield from task_table(facts)
-    every = (*(one for item in facts.items for one in item.said), *facts.said)
-    yield from (paragraph(remark_text(one)) for one in every if one.kind == "task")
+    remarks = (*(remark for item in facts.items for remark in item.said), *facts.said)
+    yield from (paragraph(remark_text(remark)) for remark in remarks if remark.kind == "task")
 
 
 def attendance_table(state: State) -> Table:
-    """Everybody on the roster, each as the minutes count them."""
+    """Returns the table of all roster members, with attendance as the minutes count it."""
     sums = count_attendance(state)
     absence_keys = {
         person: key

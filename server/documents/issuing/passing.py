@@ -1,4 +1,4 @@
-"""Passes a signature on when its signer has left the cell or may no longer sign.
+"""Reassigns or waives a signature whose signer has left the cell or may no longer sign.
 
 The pages keep the names that the log gives. The document's record says who signs instead, and why.
 """
@@ -31,7 +31,7 @@ async def pass_signature(
     version: DocumentVersion,
     person: str,
 ) -> None:
-    """Raises Conflict unless the newest version waits for that person, who has an impediment."""
+    """Reassigns or waives the person's signature. Raises Conflict unless they are impeded."""
     record, course = version.record, folder.course
     signer, reason = folder.impeded_signer(record) or (None, None)
     newest = version is folder.versions[record.name][-1]
@@ -56,20 +56,20 @@ async def pass_signature(
     earlier = version.row.findings if version.row else []
     values["findings"] = [*earlier, asdict(passing_findings(record)[-1])]
 
-    def keep(conn: Connection) -> None:
+    def save(conn: Connection) -> None:
         if not store.put(conn, version.row, values):
             raise Conflict("issue_changed")
         index_issued(conn, store.OURS, record.session, course, record.name)
         actor.audit(conn, "issued.pass", f"{record.title}: {course.state.convened.title}")
 
-    await services.database.write(keep)
+    await services.database.write(save)
 
 
 def impeded_signer(folder: SessionDocuments, record: Record) -> ImpededSigner | None:
-    """What a leader reads before passing a signature on."""
-    if (found := folder.impeded_signer(record)) is None:
+    """Describes the signer who cannot sign, if any, and what reassigning would do."""
+    if (impeded := folder.impeded_signer(record)) is None:
         return None
-    signer, reason = found
+    signer, reason = impeded
     if can_be_reissued(folder, record.name):
         taker = signers_of(folder.course, record.name, folder.able_leaders)[0].name
         outcome = say("signers.new_version", name=taker)
@@ -94,19 +94,19 @@ def can_be_reissued(folder: SessionDocuments, name: str) -> bool:
 
 
 def substitute(folder: SessionDocuments) -> str | None:
-    """Who signs for the chair or the cell: the secretary, else a deputy, else a newer leader."""
+    """Returns the replacement signer: the secretary, else a deputy, else a newer leader."""
     members = folder.course.state.members
     ranks = {title: rank for rank, title in enumerate(OFFICES)}
     leaders = (person for person in members if person in folder.able_leaders)
     return min(
-        leaders, key=lambda one: ranks.get(members[one].line.title, len(ranks)), default=None
+        leaders, key=lambda person: ranks.get(members[person].line.title, len(ranks)), default=None
     )
 
 
 def _passed(folder: SessionDocuments, record: Record, passed: PassedSignature) -> Record:
-    """The writer's signature lapses, because nobody else wrote the text. The other passes on."""
+    """Returns the record with the signer replaced; the writer's signature is only dropped."""
     gone = passed.signer
-    signers: list[Signer] = [one for one in record.signers if one != gone]
+    signers: list[Signer] = [signer for signer in record.signers if signer != gone]
     if not gone.left:
         if (person := substitute(folder)) is None:
             raise Conflict("sign_no_substitute")

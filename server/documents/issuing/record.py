@@ -75,11 +75,11 @@ class Record(Model):
 
     @property
     def printed_signers(self) -> tuple[Signer, ...]:
-        """Those whom the pages name, even if their signature has since been passed on."""
+        """The signers printed on the document, even if a signature was reassigned since."""
         if not self.passed:
             return self.signers
-        latest_first = (*self.signers, *(one.signer for one in reversed(self.passed)))
-        by_side = {one.left: one for one in latest_first}
+        latest_first = (*self.signers, *(passed.signer for passed in reversed(self.passed)))
+        by_side = {signer.left: signer for signer in latest_first}
         return tuple(by_side[left] for left in (True, False) if left in by_side)
 
     @property
@@ -104,8 +104,8 @@ class Record(Model):
     ) -> SignatureExpectations:
         own = tuple(map(from_base64url, self.authorities))
         signers = tuple(
-            replace(one, name=self.corrected_names.get(one.person, one.name))
-            for one in self.signers
+            replace(signer, name=self.corrected_names.get(signer.person, signer.name))
+            for signer in self.signers
         )
         return SignatureExpectations(
             self.unsigned_size,
@@ -118,18 +118,18 @@ class Record(Model):
         )
 
     def name_findings(self) -> list[Finding]:
-        """Only the cell vouches for a correction. More than other diacritics needs a look."""
-        found = []
-        for one in self.signers:
-            corrected = self.corrected_names.get(one.person)
-            if corrected == without_namesake_letter(one.name):
-                words = say("issuing.found.namesake", logged=one.name, corrected=corrected)
-                found.append(Finding("note", words))
+        """Reports each corrected signer name; a change beyond diacritics is left unchecked."""
+        findings = []
+        for signer in self.signers:
+            corrected = self.corrected_names.get(signer.person)
+            if corrected == without_namesake_letter(signer.name):
+                words = say("issuing.found.namesake", logged=signer.name, corrected=corrected)
+                findings.append(Finding("note", words))
             elif corrected:
-                slight = fold_for_matching(corrected) == fold_for_matching(one.name)
-                words = say("issuing.found.name_corrected", logged=one.name, corrected=corrected)
-                found.append(Finding("note" if slight else "unchecked", words))
-        return found
+                slight = fold_for_matching(corrected) == fold_for_matching(signer.name)
+                words = say("issuing.found.name_corrected", logged=signer.name, corrected=corrected)
+                findings.append(Finding("note" if slight else "unchecked", words))
+        return findings
 
     def signed_json(self, key: PrivateKey) -> str:
         fields = self.model_dump(mode="json")
@@ -144,8 +144,8 @@ class Record(Model):
         ).model_dump_json()
 
     def columns(self, peer_id: str, sealed: str) -> dict[str, Any]:
-        named = {"session_id": self.session, "name": self.name, "version": self.version}
-        return {"peer_id": peer_id, **named, "sha256": self.sha256, "sealed": sealed}
+        key = {"session_id": self.session, "name": self.name, "version": self.version}
+        return {"peer_id": peer_id, **key, "sha256": self.sha256, "sealed": sealed}
 
 
 class Sealed(Model):
@@ -165,18 +165,22 @@ def unsigned_file_fields(pdf: bytes) -> dict[str, Any]:
 
 
 def passing_findings(record: Record) -> list[Finding]:
-    """A note for each signature that was passed on: only the cell vouches for the reason."""
-    takers = [*(one.signer for one in record.passed), *record.signers]
-    found = []
-    for n, one in enumerate(record.passed, 1):
-        reason = say(f"signers.reason.{one.reason}")
+    """Returns a note for each reassigned signature, as only the cell vouches for the reason."""
+    takers = [*(passed.signer for passed in record.passed), *record.signers]
+    findings = []
+    for n, passed in enumerate(record.passed, 1):
+        reason = say(f"signers.reason.{passed.reason}")
         words = say(
-            "signers.passed", name=one.signer.name, reason=reason, by=one.by, at=stamp_vi(one.at)
+            "signers.passed",
+            name=passed.signer.name,
+            reason=reason,
+            by=passed.by,
+            at=stamp_vi(passed.at),
         )
         taker = next((later.name for later in takers[n:] if not later.left), "")
-        then = say("signers.lapsed") if one.signer.left else say("signers.instead", name=taker)
-        found.append(Finding("note", f"{words} {then}", "lawful", code=SIGNATURE_PASSED))
-    return found
+        then = say("signers.lapsed") if passed.signer.left else say("signers.instead", name=taker)
+        findings.append(Finding("note", f"{words} {then}", "lawful", code=SIGNATURE_PASSED))
+    return findings
 
 
 def signature_findings(
@@ -187,18 +191,20 @@ def signature_findings(
     If the rules allow no `server_key`, a signature made with one does not prove who signed.
     That server is a cell's, or with `by_body` a committee's.
     """
-    found, own = [], "body_" if by_body else "own_"
-    for one in signatures:
+    findings, own = [], "body_" if by_body else "own_"
+    for valid in signatures:
         words = (
-            say("signatures.valid", name=one.name, at=stamp_vi(datetime.fromisoformat(one.at))),
-            say(f"signatures.{'' if one.independent else own}issuer", issuer=one.issuer),
-            say(f"signatures.{'' if one.stamp_independent else own}stamp", by=one.stamped_by),
+            say("signatures.valid", name=valid.name, at=stamp_vi(datetime.fromisoformat(valid.at))),
+            say(f"signatures.{'' if valid.independent else own}issuer", issuer=valid.issuer),
+            say(f"signatures.{'' if valid.stamp_independent else own}stamp", by=valid.stamped_by),
         )
         sha1 = (
-            [say("signatures.sha1", issuers=one.sha1_authorities)] if one.sha1_authorities else []
+            [say("signatures.sha1", issuers=valid.sha1_authorities)]
+            if valid.sha1_authorities
+            else []
         )
-        sound = one.independent and one.stamp_independent and not sha1
-        found.append(Finding("ok" if sound else "note", " ".join((*words, *sha1))))
-        if not (one.independent or server_key):
-            found.append(Finding("unchecked", say("portal.verdict.server_key", name=one.name)))
-    return found
+        sound = valid.independent and valid.stamp_independent and not sha1
+        findings.append(Finding("ok" if sound else "note", " ".join((*words, *sha1))))
+        if not (valid.independent or server_key):
+            findings.append(Finding("unchecked", say("portal.verdict.server_key", name=valid.name)))
+    return findings

@@ -27,11 +27,11 @@ REMINDER_PERIOD = timedelta(
 
 
 def pending_titles(folder: SessionDocuments) -> dict[str, list[str]]:
-    """Titles, by the person who has to write or sign them.
+    """Maps each person to the titles of the documents that they must write or sign.
 
-    The leaders get those that nobody can finish until they step in.
+    A document whose writer or signer is unavailable is listed for the leaders.
     """
-    found, state = defaultdict(list), folder.course.state
+    titles, state = defaultdict(list), folder.course.state
     for name, versions in folder.versions.items():
         if versions and (signer := versions[-1].record.next_signer):
             people = {signer.person} if folder.may_sign(name, signer.person) else folder.leaders
@@ -41,14 +41,17 @@ def pending_titles(folder: SessionDocuments) -> dict[str, list[str]]:
         else:
             continue
         for person in people:
-            found[person].append(title_of(name))
-    return found
+            titles[person].append(title_of(name))
+    return titles
 
 
 async def send_reminders(services: CoreServices, folder: SessionDocuments) -> None:
     """Replaces each person's reminder, and removes it if they have nothing left to do."""
     state, now, due = folder.course.state, services.clock(), due_at(folder.course)
-    ids = {one: sha256_of(f"sign/{state.session}/{one}".encode())[:40] for one in state.members}
+    ids = {
+        person: sha256_of(f"sign/{state.session}/{person}".encode())[:40]
+        for person in state.members
+    }
     params = {"session": state.convened.title, "link": f"/phien/{state.session}/ky"}
     params["due"] = stamp_vi(due) if due else ""
     notices = [
@@ -68,11 +71,15 @@ async def send_reminders(services: CoreServices, folder: SessionDocuments) -> No
 
 def _members(folder: SessionDocuments) -> list[str]:
     members = folder.course.state.members
-    return [members[one].line.member_id for one in pending_titles(folder) if one in folder.accounts]
+    return [
+        members[person].line.member_id
+        for person in pending_titles(folder)
+        if person in folder.accounts
+    ]
 
 
-def _write_to(conn: Connection, services: CoreServices, folder: SessionDocuments) -> None:
-    """By e-mail and text message, until the deadline: a notice waits for who opens the page."""
+def _queue_messages(conn: Connection, services: CoreServices, folder: SessionDocuments) -> None:
+    """Queues reminders by e-mail and SMS until the deadline, as an in-app notice may go unseen."""
     config, now, due = services.config, services.clock(), due_at(folder.course)
     if due is None or due <= now:
         return
@@ -112,4 +119,4 @@ async def send_due_reminders(services: CoreServices) -> None:
         )  # first: one odd log stops no others
         folder = await load_session_documents(services, session_id)
         await send_reminders(services, folder)
-        await database.write(_write_to, services, folder)
+        await database.write(_queue_messages, services, folder)

@@ -36,8 +36,11 @@ def index_issued(
     rows = issuing.versions(conn, peer_id, session_id)
     records = [Record.from_signed_json(row.sealed) for row in rows]
     title = title_of(changed) if changed else None
-    found = {(one.name, one.text): one for one in document_passages(records, course, title)}
-    search_index.put_documents(conn, session_id, found.values(), title)
+    unique = {
+        (passage.name, passage.text): passage
+        for passage in document_passages(records, course, title)
+    }
+    search_index.put_documents(conn, session_id, unique.values(), title)
 
 
 def drop_from_index(conn: Connection, session_id: str, names: Collection[str]) -> None:
@@ -48,14 +51,16 @@ def drop_from_index(conn: Connection, session_id: str, names: Collection[str]) -
 def document_passages(
     records: list[Record], course: SessionHistory | None, title: str | None = None
 ) -> Iterator[Passage]:
-    newest = {one.name: one for one in records}
-    signed = {one.name: one for one in records if one.next_signer is None}
-    superseded = [one for one in newest.values() if one is not signed.get(one.name)]
-    for one in (*superseded, *signed.values()):
-        if title in (None, title_of(one.name)):
-            for_members = one.name in FOR_MEMBERS and one.next_signer is None
-            for line in filter(None, _lines(one, course)):
-                yield Passage("document", line, one.issued_at, title_of(one.name), for_members)
+    newest = {record.name: record for record in records}
+    signed = {record.name: record for record in records if record.next_signer is None}
+    superseded = [record for record in newest.values() if record is not signed.get(record.name)]
+    for record in (*superseded, *signed.values()):
+        if title in (None, title_of(record.name)):
+            for_members = record.name in FOR_MEMBERS and record.next_signer is None
+            for line in filter(None, _lines(record, course)):
+                yield Passage(
+                    "document", line, record.issued_at, title_of(record.name), for_members
+                )
     if course and course.facts:
         for name in issuable_names(course):
             unsigned = name in IN_SEALED_REPORT and name not in newest
@@ -71,7 +76,7 @@ def _sealed_lines(name: str, course: SessionHistory) -> list[str]:
 
 
 def _lines(record: Record, course: SessionHistory | None) -> list[str]:
-    """If the document cannot be drafted from the log, its record still gives number and text."""
+    """Returns a document's lines to index, from its record alone if the log is unusable."""
     if course:
         with suppress(*UNUSABLE_LOG_ERRORS), in_wording(course.state.convened.wording):
             return list(lines_of(document_of(record, course)))
