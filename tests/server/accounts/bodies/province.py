@@ -29,7 +29,7 @@ class Province(Site):
         self.tha, self.nhung = await self.body(THA), await self.body(NHUNG)
 
     async def body(self, name: str, parent: str = "") -> str:
-        """A commune, or with a parent a base committee."""
+        """Creates a commune, or a base committee under `parent`, and returns its id."""
         new = {"name": name, "level": "base" if parent else "commune"}
         return str(
             (await self.admin.ok("POST", f"{BODIES}/{parent or self.root}/bodies", new))["id"]
@@ -45,7 +45,7 @@ class Province(Site):
         return await self.admin.ok("POST", f"/api/cells/{cell}/members", new)
 
     async def staff(self, body: str, role: str, name: str, phone: str) -> tuple[str, Browser]:
-        """Somebody who has a password that no administrator was behind."""
+        """Adds a staff member with a self-chosen password; returns account id and browser."""
         new = {"role": role, "name": name, "phone": phone}
         await self.admin.ok("POST", f"{BODIES}/{body}/staff", new)
         return await self.person(phone, name), await self.signed_in(phone)
@@ -56,7 +56,7 @@ class Province(Site):
 
     async def told(self, account_id: str) -> str:
         notices = await self.services.database.read(accounts.unseen_notices, account_id)
-        return "\n".join(say(f"notice.{one.code}", **one.params) for one in notices)
+        return "\n".join(say(f"notice.{notice.code}", **notice.params) for notice in notices)
 
 
 async def refusal(browser: Browser, method: str, path: str, body: Any = None) -> str:

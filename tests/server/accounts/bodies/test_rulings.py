@@ -1,4 +1,4 @@
-"""Rulings in the tree of one installation."""
+"""How rulings pass down the tree of Party bodies in one installation."""
 
 from datetime import timedelta
 from typing import Any
@@ -20,13 +20,13 @@ def ruling(
 
 
 async def listed(browser: Browser, path: str = "/api/rules") -> Any:
-    return next(one for one in (await browser.ok("GET", path))["rules"] if one["key"] == LENGTH)
+    return next(rule for rule in (await browser.ok("GET", path))["rules"] if rule["key"] == LENGTH)
 
 
-async def test_a_commune_rules_for_its_own_cells_within_what_the_province_has_fixed(
+async def test_commune_ruling_applies_to_own_cells_within_province_limit(
     province: Province,
 ) -> None:
-    p, ours = province, f"{BODIES}/{province.tha}/rulings"
+    p, rulings = province, f"{BODIES}/{province.tha}/rulings"
     _, admin = await p.staff(p.tha, "body_administrator", "Lò Văn Quản", "0900000101")
     members = []
     for n, body in enumerate((await p.body("Đảng ủy Trường học", p.tha), p.nhung)):
@@ -34,23 +34,23 @@ async def test_a_commune_rules_for_its_own_cells_within_what_the_province_has_fi
         await p.person(phone, "Lò Thị Mai")
         members.append(await p.signed_in(phone))
 
-    await admin.ok("POST", ours, ruling(p, "60"))
-    seen = [await listed(one) for one in members]
-    assert [(one["value"], one["body_name"]) for one in seen] == [("60", THA), ("90", "")]
+    await admin.ok("POST", rulings, ruling(p, "60"))
+    seen = [await listed(member) for member in members]
+    assert [(row["value"], row["body_name"]) for row in seen] == [("60", THA), ("90", "")]
     assert not seen[1]["rulings"]
 
     await p.admin.ok("POST", "/api/admin/rulings", ruling(p, "100", binding=True))
     rule = await listed(members[0])
     assert (rule["value"], rule["limit"]["body_name"]) == ("100", "Tỉnh ủy Sông Mây")
-    assert [one["yields"] for one in rule["rulings"]] == [False, True]
-    assert await refusal(admin, "POST", ours, ruling(p, "99")) == "ruling_looser"
+    assert [row["yields"] for row in rule["rulings"]] == [False, True]
+    assert await refusal(admin, "POST", rulings, ruling(p, "99")) == "ruling_looser"
     p.clock.forward(seconds=1)
-    await admin.ok("POST", ours, ruling(p, "110"))
-    assert [(await listed(one))["value"] for one in members] == ["110", "100"]
+    await admin.ok("POST", rulings, ruling(p, "110"))
+    assert [(await listed(member))["value"] for member in members] == ["110", "100"]
 
     step_up = ruling(p, "5", "factor.step_up_minutes")
-    assert await refusal(admin, "POST", ours, step_up) == "rule_of_installation"
-    withdrawal = f"{ours}/{rule['rulings'][0]['id']}/withdraw"
+    assert await refusal(admin, "POST", rulings, step_up) == "rule_of_installation"
+    withdrawal = f"{rulings}/{rule['rulings'][0]['id']}/withdraw"
     assert await refusal(admin, "POST", withdrawal, {"reason": "Bỏ đi"}) == "not_found"
     for other in (p.nhung, p.root):
         assert (
@@ -58,7 +58,7 @@ async def test_a_commune_rules_for_its_own_cells_within_what_the_province_has_fi
         ).status_code == 404
 
 
-async def test_rules_follow_a_move_and_a_merger_from_their_day_on(province: Province) -> None:
+async def test_moved_or_merged_body_gets_new_rules_from_effective_day(province: Province) -> None:
     p = province
     base = await p.body("Đảng ủy Trường học", p.tha)
     moved, merged = await p.cell("Chi bộ Một", base), await p.cell("Chi bộ Hai", p.tha)
@@ -75,7 +75,7 @@ async def test_rules_follow_a_move_and_a_merger_from_their_day_on(province: Prov
         days = [vietnam_day(p.clock()) - timedelta(days=n) for n in (3, 2, 1)]
         rules = [rules_of_cell(conn, cell, day) for day in days]
         assert rules == [RuleBook(conn).of_cell(("", cell), day) for day in days]
-        return [one.number(LENGTH) for one in rules]
+        return [in_force.number(LENGTH) for in_force in rules]
 
     assert await p.services.database.read(minutes_of, moved) == [60, 100, 100]
     assert await p.services.database.read(minutes_of, merged) == [70, 70, 100]

@@ -1,4 +1,4 @@
-"""Officers and administrators need no cell, and a body's administrator stays in their part."""
+"""Staff accounts, which need no cell, and the limits of a body's administrator."""
 
 from typing import Any
 
@@ -13,7 +13,7 @@ QUYET = PERSON | {"role": "officer"}
 
 
 async def staff_by_name(browser: Browser) -> dict[str, Any]:
-    return {one["name"]: one for one in (await browser.ok("GET", STAFF))["people"]}
+    return {person["name"]: person for person in (await browser.ok("GET", STAFF))["people"]}
 
 
 async def enter(province: Province, link: str, phone: str) -> None:
@@ -22,7 +22,7 @@ async def enter(province: Province, link: str, phone: str) -> None:
     await browser.ok("POST", "/api/sign-in/password", {"phone": phone, "password": NEW})
 
 
-async def test_an_officer_is_added_invited_reset_by_two_people_and_ended(
+async def test_officer_is_added_invited_reset_by_two_people_and_removed(
     province: Province,
 ) -> None:
     admin, adding = province.admin, f"{BODIES}/{province.tha}/staff"
@@ -40,14 +40,16 @@ async def test_an_officer_is_added_invited_reset_by_two_people_and_ended(
     _, colleague = await province.staff(province.tha, "officer", "Hà Thị Mến", "0900000142")
     await admin.ok("POST", f"{path}/reset", lost)
     assert (await admin.ok("GET", "/api/admin/resets"))["resets"] == []
-    (asked,) = (await colleague.ok("GET", "/api/me/approvals"))["approvals"]
-    await colleague.ok("POST", f"/api/me/approvals/{asked['id']}", {"approve": True})
+    (request,) = (await colleague.ok("GET", "/api/me/approvals"))["approvals"]
+    await colleague.ok("POST", f"/api/me/approvals/{request['id']}", {"approve": True})
     (reset,) = (await admin.ok("GET", "/api/admin/resets"))["resets"]
     done = await admin.ok("POST", f"/api/admin/resets/{reset['id']}/approve")
     assert (await staff_by_name(admin))[QUYET["name"]]["state"] == "reset"
     await enter(province, done["link"], "0900000149")
-    told = await province.told(account)
-    assert all(words in told for words in ("giao cho", "đổi số", "lần đầu", "Hà Thị Mến đề nghị"))
+    notices = await province.told(account)
+    assert all(
+        words in notices for words in ("giao cho", "đổi số", "lần đầu", "Hà Thị Mến đề nghị")
+    )
 
     people = await staff_by_name(admin)
     own, held = (people[name]["roles"][0]["id"] for name in ("Mùa A Phong", QUYET["name"]))
@@ -62,7 +64,7 @@ async def test_an_officer_is_added_invited_reset_by_two_people_and_ended(
         assert await refusal(admin, *grant.route.format(**ids).split(), {}) == "step_up_needed"
 
 
-async def test_a_member_who_is_an_officer_keeps_one_account(province: Province) -> None:
+async def test_member_appointed_officer_keeps_one_account(province: Province) -> None:
     admin, adding = province.admin, f"{BODIES}/{province.tha}/staff"
     member = await province.member(await province.cell("Chi bộ cơ quan", province.tha), **PERSON)
     assert (
@@ -72,13 +74,13 @@ async def test_a_member_who_is_an_officer_keeps_one_account(province: Province) 
     roles = f"/api/members/{member['id']}/roles"
     await admin.ok("PUT", roles, {"roles": ["officer"]})  # of the root, as before there were bodies
     listed = (await staff_by_name(admin))[QUYET["name"]]
-    assert {one["body_id"] for one in listed["roles"]} == {province.tha, province.root}
+    assert {role["body_id"] for role in listed["roles"]} == {province.tha, province.root}
     await admin.ok("PUT", roles, {"roles": []})
-    (kept,) = (await staff_by_name(admin))[QUYET["name"]]["roles"]
-    assert kept["body_name"] == THA
+    (remaining,) = (await staff_by_name(admin))[QUYET["name"]]["roles"]
+    assert remaining["body_name"] == THA
 
 
-async def test_staff_cannot_reset_a_member_without_their_cell(province: Province) -> None:
+async def test_staff_cannot_reset_member_account_without_the_cell(province: Province) -> None:
     admin, lost = province.admin, {"reason": "Mất điện thoại"}
     account, _ = await province.staff(province.tha, "officer", **PERSON)
     _, colleague = await province.staff(province.tha, "officer", "Hà Thị Mến", "0900000142")
@@ -90,7 +92,7 @@ async def test_staff_cannot_reset_a_member_without_their_cell(province: Province
     assert await refusal(admin, "POST", f"{STAFF}/{account}/reset", lost) == "staff_reset_by_cell"
 
 
-async def test_a_cell_is_told_when_somebody_returns_whom_the_administrator_has_reset(
+async def test_cell_is_notified_that_returning_member_had_password_reset(
     province: Province,
 ) -> None:
     admin, cell = province.admin, await province.cell("Chi bộ 1", province.tha)
@@ -109,7 +111,7 @@ async def test_a_cell_is_told_when_somebody_returns_whom_the_administrator_has_r
     assert "cấp lại mật khẩu" in await province.told(leader["account_id"])
 
 
-async def test_the_administrator_of_a_body_manages_that_part_alone(province: Province) -> None:
+async def test_body_administrator_manages_only_own_subtree(province: Province) -> None:
     tha, nhung, decided = province.tha, province.nhung, province.decided
     base = await province.body("Đảng ủy Công an xã", tha)
     _, local = await province.staff(tha, "body_administrator", "Hà Thị Mến", "0900000142")
@@ -132,8 +134,8 @@ async def test_the_administrator_of_a_body_manages_that_part_alone(province: Pro
     guest, superior = await enrol("Quàng Văn Thịnh", "0900000105"), await enrol(**PERSON)
     await province.admin.ok("POST", f"{BODIES}/{province.root}/staff", QUYET)
 
-    assert [one["id"] for one in (await local.ok("GET", BODIES))["bodies"]] == [tha, base]
-    assert [one["id"] for one in (await local.ok("GET", "/api/cells"))["cells"]] == [cell["id"]]
+    assert [row["id"] for row in (await local.ok("GET", BODIES))["bodies"]] == [tha, base]
+    assert [row["id"] for row in (await local.ok("GET", "/api/cells"))["cells"]] == [cell["id"]]
     assert list(await staff_by_name(local)) == ["Hà Thị Mến"]
     renumbered = {"name": QUYET["name"], "phone": "0900000199", "kind": "official"}
     taken = decided(cells=[{"cell_id": far}])
@@ -157,15 +159,18 @@ async def test_the_administrator_of_a_body_manages_that_part_alone(province: Pro
         ("account_elsewhere", "POST", f"{guest}/invitation", None),
         ("account_elsewhere", "POST", f"{superior}/invitation", None),
         ("account_elsewhere", "PUT", superior, renumbered),
-        *(("forbidden", "GET", f"/api/admin/{one}", None) for one in ("audit", "peers", "alarms")),
+        *(
+            ("forbidden", "GET", f"/api/admin/{page}", None)
+            for page in ("audit", "peers", "alarms")
+        ),
     ):
         assert await refusal(local, method, path, body) == code, path
 
     await province.person("0900000101", "Lò Văn Chung")
     secretary, lost = await province.signed_in("0900000101"), {"reason": "Mất điện thoại"}
     sen = await enrol("Lường Thị Sen", "0900000106")
-    near, above = [await secretary.ok("POST", f"{one}/reset", lost) for one in (sen, superior)]
+    near, above = [await secretary.ok("POST", f"{entry}/reset", lost) for entry in (sen, superior)]
     listed = (await local.ok("GET", "/api/admin/resets"))["resets"]
-    assert [one["id"] for one in listed] == [near["id"]]
+    assert [reset["id"] for reset in listed] == [near["id"]]
     assert await refusal(local, "POST", f"/api/admin/resets/{above['id']}/approve") == "not_found"
     assert (await local.ok("POST", f"/api/admin/resets/{near['id']}/approve"))["link"]

@@ -14,19 +14,19 @@ from tests.server.accounts.bodies.province import BODIES, NHUNG, THA, Province, 
 
 
 async def listed(province: Province) -> dict[str, Any]:
-    return {one["id"]: one for one in (await province.admin.ok("GET", BODIES))["bodies"]}
+    return {body["id"]: body for body in (await province.admin.ok("GET", BODIES))["bodies"]}
 
 
 async def committees(province: Province) -> dict[str, str]:
     cells = (await province.admin.ok("GET", "/api/cells"))["cells"]
-    return {one["id"]: one["committee"] for one in cells}
+    return {cell["id"]: cell["committee"] for cell in cells}
 
 
 def own(*cells: str) -> list[dict[str, str]]:
-    return [{"cell_id": one} for one in cells]
+    return [{"cell_id": cell_id} for cell_id in cells]
 
 
-async def test_a_change_that_breaks_the_tree_is_refused_and_changes_nothing(
+async def test_invalid_body_tree_change_is_refused_without_effect(
     province: Province,
 ) -> None:
     root, tha, nhung, decided = province.root, province.tha, province.nhung, province.decided
@@ -62,7 +62,7 @@ async def test_a_change_that_breaks_the_tree_is_refused_and_changes_nothing(
     assert base not in await listed(province)
 
 
-async def test_a_commune_is_renamed_merged_and_split_and_its_past_stays_readable(
+async def test_commune_history_survives_rename_merge_and_split(
     province: Province,
 ) -> None:
     admin, tha, nhung, decided = province.admin, province.tha, province.nhung, province.decided
@@ -76,7 +76,7 @@ async def test_a_commune_is_renamed_merged_and_split_and_its_past_stays_readable
     await admin.ok("PUT", f"{BODIES}/{nhung}", decided(30, level="commune", name=renamed))
     await admin.ok("POST", f"{BODIES}/{tha}/merge", decided(20, successor_id=nhung))
     assert await committees(province) == {cell: renamed, other: renamed}
-    assert [one["body_id"] for one in (await browser.ok("GET", "/api/me"))["roles"]] == [nhung]
+    assert [role["body_id"] for role in (await browser.ok("GET", "/api/me"))["roles"]] == [nhung]
     assert f"Sáp nhập {THA} vào {renamed}" in await province.told(officer)
     assert f"Chuyển Chi bộ 1 từ {THA}" in await province.told(secretary["account_id"])
     new = {"name": "Chi bộ 3", "body_id": tha}
@@ -89,7 +89,7 @@ async def test_a_commune_is_renamed_merged_and_split_and_its_past_stays_readable
     assert (bodies[tau]["name"], bodies[tau]["cells"]) == ("Đảng ủy xã Nà Tấu", 1)
     assert (bodies[tha]["successor_id"], bodies[nhung]["former_names"]) == (nhung, [NHUNG])
     (shown,) = (await admin.ok("GET", f"{BODIES}/{tau}"))["cells"]
-    assert [one["subject"] for one in shown["history"]] == [
+    assert [change["subject"] for change in shown["history"]] == [
         f"Chuyển Chi bộ 1 từ {renamed} về Đảng ủy xã Nà Tấu",
         f"Chuyển Chi bộ 1 từ {THA} về {renamed}",
     ]
@@ -104,7 +104,7 @@ async def test_a_commune_is_renamed_merged_and_split_and_its_past_stays_readable
     assert "thôi nhiệm vụ" in await province.told(keeper)
 
 
-async def test_an_administrator_does_not_move_dossiers_into_their_own_reach_alone(
+async def test_tree_change_that_widens_own_access_needs_approval(
     province: Province,
 ) -> None:
     admin, tha, nhung, now = province.admin, province.tha, province.nhung, province.clock()

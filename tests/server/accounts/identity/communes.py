@@ -21,7 +21,7 @@ LOST = {"reason": "Mất điện thoại"}
 
 @dataclass
 class Cell:
-    """`entry` is the path of Sen's line in its roster."""
+    """A test cell and its leaders' browsers. `entry` is the URL of Sen's roster entry."""
 
     id: str
     secretary: Browser
@@ -75,7 +75,7 @@ class Communes(Province):
         return Cell(cell_id, self.by_name[name], above)
 
     async def come_in(self, link: str, phone: str = SEN["phone"]) -> Browser:
-        """The browser of whoever holds the link."""
+        """Redeems a one-time link, adds an authenticator and returns the signed-in browser."""
         assert await use(self, link) == 200
         return (await enrol_app(self, phone))[0]
 
@@ -84,7 +84,7 @@ class Communes(Province):
         return await self.come_in(await cell.invitation())
 
     async def opened_by(self, browser: Browser) -> str:
-        """The cells whose record of Sen this browser reads, as in "ab"."""
+        """Returns the cells whose record of the member Sen the browser can read, such as "ab"."""
         records = (await browser("GET", "/api/me/record")).text
         cells = {"a": self.a, "b": self.b, "c": self.c}
         return "".join(
@@ -97,7 +97,7 @@ class Communes(Province):
 
 
 async def decide(browser: Browser, *, approve: bool = True) -> None:
-    """Answers the only request that waits for this person."""
+    """Approves or rejects the only approval request that awaits this user."""
     waiting = (await browser.ok("GET", "/api/me/approvals"))["approvals"]
     (request,) = (request for request in waiting if request["may_decide"])
     await browser.ok("POST", f"/api/me/approvals/{request['id']}", {"approve": approve})

@@ -18,7 +18,7 @@ async def use(village: Village, link: str, **more: str) -> int:
 
 
 async def enrol_app(village: Village, phone: str, password: str = NEW) -> tuple[Browser, list[str]]:
-    """Signs in with only a password and enrols an authenticator app; its recovery codes."""
+    """Signs in and adds an authenticator app; returns the browser and the recovery codes."""
     browser = village.browser()
     body = {"phone": phone, "password": password}
     step = await browser.ok("POST", "/api/sign-in/password", body)

@@ -1,4 +1,4 @@
-"""Whoever hands out ways in, one act after another, gets into no account that is not theirs."""
+"""No sequence of invitations, resets and other grants lets a user take over an account."""
 
 from collections.abc import AsyncIterator, Iterator
 from dataclasses import dataclass, field
@@ -41,8 +41,10 @@ TARGETS = ("", "deputy", "secretary", "administrator", "gone", "settled")
 
 @dataclass
 class Target:
-    """Somebody of the village's cell: `kind` is their role; "gone" moved to the other cell, and
-    "settled" has a password. Later acts may change what they are."""
+    """A member whose account a test tries to take over.
+
+    `kind` is their role, "gone" (moved to the other cell) or "settled" (has a password).
+    """
 
     kind: str
     phone: str
@@ -55,7 +57,7 @@ class Target:
 
 
 class Hands(Village):
-    """The village, another cell with a secretary of its own, and everybody's browser."""
+    """The village test site with a second cell and a signed-in browser for each role."""
 
     other_cell = ""
     browsers: dict[str, Browser]
@@ -82,31 +84,31 @@ class Hands(Village):
         n = next(self.numbers)
         names = "ABCDEGHIKLMNOPQRSTUVXY"
         name = f"Lò Thị {names[n // 22 % 22]}{names[n % 22].lower()}"
-        made = Target(kind, f"0911{n:06d}", name, new_id(), new_id(), own=kind == "settled")
-        await self.services.database.write(self._enter, made)
-        return made
+        target = Target(kind, f"0911{n:06d}", name, new_id(), new_id(), own=kind == "settled")
+        await self.services.database.write(self._enter, target)
+        return target
 
-    def _enter(self, conn: Connection, made: Target) -> None:
+    def _enter(self, conn: Connection, target: Target) -> None:
         now = self.clock() - timedelta(days=2)
-        people.create_account(conn, made.account, made.phone, made.name, now)
-        line = {"account_id": made.account, "name": made.name, "phone": made.phone}
+        people.create_account(conn, target.account, target.phone, target.name, now)
+        line = {"account_id": target.account, "name": target.name, "phone": target.phone}
         line |= {"kind": "official", "created_at": now}
-        gone = {"left_at": now.date()} if made.kind == "gone" else {}
-        people.create_member(conn, {**line, **gone, "id": made.member, "cell_id": self.cell_id})
-        if made.kind == "gone":
+        gone = {"left_at": now.date()} if target.kind == "gone" else {}
+        people.create_member(conn, {**line, **gone, "id": target.member, "cell_id": self.cell_id})
+        if target.kind == "gone":
             later = {"created_at": now + timedelta(hours=1)}
             people.create_member(
                 conn, {**line, **later, "id": new_id(), "cell_id": self.other_cell}
             )
-        if made.kind == "settled":
-            accounts.set_password(conn, made.account, HASHED)
-        if made.kind in ("deputy", "secretary", "officer", "administrator"):
-            cell_id = self.cell_id if made.kind in ("deputy", "secretary") else None
-            role = {"id": new_id(), "account_id": made.account, "role": made.kind}
+        if target.kind == "settled":
+            accounts.set_password(conn, target.account, HASHED)
+        if target.kind in ("deputy", "secretary", "officer", "administrator"):
+            cell_id = self.cell_id if target.kind in ("deputy", "secretary") else None
+            role = {"id": new_id(), "account_id": target.account, "role": target.kind}
             people.grant_role(conn, {**role, "cell_id": cell_id, "granted_at": now})
 
     async def act(self, act: str, giver: str, to: Target) -> bool:
-        """Whether it was done; what it hands out the giver keeps."""
+        """Attempts a grant as `giver`, saves any link or card, and returns whether it worked."""
         browser, path = self.browsers[giver], f"/api/members/{to.member}"
         line = {"name": to.name, "phone": to.phone, "kind": "official"}
         match act:
@@ -142,13 +144,13 @@ class Hands(Village):
                 return answer.status_code == 200
             case other:
                 raise AssertionError(other)
-        found = answer.json()
-        to.links += [found["link"]] if found.get("link") else []
-        to.cards += [found["codes"]] if found.get("codes") else []
+        issued = answer.json()
+        to.links += [issued["link"]] if issued.get("link") else []
+        to.cards += [issued["codes"]] if issued.get("codes") else []
         return answer.status_code == 200
 
     async def opened(self, to: Target) -> bool:
-        """Whether a link that was handed out still sets the password."""
+        """Returns whether any link issued for the target still sets the password."""
         for link in to.links:
             browser = self.browser(f"10.1.{next(self.numbers) % 250}.9")
             body = {"token": token_of(link), "new_password": NEW}
@@ -171,7 +173,7 @@ async def hands(tmp_path: Path) -> AsyncIterator[Hands]:
         yield site
 
 
-async def test_no_two_acts_lead_into_an_account_beyond_the_givers_own_rights(hands: Hands) -> None:
+async def test_no_pair_of_grants_escalates_privileges(hands: Hands) -> None:
     wrong = []
     for giver, kind in product(GIVERS, TARGETS):
         useless = set()
@@ -191,7 +193,7 @@ async def test_no_two_acts_lead_into_an_account_beyond_the_givers_own_rights(han
 def requests(
     hands: Hands, fresh: Target, settled: Target, gone: Target
 ) -> dict[access_grants.PrivilegeGrant, Any]:
-    """An act of each way that is right but for the second factor: who, path, body."""
+    """Returns a valid request for each kind of access grant: caller, path and JSON."""
     number = {"name": settled.name, "phone": "0933000001", "kind": "official"}
     back = {"name": gone.name, "phone": gone.phone, "kind": "official"}
     guest = {"name": "Vàng A Lạ", "phone": STRANGER, "kind": "official"}
@@ -240,7 +242,7 @@ def requests(
     }
 
 
-async def test_an_unlocked_phone_hands_out_nothing_and_who_gets_a_way_in_is_told_by_whom(
+async def test_access_grants_need_step_up_and_notify_recipient(
     hands: Hands,
 ) -> None:
     people_ = [await hands.target(kind) for kind in ("", "settled", "gone")]
@@ -250,22 +252,22 @@ async def test_an_unlocked_phone_hands_out_nothing_and_who_gets_a_way_in_is_told
     tested_elsewhere = {access_grants.PAIRING, *access_grants.STAFF_GRANTS}
     assert {*acts, *tested_elsewhere} == set(access_grants.PRIVILEGE_GRANTS)
     hands.clock.forward(minutes=11)
-    for way, (who, path, body) in acts.items():
-        answer = await hands.browsers[who](way.route.split()[0], path, body)
-        assert (answer.status_code, answer.json()["code"]) == (403, "step_up_needed"), way.name
+    for grant, (who, path, body) in acts.items():
+        answer = await hands.browsers[who](grant.route.split()[0], path, body)
+        assert (answer.status_code, answer.json()["code"]) == (403, "step_up_needed"), grant.name
     for name in ("secretary", "administrator"):
         code = {"kind": "totp", "code": hands.code(GIVERS[name])}
         await hands.browsers[name].ok("POST", "/api/me/factor", code)
     reset = ""
-    for way, (who, path, body) in acts.items():
-        if way.to != access_grants.MEMBER or way is access_grants.LIST_INVITATIONS:
+    for grant, (who, path, body) in acts.items():
+        if grant.to != access_grants.MEMBER or grant is access_grants.LIST_INVITATIONS:
             continue
         answer = await hands.browsers[who].ok(
-            way.route.split()[0], path.replace("{reset}", reset), body
+            grant.route.split()[0], path.replace("{reset}", reset), body
         )
-        reset = answer["id"] if way is access_grants.ASKED else reset
-        told = await hands.services.database.read(newest_notice, f"given_{way.name}")
-        assert {"secretary": "Lò Văn Chung", "administrator": "Mùa A Phong"}[who] in told
+        reset = answer["id"] if grant is access_grants.ASKED else reset
+        text = await hands.services.database.read(newest_notice, f"given_{grant.name}")
+        assert {"secretary": "Lò Văn Chung", "administrator": "Mùa A Phong"}[who] in text
 
 
 def newest_notice(conn: Connection, code: str) -> str:
@@ -273,15 +275,15 @@ def newest_notice(conn: Connection, code: str) -> str:
     return say(f"notice.{rows[-1]['code']}", **rows[-1]["params"])
 
 
-def test_whatever_answers_with_a_secret_hands_it_to_its_own_prover_or_stands_in_the_table() -> None:
-    """A new route that gives out a link, a code or a key must be one or the other."""
+def test_routes_returning_secrets_are_listed_as_privilege_grants() -> None:
+    """A route that returns a link, code or key must be a listed grant or an exception here."""
     secrets = {"link", "codes", "code", "key", "token", "secret"}
     giving = {
         f"{route.method} {route.path}"
         for route in ROUTES
         if route.answer and secrets & set(route.answer.model_fields)
     }
-    # To who has just proved their own: a pairing code, the key it became, a sign-in of their own.
+    # These answer a caller who has just proved a pairing code, its key or a sign-in.
     redeemed = {
         "POST /api/sign-in/totp",
         "POST /api/sessions/{session_id}/media-token",

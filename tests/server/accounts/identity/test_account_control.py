@@ -1,4 +1,4 @@
-"""Nobody hands out a way into a cell that has not agreed, and every refusal's remedy works."""
+"""Which cell controls a shared account, and that each refusal names a working remedy."""
 
 from pathlib import Path
 
@@ -26,13 +26,15 @@ async def attempt(
     return await who(method, path, bodies.get(grant))
 
 
-def test_only_entries_and_roles_are_granted_without_a_power_over_the_account() -> None:
+def test_only_roster_entries_and_roles_need_no_account_control() -> None:
     personal = (g for g in grants.PRIVILEGE_GRANTS if g.to in (grants.MEMBER, grants.SELF))
     assert {grant.name for grant in personal if not grant.power} == {"entry", "return", "role"}
 
 
 @pytest.mark.parametrize("tie", ["former", "guest", "older guest"])
-async def test_no_route_gives_another_commune_a_way_in(communes: Communes, tie: str) -> None:
+async def test_other_commune_cannot_issue_credentials_for_account(
+    communes: Communes, tie: str
+) -> None:
     a, home = communes.a, communes.b
     if tie == "former":
         await a.add()
@@ -60,16 +62,16 @@ async def test_no_route_gives_another_commune_a_way_in(communes: Communes, tie: 
             assert (await attempt(grant, helper, home)).status_code == 200, grant.route
 
 
-async def test_an_entry_without_consent_inherits_nothing_from_a_transfer(
+async def test_unapproved_roster_entry_gains_no_account_control_on_transfer(
     communes: Communes,
 ) -> None:
     a, b, c = communes.a, communes.b, communes.c
     sen = await communes.enrolled_in(b)
     assert (await a.add())["account_waits"]
-    told = (await b.secretary("GET", "/api/me/notices")).text
-    assert "Chi bộ A" in told
+    notices = (await b.secretary("GET", "/api/me/notices")).text
+    assert "Chi bộ A" in notices
     await a.secretary.ok("POST", f"{a.entry}/account-request")
-    assert (await b.secretary("GET", "/api/me/notices")).text == told
+    assert (await b.secretary("GET", "/api/me/notices")).text == notices
     await b.dismiss()
     await a.secretary.ok("POST", f"{a.entry}/account-request")
     await a.secretary.ok("DELETE", a.entry)
@@ -84,7 +86,7 @@ async def test_an_entry_without_consent_inherits_nothing_from_a_transfer(
     assert (await sen.ok("GET", "/api/me"))["cell_id"] == c.id
 
 
-async def test_an_approved_return_takes_control_from_the_other_commune(communes: Communes) -> None:
+async def test_approved_return_takes_account_control_from_other_commune(communes: Communes) -> None:
     a, b = communes.a, communes.b
     await communes.enrolled_in(b)
     await b.dismiss()
@@ -105,7 +107,7 @@ async def test_an_approved_return_takes_control_from_the_other_commune(communes:
     assert await communes.opened_by(await communes.come_in(await b.reset())) == "b"
 
 
-async def test_a_former_cell_cannot_take_the_account_back_alone(communes: Communes) -> None:
+async def test_former_cell_needs_consent_to_reclaim_account(communes: Communes) -> None:
     a, b = communes.a, communes.b
     sen = await communes.enrolled_in(a)
     await a.dismiss()
@@ -117,7 +119,7 @@ async def test_a_former_cell_cannot_take_the_account_back_alone(communes: Commun
 
 
 @pytest.mark.parametrize("way", ["earlier link", "reset", "card"])
-async def test_a_guests_cell_confirms_what_the_managing_cell_hands_out(
+async def test_host_cell_must_confirm_credentials_issued_by_home_cell(
     communes: Communes, way: str
 ) -> None:
     a, b = communes.a, communes.b
@@ -144,7 +146,7 @@ async def test_a_guests_cell_confirms_what_the_managing_cell_hands_out(
     assert await communes.opened_by(holder) == "ab"
 
 
-async def test_an_account_made_under_somebodys_number_opens_nothing_of_their_cell(
+async def test_impostor_account_with_members_phone_cannot_read_their_cell(
     communes: Communes,
 ) -> None:
     impostor, b = await communes.enrolled_in(communes.a), communes.b
@@ -155,7 +157,7 @@ async def test_an_account_made_under_somebodys_number_opens_nothing_of_their_cel
     assert (await impostor("GET", "/api/me")).status_code == 401
 
 
-async def test_a_cell_that_gets_no_consent_gives_a_separate_account(communes: Communes) -> None:
+async def test_cell_denied_consent_can_create_separate_account(communes: Communes) -> None:
     impostor, b = await communes.enrolled_in(communes.a), communes.b
     await b.add()
     await decide(impostor, approve=False)
@@ -164,7 +166,7 @@ async def test_a_cell_that_gets_no_consent_gives_a_separate_account(communes: Co
     assert await communes.opened_by(impostor) == "a"
 
 
-async def test_unused_links_and_cards_end_with_a_transfer(communes: Communes) -> None:
+async def test_transfer_revokes_unused_links_and_code_cards(communes: Communes) -> None:
     a, b = communes.a, communes.b
     await a.add()
     await a.card()
@@ -174,7 +176,7 @@ async def test_unused_links_and_cards_end_with_a_transfer(communes: Communes) ->
     assert await use(communes, link) == 400
 
 
-async def test_who_lost_the_phone_during_a_transfer_needs_only_the_new_cell(
+async def test_new_cell_can_reset_transferred_members_account(
     communes: Communes,
 ) -> None:
     a, b = communes.a, communes.b
@@ -189,7 +191,7 @@ async def test_who_lost_the_phone_during_a_transfer_needs_only_the_new_cell(
 
 
 @pytest.mark.parametrize("why", ["expelled", "dissolved", "only a guest"])
-async def test_an_account_of_no_cell_passes_with_an_administrators_consent(
+async def test_orphaned_account_transfers_with_administrator_consent(
     communes: Communes, why: str
 ) -> None:
     a, b = communes.a, communes.b
@@ -210,7 +212,9 @@ async def test_an_account_of_no_cell_passes_with_an_administrators_consent(
     assert (await b.card()).status_code == 200
 
 
-async def test_an_administrator_of_both_cells_transfers_in_either_order(communes: Communes) -> None:
+async def test_administrator_of_both_cells_can_add_member_before_departure(
+    communes: Communes,
+) -> None:
     b, c = communes.b, communes.c
     await b.add()
     entered = await c.administrator.ok("POST", f"/api/cells/{c.id}/members", SEN)
@@ -220,7 +224,7 @@ async def test_an_administrator_of_both_cells_transfers_in_either_order(communes
     assert (await c.card()).status_code == 200
 
 
-async def test_a_pasted_list_asks_like_the_roster(communes: Communes) -> None:
+async def test_csv_import_of_existing_account_needs_consent(communes: Communes) -> None:
     sen, a = await communes.enrolled_in(communes.b), communes.a
     pasted = {"text": f"Họ và tên;Số điện thoại;Loại\n{SEN['name']};{SEN['phone']};CT"}
     for written in (1, 0):
@@ -230,7 +234,7 @@ async def test_a_pasted_list_asks_like_the_roster(communes: Communes) -> None:
     await decide(sen, approve=False)
 
 
-async def test_an_officers_role_does_not_go_to_a_cells_password_unasked(communes: Communes) -> None:
+async def test_officer_role_for_cell_managed_account_needs_approval(communes: Communes) -> None:
     a = communes.a
     await communes.enrolled_in(a)
     adding = f"{BODIES}/{communes.nhung}/staff"
@@ -245,7 +249,7 @@ async def test_an_officers_role_does_not_go_to_a_cells_password_unasked(communes
     await communes.come_in((await communes.admin.ok("POST", approving))["link"])
 
 
-async def test_a_cells_link_and_card_end_with_an_officers_role(communes: Communes) -> None:
+async def test_officer_appointment_revokes_link_and_card_issued_by_cell(communes: Communes) -> None:
     await communes.a.add()
     link = await communes.a.invitation()
     await communes.a.card()
@@ -254,7 +258,7 @@ async def test_a_cells_link_and_card_end_with_an_officers_role(communes: Commune
     assert not (await communes.admin.ok("PUT", communes.a.entry, SEN))["has_factor"]
 
 
-async def test_a_cell_needs_consent_to_manage_an_officers_account(communes: Communes) -> None:
+async def test_cell_needs_consent_to_manage_officer_account(communes: Communes) -> None:
     a = communes.a
     _, officer = await communes.staff(communes.nhung, **OFFICER)
     await a.add()
@@ -263,7 +267,7 @@ async def test_a_cell_needs_consent_to_manage_an_officers_account(communes: Comm
     await a.secretary.ok("POST", f"{a.entry}/reset", LOST)
 
 
-async def test_a_reset_waits_for_another_cell_that_the_member_leads(communes: Communes) -> None:
+async def test_reset_needs_approval_of_other_cell_that_member_leads(communes: Communes) -> None:
     b, c = communes.b, communes.c
     sen = await communes.enrolled_in(b)
     await communes.admin.ok("PUT", f"{b.entry}/roles", {"roles": ["deputy"]})
@@ -275,7 +279,7 @@ async def test_a_reset_waits_for_another_cell_that_the_member_leads(communes: Co
     assert await communes.opened_by(await communes.come_in(link)) == "bc"
 
 
-async def test_a_cell_without_a_leader_is_given_one_before_a_reset(communes: Communes) -> None:
+async def test_reset_of_sole_leader_needs_a_deputy_appointed_first(communes: Communes) -> None:
     a = communes.a
     sen = await communes.enrolled_in(a)
     secretary = f"/api/members/{(await a.secretary.ok('GET', '/api/me'))['member_id']}"
@@ -286,7 +290,7 @@ async def test_a_cell_without_a_leader_is_given_one_before_a_reset(communes: Com
 
 
 @pytest.mark.parametrize("transferred", [False, True])
-async def test_correcting_a_waiting_entry_leaves_a_namesakes_account_alone(
+async def test_correcting_pending_roster_entry_leaves_namesake_account_unchanged(
     communes: Communes, transferred: bool
 ) -> None:
     a, b, number = communes.a, communes.b, "0900000199"
@@ -306,7 +310,7 @@ async def test_correcting_a_waiting_entry_leaves_a_namesakes_account_alone(
     assert await communes.opened_by(namesake) == "a"
 
 
-async def test_a_corrected_number_asks_for_the_members_own_account(communes: Communes) -> None:
+async def test_phone_corrected_to_existing_account_needs_owner_consent(communes: Communes) -> None:
     a, b, mistyped = communes.a, communes.b, "0900000199"
     sen = await communes.enrolled_in(a)
     await b.add(phone=mistyped)
@@ -320,7 +324,7 @@ async def test_a_corrected_number_asks_for_the_members_own_account(communes: Com
     await communes.c.add(name="Lường Thị Mai", phone=mistyped)
 
 
-async def test_a_waiting_member_is_told_who_confirms(communes: Communes) -> None:
+async def test_transferred_member_is_told_who_must_confirm_account(communes: Communes) -> None:
     sen, b = await communes.enrolled_in(communes.a), communes.b
     await communes.a.dismiss()
     await b.administrator.ok("POST", f"/api/cells/{b.id}/members", SEN)

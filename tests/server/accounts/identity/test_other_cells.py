@@ -1,4 +1,4 @@
-"""A cell's leaders enter whom they like as a member; that gives them no power over the account."""
+"""Adding a person to a cell's roster gives its leaders no control of the account."""
 
 import pytest
 
@@ -28,14 +28,16 @@ async def hostile(village: Village) -> Browser:
 
 
 async def entered(hostile: Browser, phone: str) -> str:
-    """The member that the hostile secretary makes of somebody else's account."""
+    """Adds another cell's person to the hostile cell's roster; returns the member id."""
     body = {"name": NAMES[phone], "phone": phone, "kind": "official"}
     path = f"/api/cells/{hostile.cell_id}/members"  # type: ignore[attr-defined]
     return str((await hostile.ok("POST", path, body))["id"])
 
 
-async def test_no_password_for_somebody_of_another_cell(village: Village, hostile: Browser) -> None:
-    """Who was invited and has not come yet, or has just been reset, must not be forestalled."""
+async def test_secretary_cannot_invite_member_of_other_cell(
+    village: Village, hostile: Browser
+) -> None:
+    """An account that has no password yet must not be claimed by another cell first."""
     mine = await entered(hostile, MEMBER)
     refused = await hostile("POST", f"/api/members/{mine}/invitation")
     assert refused.status_code == 403, "took over the account: " + refused.text
@@ -47,14 +49,14 @@ async def test_no_password_for_somebody_of_another_cell(village: Village, hostil
 
 
 @pytest.mark.parametrize("phone", [DEPUTY, ADMINISTRATOR])
-async def test_no_second_factor_for_who_is_somebody_elsewhere(
+async def test_secretary_cannot_issue_code_card_for_outside_account(
     village: Village, hostile: Browser, phone: str
 ) -> None:
     mine = await entered(hostile, phone)
     assert (await hostile("POST", f"/api/members/{mine}/card")).status_code == 403
 
 
-async def test_a_refused_invitation_does_not_tell_another_cell_who_has_a_password(
+async def test_refused_invitation_does_not_reveal_whether_password_exists(
     hostile: Browser,
 ) -> None:
     for phone in (MEMBER, DEPUTY):  # without a password, and with one
@@ -62,17 +64,19 @@ async def test_a_refused_invitation_does_not_tell_another_cell_who_has_a_passwor
         assert (answer.status_code, answer.json()["code"]) == (403, "account_elsewhere")
 
 
-async def test_no_reset_for_somebody_of_another_cell(village: Village, hostile: Browser) -> None:
+async def test_secretary_cannot_reset_account_of_other_cell(
+    village: Village, hostile: Browser
+) -> None:
     mine = await entered(hostile, DEPUTY)
     answer = await hostile("POST", f"/api/members/{mine}/reset", {"reason": "Mất điện thoại"})
     assert answer.status_code == 403
 
 
 @pytest.mark.parametrize("phone", [DEPUTY, ADMINISTRATOR])
-async def test_no_other_phone_for_an_account_of_others(
+async def test_secretary_cannot_change_phone_of_outside_account(
     village: Village, hostile: Browser, phone: str
 ) -> None:
-    """The phone is what people sign in with: changed, it would shut them out."""
+    """The phone number is the sign-in name, so a change would lock the owner out."""
     mine = await entered(hostile, phone)
     body = {"name": NAMES[phone], "phone": "0900000199", "kind": "official"}
     corrected = await hostile.ok("PUT", f"/api/members/{mine}", body)
@@ -83,7 +87,7 @@ async def test_no_other_phone_for_an_account_of_others(
     await hostile.ok("PUT", f"/api/members/{mine}", {**body, "phone": phone, "exempt": True})
 
 
-async def test_who_has_left_is_no_longer_theirs(village: Village) -> None:
+async def test_secretary_cannot_issue_credentials_for_departed_member(village: Village) -> None:
     secretary = await village.signed_in(SECRETARY)
     path = f"/api/members/{village.members[MEMBER]}"
     today = village.clock().date().isoformat()
@@ -93,7 +97,7 @@ async def test_who_has_left_is_no_longer_theirs(village: Village) -> None:
     assert (await secretary("POST", f"{path}/invitation")).status_code == 403
 
 
-async def test_a_leader_who_asked_for_a_reset_cannot_end_it_alone(village: Village) -> None:
+async def test_reset_requester_cannot_obtain_password_link(village: Village) -> None:
     """The new password's link goes to the administrator, who hands it to the member."""
     secretary = await village.signed_in(SECRETARY)
     path = f"/api/members/{village.members[DEPUTY]}"

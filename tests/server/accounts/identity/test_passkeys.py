@@ -1,4 +1,4 @@
-"""A phone's own lock as the second factor, from the first sign-in to the day it is lost."""
+"""Passkeys as the second factor, from the first sign-in to a lost phone."""
 
 import asyncio
 from typing import Any
@@ -15,20 +15,20 @@ MAKE, UNLOCK = "/api/sign-in/new-passkey", "/api/sign-in/passkey"
 
 async def half_way(village: Village, phone: str) -> tuple[Browser, dict[str, Any]]:
     browser = village.browser()
-    given = {"phone": phone, "password": PASSWORD}
-    return browser, await browser.ok("POST", "/api/sign-in/password", given)
+    credentials = {"phone": phone, "password": PASSWORD}
+    return browser, await browser.ok("POST", "/api/sign-in/password", credentials)
 
 
 async def record(browser: Browser, phone: Phone) -> dict[str, Any]:
-    made = phone.make(options_of(await browser.ok("POST", f"{MAKE}/question")))
-    me: dict[str, Any] = await browser.ok("POST", MAKE, {"credential": made})
+    credential = phone.make(options_of(await browser.ok("POST", f"{MAKE}/question")))
+    me: dict[str, Any] = await browser.ok("POST", MAKE, {"credential": credential})
     browser.csrf = me["csrf"]
     return me
 
 
 async def unlock(browser: Browser, phone: Phone, path: str = UNLOCK) -> Any:
-    asked = options_of(await browser.ok("POST", f"{UNLOCK}/question"))
-    return await browser("POST", path, {"credential": phone.unlock(asked)})
+    options = options_of(await browser.ok("POST", f"{UNLOCK}/question"))
+    return await browser("POST", path, {"credential": phone.unlock(options)})
 
 
 def name(phone: Phone) -> str:
@@ -36,7 +36,7 @@ def name(phone: Phone) -> str:
 
 
 async def newcomer(village: Village) -> None:
-    """A member who has set a password and has no second factor yet."""
+    """Creates a member who has a password but no second factor."""
     account_id = await village.person(MEMBER, "Quàng Văn Thịnh")
     await village.services.database.write(factors.revoke, account_id, village.clock())
 
@@ -46,7 +46,7 @@ async def told(browser: Browser) -> str:
     return " ".join(notice["text"] for notice in notices)
 
 
-async def test_the_first_sign_in_needs_nothing_but_the_phone(village: Village) -> None:
+async def test_passkey_can_be_first_and_only_second_factor(village: Village) -> None:
     await newcomer(village)
     phone = Phone()
     browser, step = await half_way(village, MEMBER)
@@ -56,32 +56,32 @@ async def test_the_first_sign_in_needs_nothing_but_the_phone(village: Village) -
     assert "vừa được ghi để mở khóa" in await told(browser)
 
     again, step = await half_way(village, MEMBER)
-    assert ([each["kind"] for each in step["factors"]], step["enrol"]) == (["passkey"], False)
+    assert ([factor["kind"] for factor in step["factors"]], step["enrol"]) == (["passkey"], False)
     answer = await unlock(again, phone)
     assert answer.status_code == 200, answer.text
-    # As good as any code where one is asked for again.
+    # A passkey also serves for step-up.
     village.clock.forward(minutes=61)
     again.csrf = answer.json()["csrf"]
     answer = await unlock(again, phone, "/api/me/passkey")
     assert answer.json()["factor_fresh_until"] > village.clock().isoformat()
 
 
-async def test_another_way_in_needs_a_fresh_factor(village: Village) -> None:
+async def test_adding_passkey_needs_step_up(village: Village) -> None:
     thief, _ = await half_way(village, SECRETARY)
     assert (await thief("POST", f"{MAKE}/question")).json()["code"] == "step_up_needed"
     secretary = await village.signed_in(SECRETARY)
-    asked = options_of(await secretary.ok("POST", f"{MAKE}/question"))
+    options = options_of(await secretary.ok("POST", f"{MAKE}/question"))
     village.clock.forward(hours=2)
-    made = {"credential": Phone().make(asked)}
-    assert (await secretary("POST", MAKE, made)).json()["code"] == "step_up_needed"
+    request = {"credential": Phone().make(options)}
+    assert (await secretary("POST", MAKE, request)).json()["code"] == "step_up_needed"
     code = {"kind": "totp", "code": village.code(SECRETARY)}
     await secretary.ok("POST", "/api/me/factor", code)
     await record(secretary, Phone())
     _, step = await half_way(village, SECRETARY)
-    assert [each["kind"] for each in step["factors"]] == ["passkey", "totp"]
+    assert [factor["kind"] for factor in step["factors"]] == ["passkey", "totp"]
 
 
-async def test_a_question_is_for_one_sign_in_one_answer_and_five_minutes(village: Village) -> None:
+async def test_passkey_challenge_is_per_sign_in_single_use_and_expires(village: Village) -> None:
     phone = Phone()
     await record(await village.signed_in(SECRETARY), phone)
     here, _ = await half_way(village, SECRETARY)
@@ -92,7 +92,7 @@ async def test_a_question_is_for_one_sign_in_one_answer_and_five_minutes(village
 
     answer = {"credential": phone.unlock(asked[0])}
     both = await asyncio.gather(*(here("POST", UNLOCK, answer) for _ in range(2)))
-    assert sorted(one.status_code for one in both) == [200, 409]
+    assert sorted(response.status_code for response in both) == [200, 409]
 
     late, _ = await half_way(village, SECRETARY)
     asked_late = options_of(await late.ok("POST", f"{UNLOCK}/question"))
@@ -101,7 +101,7 @@ async def test_a_question_is_for_one_sign_in_one_answer_and_five_minutes(village
     assert (await late("POST", UNLOCK, answer)).json()["code"] == "passkey_late"
 
 
-async def test_only_this_phone_unlocked_by_its_owner_on_our_page_is_taken(village: Village) -> None:
+async def test_passkey_needs_right_key_origin_and_user_verification(village: Village) -> None:
     phone = Phone()
     await record(await village.signed_in(SECRETARY), phone)
     browser, _ = await half_way(village, SECRETARY)
@@ -124,7 +124,7 @@ async def test_only_this_phone_unlocked_by_its_owner_on_our_page_is_taken(villag
     assert answer.status_code == 429
 
 
-async def test_a_copied_passkey_is_noticed(village: Village) -> None:
+async def test_cloned_passkey_is_detected(village: Village) -> None:
     phone = Phone()
     secretary = await village.signed_in(SECRETARY)
     await record(secretary, phone)
@@ -137,7 +137,7 @@ async def test_a_copied_passkey_is_noticed(village: Village) -> None:
     assert "có thể đã bị sao chép" in await told(secretary)
 
 
-async def test_phones_that_do_not_count_can_be_used_again(village: Village) -> None:
+async def test_passkey_without_signature_counter_works_repeatedly(village: Village) -> None:
     phone = Phone()
     phone.counts = False
     await record(await village.signed_in(SECRETARY), phone)
@@ -146,14 +146,14 @@ async def test_phones_that_do_not_count_can_be_used_again(village: Village) -> N
         assert (await unlock(browser, phone)).status_code == 200
 
 
-async def test_ones_own_factors_are_listed_named_and_removed_but_for_the_last(
+async def test_user_can_list_rename_and_remove_factors_except_last(
     village: Village,
 ) -> None:
     secretary, phone = await village.signed_in(SECRETARY), Phone()
     await record(secretary, phone)
     listed = (await secretary.ok("GET", "/api/me/factors"))["factors"]
-    assert [one["kind"] for one in listed] == ["totp", "passkey"]
-    app, passkey = (f"/api/me/factors/{one['id']}" for one in listed)
+    assert [factor["kind"] for factor in listed] == ["totp", "passkey"]
+    app, passkey = (f"/api/me/factors/{factor['id']}" for factor in listed)
     await secretary.ok("PUT", passkey, {"label": " Điện thoại  của tôi "})
     assert (await secretary("PUT", passkey, {"label": " "})).json()["code"] == "label_length"
     listed = (await secretary.ok("GET", "/api/me/factors"))["factors"]
@@ -174,7 +174,7 @@ async def test_ones_own_factors_are_listed_named_and_removed_but_for_the_last(
     assert (await unlock(browser, phone)).status_code == 200
 
 
-async def test_a_reset_by_two_people_ends_passkeys_too(village: Village) -> None:
+async def test_account_reset_revokes_passkeys(village: Village) -> None:
     await newcomer(village)
     phone = Phone()
     browser, _ = await half_way(village, MEMBER)
@@ -189,8 +189,8 @@ async def test_a_reset_by_two_people_ends_passkeys_too(village: Village) -> None
     assert await village.services.database.read(factors.passkeys, account.id) == []
 
 
-async def test_a_passkey_belongs_to_one_address(village: Village) -> None:
-    """Each person of the demo has one of their own at this machine."""
+async def test_passkey_is_refused_on_other_origin(village: Village) -> None:
+    """The demo serves each person from a separate origin, each with its own passkeys."""
     phone = Phone()
     await record(await village.signed_in(SECRETARY), phone)
     browser, _ = await half_way(village, SECRETARY)

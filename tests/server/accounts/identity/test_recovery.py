@@ -5,7 +5,7 @@ from tests.support.site import PASSWORD
 from tests.support.village import ADMINISTRATOR, DEPUTY, MEMBER, SECRETARY, Village
 
 
-async def test_an_invited_member_sets_a_password_and_enrols_an_app(village: Village) -> None:
+async def test_invited_member_sets_password_and_adds_authenticator(village: Village) -> None:
     secretary = await village.signed_in(SECRETARY)
     path = f"/api/members/{village.members[MEMBER]}/invitation"
     invitation = await secretary.ok("POST", path)
@@ -18,11 +18,11 @@ async def test_an_invited_member_sets_a_password_and_enrols_an_app(village: Vill
     browser, codes = await enrol_app(village, MEMBER)
     assert len(set(codes)) == 8
     assert (await browser.ok("GET", "/api/me"))["cell_id"] == village.cell_id
-    # Who has a password needs two people to change it.
+    # Replacing an existing password takes two people.
     assert (await secretary("POST", path)).json()["code"] == "has_password"
 
 
-async def test_a_link_takes_any_good_password_and_stays_good_after_a_bad_one(
+async def test_password_containing_phone_is_refused_and_link_stays_valid(
     village: Village,
 ) -> None:
     secretary = await village.signed_in(SECRETARY)
@@ -34,7 +34,7 @@ async def test_a_link_takes_any_good_password_and_stays_good_after_a_bad_one(
         assert answer.status_code == expected, answer.json()
 
 
-async def test_a_recovery_code_works_once(village: Village) -> None:
+async def test_recovery_code_works_once(village: Village) -> None:
     secretary = await village.signed_in(SECRETARY)
     path = f"/api/members/{village.members[MEMBER]}/invitation"
     await use(village, (await secretary.ok("POST", path))["link"])
@@ -47,7 +47,7 @@ async def test_a_recovery_code_works_once(village: Village) -> None:
         assert (await browser("POST", "/api/sign-in/factor", typed)).status_code == expected
 
 
-async def test_a_stolen_password_cannot_enrol_another_app(village: Village) -> None:
+async def test_password_alone_cannot_add_second_authenticator(village: Village) -> None:
     thief = village.browser()
     await thief.ok("POST", "/api/sign-in/password", {"phone": SECRETARY, "password": PASSWORD})
     assert (await thief("POST", "/api/sign-in/totp")).json()["code"] == "step_up_needed"
@@ -55,7 +55,7 @@ async def test_a_stolen_password_cannot_enrol_another_app(village: Village) -> N
     assert (await thief("POST", "/api/sign-in/totp/confirm", code)).status_code == 403
 
 
-async def test_a_printed_card_is_read_in_order_and_says_which_number_is_next(
+async def test_printed_card_codes_are_accepted_only_in_order(
     village: Village,
 ) -> None:
     secretary = await village.signed_in(SECRETARY)
@@ -81,7 +81,7 @@ async def test_a_printed_card_is_read_in_order_and_says_which_number_is_next(
     assert "Lò Văn Chung vừa cấp cho đồng chí thẻ mã" in notices["notices"][-1]["text"]
 
 
-async def test_a_new_card_stops_the_old_one(village: Village) -> None:
+async def test_new_code_card_revokes_old_one(village: Village) -> None:
     secretary = await village.signed_in(SECRETARY)
     path = f"/api/members/{village.members[DEPUTY]}/card"
     old, new = [await secretary.ok("POST", path) for _ in range(2)]
@@ -92,7 +92,7 @@ async def test_a_new_card_stops_the_old_one(village: Village) -> None:
         assert (await browser("POST", "/api/sign-in/factor", code)).status_code == expected
 
 
-async def test_a_lost_phone_is_reset_by_two_people_and_told(village: Village) -> None:
+async def test_account_reset_takes_two_people_and_sends_notices(village: Village) -> None:
     lost = await village.signed_in(DEPUTY)
     secretary = await village.signed_in(SECRETARY)
     path = f"/api/members/{village.members[DEPUTY]}/reset"
@@ -101,10 +101,10 @@ async def test_a_lost_phone_is_reset_by_two_people_and_told(village: Village) ->
     await lost.ok("GET", "/api/me")  # nothing has happened yet
     village.clock.forward(minutes=1)
     administrator = await village.signed_in(ADMINISTRATOR)
-    told = (await administrator.ok("GET", "/api/me/notices"))["notices"]
-    assert "cấp lại mật khẩu cho đồng chí Hà Thị Mến" in told[-1]["text"]
+    notices = (await administrator.ok("GET", "/api/me/notices"))["notices"]
+    assert "cấp lại mật khẩu cho đồng chí Hà Thị Mến" in notices[-1]["text"]
     listed = (await administrator.ok("GET", "/api/admin/resets"))["resets"]
-    assert [(one["name"], one["reason"]) for one in listed] == [
+    assert [(row["name"], row["reason"]) for row in listed] == [
         ("Hà Thị Mến", "Mất điện thoại ở chợ")
     ]
     approve = f"/api/admin/resets/{reset['id']}/approve"
@@ -116,20 +116,20 @@ async def test_a_lost_phone_is_reset_by_two_people_and_told(village: Village) ->
     old = {"phone": DEPUTY, "password": PASSWORD}
     assert (await village.browser()("POST", "/api/sign-in/password", old)).status_code == 401
     assert await use(village, done["link"]) == 200
-    found, _ = await enrol_app(village, DEPUTY)
-    own = (await found.ok("GET", "/api/me/notices"))["notices"]
+    recovered, _ = await enrol_app(village, DEPUTY)
+    own = (await recovered.ok("GET", "/api/me/notices"))["notices"]
     assert "đồng chí Lò Văn Chung đề nghị, đồng chí Đinh Thị Vân duyệt" in own[-1]["text"]
-    seen, ids = "/api/me/notices/seen", [one["id"] for one in own]
+    seen, ids = "/api/me/notices/seen", [notice["id"] for notice in own]
     await secretary.ok("POST", seen, {"ids": ids})  # another's notice stays theirs
-    await found.ok("POST", seen, {"ids": []})
-    assert (await found.ok("GET", "/api/me/notices"))["notices"] == own
-    await found.ok("POST", seen, {"ids": ids})
-    assert (await found.ok("GET", "/api/me/notices"))["notices"] == []
+    await recovered.ok("POST", seen, {"ids": []})
+    assert (await recovered.ok("GET", "/api/me/notices"))["notices"] == own
+    await recovered.ok("POST", seen, {"ids": ids})
+    assert (await recovered.ok("GET", "/api/me/notices"))["notices"] == []
     chair = (await secretary.ok("GET", "/api/me/notices"))["notices"]
     assert "Hà Thị Mến đã được đặt lại" in chair[-1]["text"]
 
 
-async def test_a_reset_is_approved_only_with_a_fresh_second_factor(village: Village) -> None:
+async def test_reset_approval_needs_step_up(village: Village) -> None:
     secretary = await village.signed_in(SECRETARY)
     path = f"/api/members/{village.members[DEPUTY]}/reset"
     reset = await secretary.ok("POST", path, {"reason": "Mất điện thoại ở chợ"})
@@ -147,7 +147,7 @@ async def test_a_reset_is_approved_only_with_a_fresh_second_factor(village: Vill
     assert (await administrator.ok("POST", approve))["link"]
 
 
-async def test_one_person_in_both_roles_cannot_reset_alone(village: Village) -> None:
+async def test_same_person_cannot_request_and_approve_reset(village: Village) -> None:
     await village.person(SECRETARY, "Lò Văn Chung", "administrator")
     village.clock.forward(minutes=1)
     both = await village.signed_in(SECRETARY)
@@ -157,7 +157,7 @@ async def test_one_person_in_both_roles_cannot_reset_alone(village: Village) -> 
     assert (answer.status_code, answer.json()["code"]) == (403, "second_person_needed")
 
 
-async def test_the_first_administrator_comes_in_by_a_link_that_ends(village: Village) -> None:
+async def test_first_administrator_registers_with_single_use_link(village: Village) -> None:
     database, config, keys = (
         village.services.database,
         village.config,
@@ -186,7 +186,7 @@ def without_administrators(conn: object) -> None:
     conn.execute(role.delete())  # type: ignore[attr-defined]
 
 
-async def test_a_link_is_worth_nothing_after_its_time(village: Village) -> None:
+async def test_expired_invitation_is_refused(village: Village) -> None:
     secretary = await village.signed_in(SECRETARY)
     path = f"/api/members/{village.members[MEMBER]}/invitation"
     link = (await secretary.ok("POST", path))["link"]
@@ -194,7 +194,7 @@ async def test_a_link_is_worth_nothing_after_its_time(village: Village) -> None:
     assert await use(village, link) == 400
 
 
-async def test_weak_passwords_are_refused_and_the_link_stays_good(village: Village) -> None:
+async def test_weak_password_is_refused_and_link_stays_valid(village: Village) -> None:
     secretary = await village.signed_in(SECRETARY)
     path = f"/api/members/{village.members[MEMBER]}/invitation"
     link = (await secretary.ok("POST", path))["link"]
@@ -203,7 +203,7 @@ async def test_weak_passwords_are_refused_and_the_link_stays_good(village: Villa
     assert await use(village, link) == 200
 
 
-async def test_secrets_do_not_open_under_other_keys(village: Village) -> None:
+async def test_totp_secret_is_not_stored_in_plaintext(village: Village) -> None:
     account_id = await village.person(MEMBER, "Quàng Văn Thịnh")
     rows = await village.services.database.read(factors.confirmed, account_id)
     assert village.secrets[MEMBER].encode() not in rows[0].secret

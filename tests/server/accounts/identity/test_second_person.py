@@ -1,4 +1,4 @@
-"""Nobody gives themselves a role or access alone."""
+"""Granting oneself a role or access needs a second person's approval."""
 
 from datetime import date
 from typing import Any
@@ -17,18 +17,16 @@ APPROVALS, PUPPET = "/api/me/approvals", "0900000150"
 
 @pytest.fixture
 async def administrator(village: Village) -> Browser:
-    """Of a cell that has held a session."""
-    held = {
+    """The administrator's browser, after the cell has held one session."""
+    row = {
         "id": "s1",
         "cell_id": village.cell_id,
         "title": "Họp",
         "stage": "closed",
         "head_seq": 0,
     }
-    held |= {"starts_at": village.clock(), "created_at": village.clock(), "mode": "online"}
-    await village.services.database.write(
-        lambda conn: conn.execute(session.insert().values(**held))
-    )
+    row |= {"starts_at": village.clock(), "created_at": village.clock(), "mode": "online"}
+    await village.services.database.write(lambda conn: conn.execute(session.insert().values(**row)))
     return await village.signed_in(ADMINISTRATOR)
 
 
@@ -53,7 +51,9 @@ async def leads(village: Village, phone: str) -> bool:
 
 
 async def told(browser: Browser) -> str:
-    return " ".join(one["text"] for one in (await browser.ok("GET", "/api/me/notices"))["notices"])
+    return " ".join(
+        notice["text"] for notice in (await browser.ok("GET", "/api/me/notices"))["notices"]
+    )
 
 
 async def decide(by: Browser, approve: bool, asker: Browser | None = None) -> Any:
@@ -66,7 +66,7 @@ async def use(village: Village, invitation: dict[str, Any]) -> Any:
     return (await village.browser()("POST", "/api/one-time-link", body)).json()
 
 
-async def test_an_administrator_becomes_deputy_only_with_a_leaders_consent(
+async def test_administrator_needs_leader_consent_to_become_deputy(
     village: Village, administrator: Browser, secretary: Browser
 ) -> None:
     herself = await enter(village, administrator, "Đinh Thị Vân", ADMINISTRATOR)
@@ -83,7 +83,7 @@ async def test_an_administrator_becomes_deputy_only_with_a_leaders_consent(
     assert "hồ sơ của 1 buổi họp" in await told(secretary)
 
 
-async def test_nor_through_an_account_whose_password_she_sets(
+async def test_administrator_cannot_become_deputy_through_puppet_account(
     village: Village, administrator: Browser, secretary: Browser
 ) -> None:
     puppet = await enter(village, administrator, "Lò Thị Ảo", PUPPET)
@@ -100,7 +100,7 @@ async def test_nor_through_an_account_whose_password_she_sets(
     assert not await leads(village, ADMINISTRATOR)
 
 
-async def test_nor_by_giving_the_role_before_the_password(
+async def test_administrators_invitation_of_deputy_needs_leader_approval(
     village: Village, administrator: Browser, secretary: Browser
 ) -> None:
     puppet = await enter(village, administrator, "Lò Thị Ảo", PUPPET)
@@ -113,7 +113,7 @@ async def test_nor_by_giving_the_role_before_the_password(
         assert (await use(village, invitation)).get("code") == outcome
 
 
-async def test_a_member_whom_the_cell_invited_is_appointed_at_once(
+async def test_member_invited_by_cell_is_appointed_without_approval(
     village: Village, administrator: Browser, secretary: Browser
 ) -> None:
     member = f"/api/members/{village.members[MEMBER]}"
@@ -123,8 +123,10 @@ async def test_a_member_whom_the_cell_invited_is_appointed_at_once(
     assert "Quàng Văn Thịnh nhiệm vụ phó bí thư" in await told(secretary)
 
 
-async def test_dues_are_guarded_like_a_session(village: Village, secretary: Browser) -> None:
-    """The cell has held no session, and the member has never signed in."""
+async def test_access_to_dues_records_needs_second_person_approval(
+    village: Village, secretary: Browser
+) -> None:
+    """Dues alone trigger the approval: the cell has held no session yet."""
     administrator = await village.signed_in(ADMINISTRATOR)
     paid = {"member_id": village.members[MEMBER], "month": 1, "before": "unpaid", "state": "paid"}
     await secretary.ok("POST", f"/api/cells/{village.cell_id}/dues/now", {"changes": [paid]})
@@ -141,7 +143,7 @@ async def test_dues_are_guarded_like_a_session(village: Village, secretary: Brow
     assert (answer["roles"], answer["roles_waiting"]) == ([], ["deputy"])
 
 
-async def test_one_person_sets_up_alone_until_somebody_can_be_asked(village: Village) -> None:
+async def test_self_assignment_needs_approval_once_second_officer_exists(village: Village) -> None:
     alone = await village.signed_in(ADMINISTRATOR)
     herself = await enter(village, alone, "Đinh Thị Vân", ADMINISTRATOR)
     roles = {"roles": ["officer", "administrator"]}
@@ -154,7 +156,7 @@ async def test_one_person_sets_up_alone_until_somebody_can_be_asked(village: Vil
         lambda conn: conn.execute(told_cell.insert().values(**cell, name="Nà Lúa"))
     )
     await alone.ok("PUT", "/api/admin/followers", {**cell, "officers": [other]})
-    for wanted in ([], [me["account_id"]]):  # nobody's cell is every officer's
+    for wanted in ([], [me["account_id"]]):  # every officer follows an unassigned cell
         answer = await alone.ok("PUT", "/api/admin/followers", {**cell, "officers": wanted})
         assert answer["awaits_approval"]
         village.clock.forward(seconds=1)
@@ -169,7 +171,7 @@ async def test_one_person_sets_up_alone_until_somebody_can_be_asked(village: Vil
     assert late.json()["code"] == "approval_outdated"
 
 
-async def test_a_request_ends_with_what_it_was_about(
+async def test_approval_request_is_dropped_when_obsolete(
     village: Village, administrator: Browser, secretary: Browser
 ) -> None:
     async def waiting() -> int:
