@@ -22,7 +22,7 @@ class AccessEntry:
 
 @dataclass(frozen=True, slots=True)
 class AccessThresholds:
-    """`many` dossiers within `minutes`; a night lasts from one hour to another in Vietnam."""
+    """Limits for unusual access: `many` dossiers in `minutes`, and night hours in Vietnam."""
 
     many: int
     minutes: int
@@ -32,7 +32,10 @@ class AccessThresholds:
 
 @dataclass(frozen=True, slots=True)
 class UnusualAccess:
-    """`dossiers`: of a night all, else the most within the minutes of the limit."""
+    """A period of unusual access by one person.
+
+    `dossiers` is the total for a night, or the peak within the time window for bulk access.
+    """
 
     kind: Literal["many", "night"]
     name: str
@@ -43,49 +46,49 @@ class UnusualAccess:
 
 
 def find_unusual_access(
-    looks: Iterable[AccessEntry], limits: AccessThresholds
+    entries: Iterable[AccessEntry], limits: AccessThresholds
 ) -> list[UnusualAccess]:
-    """The newest first."""
+    """Returns the periods of bulk and night access, newest first."""
     people = defaultdict[str, list[AccessEntry]](list)
-    for access in sorted(looks, key=lambda one: one.at):
+    for access in sorted(entries, key=lambda entry: entry.at):
         people[access.account_id].append(access)
-    found = [
-        one
+    anomalies = [
+        anomaly
         for accesses in people.values()
-        for one in (*_bulk_access(accesses, limits), *_night_access(accesses, limits))
+        for anomaly in (*_bulk_access(accesses, limits), *_night_access(accesses, limits))
     ]
-    return sorted(found, key=lambda one: (one.last, one.name), reverse=True)
+    return sorted(anomalies, key=lambda anomaly: (anomaly.last, anomaly.name), reverse=True)
 
 
-def _bulk_access(looked: Sequence[AccessEntry], limits: AccessThresholds) -> list[UnusualAccess]:
-    """Overlapping periods are reported as one."""
-    looked = [access for access in looked if not access.glance]
-    found, begin, within = list[UnusualAccess](), 0, timedelta(minutes=limits.minutes)
-    for end, access in enumerate(looked, 1):
-        while access.at - looked[begin].at >= within:
+def _bulk_access(entries: Sequence[AccessEntry], limits: AccessThresholds) -> list[UnusualAccess]:
+    """Returns the periods in which many dossiers were read, merging overlapping ones."""
+    entries = [access for access in entries if not access.glance]
+    periods, begin, window = list[UnusualAccess](), 0, timedelta(minutes=limits.minutes)
+    for end, access in enumerate(entries, 1):
+        while access.at - entries[begin].at >= window:
             begin += 1
-        sessions = frozenset(one.session_id for one in looked[begin:end])
+        sessions = frozenset(entry.session_id for entry in entries[begin:end])
         if len(sessions) < limits.many:
             continue
-        first, most = looked[begin].at, len(sessions)
-        if found and first <= found[-1].last:
-            before = found.pop()
-            first, most = before.first, max(most, before.dossiers)
+        first, peak = entries[begin].at, len(sessions)
+        if periods and first <= periods[-1].last:
+            before = periods.pop()
+            first, peak = before.first, max(peak, before.dossiers)
             sessions |= before.sessions
-        found.append(UnusualAccess("many", access.name, first, access.at, most, sessions))
-    return found
+        periods.append(UnusualAccess("many", access.name, first, access.at, peak, sessions))
+    return periods
 
 
 def _night_access(
-    looked: Sequence[AccessEntry], limits: AccessThresholds
+    entries: Sequence[AccessEntry], limits: AccessThresholds
 ) -> Iterator[UnusualAccess]:
     nights = defaultdict[date, list[AccessEntry]](list)
-    for access in looked:
+    for access in entries:
         local = access.at.astimezone(VIETNAM)
         if _is_night(local.hour, limits):
             nights[(local - timedelta(hours=limits.night_to)).date()].append(access)
     for night in nights.values():
-        sessions = frozenset(one.session_id for one in night)
+        sessions = frozenset(entry.session_id for entry in night)
         first, last = night[0], night[-1]
         yield UnusualAccess("night", last.name, first.at, last.at, len(sessions), sessions)
 

@@ -42,23 +42,23 @@ async def list_followers(call: Call) -> Followers:
 
 
 def _followers(conn: Connection, actor: Actor) -> Followers:
-    """Of the bodies that the actor administers."""
+    """Lists the cells and officers of the bodies that the actor administers."""
     scope = store.administered(conn, actor.account_id or "", actor.today)
     tree = tree_on(conn, actor.today)
     staff = store.officers_by_body(conn, tree)
 
     def followed(cell: Cell, name: str) -> CellFollowed:
-        body_id, named = scope.placements.body_of(cell), scope.assigned.get(cell, {})
+        body_id, assigned = scope.placements.body_of(cell), scope.assigned.get(cell, {})
         return CellFollowed(
             peer_id=cell[0],
             cell_id=cell[1],
             name=name,
             body_id=body_id,
             body_name=tree.bodies[body_id].name if body_id in tree.bodies else "",
-            revision=_followers_revision(named),
+            revision=_followers_revision(assigned),
             officers=[
-                OfficerListed(account_id=one, name=who, officer=one in staff.get(body_id, {}))
-                for one, who in sorted(named.items(), key=lambda pair: name_order(pair[1]))
+                OfficerListed(account_id=id_, name=who, officer=id_ in staff.get(body_id, {}))
+                for id_, who in sorted(assigned.items(), key=lambda pair: name_order(pair[1]))
             ],
         )
 
@@ -66,14 +66,14 @@ def _followers(conn: Connection, actor: Actor) -> Followers:
     for body_id in filter(scope.oversees_body, staff):
         for officer in staff[body_id].items():
             bodies_of[officer].append(body_id)
-    cells = [followed(*one) for one in store.cells_where(conn, scope, scope.oversees).items()]
+    cells = [followed(*entry) for entry in store.cells_where(conn, scope, scope.oversees).items()]
     officers = [
-        OfficerListed(account_id=one, name=who, body_ids=bodies)
-        for (one, who), bodies in bodies_of.items()
+        OfficerListed(account_id=officer_id, name=name, body_ids=bodies)
+        for (officer_id, name), bodies in bodies_of.items()
     ]
     return Followers(
-        cells=sorted(cells, key=lambda one: title_order(one.name)),
-        officers=sorted(officers, key=lambda one: name_order(one.name)),
+        cells=sorted(cells, key=lambda cell: title_order(cell.name)),
+        officers=sorted(officers, key=lambda officer: name_order(officer.name)),
     )
 
 
@@ -82,7 +82,7 @@ def _followers_revision(officers: Collection[str]) -> str:
 
 
 async def assign_followers(call: Call[FollowersBody]) -> Followers:
-    """These officers follow the cell; with none, all of its body do again."""
+    """Assigns officers to a cell. An empty list gives access to all officers of its body."""
     cell, chosen, actor = (call.body.peer_id, call.body.cell_id), call.body.officers, call.actor
 
     def write(conn: Connection) -> Followers:
@@ -102,8 +102,8 @@ async def assign_followers(call: Call[FollowersBody]) -> Followers:
         gaining = set(chosen or known) - (assigned or known).keys()
         own = min(gaining & second_person.people_behind(conn, actor.account_id or ""), default="")
         if own and second_person.deciders(conn, "", actor.account_id, own, body_id=body_id):
-            who = ", ".join(known[one] for one in chosen) or say("approval.everybody")
-            subject = say("approval.assignment", cell=name, names=who)
+            names = ", ".join(known[officer] for officer in chosen) or say("approval.everybody")
+            subject = say("approval.assignment", cell=name, names=names)
             second_person.ask(conn, actor, "assignment", own, "", change, subject, body_id)
             return _followers(conn, actor).model_copy(update={"awaits_approval": True})
         apply_assignment(conn, actor, list(cell), chosen, current)
@@ -115,7 +115,7 @@ async def assign_followers(call: Call[FollowersBody]) -> Followers:
 def apply_assignment(
     conn: Connection, actor: Actor, cell: list[str], officers: list[str], revision: str
 ) -> None:
-    """Raises Conflict if the cell's officers are no longer those of `revision`."""
+    """Stores a cell's officers. Raises Conflict if they have changed since `revision`."""
     key = cell[0], cell[1]
     known = store.officers_of(conn, body_of_cell(conn, key, actor.today), actor.today)
     lock_peer(conn, key[0])
@@ -123,12 +123,12 @@ def apply_assignment(
     if current != revision or set(officers) - known.keys():
         raise Conflict("approval_outdated")
     store.assign(conn, key, officers, actor.now)
-    name, who = store.cell_name(conn, key) or "", ", ".join(known[one] for one in officers)
+    name, who = store.cell_name(conn, key) or "", ", ".join(known[id_] for id_ in officers)
     actor.audit(conn, "followers.assign", f"{name}: {who}" if who else name)
 
 
 async def list_grants(call: Call) -> Grants:
-    """The caller's own, and those of the cells that they follow or administer."""
+    """Lists the caller's own grants, and those for cells they follow or administer."""
     return await call.services.database.read(_grants, call)
 
 
@@ -143,20 +143,20 @@ def _grants(conn: Connection, call: Call) -> Grants:
         grant = _grant(row, names.get(cell, ""), today, not mine)
         if not mine:
             body_id = (admin if admin.oversees(cell) else officer).placements.body_of(cell)
-            theirs = [one for one in tree.chain(body_id) if row.account_id in staff.get(one, ())]
-            if theirs and theirs[0] != body_id:
-                grant = grant.model_copy(update={"from_body": tree.bodies[theirs[0]].name})
+            bodies = [id_ for id_ in tree.chain(body_id) if row.account_id in staff.get(id_, ())]
+            if bodies and bodies[0] != body_id:
+                grant = grant.model_copy(update={"from_body": tree.bodies[bodies[0]].name})
         elif grant.state == "running" and not officer.covers_session(cell, row.session_id):
             grant = grant.model_copy(update={"state": "ended"})  # it lapsed with a move
         shown.append(grant)
-    return Grants(grants=shown, most_days=_most_days(conn, today))
+    return Grants(grants=shown, most_days=_max_grant_days(conn, today))
 
 
-def _most_days(conn: Connection, today: date) -> int:
+def _max_grant_days(conn: Connection, today: date) -> int:
     return rules_on(conn, today).number("reading.grant_days")
 
 
-def _grant(row: NamedGrant, cell_name: str, today: date, keeps: bool) -> Grant:
+def _grant(row: NamedGrant, cell_name: str, today: date, may_decide: bool) -> Grant:
     decided = row.decided_at is not None
     state = "ended" if row.ended_at else state_of_grant(decided, row.until, today)
     return Grant(
@@ -171,8 +171,8 @@ def _grant(row: NamedGrant, cell_name: str, today: date, keeps: bool) -> Grant:
         state=state,
         until=row.until,
         decided_by=row.decider or "",
-        to_decide=keeps and not decided,
-        to_end=keeps and state == "running",
+        to_decide=may_decide and not decided,
+        to_end=may_decide and state == "running",
         ended_at=row.ended_at,
     )
 
@@ -184,7 +184,7 @@ def _require_purpose(purpose: str) -> str:
 
 
 async def request_grant(call: Call[AskBody]) -> Grants:
-    """An officer who does not follow a cell asks to see one session, or all of it."""
+    """Requests temporary access to a session or cell that the officer does not follow."""
     body, actor, purpose = call.body, call.actor, _require_purpose(call.body.purpose)
     me = actor.account_id or ""
 
@@ -200,8 +200,8 @@ async def request_grant(call: Call[AskBody]) -> Grants:
         values = {"peer_id": cell[0], "cell_id": cell[1], "session_id": body.session_id}
         if store.has_pending_request(conn, me, values):
             raise Conflict("grant_waiting")
-        asked = {"purpose": purpose, "account_id": me, "asked_at": actor.now}
-        store.request_grant(conn, {"id": actor.new_id(), **values, **asked})
+        request = {"purpose": purpose, "account_id": me, "asked_at": actor.now}
+        store.request_grant(conn, {"id": actor.new_id(), **values, **request})
         actor.audit(conn, "grant.ask", f"{name}: {purpose}")
         return _grants(conn, call)
 
@@ -209,26 +209,26 @@ async def request_grant(call: Call[AskBody]) -> Grants:
 
 
 def _requested(conn: Connection, body: AskBody) -> tuple[Cell, datetime | None]:
-    """The cell, and the time of the session if one is asked for. Raises NotFound."""
+    """Returns the requested cell and the session's start time, if any. Raises NotFound."""
     if not body.session_id:
         return (body.peer_id, body.cell_id), None
-    if (found := store.locate(conn, body.session_id)) is None:
+    if (location := store.locate(conn, body.session_id)) is None:
         raise NotFound
-    return found
+    return location
 
 
 async def decide_grant(call: Call[DecisionBody]) -> Grants:
-    """Granted until the end of a day, or refused."""
+    """Approves an access request until the end of the given day, or refuses it."""
     grant_id, until, actor = call.path["grant_id"], call.body.until, call.actor
 
     def write(conn: Connection) -> Grants:
-        most = _most_days(conn, actor.today)
-        if until and not actor.today <= until <= actor.today + timedelta(days=most):
-            raise BadInput("grant_until", most=most)
+        max_days = _max_grant_days(conn, actor.today)
+        if until and not actor.today <= until <= actor.today + timedelta(days=max_days):
+            raise BadInput("grant_until", most=max_days)
         if not store.decide_grant(conn, grant_id, actor.account_id or "", until, actor.now):
             raise Conflict("grant_decided")
-        who, cell = store.grant_requester(conn, grant_id)
-        subject = f"{who}, {store.cell_name(conn, cell) or ''}"
+        requester, cell = store.grant_requester(conn, grant_id)
+        subject = f"{requester}, {store.cell_name(conn, cell) or ''}"
         subject += f", {until:%d/%m/%Y}" if until else ""
         actor.audit(conn, "grant.give" if until else "grant.refuse", subject)
         return _grants(conn, call)
@@ -243,8 +243,8 @@ async def revoke_grant(call: Call) -> Grants:
     def write(conn: Connection) -> Grants:
         if not store.end_grant(conn, grant_id, actor.today, actor.now):
             raise Conflict("grant_not_running")
-        who, cell = store.grant_requester(conn, grant_id)
-        actor.audit(conn, "grant.end", f"{who}, {store.cell_name(conn, cell) or ''}")
+        requester, cell = store.grant_requester(conn, grant_id)
+        actor.audit(conn, "grant.end", f"{requester}, {store.cell_name(conn, cell) or ''}")
         return _grants(conn, call)
 
     return await call.services.database.write(write)

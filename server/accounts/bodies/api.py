@@ -1,4 +1,4 @@
-"""Handlers with which an administrator reads and changes the tree of bodies."""
+"""Handlers with which an administrator manages the tree of bodies and their staff."""
 
 from collections import Counter
 from collections.abc import Iterator
@@ -24,14 +24,14 @@ def _bodies(conn: Connection, actor: Actor) -> m.ManagedBodies:
     managed = administration.managed_by(conn, actor.account_id, actor.today)
     tree = managed.tree
     parents = administration.last_parents(conn) | dict(tree.parents)
-    counts = Counter(one.body_id for one in placed_cells(conn, actor.today).values())
+    counts = Counter(cell.body_id for cell in placed_cells(conn, actor.today).values())
     renamings = tree_changes.renamings(conn)
-    ended = sorted(managed.ended, key=lambda one: title_order(tree.bodies[one].name))
+    ended = sorted(managed.ended, key=lambda body_id: title_order(tree.bodies[body_id].name))
     listed = [
         m.ManagedBody.from_row(
             body,
             parent_id=parent if (parent := parents.get(body.id, "")) in managed else "",
-            former_names=[one.former_name for one in renamings if one.body_id == body.id],
+            former_names=[change.former_name for change in renamings if change.body_id == body.id],
             since=None if body.since == ALWAYS else body.since,
             cells=counts[body.id],
             revision=editing.body_revision(body),
@@ -42,9 +42,9 @@ def _bodies(conn: Connection, actor: Actor) -> m.ManagedBodies:
 
 
 def _in_order(tree: Tree, bodies: list[str]) -> Iterator[str]:
-    for one in sorted(bodies, key=lambda one: title_order(tree.bodies[one].name)):
-        yield one
-        yield from _in_order(tree, tree.children(one))
+    for body_id in sorted(bodies, key=lambda body_id: title_order(tree.bodies[body_id].name)):
+        yield body_id
+        yield from _in_order(tree, tree.children(body_id))
 
 
 async def show_body(call: Call) -> m.BodyDetail:
@@ -54,7 +54,7 @@ async def show_body(call: Call) -> m.BodyDetail:
 def _detail(conn: Connection, actor: Actor, body_id: str) -> m.BodyDetail:
     placed = placed_cells(conn, actor.today)
     here = sorted(
-        (key for key, one in placed.items() if one.body_id == body_id),
+        (key for key, cell in placed.items() if cell.body_id == body_id),
         key=lambda key: title_order(placed[key].name),
     )
     changes, moves = tree_changes.changes_of_body(conn, body_id), tree_changes.cell_moves(conn)
@@ -67,10 +67,12 @@ def _detail(conn: Connection, actor: Actor, body_id: str) -> m.BodyDetail:
         )
 
     def cell(key: Cell) -> m.CellOfBody:
-        own = [shown(one) for one in moves.get(key, ())]
+        own = [shown(move) for move in moves.get(key, ())]
         return m.CellOfBody(peer_id=key[0], cell_id=key[1], name=placed[key].name, history=own)
 
-    return m.BodyDetail(cells=[cell(key) for key in here], history=[shown(one) for one in changes])
+    return m.BodyDetail(
+        cells=[cell(key) for key in here], history=[shown(entry) for entry in changes]
+    )
 
 
 async def create_body(call: Call[m.NewBodyBody]) -> m.BodyCreated:

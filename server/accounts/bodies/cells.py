@@ -30,7 +30,7 @@ def create_cell(
     committee: str = "",
     managed: Managed | None = None,
 ) -> str:
-    """Returns the id of a new cell of this installation. `committee` counts only in the root.
+    """Creates a local cell and returns its id. `committee` is used only in the root body.
 
     A caller that creates many passes `managed`, from `rules.locked_tree`.
     """
@@ -55,7 +55,7 @@ def cell_values(
     code: str,
     committee: str,
 ) -> dict[str, str]:
-    """The tidied columns of a cell in that body. Raises Refused."""
+    """Validates and normalises a cell's name, committee and code. Raises Refused."""
     name, code = one_line(name), one_line(code)
     committee = one_line(committee) if body_id == tree.root else tree.bodies[body_id].name
     if not (2 <= len(name) <= 120 and 2 <= len(committee) <= 120) or len(code) > 40:
@@ -68,11 +68,11 @@ def cell_values(
 def cells_to_move(
     conn: Connection, actor: Actor, managed: Managed, cells: Collection[Cell], body_id: str
 ) -> dict[Cell, PlacedCell]:
-    """Those that are not in the body yet. Raises NotFound outside the managed part."""
+    """Returns the given cells that are not yet in the body. Raises NotFound if unmanaged."""
     known = store.placed_cells(conn, actor.today)
-    if any(one not in known or known[one].body_id not in managed for one in cells):
+    if any(key not in known or known[key].body_id not in managed for key in cells):
         raise NotFound("tree_cell_not_found")
-    return {one: known[one] for one in cells if known[one].body_id != body_id}
+    return {key: known[key] for key in cells if known[key].body_id != body_id}
 
 
 def transfer_cells(

@@ -22,7 +22,7 @@ def create_body(
     code: str = "",
     decision: Decision = NO_DECISION,
 ) -> str:
-    """Returns its id. Without a decision, the body is as old as its parent."""
+    """Creates a body and returns its id. Without a decision it has its parent's start date."""
     managed = rules.locked_tree(conn, actor)
     parent = rules.existing_body(managed, parent_id)
     name, code = rules.valid_name(managed.tree, "", parent_id, name, code)
@@ -50,7 +50,7 @@ def rename_body(
     decision: Decision = NO_DECISION,
     revision: str | None = None,
 ) -> None:
-    """Without a decision it corrects a mistake, and the earlier name is not a former name."""
+    """Changes a body's name, level or code. Without a decision, no former name is recorded."""
     managed = rules.locked_tree(conn, actor)
     tree, body = managed.tree, rules.existing_body(managed, body_id)
     require_revision(revision, body_revision(body))
@@ -69,7 +69,7 @@ def rename_body(
     store.change_body(conn, body_id, {"level": level, "name": name, "code": code})
     if name != body.name and body_id != tree.root:
         placed = store.placements_on(conn, actor.today).placed
-        cell_store.set_committee(conn, [one for one in placed if placed[one] == body_id], name)
+        cell_store.set_committee(conn, [key for key in placed if placed[key] == body_id], name)
     before, after = _described(body.name, body.level, body.code), _described(name, level, code)
     subject = say("tree.renamed", before=before, after=after)
     if decision.document:

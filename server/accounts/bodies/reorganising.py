@@ -95,32 +95,32 @@ def request_change(conn: Connection, actor: Actor, body_id: str, change: Change)
     attempt = conn.begin_nested()  # a change that must wait is validated by trying it
     effect = _apply(conn, actor, body_id, change)
     if own := _own_gaining_account(conn, actor, effect.gaining):
-        upper = _lowest_above_all(tree, effect.losing)
+        upper = _common_ancestor(tree, effect.losing)
         if second_person.deciders(conn, "", actor.account_id, own, body_id=upper):
             attempt.rollback()
-            asked = {"body_id": body_id, "change": change.model_dump(mode="json")}
-            second_person.ask(conn, actor, "tree", own, "", asked, effect.subject, upper)
+            request = {"body_id": body_id, "change": change.model_dump(mode="json")}
+            second_person.ask(conn, actor, "tree", own, "", request, effect.subject, upper)
             return True
     attempt.commit()
     return False
 
 
 def _own_gaining_account(conn: Connection, actor: Actor, gaining: Collection[str]) -> str:
-    """One of these accounts that the actor may be behind, if there are dossiers to read."""
+    """Returns an account in `gaining` that the actor may control, if any dossiers exist."""
     if not approvals.has_reports(conn):
         return ""
     behind = second_person.people_behind(conn, actor.account_id or "")
-    ordered = sorted(gaining, key=lambda one: (one != actor.account_id, one))
-    return next((one for one in ordered if behind & second_person.people_behind(conn, one)), "")
+    ordered = sorted(gaining, key=lambda id_: (id_ != actor.account_id, id_))
+    return next((id_ for id_ in ordered if behind & second_person.people_behind(conn, id_)), "")
 
 
-def apply_approved(conn: Connection, actor: Actor, asked: dict[str, Any]) -> None:
-    _apply(conn, actor, asked["body_id"], _CHANGE.validate_python(asked["change"]))
+def apply_approved(conn: Connection, actor: Actor, request: dict[str, Any]) -> None:
+    _apply(conn, actor, request["body_id"], _CHANGE.validate_python(request["change"]))
 
 
-def _lowest_above_all(tree: Tree, bodies: Collection[str]) -> str:
+def _common_ancestor(tree: Tree, bodies: Collection[str]) -> str:
     chain = tree.chain(min(bodies))
-    return next(upper for upper in chain if all(tree.within(one, upper) for one in bodies))
+    return next(upper for upper in chain if all(tree.within(body, upper) for body in bodies))
 
 
 def _apply(conn: Connection, actor: Actor, body_id: str, change: Change) -> _Effect:
@@ -145,7 +145,7 @@ def _apply(conn: Connection, actor: Actor, body_id: str, change: Change) -> _Eff
 
 
 def _keys(listed: list[CellKey]) -> set[Cell]:
-    return {(one.peer_id, one.cell_id) for one in listed}
+    return {(cell.peer_id, cell.cell_id) for cell in listed}
 
 
 def _move_cells(
@@ -160,10 +160,10 @@ def _move_cells(
     if not moving:
         raise Conflict("tree_cells_there", name=target.name)
     cells.transfer_cells(conn, actor, managed.tree, moving, target, decision)
-    sources = {one.body_id for one in moving.values()}
+    sources = {cell.body_id for cell in moving.values()}
     words = {
-        "cells": shorten(", ".join(sorted(one.name for one in moving.values())), 600),
-        "source": ", ".join(sorted(managed.tree.bodies[one].name for one in sources)),
+        "cells": shorten(", ".join(sorted(cell.name for cell in moving.values())), 600),
+        "source": ", ".join(sorted(managed.tree.bodies[source].name for source in sources)),
     }
     subject = rules.with_decision(say("tree.cell_moved", target=target.name, **words), decision)
     return _Effect(subject, _officers(conn, managed.tree, target.id), sources)
@@ -182,8 +182,8 @@ def _move_body(
     store.set_parent(conn, body.id, parent.id, decision.day)
     subject = say("tree.moved", name=body.name, source=former.name, target=parent.name)
     rules.record(conn, actor, "moved", decision, body.id, subject, other_id=parent.id)
-    told = body.id, former.id, parent.id
-    cells.tell_staff(conn, actor, told, rules.with_decision(subject, decision))
+    affected = body.id, former.id, parent.id
+    cells.tell_staff(conn, actor, affected, rules.with_decision(subject, decision))
     return _Effect(subject)
 
 
@@ -194,17 +194,17 @@ def _merge(
         raise Conflict("body_merge_unfit", name=body.name)
     rules.require_not_before(decision, successor.since, successor.name)
     both = body.id, successor.id
-    officers = [_officers(conn, tree, one) for one in both]
+    officers = [_officers(conn, tree, body_id) for body_id in both]
     subject = say("tree.merged", name=body.name, target=successor.name)
     for child in tree.children(body.id):
         _move_body(conn, actor, tree.bodies[child], successor, decision)
     cells.transfer_cells(conn, actor, tree, _cells_in(conn, actor, body), successor, decision)
     cells.tell_staff(conn, actor, both, rules.with_decision(subject, decision))
-    for held in people.roles_in_body(conn, body.id):
-        if (held.role, successor.id) in administration.staff_roles(conn, held.account_id):
-            people.end_role(conn, held.id, actor.now)
+    for role in people.roles_in_body(conn, body.id):
+        if (role.role, successor.id) in administration.staff_roles(conn, role.account_id):
+            people.end_role(conn, role.id, actor.now)
         else:
-            people.move_role(conn, held.id, successor.id)
+            people.move_role(conn, role.id, successor.id)
     administration.pass_peers_on(conn, body.id, successor.id)
     store.change_body(conn, body.id, {"until": decision.day, "successor_id": successor.id})
     rules.record(conn, actor, "merged", decision, body.id, subject, other_id=successor.id)
@@ -230,7 +230,7 @@ def _split(
     rules.record(conn, actor, "split", decision, body.id, subject, other_id=new_id)
     for child in sorted(set(change.bodies)):
         _move_body(conn, actor, tree.bodies[child], new, decision)
-    cells.transfer_cells(conn, actor, tree, {one: own[one] for one in keys}, new, decision)
+    cells.transfer_cells(conn, actor, tree, {key: own[key] for key in keys}, new, decision)
     return _Effect(subject)
 
 
@@ -238,8 +238,8 @@ def _end(conn: Connection, actor: Actor, tree: Tree, body: Body, decision: Decis
     if tree.children(body.id) or _cells_in(conn, actor, body):
         raise Conflict("body_not_empty", name=body.name)
     administration.pass_peers_on(conn, body.id, tree.parents[body.id])
-    for held in people.roles_in_body(conn, body.id):
-        staff.end_role(conn, actor, held, body)
+    for role in people.roles_in_body(conn, body.id):
+        staff.end_role(conn, actor, role, body)
     store.change_body(conn, body.id, {"until": decision.day})
     subject = say("tree.ended", name=body.name)
     rules.record(conn, actor, "ended", decision, body.id, subject)
@@ -247,11 +247,11 @@ def _end(conn: Connection, actor: Actor, tree: Tree, body: Body, decision: Decis
 
 
 def _officers(conn: Connection, tree: Tree, body_id: str) -> set[str]:
-    """With those of a body that another installation has reported as merged into this one."""
-    inherited = [one for one in tree.bodies if tree.heir(one) == body_id]
+    """Returns a body's officers, including those of bodies reported as merged into it."""
+    inherited = [former for former in tree.bodies if tree.heir(former) == body_id]
     return administration.staff_of(conn, ["officer"], inherited)
 
 
 def _cells_in(conn: Connection, actor: Actor, body: Body) -> dict[Cell, PlacedCell]:
     placed = cell_store.placed_cells(conn, actor.today)
-    return {key: one for key, one in placed.items() if one.body_id == body.id}
+    return {key: cell for key, cell in placed.items() if cell.body_id == body.id}

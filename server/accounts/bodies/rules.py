@@ -30,7 +30,7 @@ NO_DECISION = Decision(ALWAYS, "")  # for what existed before it was entered
 
 
 def valid_decision(day: date, document: str, today: date) -> Decision:
-    """Raises BadInput. A change is entered once it holds, so today's tree is always the latest."""
+    """Validates a decision. Future days are refused, so today's tree is always the latest."""
     document = one_line(document)
     if not PARTY_FOUNDED <= day <= today:
         raise BadInput("tree_day_unfit")
@@ -40,7 +40,7 @@ def valid_decision(day: date, document: str, today: date) -> Decision:
 
 
 def locked_tree(conn: Connection, actor: Actor) -> Managed:
-    """Today's tree and the actor's part of it. Other changes wait for this transaction."""
+    """Locks the tree for this transaction and returns the part that the actor manages."""
     lock_tree(conn)
     return managed_by(conn, actor.account_id, actor.today)
 
@@ -59,21 +59,21 @@ def existing_body(managed: Managed, body_id: str) -> Body:
 
 
 def valid_name(tree: Tree, body_id: str, parent_id: str, name: str, code: str) -> tuple[str, str]:
-    """The tidied name and code. A name is unique among siblings, a code in the whole tree."""
+    """Returns the normalised name, unique among siblings, and code, unique in the tree."""
     name, code = one_line(name), one_line(code)
     if not 2 <= len(name) <= 120 or len(code) > 40:
         raise BadInput("body_name_unfit")
-    siblings = (tree.bodies[one] for one in tree.children(parent_id) if one != body_id)
-    if canonical_spelling(name) in {canonical_spelling(one.name) for one in siblings}:
+    siblings = (tree.bodies[child] for child in tree.children(parent_id) if child != body_id)
+    if canonical_spelling(name) in {canonical_spelling(sibling.name) for sibling in siblings}:
         raise Conflict("body_name_taken", name=name)
     others = tree.subtree([tree.root]) - {body_id}
-    if code and any(tree.bodies[one].code == code for one in others):
+    if code and any(tree.bodies[other].code == code for other in others):
         raise Conflict("body_code_taken", taken=code)
     return name, code
 
 
 def require_parent_managed(managed: Managed, body: Body) -> None:
-    """Whether a body exists, and where, is for the administrator above it to record."""
+    """Raises Refused unless the administrator also manages the body's parent."""
     if body.id == managed.tree.root:
         raise Conflict("body_is_root", name=body.name)
     if managed.tree.parents[body.id] not in managed:
@@ -81,7 +81,7 @@ def require_parent_managed(managed: Managed, body: Body) -> None:
 
 
 def require_below(name: str, level: Level, parent_name: str, parent_level: Level) -> None:
-    """A body's level is lower than its parent's, which also rules out cycles."""
+    """Raises Conflict unless the level is below the parent's. This also rules out cycles."""
     if LEVELS.index(level) <= LEVELS.index(parent_level):
         lower, upper = say(f"body_level.{level}"), say(f"body_level.{parent_level}")
         raise Conflict("body_level_order", name=name, lower=lower, parent=parent_name, upper=upper)
@@ -93,7 +93,7 @@ def require_not_before(decision: Decision, last: date, name: str) -> None:
 
 
 def require_latest(conn: Connection, decision: Decision, body: Body) -> None:
-    """No change of a body is dated before one that is already recorded."""
+    """Raises Conflict if the decision is dated before the body's last recorded change."""
     require_not_before(decision, tree_changes.last_change_of_body(conn, body.id), body.name)
 
 

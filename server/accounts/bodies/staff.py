@@ -30,11 +30,11 @@ def add_staff(
     managed = rules.locked_tree(conn, actor)
     body = _require_may_give(managed, body_id, role)
     name, phone = _valid_person(name, phone, "")
-    found = people.account_by_phone(conn, phone)
-    if found is not None and not same_name(found.name, name):
+    account = people.account_by_phone(conn, phone)
+    if account is not None and not same_name(account.name, name):
         raise Conflict("staff_phone_of_another", phone=phone)
-    account_id = found.id if found else actor.new_id()
-    if found is None:
+    account_id = account.id if account else actor.new_id()
+    if account is None:
         people.create_account(conn, account_id, phone, name, actor.now)
     elif (role, body_id) in store.staff_roles(conn, account_id):
         return account_id, False
@@ -72,7 +72,7 @@ def _require_may_give(managed: Managed, body_id: str, role: str) -> Body:
 
 
 def _belongs_outside(conn: Connection, actor: Actor, managed: Managed, account_id: str) -> bool:
-    """A role here would take the account from the cell or the body that manages it."""
+    """Returns whether the account belongs to a cell or body outside the managed subtree."""
     belongs = people.roles_of(conn, [account_id]) or control.load(conn, account_id).cells
     return bool(belongs) and not control.administers(conn, managed, account_id, actor.today)
 
@@ -96,12 +96,12 @@ def write_role(
 
 
 def end_staff_role(conn: Connection, actor: Actor, account_id: str, role_id: str) -> None:
-    """The account stays, with its other roles and its memberships."""
+    """Ends one staff role. The account keeps its other roles and memberships."""
     managed = rules.locked_tree(conn, actor)
-    held = {one.id: one for one in people.roles_of(conn, [account_id]) if one.role in store.STAFF}
-    if role_id not in held:
+    roles = {row.id: row for row in people.roles_of(conn, [account_id]) if row.role in store.STAFF}
+    if role_id not in roles:
         raise NotFound
-    ended = held[role_id]
+    ended = roles[role_id]
     body = managed.tree.bodies[ended.body_id or managed.tree.root]
     if body.id not in managed:
         raise NotFound
@@ -113,13 +113,13 @@ def end_staff_role(conn: Connection, actor: Actor, account_id: str, role_id: str
     end_role(conn, actor, ended, body)
 
 
-def end_role(conn: Connection, actor: Actor, held: RoleRow, body: Body) -> None:
-    by, name = accounts.name_of(conn, actor.account_id), accounts.name_of(conn, held.account_id)
-    words = {"by": by, "name": name, "role": say(f"role.{held.role}"), "cell": body.name}
-    told = {held.account_id} - {actor.account_id}
-    access_grants.notify_accounts(conn, "role_ended", told, words, actor.now)
-    people.end_role(conn, held.id, actor.now)
-    actor.audit(conn, "role.end", _subject(conn, held.account_id, body, held.role))
+def end_role(conn: Connection, actor: Actor, role: RoleRow, body: Body) -> None:
+    by, name = accounts.name_of(conn, actor.account_id), accounts.name_of(conn, role.account_id)
+    words = {"by": by, "name": name, "role": say(f"role.{role.role}"), "cell": body.name}
+    recipients = {role.account_id} - {actor.account_id}
+    access_grants.notify_accounts(conn, "role_ended", recipients, words, actor.now)
+    people.end_role(conn, role.id, actor.now)
+    actor.audit(conn, "role.end", _subject(conn, role.account_id, body, role.role))
 
 
 def person_revision(name: str, phone: str) -> str:
@@ -161,7 +161,7 @@ def request_reset(conn: Connection, actor: Actor, account_id: str, reason: str) 
     )
     _require_in_no_cell(conn, actor, account_id)
     bodies = (body_id for _, body_id in store.staff_roles(conn, account_id))
-    highest = min(bodies, key=lambda one: len(managed.tree.chain(one)), default="")
+    highest = min(bodies, key=lambda body_id: len(managed.tree.chain(body_id)), default="")
     if not second_person.deciders(conn, "", actor.account_id, account_id, body_id=highest):
         raise Conflict("staff_reset_alone")
     access_grants.prepare_grant(conn, access_grants.STAFF_ASKED, actor, account_id)
@@ -171,13 +171,13 @@ def request_reset(conn: Connection, actor: Actor, account_id: str, reason: str) 
 
 
 def apply_reset_request(conn: Connection, colleague: Actor, account_id: str, reason: str) -> None:
-    """Raises Conflict if the person has entered a cell since the request."""
+    """Records a colleague's vouching for a reset. Raises Conflict if now a cell's member."""
     _require_in_no_cell(conn, colleague, account_id)
     recovery.vouch_for_reset(conn, colleague, account_id, reason)
 
 
 def _require_in_no_cell(conn: Connection, actor: Actor, account_id: str) -> None:
-    """A member's account opens their cell's sessions, so a leader of the cell must vouch."""
+    """Raises Conflict for a cell's member, whose reset a leader of that cell must vouch for."""
     if control.load(conn, account_id).cells:
         remedy = control.refusal(conn, "vouch", account_id, actor.today).message
         name = accounts.name_of(conn, account_id)
@@ -187,7 +187,7 @@ def _require_in_no_cell(conn: Connection, actor: Actor, account_id: str) -> None
 def managed_account(
     conn: Connection, actor: Actor, managed: Managed, account_id: str
 ) -> AccountRow:
-    """Raises Forbidden for an account that also belongs outside the administrator's part."""
+    """Returns the account. Raises Forbidden if it also belongs outside the managed subtree."""
     account = accounts.by_id(conn, account_id)
     if account is None:
         raise NotFound
@@ -205,7 +205,7 @@ def _elsewhere(
 
 
 def _valid_person(name: str, phone: str, present: str) -> tuple[str, str]:
-    """`present` is the number they have: it may stay, whatever it is."""
+    """Returns the normalised name and phone. The `present` number passes even if invalid."""
     tidy_name = normalise_name(name)
     tidy_phone = present if present and phone.strip() == present else normalise_phone(phone)
     if tidy_name is None:

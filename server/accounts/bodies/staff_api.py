@@ -22,9 +22,9 @@ async def list_staff(call: Call) -> m.Staff:
 def _staff(conn: Connection, actor: Actor) -> m.Staff:
     managed = administration.managed_by(conn, actor.account_id, actor.today)
     placements = placements_on(conn, actor.today)
-    held: dict[str, list[administration.StaffRoleHeld]] = {}
-    for one in administration.staff_in(conn, managed.bodies | managed.ended):
-        held.setdefault(one.account_id, []).append(one)
+    by_account: dict[str, list[administration.StaffRoleHeld]] = {}
+    for role in administration.staff_in(conn, managed.bodies | managed.ended):
+        by_account.setdefault(role.account_id, []).append(role)
 
     def person(roles: list[administration.StaffRoleHeld]) -> m.StaffPerson:
         first, bodies = roles[0], managed.tree.bodies
@@ -38,7 +38,9 @@ def _staff(conn: Connection, actor: Actor) -> m.Staff:
             revision=staff.person_revision(first.name, first.phone),
         )
 
-    return m.Staff(people=sorted(map(person, held.values()), key=lambda one: name_order(one.name)))
+    return m.Staff(
+        people=sorted(map(person, by_account.values()), key=lambda entry: name_order(entry.name))
+    )
 
 
 async def add_staff(call: Call[m.NewStaffBody]) -> m.StaffAdded:

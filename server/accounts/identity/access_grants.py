@@ -130,8 +130,8 @@ PRIVILEGE_GRANTS = (
 def prepare_grant(
     conn: Connection,
     /,
-    way: PrivilegeGrant,
-    giver: Grantor,
+    grant: PrivilegeGrant,
+    grantor: Grantor,
     account_id: str,
     others: Iterable[str] = (),
     **words: str,
@@ -140,29 +140,29 @@ def prepare_grant(
 
     Call it before writing the grant. Raises Refused.
     """
-    if way.power:
-        control.require(conn, giver.account_id, way.power, account_id, vietnam_day(giver.now))
-    require_recent_factor(conn, giver)
-    for end in way.ends:
-        end(conn, account_id, giver.now)
-    params = {"by": accounts.name_of(conn, giver.account_id), **words}
-    notify_accounts(conn, f"given_{way.name}", [account_id], params, giver.now)
-    also = set(others) - {account_id, giver.account_id or ""}
+    if grant.power:
+        control.require(conn, grantor.account_id, grant.power, account_id, vietnam_day(grantor.now))
+    require_recent_factor(conn, grantor)
+    for end in grant.ends:
+        end(conn, account_id, grantor.now)
+    params = {"by": accounts.name_of(conn, grantor.account_id), **words}
+    notify_accounts(conn, f"given_{grant.name}", [account_id], params, grantor.now)
+    also = set(others) - {account_id, grantor.account_id or ""}
     params["name"] = accounts.name_of(conn, account_id)
-    notify_accounts(conn, f"others_{way.name}", also, params, giver.now)
+    notify_accounts(conn, f"others_{grant.name}", also, params, grantor.now)
 
 
 def notify_administrators(
-    conn: Connection, way: PrivilegeGrant, giver: Grantor, **words: str
+    conn: Connection, grant: PrivilegeGrant, giver: Grantor, **words: str
 ) -> None:
     """Notifies the other administrators of a grant that is not to a person."""
     params = {"by": accounts.name_of(conn, giver.account_id) or say("pair.command_line"), **words}
     others = set(accounts.administrator_ids(conn)) - {giver.account_id or ""}
-    notify_accounts(conn, f"others_{way.name}", others, params, giver.now)
+    notify_accounts(conn, f"others_{grant.name}", others, params, giver.now)
 
 
 def require_recent_factor(conn: Connection, giver: Grantor) -> None:
-    """Raises Forbidden unless the second factor was given lately, by the rules."""
+    """Raises Forbidden unless the grantor proved a second factor within the step-up lifetime."""
     proven = giver.stepped_up_at
     if proven is None or giver.now - proven > step_up_lifetime(conn, giver.now):
         raise Forbidden("step_up_needed")
@@ -172,7 +172,7 @@ def notify_accounts(
     conn: Connection, code: str, to: Iterable[str], words: dict[str, str], now: datetime
 ) -> None:
     notices = [
-        {"id": new_id(), "account_id": one, "code": code, "params": dict(words), "created_at": now}
-        for one in sorted(to)
+        {"id": new_id(), "account_id": id_, "code": code, "params": dict(words), "created_at": now}
+        for id_ in sorted(to)
     ]
     accounts.notify(conn, notices)

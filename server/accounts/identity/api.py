@@ -25,16 +25,19 @@ from server.store.accounts import accounts, factors, people, sign_ins
 
 
 async def installation(call: Call) -> models.Installation:
-    """`witness` is the committee of `?session=`, or else of the caller's cell, or the first."""
+    """Describes this installation.
+
+    `witness` is the committee of `?session=`, else that of the caller's cell, else the first one.
+    """
     session_id = call.request.query_params.get("session", "")
     is_id = session_id.isascii() and session_id.isalnum()
-    asked = call.actor.today, call.principal.cell_id, session_id if is_id else ""
-    witness = await call.services.database.read(witness_of, *asked)
+    arguments = call.actor.today, call.principal.cell_id, session_id if is_id else ""
+    witness = await call.services.database.read(witness_of, *arguments)
     return describe_installation(call.services, witness)
 
 
 async def give_password(call: Call[models.PasswordBody]) -> Response:
-    """The same answer, after the same time, for an unknown phone and for a wrong password."""
+    """Starts a sign-in. An unknown phone and a wrong password fail alike, in equal time."""
     body = call.body
     database, keys = call.services.database, call.services.keys
     phone = sign_in_number(body.phone)
@@ -45,10 +48,10 @@ async def give_password(call: Call[models.PasswordBody]) -> Response:
     ]
     await database.write(slow.count_attempt, tries, call.now)
     account = await database.read(people.account_by_phone, phone)
-    right = await passwords.verify_password(
+    valid = await passwords.verify_password(
         account.password_hash if account else None, body.password
     )
-    if account is None or not right or account.disabled:
+    if account is None or not valid or account.disabled:
         raise NotSignedIn("wrong_password")
     await database.write(slow.record_success, tries, call.now)
     token = keys.token()
@@ -64,7 +67,7 @@ async def give_factor(call: Call[models.CodeBody]) -> Response:
 
 
 async def begin_totp(call: Call) -> models.TotpSecret:
-    """A new authenticator app: for who has no factor yet, or has just proved one."""
+    """Starts adding an authenticator app. Needs a step-up unless it is the first factor."""
     database, keys, config = call.services.database, call.services.keys, call.services.config
     account_id = account_of(call)
     await require_may_add_factor(call)
@@ -81,7 +84,7 @@ async def begin_totp(call: Call) -> models.TotpSecret:
 
 
 async def confirm_totp(call: Call[models.CodeBody]) -> Response:
-    """The code proves that the app has the secret; it counts as the second factor as well."""
+    """Activates the new authenticator app with a code, which also completes the sign-in."""
     database, keys = call.services.database, call.services.keys
     account_id = account_of(call)
     await require_may_add_factor(call)
@@ -95,7 +98,7 @@ async def confirm_totp(call: Call[models.CodeBody]) -> Response:
     texts = [(new_id(), code) for code in codes.new_recovery_codes()]
     await database.write(sign_in.add_recovery, keys, account_id, new_id(), texts, call.now)
     await database.write(people.write_audit, call.now, account_id, "factor.totp", "")
-    if call.principal.complete:  # it is another one than they came in with
+    if call.principal.complete:  # an additional factor, not the first
         await _end_other_devices(call)
         await database.write(
             access_grants.prepare_grant, access_grants.AUTHENTICATOR, call.actor, account_id
@@ -113,13 +116,13 @@ async def me(call: Call) -> models.Me:
 
 
 async def prove_factor(call: Call[models.CodeBody]) -> models.Me:
-    """The second factor again, on this device: for the roll call, or to step up."""
+    """Verifies a second factor again on this device, for the roll call or a step-up."""
     await _check_code(call)
     return await complete_step_up(call)
 
 
 async def change_password(call: Call[models.NewPasswordBody]) -> Done:
-    """Every other sign-in of this person ends."""
+    """Changes the caller's password and ends their other sign-ins."""
     body = call.body
     database, account_id = call.services.database, account_of(call)
     tries = [slow.key(call.services.keys, slow.SIGN_IN, call.principal.sign_in_id or "")]
@@ -138,7 +141,7 @@ async def change_password(call: Call[models.NewPasswordBody]) -> Done:
 
 
 async def _end_other_devices(call: Call) -> None:
-    """Who had the old secret, or the old phone, may still be signed in there."""
+    """Revokes the account's other sign-ins, which a holder of the old secret may be using."""
     account_id, here = account_of(call), call.principal.sign_in_id
     await call.services.database.write(sign_ins.revoke_all, account_id, call.now, here)
     await revoke_device_keys(call.services, account_id, "member", call.now, but=here)
@@ -172,16 +175,16 @@ async def revoke_sign_in(call: Call) -> Done:
 
 
 async def _check_code(call: Call[models.CodeBody]) -> None:
-    """Uses up the code in the body. Raises TooMany, or NotSignedIn when it is wrong or used."""
+    """Consumes the request's one-time code. Raises Refused if throttled, wrong or used."""
     body = call.body
     database, keys = call.services.database, call.services.keys
     tries = throttle_keys(call)
     await database.write(slow.count_attempt, tries, call.now)
-    right = await database.write(
+    valid = await database.write(
         sign_in.use_code, keys, account_of(call), body.kind, body.code, call.now
     )
-    if not right:
-        # While signed in the person stays so: only this proof failed.
+    if not valid:
+        # A failed step-up does not end the sign-in.
         refused = (Forbidden if call.principal.complete else NotSignedIn)("wrong_code")
         raise refused.with_message(await _wrong_code_reason(call))
     await database.write(slow.record_success, tries, call.now)

@@ -15,12 +15,12 @@ CARD_CODES = 30  # on one printed card
 CARD_WINDOW = 5  # codes that may have been skipped on a card
 RECOVERY_CODES = 8
 CLOCK_STEPS = 20  # ten minutes: how far off a phone's clock is recognised
-# Without what old eyes confuse, and without vowels, d and w, which Vietnamese keyboards join.
+# Omits look-alike characters, and the vowels, d and w, which Vietnamese keyboards combine.
 ALPHABET = "23456789bcfghjkmnpqrstvxz"
 
 
 def new_secret() -> str:
-    """160 random bits in base32, as RFC 4226 recommends."""
+    """Returns 160 random bits in base32, as RFC 4226 recommends."""
     return pyotp.random_base32(32)
 
 
@@ -29,26 +29,26 @@ def totp_step(now: datetime) -> int:
 
 
 def totp_counter(secret: str, code: str, now: datetime, used: int) -> int | None:
-    """The time step of a right and unused code, one step early or late allowed; else None."""
+    """Returns the time step of a valid, unused code, or None. Allows one step of drift."""
     step = totp_step(now)
     return _find(secret, code, range(max(used + 1, step - 1), step + 2))
 
 
 def clock_is_off(secret: str, code: str, now: datetime, used: int) -> bool:
-    """Whether a refused code was right some minutes ago, or will be: the app's clock is wrong."""
+    """Returns whether a refused code matches a nearby time, indicating a wrong clock."""
     step = totp_step(now)
     near = _find(secret, code, range(step - CLOCK_STEPS, step + CLOCK_STEPS + 1))
     return near is not None and near != used
 
 
 def card_counter(secret: str, code: str, used: int) -> int | None:
-    """The number on the card of a right and unused code; a few may have been skipped."""
+    """Returns the position of a valid, unused code on the card. A few may be skipped."""
     last = min(used + CARD_WINDOW, CARD_CODES)
     return _find(secret, code, range(used + 1, last + 1))
 
 
 def card_codes(secret: str) -> list[str]:
-    """All codes of a card; the first has number 1."""
+    """Returns all codes of a printed card, from number 1."""
     card = pyotp.HOTP(secret)
     return [card.at(number) for number in range(1, CARD_CODES + 1)]
 
@@ -58,20 +58,20 @@ def totp_uri(secret: str, phone: str, issuer: str) -> str:
 
 
 def new_recovery_codes() -> list[str]:
-    """Ten characters each (46 bits), in two groups to read from paper."""
+    """Generates recovery codes of ten characters (46 bits), written in two groups."""
     codes = ["".join(secrets.choice(ALPHABET) for _ in range(10)) for _ in range(RECOVERY_CODES)]
     return [f"{code[:5]}-{code[5:]}" for code in codes]
 
 
 def normalise_code(code: str) -> str:
-    """As typed or read out: without spaces and hyphens, small letters."""
+    """Removes spaces and hyphens from a code and lower-cases it."""
     return re.sub(r"[\s-]", "", code).lower()
 
 
 def _find(secret: str, code: str, counters: range) -> int | None:
     generator = pyotp.HOTP(secret)
-    given = normalise_code(code)
-    if not re.fullmatch(r"[0-9]{6}", given):
+    digits = normalise_code(code)
+    if not re.fullmatch(r"[0-9]{6}", digits):
         return None
-    found = [n for n in counters if hmac.compare_digest(generator.at(n), given)]
-    return found[0] if found else None
+    matches = [n for n in counters if hmac.compare_digest(generator.at(n), digits)]
+    return matches[0] if matches else None

@@ -25,7 +25,10 @@ STEPS: tuple[Step, ...] = ("consent", "confirm")
 
 
 def deciders(conn: Connection, step: str, account_id: str, cell_id: str, day: date) -> list[str]:
-    """The administrators confirm for a cell in which nobody else can sign in."""
+    """Returns the accounts that may decide this step.
+
+    Administrators confirm for a cell in which nobody else can sign in.
+    """
     if step == "consent":
         own = [account_id] if _has_password(conn, account_id) else []
         return [*own, *control.holders(conn, "consent", account_id, day)]
@@ -37,7 +40,7 @@ def deciders(conn: Connection, step: str, account_id: str, cell_id: str, day: da
 
 
 def enter(conn: Connection, actor: Actor, member_id: str, *, approved_return: bool = False) -> None:
-    """Call it for a new or returning entry, which is written as `asked`."""
+    """Links a new or returning roster entry (`asked`) to its account, or requests consent."""
     member = _locked(conn, member_id)
     account_id = member.named_account
     account = control.load(conn, account_id)
@@ -58,7 +61,7 @@ def enter(conn: Connection, actor: Actor, member_id: str, *, approved_return: bo
 
 
 def ask_again(conn: Connection, actor: Actor, member_id: str) -> None:
-    """Repeats the request that the entry waits for. One that shares the account asks to manage."""
+    """Repeats an entry's pending request, or asks to manage an account that it only shares."""
     member = _locked(conn, member_id)
     if member.left_at or not member.named_account:
         raise NotFound
@@ -96,14 +99,14 @@ def after_departure(conn: Connection, actor: Actor, member: MemberRow) -> None:
 
 
 def after_card(conn: Connection, giver: Actor, account_id: str) -> None:
-    """The account's other cells are closed to it until they confirm."""
+    """Blocks the account's other cells after it gets a new code card, until they confirm."""
     for member in control.entries_of(conn, account_id):
         if member.control == "shares" and not member.left_at and giver.account_id != account_id:
             _close(conn, giver, member)
 
 
 def after_link(conn: Connection, giver: Actor, account_id: str, agreed: Collection[str]) -> None:
-    """A new password opens the managing cell, and those that `agreed` to its link.
+    """Limits an account with a new password to its managing cell and the cells in `agreed`.
 
     A cell in which the account holds an office was asked when the link was made.
     """
@@ -129,7 +132,7 @@ def before_staff_role(conn: Connection, account_id: str, now: datetime) -> None:
 
 
 def refusal(conn: Connection, member: MemberRow, day: date) -> Refused:
-    """For an entry that waits: names those who can end the wait."""
+    """Returns the error for a pending roster entry, naming who can approve it."""
     step = "consent" if member.control == "asked" else "confirm"
     account_id = member.named_account
     names = control.names(conn, deciders(conn, step, account_id, member.cell_id, day))
@@ -151,7 +154,10 @@ def _accept(
 
 
 def _move_control(conn: Connection, actor: Actor, member: MemberRow) -> None:
-    """A card that is in use stays valid: it may be the member's only second factor."""
+    """Makes the member's cell manage the account.
+
+    A code card in use stays valid: it may be the member's only second factor.
+    """
     account_id, to = member.named_account, accounts.cell_name(conn, member.cell_id) or ""
     entries = control.entries_of(conn, account_id)
     for former in (entry for entry in entries if entry.control == "manages"):

@@ -17,11 +17,11 @@ async def revoke_device_keys(
     sign_in_id: str | None = None,
     but: str | None = None,
 ) -> None:
-    """The keys of one sign-in, or of all of the account's but one."""
+    """Revokes, in unfinished sessions, the device keys of one sign-in or of all except `but`."""
     rows = await services.database.read(store.device_keys_of, account_id, sign_in_id)
-    found = defaultdict(set)
+    keys_by_person = defaultdict(set)
     for row in rows:
         if row.sign_in_id != but:
-            found[row.session_id, row.person].add(row.key_id)
-    for (session_id, person), keys in found.items():
+            keys_by_person[row.session_id, row.person].add(row.key_id)
+    for (session_id, person), keys in keys_by_person.items():
         await services.session.revoke_keys(session_id, person, keys, by, now)

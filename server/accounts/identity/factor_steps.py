@@ -1,4 +1,4 @@
-"""Steps common to all second factors: the account, throttling and completion."""
+"""Steps shared by the sign-in handlers: throttling, completion and revoking device keys."""
 
 from dataclasses import replace
 
@@ -37,8 +37,8 @@ def throttle_keys(call: Call) -> list[slow.Key]:
 
 async def require_may_add_factor(call: Call) -> None:
     """Raises Forbidden without a recent step-up. Only the first factor needs just the password."""
-    held = await call.services.database.read(factors.confirmed, account_of(call))
-    if not held and not call.principal.sso_issuer:
+    confirmed = await call.services.database.read(factors.confirmed, account_of(call))
+    if not confirmed and not call.principal.sso_issuer:
         return
     if not call.principal.complete:
         raise Forbidden("step_up_needed")
@@ -58,5 +58,5 @@ async def complete_step_up(call: Call) -> models.Me:
     """Records a step-up on this device."""
     sign_in_id = call.principal.sign_in_id or ""
     await call.services.database.write(sign_ins.record_step_up, sign_in_id, call.now)
-    again = replace(call.principal, factor_at=call.now, stepped_up_at=call.now)
-    return await build_me(call.services, again, call.now)
+    principal = replace(call.principal, factor_at=call.now, stepped_up_at=call.now)
+    return await build_me(call.services, principal, call.now)
