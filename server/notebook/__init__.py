@@ -1,1 +1,1 @@
-"""What a cell does between two sessions."""
+"""A cell's work between sessions: notices, dues, tasks, opinions and member records."""

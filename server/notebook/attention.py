@@ -1,4 +1,4 @@
-"""What a cell's leaders must notice besides the month's tasks ("Cần lưu ý")."""
+"""Types for the list of alerts ("Cần lưu ý") shown beside the secretary's checklist."""
 
 from collections.abc import Callable, Sequence
 from dataclasses import dataclass
@@ -9,7 +9,7 @@ from server.store.database import Connection
 
 @dataclass(frozen=True)
 class Attention:
-    """One line of the list. `link` is the address of the page on which it is dealt with."""
+    """An alert for a cell's leaders. `link` is the page on which to deal with it."""
 
     title: str
     detail: str

@@ -1,4 +1,4 @@
-"""What a member's home page needs besides the list of sessions."""
+"""HTTP handler for a member's home page: tasks, signatures, confirmations and resolutions."""
 
 from datetime import datetime
 
@@ -53,20 +53,20 @@ async def show_home(call: Call) -> MemberHome:
         held = [
             session_list_item(row, receipts.get(row.id, ("", None)), call.principal) for row in rows
         ]
-        resolved = [one for one in held if latest_signed_resolution(conn, [one])]
+        resolved = [session for session in held if latest_signed_resolution(conn, [session])]
         committees = routing.committees_of_sessions(conn, receipts, call.actor.today)
         return MemberHome(
             tasks=own_open_tasks(conn, account_id, call.actor.today),
             signatures=signatures,
             confirmations=[
-                ToConfirm.from_row(one, url=f"{committee.url.rstrip('/')}/xac-nhan")
-                for one in held
-                if (committee := committees.get(one.id))
+                ToConfirm.from_row(session, url=f"{committee.url.rstrip('/')}/xac-nhan")
+                for session in held
+                if (committee := committees.get(session.id))
                 and committee.url
-                and one.report_received_at
-                if call.now - one.report_received_at < LINK_LIFETIME
+                and session.report_received_at
+                if call.now - session.report_received_at < LINK_LIFETIME
             ],
-            resolutions=[HeldSession.from_row(one) for one in resolved[:RESOLUTIONS_SHOWN]],
+            resolutions=[HeldSession.from_row(session) for session in resolved[:RESOLUTIONS_SHOWN]],
         )
 
     return await database.read(read)

@@ -13,7 +13,7 @@ from server.store.database import Connection
 from server.store.documents import issuing
 from server.store.meeting import convening
 
-# They are read with their session.
+# These documents are shown on their session's page.
 NOT_LISTED = ("summons", *ANNEXES)
 FIRST = ("resolution", "minutes", "report")
 
@@ -33,7 +33,10 @@ class SignedDocuments(Model):
 
 
 async def list_signed(call: Call) -> SignedDocuments:
-    """Leaders get all of their cell's. Members get what is issued to all, and what they signed."""
+    """Lists the signed documents that the caller may read.
+
+    Leaders get all of their cell's. Members get those issued to everybody and those they signed.
+    """
     reader, account_id = call.principal, call.principal.account_id or ""
     led = [cell for _, cell in reader.roles if cell is not None and leads(reader, cell)]
 
@@ -58,7 +61,7 @@ async def list_signed(call: Call) -> SignedDocuments:
                 for record in _signed(conn, session.id)
                 if session.cell_id in led
                 or record.name in FOR_MEMBERS
-                or pseudonyms.get(session.id) in [one.person for one in record.signers]
+                or pseudonyms.get(session.id) in [signer.person for signer in record.signers]
             ]
         )
 
@@ -66,7 +69,7 @@ async def list_signed(call: Call) -> SignedDocuments:
 
 
 def _signed(conn: Connection, session_id: str) -> list[Record]:
-    """Of each document the last version that everybody has signed."""
+    """Returns the latest fully signed version of each of the session's documents."""
     rows = issuing.versions(conn, issuing.OURS, session_id)
     records = (Record.from_signed_json(row.sealed) for row in rows if row.name not in NOT_LISTED)
     signed = {record.name: record for record in records if record.next_signer is None}

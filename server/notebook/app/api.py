@@ -57,7 +57,10 @@ def _require_usable(config: Config, subscription: m.PushSubscription) -> None:
 
 
 async def check_device(call: Call[m.AppDeviceBody]) -> m.AppDeviceState:
-    """What a device may still keep. It follows its owner's new sign-in, and ends at another's."""
+    """Tells a device which cached summonses are still valid.
+
+    The device moves to its owner's new sign-in, and is forgotten if another account signs in.
+    """
     database, caller = call.services.database, call.principal
     device = await database.read(app_devices.by_id, token_hash(call.body.key), call.now)
     if device is None:
@@ -72,8 +75,8 @@ async def check_device(call: Call[m.AppDeviceBody]) -> m.AppDeviceState:
         known=True,
         push=device.endpoint is not None,
         valid=[
-            m.StillValid.from_row(one, papers=[paper.id for paper in one.papers])
-            for one in summonses
+            m.StillValid.from_row(summons, papers=[paper.id for paper in summons.papers])
+            for summons in summonses
         ],
     )
 

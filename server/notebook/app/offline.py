@@ -16,34 +16,38 @@ _WITH_SUMMONS = {str(stage) for stage in Stage} - {Stage.ABANDONED}
 
 
 def keepable(conn: Connection, account_id: str, now: datetime) -> list[OfflineSummons]:
-    """The earliest first. A former member has none."""
+    """Lists the summonses that may be cached offline, earliest first. Former members get none."""
     sessions = [
-        one
-        for one in store.sessions_for(conn, account_id, ())
-        if one.stage in _WITH_SUMMONS and now < one.starts_at + KEPT_FOR
+        session
+        for session in store.sessions_for(conn, account_id, ())
+        if session.stage in _WITH_SUMMONS and now < session.starts_at + KEPT_FOR
     ]
-    removed = permissions.removed_from(conn, [one.id for one in sessions], account_id)
-    return [_summons(conn, one) for one in reversed(sessions) if one.id not in removed]
+    removed = permissions.removed_from(conn, [session.id for session in sessions], account_id)
+    return [_summons(conn, session) for session in reversed(sessions) if session.id not in removed]
 
 
 def _summons(conn: Connection, session: CellSession) -> OfflineSummons:
-    """An item about people loses its title, which may name them, and its papers.
+    """Builds the offline copy of a summons, without anything that may name people.
 
-    A paper that belongs to no item is then withheld too, because it may belong to that one.
-    So is the session's title, which often repeats the item's.
+    An item about people loses its title and its attachments. Attachments without an item are then
+    withheld too, as they may belong to it. So is the session's title, which often repeats it.
     """
     agenda = store.agenda(conn, session.id)
     review = session.kind == "review"
-    general = {one.id for one in agenda if not concerns_people(one.contents, one.decision or None)}
+    general = {
+        item.id for item in agenda if not concerns_people(item.contents, item.decision or None)
+    }
     impersonal = len(general) == len(agenda)
     allowed: set[str | None] = {*general, None} if impersonal else {*general}
     papers = store.documents(conn, session.id, None)
-    kept = [one for one in papers if one.item_id in allowed and not one.contents and not review]
+    cacheable = [
+        paper for paper in papers if paper.item_id in allowed and not paper.contents and not review
+    ]
     return OfflineSummons.from_row(
         session,
         title=session.title if impersonal else say("push.title"),
-        items=[one.title if one.id in general else say("push.withheld_item") for one in agenda],
-        papers=[OfflinePaper.from_row(one) for one in kept],
-        withheld=len(papers) - len(kept),
+        items=[item.title if item.id in general else say("push.withheld_item") for item in agenda],
+        papers=[OfflinePaper.from_row(paper) for paper in cacheable],
+        withheld=len(papers) - len(cacheable),
         expires_at=session.starts_at + KEPT_FOR,
     )

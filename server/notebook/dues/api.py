@@ -1,4 +1,4 @@
-"""HTTP handlers for the record of dues: a cell's year, changes to it, and what is read out."""
+"""HTTP handlers that show and edit a cell's dues record, and summarise it for a session."""
 
 from datetime import timedelta
 
@@ -20,24 +20,26 @@ FIRST_YEAR = 2000
 
 
 async def show_year(call: Call) -> DuesYear:
-    return await call.services.database.read(_year, call.actor, call.path["cell_id"], _asked(call))
+    return await call.services.database.read(
+        _year, call.actor, call.path["cell_id"], _requested_year(call)
+    )
 
 
 async def record(call: Call[DuesBody]) -> DuesYear:
-    """Records all changes or none. Two leaders conflict only over the same member and month."""
-    cell_id, year = call.path["cell_id"], _asked(call)
+    """Saves dues changes atomically. Two leaders conflict only on the same member and month."""
+    cell_id, year = call.path["cell_id"], _requested_year(call)
     return await call.services.database.write(_record, call.actor, cell_id, year, call.body)
 
 
 async def show_reading(call: Call) -> DuesReading:
-    """Counts only: the sentence goes into the minutes, which the upper committee reads."""
+    """Returns the dues summary for the minutes. It has no names, as the committee reads them."""
     return DuesReading(
         sentence=await call.services.database.read(_sentence, call.path["session_id"])
     )
 
 
-def _asked(call: Call) -> int:
-    """The year in the path, which may be `now`."""
+def _requested_year(call: Call) -> int:
+    """Parses the year in the URL path, which may be `now`."""
     last = call.actor.today.year + 1
     if call.path["year"] == "now":
         return last - 1
@@ -47,7 +49,7 @@ def _asked(call: Call) -> int:
 
 
 def _last_month(member: MemberRow, year: int) -> int:
-    """0 for somebody who left in an earlier year."""
+    """Returns the member's last month in the cell in `year`; 0 if they left in an earlier year."""
     if member.left_at is None or member.left_at.year > year:
         return 12
     return member.left_at.month if member.left_at.year == year else 0
@@ -62,15 +64,15 @@ def _year(conn: Connection, actor: Actor, cell_id: str, year: int) -> DuesYear:
     owing = [owing_members(members, month) for month in months]
     lines = [
         DuesLine(
-            id=one.id,
-            name=one.name,
-            months=[marks.get((one.id, month), "unpaid") for month in months],
-            owed=[one.id in ids for ids in owing],
-            last_month=_last_month(one, year),
-            exempt_before=before.get(one.id) == "exempt",
+            id=member.id,
+            name=member.name,
+            months=[marks.get((member.id, month), "unpaid") for month in months],
+            owed=[member.id in ids for ids in owing],
+            last_month=_last_month(member, year),
+            exempt_before=before.get(member.id) == "exempt",
         )
-        for one in members
-        if _last_month(one, year) or one.id in marked
+        for member in members
+        if _last_month(member, year) or member.id in marked
     ]
     today = actor.today
     return DuesYear(year=year, this_year=today.year, this_month=today.month, members=lines)
@@ -78,7 +80,7 @@ def _year(conn: Connection, actor: Actor, cell_id: str, year: int) -> DuesYear:
 
 def _record(conn: Connection, actor: Actor, cell_id: str, year: int, body: DuesBody) -> DuesYear:
     people.lock_cell(conn, cell_id)
-    lines = {one.id: one for one in _year(conn, actor, cell_id, year).members}
+    lines = {line.id: line for line in _year(conn, actor, cell_id, year).members}
     for change in body.changes:
         line, month = lines.get(change.member_id), f"{year}-{change.month:02d}"
         if line is None:
@@ -87,8 +89,8 @@ def _record(conn: Connection, actor: Actor, cell_id: str, year: int, body: DuesB
         if stored == change.state:
             continue  # sent again, or entered by the other leader too
         if stored != change.before:
-            now = say(f"dues.state.{stored}")
-            raise Conflict("dues_changed", name=line.name, month=change.month, state=now)
+            label = say(f"dues.state.{stored}")
+            raise Conflict("dues_changed", name=line.name, month=change.month, state=label)
         if change.state == "unpaid":
             store.clear_mark(conn, line.id, month)
         elif change.month > line.last_month:
@@ -100,9 +102,9 @@ def _record(conn: Connection, actor: Actor, cell_id: str, year: int, body: DuesB
 
 
 def _sentence(conn: Connection, session_id: str) -> str:
-    """The session's month, after the month before unless that is settled and this one begun.
+    """Summarises the dues paid for the session's month and the month before.
 
-    A month without any mark is left out: nobody has recorded it.
+    Omits months with no record, and a fully paid previous month if the current one has a record.
     """
     session = convening.session_by_id(conn, session_id)
     if session is None:
@@ -111,10 +113,10 @@ def _sentence(conn: Connection, session_id: str) -> str:
         return ""
     day = session.starts_at.astimezone(VIETNAM).date()
     parts: list[str] = []
-    for one in (day, day.replace(day=1) - timedelta(days=1)):
-        count = paid_count(conn, session.cell_id, month_of(one))
+    for when in (day, day.replace(day=1) - timedelta(days=1)):
+        count = paid_count(conn, session.cell_id, month_of(when))
         if (count.paid or count.exempt) and (count.unpaid or not parts):
             exempt = say("dues.exempt", n=count.exempt) if count.exempt else ""
             figures = {"paid": count.paid, "owing": count.owing, "exempt": exempt}
-            parts.insert(0, say("dues.reading", month=one.month, year=one.year, **figures))
+            parts.insert(0, say("dues.reading", month=when.month, year=when.year, **figures))
     return " ".join(parts)

@@ -19,7 +19,7 @@ class DuesCount:
 
     @property
     def owing(self) -> int:
-        """Those who pay that month, whether they have yet or not."""
+        """The number of members who must pay this month, including those who have paid."""
         return self.paid + self.unpaid
 
 
@@ -27,33 +27,33 @@ def month_of(day: date) -> str:
     return f"{day.year:04d}-{day.month:02d}"
 
 
-def _added(member: MemberRow) -> str:
+def _month_added(member: MemberRow) -> str:
     return month_of(member.created_at.astimezone(VIETNAM))
 
 
 def owing_members(members: Sequence[MemberRow], month: str) -> set[str]:
-    """The ids of those who owe dues to this cell for that month. Pure.
+    """Returns the ids of the members who owe dues to this cell for the month.
 
-    `members` are all that the cell ever had. Its first roster is older than its entry here, so
-    only those added in a later month begin to owe with that month. Nobody owes for the month of
-    leaving, or before admission. A member who attends another cell for a time pays there.
+    `members` includes former members. The first roster predates its entry here, so only members
+    added in a later month start owing from that month. Nobody owes for the month of leaving, or
+    before admission. A member who temporarily attends another cell pays there.
     """
-    first_roster = min(map(_added, members), default="")
+    first_roster = min(map(_month_added, members), default="")
     return {
-        one.id
-        for one in members
-        if _added(one) <= max(month, first_roster)
-        and (one.admitted_on is None or month_of(one.admitted_on) <= month)
-        and (one.left_at is None or month < month_of(one.left_at))
-        and one.temporary != "elsewhere"
+        member.id
+        for member in members
+        if _month_added(member) <= max(month, first_roster)
+        and (member.admitted_on is None or month_of(member.admitted_on) <= month)
+        and (member.left_at is None or month < month_of(member.left_at))
+        and member.temporary != "elsewhere"
     }
 
 
 def count(
     members: Sequence[MemberRow], marks: Iterable[store.DuesMarkRow], month: str
 ) -> DuesCount:
-    """A mark counts even for a month that was not owed. Pure."""
-    marked = {one.member_id: one.mark for one in marks if one.month == month}
+    """Counts a month's paid, exempt and unpaid members. A mark counts even if nothing was owed."""
+    marked = {row.member_id: row.mark for row in marks if row.month == month}
     paid = list(marked.values()).count("paid")
     return DuesCount(paid, len(marked) - paid, len(owing_members(members, month) - marked.keys()))
 

@@ -1,1 +1,1 @@
-"""The month of a cell's secretary: its tasks, and what needs attention."""
+"""The secretary's checklist: the month's tasks, and alerts that need attention."""

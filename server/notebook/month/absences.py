@@ -21,8 +21,10 @@ from voting.electorate import may_vote
 async def show_absences(call: Call) -> m.Absences:
     state = await _convened(call)
     rows = await call.services.database.read(store.summonses, state.session)
-    found = replies.forecast(state, rows)
-    voters = {p for p, one in state.members.items() if may_vote(one.standing, state.rules)}
+    forecast = replies.forecast(state, rows)
+    voters = {
+        person for person, member in state.members.items() if may_vote(member.standing, state.rules)
+    }
     return m.Absences(
         title=state.convened.title,
         starts_at=state.starts_at,
@@ -33,27 +35,27 @@ async def show_absences(call: Call) -> m.Absences:
             if row.reply == "absent"
         ],
         others=[m.Summoned.from_row(row) for row in rows if row.reply != "absent"],
-        forecast=found,
-        effect=replies.effect_sentence(found, sum(map(replies.is_waiting, rows))),
+        forecast=forecast,
+        effect=replies.effect_sentence(forecast, sum(map(replies.is_waiting, rows))),
     )
 
 
 async def answer_absences(call: Call[m.AbsenceAnswerBody]) -> m.Absences:
-    """Answers all the requests, or none if one of them has changed since it was read."""
-    given = "accepted" if call.body.accepted else "refused"
+    """Accepts or refuses absence requests. Answers none if any changed since it was read."""
+    decision = "accepted" if call.body.accepted else "refused"
 
     def answer(conn: Connection) -> None:
-        session = _locked(conn, call)
+        session = _lock_session(conn, call)
         if session.stage not in BEFORE_ROLL:
             raise Conflict("absence_too_late")
-        asked = {r.member_id: r for r in store.summonses(conn, session.id) if r.reply == "absent"}
+        absent = {r.member_id: r for r in store.summonses(conn, session.id) if r.reply == "absent"}
         for seen in call.body.requests:
-            if seen.member_id not in asked or asked[seen.member_id].reason != seen.reason:
+            if seen.member_id not in absent or absent[seen.member_id].reason != seen.reason:
                 raise Conflict("absence_changed")
-        named = {seen.member_id for seen in call.body.requests}
-        if changed := sorted(one for one in named if asked[one].answer != given):
-            summonses.answer(conn, session.id, changed, given)
-            _notify(conn, call, session, changed, f"absence_{given}")
+        member_ids = {seen.member_id for seen in call.body.requests}
+        if changed := sorted(id_ for id_ in member_ids if absent[id_].answer != decision):
+            summonses.answer(conn, session.id, changed, decision)
+            _notify(conn, call, session, changed, f"absence_{decision}")
             call.actor.audit(conn, "session.absences", session.title)
 
     await call.services.database.write(answer)
@@ -61,11 +63,11 @@ async def answer_absences(call: Call[m.AbsenceAnswerBody]) -> m.Absences:
 
 
 async def enter_reply(call: Call[m.PhonedReplyBody]) -> m.Absences:
-    """A reply received by telephone. The member is told, and can change it."""
+    """Records a telephoned reply to a summons. The member is notified and can change it."""
     body = call.body
 
     def enter(conn: Connection) -> None:
-        session = _locked(conn, call)
+        session = _lock_session(conn, call)
         leader = audit_log.name_of(conn, call.principal.account_id or "")
         record_reply(conn, session.id, body.member_id, body, call.now, leader)
         code = "entered_coming" if body.coming else "entered_absent"
@@ -78,10 +80,10 @@ async def enter_reply(call: Call[m.PhonedReplyBody]) -> m.Absences:
 
 
 async def remind(call: Call) -> Done:
-    """Skips whoever was reminded lately, so a second press sends nothing."""
+    """Reminds members to reply to the summons, skipping those who were reminded recently."""
 
     def send(conn: Connection) -> None:
-        session = _locked(conn, call)
+        session = _lock_session(conn, call)
         if session.stage not in GATHERING or session.starts_at <= call.now:
             raise Conflict("reminder_not_ahead")
         rows = store.summonses(conn, session.id)
@@ -101,7 +103,7 @@ async def _convened(call: Call) -> State:
     return await call.services.session.state(session_id)
 
 
-def _locked(conn: Connection, call: Call) -> CellSession:
+def _lock_session(conn: Connection, call: Call) -> CellSession:
     store.lock_session(conn, call.path["session_id"])
     if (session := store.session_by_id(conn, call.path["session_id"])) is None:
         raise NotFound()
@@ -111,13 +113,13 @@ def _locked(conn: Connection, call: Call) -> CellSession:
 def _notify(
     conn: Connection, call: Call, session: CellSession, member_ids: list[str], code: str
 ) -> None:
-    """Replaces these members' unread notices about their reply."""
-    theirs = [
-        one.account_id
-        for one in people.current_members(conn, session.cell_id)
-        if one.id in member_ids and one.account_id and one.account_id != call.principal.account_id
+    """Notifies members about their reply to a summons, replacing unread notices about it."""
+    owners = [
+        row.account_id
+        for row in people.current_members(conn, session.cell_id)
+        if row.id in member_ids and row.account_id and row.account_id != call.principal.account_id
     ]
-    summonses.drop_reply_notices(conn, session.id, theirs)
+    summonses.drop_reply_notices(conn, session.id, owners)
     params = {
         "session": session.id,
         "when": hour_vi(session.starts_at),
@@ -125,4 +127,4 @@ def _notify(
         "link": f"/phien/{session.id}",
     }
     notice = {"code": code, "params": params, "created_at": call.now}
-    accounts.notify(conn, [notice | {"id": call.actor.new_id(), "account_id": a} for a in theirs])
+    accounts.notify(conn, [notice | {"id": call.actor.new_id(), "account_id": a} for a in owners])

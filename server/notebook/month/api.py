@@ -1,4 +1,4 @@
-"""HTTP handler for the secretary's month."""
+"""Builds and serves the secretary's checklist, with the alerts from every source."""
 
 from collections.abc import Sequence
 from dataclasses import asdict, replace
@@ -23,46 +23,46 @@ from server.store.meeting import convening
 from server.store.meeting.rows import SessionRow
 from server.store.notebook.month import cell_sessions
 
-SESSIONS_BACK = 12  # whose documents and reports are looked at
-MAX_UNSIGNED = 3  # of them whose logs are read: each takes a moment
+SESSIONS_BACK = 12  # the latest sessions, whose documents and reports are checked
+MAX_UNSIGNED = 3  # unsigned sessions whose logs are read, which is slow
 
 
 async def show_month(call: Call) -> m.MonthView:
     cell_id, now, read = call.path["cell_id"], call.now, call.services.database.read
     sessions = await read(cell_sessions, cell_id)
-    held = [one for one in reversed(sessions) if schedule.was_held(one)][:SESSIONS_BACK]
-    unsigned = [one for one in held if not await read(is_fully_signed, one)][:MAX_UNSIGNED]
-    owed = {one.id: await load_signatures(call, one.id) for one in unsigned}
-    returned = await read(returned_reports, [one.id for one in held])
-    in_time = (key for key, one in owed.items() if one.titles and one.due_at and one.due_at >= now)
-    at_hand = schedule.session_at_hand(sessions, next(in_time, None), now)
+    held = [row for row in reversed(sessions) if schedule.was_held(row)][:SESSIONS_BACK]
+    unsigned = [row for row in held if not await read(is_fully_signed, row)][:MAX_UNSIGNED]
+    owed = {row.id: await load_signatures(call, row.id) for row in unsigned}
+    returned = await read(returned_reports, [row.id for row in held])
+    in_time = (key for key, due in owed.items() if due.titles and due.due_at and due.due_at >= now)
+    current = schedule.session_at_hand(sessions, next(in_time, None), now)
     upcoming = await _upcoming(call, sessions)
-    month = schedule.month_number((at_hand or upcoming).starts_at)
+    month = schedule.month_number((current or upcoming).starts_at)
 
     progress = None
-    if at_hand:
-        previous = schedule.last_regular([one for one in held if one is not at_hand])
+    if current:
+        previous = schedule.last_regular([row for row in held if row is not current])
         progress = replace(
-            await load_progress(call, at_hand, previous),
-            signatures=owed.get(at_hand.id, Signatures()),
-            returned=at_hand.id in returned,
+            await load_progress(call, current, previous),
+            signatures=owed.get(current.id, Signatures()),
+            returned=current.id in returned,
         )
     dues = await read(paid_count, cell_id, month_of(call.actor.today))
     tasks = month_tasks(progress, upcoming, dues, now)
 
-    others = [one for one in schedule.ahead(sessions, now) if one is not at_hand]
+    others = [row for row in schedule.ahead(sessions, now) if row is not current]
     attention = [
-        *notes.held_sessions([one for one in held if one is not at_hand], owed, returned),
+        *notes.held_sessions([row for row in held if row is not current], owed, returned),
         *notes.skipped_month(sessions, month, now),
-        *[notes.other_session(await load_progress(call, one, None), now) for one in others],
+        *[notes.other_session(await load_progress(call, row, None), now) for row in others],
         *await read(notes.from_committee, cell_id, call.actor.today),
         *await read(needs_attention, cell_id, call.actor.today),
     ]
     attention.sort(key=lambda line: not line.urgent)
     return m.MonthView(
         month=month_of(schedule.day_of(month)),
-        is_new=all(one.stage == "draft" for one in sessions),
-        session=await _session_card(call, at_hand) if at_hand else None,
+        is_new=all(row.stage == "draft" for row in sessions),
+        session=await _session_card(call, current) if current else None,
         tasks=tasks,
         step=next_step(tasks, progress),
         next_starts_at=upcoming.starts_at,
@@ -72,18 +72,18 @@ async def show_month(call: Call) -> m.MonthView:
 
 
 async def _upcoming(call: Call, sessions: Sequence[SessionRow]) -> Upcoming:
-    """An adjourned session is proposed for the hour that its chair named."""
+    """Proposes the next monthly session; after an adjournment, at the time the chair set."""
     rules = await call.services.database.read(rules_of_cell, call.path["cell_id"], call.actor.today)
     starts_at = schedule.next_start(sessions, rules, call.now)
-    this = schedule.broken_off(sessions, schedule.month_number(call.now))
-    if this and this.stage == "adjourned":
-        until = from_text((await call.services.session.state(this.id)).adjourned_until)
+    unfinished = schedule.broken_off(sessions, schedule.month_number(call.now))
+    if unfinished and unfinished.stage == "adjourned":
+        until = from_text((await call.services.session.state(unfinished.id)).adjourned_until)
         if until > call.now and not schedule.monthly_session(
             sessions, schedule.month_number(until)
         ):
             starts_at = until
-    old = schedule.broken_off(sessions, schedule.month_number(starts_at))
-    return Upcoming(starts_at, schedule.last_regular(sessions) is not None, old)
+    replaced = schedule.broken_off(sessions, schedule.month_number(starts_at))
+    return Upcoming(starts_at, schedule.last_regular(sessions) is not None, replaced)
 
 
 async def _session_card(call: Call, session: SessionRow) -> m.MonthSession:

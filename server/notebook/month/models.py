@@ -1,4 +1,4 @@
-"""Request and response models of the secretary's month."""
+"""Request and response models of the secretary's checklist."""
 
 from datetime import datetime
 from typing import Literal

@@ -1,4 +1,4 @@
-"""What needs attention about sessions other than the one at hand, and from the committee."""
+"""Checklist alerts about sessions other than the current one, and about committee messages."""
 
 from collections.abc import Iterator, Mapping, Sequence
 from datetime import date, datetime, timedelta
@@ -25,7 +25,7 @@ def _note(code: str, link: str, *, urgent: bool = False, **words: object) -> Att
 
 
 def other_session(progress: Progress, now: datetime) -> Attention:
-    """One that is still to be opened."""
+    """Returns the alert for an unopened session other than the one on the checklist."""
     session = progress.session
     page = f"/phien/{session.id}"
     words: dict[str, Any] = {"session": session.title, "when": hour_vi(session.starts_at)}
@@ -45,31 +45,38 @@ def held_sessions(
         page, day = f"/phien/{session.id}", f"{session.starts_at.astimezone(VIETNAM):%d/%m}"
         if session.id in returned:
             yield _note("returned", page, urgent=True, day=day, note=returned[session.id])
-        if (found := owed.get(session.id)) and found.impeded:
-            yield _note("impeded", f"{page}/van-ban", urgent=True, day=day, name=found.impeded)
-        elif found and found.titles:
-            titles = ", ".join(found.titles).capitalize()
+        if (signatures := owed.get(session.id)) and signatures.impeded:
+            yield _note("impeded", f"{page}/van-ban", urgent=True, day=day, name=signatures.impeded)
+        elif signatures and signatures.titles:
+            titles = ", ".join(signatures.titles).capitalize()
             yield _note("unsigned", f"{page}/ky", urgent=True, day=day, titles=titles)
 
 
 def skipped_month(sessions: Sequence[SessionRow], shown: int, now: datetime) -> list[Attention]:
-    """The page has moved on to next month, and a cell that meets here has not met in this one."""
-    this = schedule.month_number(now)
-    met_here = any(one.stage == "closed" for one in sessions)
-    if not met_here or shown <= this or schedule.monthly_session(sessions, this):
+    """Warns if the checklist shows a later month although this month has no session.
+
+    Applies only to a cell that has closed a session on this installation.
+    """
+    current = schedule.month_number(now)
+    met_here = any(session.stage == "closed" for session in sessions)
+    if not met_here or shown <= current or schedule.monthly_session(sessions, current):
         return []
-    return [_note("skipped", "/buoi-hop/moi", urgent=True, month=f"{schedule.day_of(this):%m/%Y}")]
+    return [
+        _note("skipped", "/buoi-hop/moi", urgent=True, month=f"{schedule.day_of(current):%m/%Y}")
+    ]
 
 
 def from_committee(conn: Connection, cell_id: str, today: date) -> list[Attention]:
-    """Findings until they are answered or concluded; conclusions and answers for a month."""
-    found: list[Attention] = []
+    """Returns alerts for the committee's open findings and its recent conclusions and answers."""
+    alerts: list[Attention] = []
     link = "/thong-bao/cap-tren"
     for thread in build_threads(dispatches.find(conn, cell_id=cell_id)):
-        one = thread.dispatch
-        is_recent = today - one.at.astimezone(VIETNAM).date() <= NEWS_LASTS
-        if one.kind == "finding" and not (thread.answers or thread.concluded):
-            found.append(_note("finding", link, urgent=True, about=one.text or one.title))
-        elif one.kind in ("conclusion", "petition_answer") and is_recent:
-            found.append(_note(one.kind, link, about=one.title))
-    return found
+        dispatch = thread.dispatch
+        is_recent = today - dispatch.at.astimezone(VIETNAM).date() <= NEWS_LASTS
+        if dispatch.kind == "finding" and not (thread.answers or thread.concluded):
+            alerts.append(
+                _note("finding", link, urgent=True, about=dispatch.text or dispatch.title)
+            )
+        elif dispatch.kind in ("conclusion", "petition_answer") and is_recent:
+            alerts.append(_note(dispatch.kind, link, about=dispatch.title))
+    return alerts

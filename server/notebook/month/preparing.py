@@ -1,4 +1,4 @@
-"""HTTP handler that makes a month's draft from the last session, in one step."""
+"""HTTP handler that creates a month's draft session by copying the last session."""
 
 from collections.abc import Sequence
 from dataclasses import replace
@@ -26,7 +26,7 @@ from server.store.notebook.month import cell_sessions, lock_cell
 
 
 async def prepare_month(call: Call[PrepareMonthBody]) -> SessionDetail:
-    """Answers with the month's draft if it has one, so a second press makes no second draft."""
+    """Creates the month's draft session from the last session, or returns the existing draft."""
     services, cell_id, starts_at = call.services, call.path["cell_id"], call.body.starts_at
     if starts_at <= call.now or starts_at.year not in YEARS:
         raise BadInput("bad_start")
@@ -81,15 +81,15 @@ async def prepare_month(call: Call[PrepareMonthBody]) -> SessionDetail:
 
 
 async def last_texts(call: Call, model: SessionRow) -> dict[str, ResolutionText]:
-    """By agenda item: what that session adopted, or left undecided."""
+    """Returns the resolution texts that a session adopted or left undecided, by agenda item."""
     read = call.services.database.read
-    roster = {one.id: one.name for one in await read(people.current_members, model.cell_id)}
+    roster = {row.id: row.name for row in await read(people.current_members, model.cell_id)}
     sources = left_by(model, await call.services.session.state(model.id), roster)
-    return {one.id.partition(":")[2]: one.text for one in sources}
+    return {source.id.partition(":")[2]: source.text for source in sources}
 
 
 def recurring_items(agenda: Sequence[AgendaItemRow], kind: str) -> list[AgendaItemRow]:
-    """Without what belonged to that month: single motions, people, secrets and the theme."""
+    """Returns the agenda items that recur: no one-off motions, people, secrets or theme."""
     theme = say("month.theme") if kind == "monthly_thematic" else None
     return [
         item

@@ -1,4 +1,4 @@
-"""Reads how far a session has come, for the month's tasks."""
+"""Loads a session's progress for the secretary's checklist."""
 
 import json
 from dataclasses import replace
@@ -33,7 +33,7 @@ from server.store.notebook.scores import score_prepared
 
 
 async def load_progress(call: Call, session: SessionRow, previous: SessionRow | None) -> Progress:
-    """Without its signatures. `previous` is the last regular session that was closed."""
+    """Loads a session's progress, except signatures. `previous` is the last closed regular one."""
     read = call.services.database.read
     if session.stage == "draft":
         progress, texts = await read(_of_draft, call, session), await read(drafts.texts, session.id)
@@ -83,19 +83,19 @@ def _of_convened(conn: Connection, session: SessionRow, state: State) -> Progres
 
 
 def returned_reports(conn: Connection, session_ids: list[str]) -> dict[str, str]:
-    """The committee's note, by session, until a correction is made."""
-    answers = ((one, answer) for one, (_, answer) in store.receipts(conn, session_ids).items())
-    reviews = {one: json.loads(answer) for one, answer in answers if answer}
+    """Returns the committee's note on each returned, uncorrected report, by session id."""
+    answers = ((id_, answer) for id_, (_, answer) in store.receipts(conn, session_ids).items())
+    reviews = {session_id: json.loads(answer) for session_id, answer in answers if answer}
     corrected = set(reports.unreported(conn)) if reviews else set()
     return {
-        one: review["note"]
-        for one, review in reviews.items()
-        if review["state"] == "returned" and one not in corrected
+        session_id: review["note"]
+        for session_id, review in reviews.items()
+        if review["state"] == "returned" and session_id not in corrected
     }
 
 
 def is_fully_signed(conn: Connection, session: SessionRow) -> bool:
-    """Without folding the log. False also where only the log can tell."""
+    """Checks if all of a session's documents are signed. False too if only its log can tell."""
     rows = issuing.versions(conn, issuing.OURS, session.id)
     newest = {row.name: Record.from_signed_json(row.sealed) for row in rows}
     complete = newest.keys() >= set(REQUIRED_DOCUMENTS) - {"addendum"} and not session.corrections
@@ -114,7 +114,7 @@ async def load_signatures(call: Call, session_id: str) -> Signatures:
         titles=list(dict.fromkeys(map(title_of, [*unsigned, *unwritten]))),
         mine=reader in pending or any(map(folder.may_be_written, unwritten)),
         waits_for=[state.name(person) for person in pending],
-        impeded=next((found[0].name for found in impeded if found), ""),
+        impeded=next((signer[0].name for signer in impeded if signer), ""),
         sealing=folder.awaits_sealed_report,
         due_at=due_at(folder.course),
     )

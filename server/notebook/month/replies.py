@@ -14,7 +14,7 @@ REMINDER_PAUSE = timedelta(hours=6)
 
 
 def is_waiting(summons: SummonsRow) -> bool:
-    """An absence request without an answer."""
+    """Returns whether the member has an unanswered absence request."""
     return summons.reply == "absent" and summons.answer == "none"
 
 
@@ -23,36 +23,36 @@ def stays_away(summons: SummonsRow) -> bool:
 
 
 def to_remind(summonses: Sequence[SummonsRow], reader: str | None, now: datetime) -> list[str]:
-    """The ids of those who have not replied, or not read a change, except the reader."""
+    """Returns the ids of members, except the reader, who have not replied or read a change."""
     return [
-        one.member_id
-        for one in summonses
-        if one.member_id != reader
-        and (one.reply == "none" or (one.seen_at is None and not stays_away(one)))
-        and (one.reminded_at is None or now - one.reminded_at >= REMINDER_PAUSE)
+        summons.member_id
+        for summons in summonses
+        if summons.member_id != reader
+        and (summons.reply == "none" or (summons.seen_at is None and not stays_away(summons)))
+        and (summons.reminded_at is None or now - summons.reminded_at >= REMINDER_PAUSE)
     ]
 
 
 def reply_counts(summonses: Sequence[SummonsRow], reader: str | None, now: datetime) -> ReplyCounts:
-    replies = [one.reply for one in summonses]
+    replies = [summons.reply for summons in summonses]
     return ReplyCounts(
         coming=replies.count("coming"),
         absent=replies.count("absent"),
         silent=replies.count("none"),
         to_remind=len(to_remind(summonses, reader, now)),
-        reminded_at=max((one.reminded_at for one in summonses if one.reminded_at), default=None),
+        reminded_at=max((row.reminded_at for row in summonses if row.reminded_at), default=None),
     )
 
 
 def _expected(state: State, summonses: Sequence[SummonsRow]) -> tuple[list[str], Base]:
-    """An exempt member is expected only after saying so."""
-    known = [one for one in summonses if one.person in state.members]
-    away = [one.person for one in known if stays_away(one)]
+    """Returns expected attendees and the voting base. Exempt members count only if they accept."""
+    known = [summons for summons in summonses if summons.person in state.members]
+    away = [summons.person for summons in known if stays_away(summons)]
     here = [
-        one.person
-        for one in known
-        if one.reply == "coming"
-        or not (stays_away(one) or not_expected(state.members[one.person].standing))
+        summons.person
+        for summons in known
+        if summons.reply == "coming"
+        or not (stays_away(summons) or not_expected(state.members[summons.person].standing))
     ]
     standings = [member.standing for member in state.members.values()]
     return here, voting_base(standings, here, state.rules, excused_throughout=away)
@@ -65,6 +65,6 @@ def forecast(state: State, summonses: Sequence[SummonsRow]) -> Forecast:
     return Forecast(expected=count.present, base=count.base, needed=needed)
 
 
-def effect_sentence(found: Forecast, waiting: int) -> str:
-    outcome = "enough" if found.expected >= found.needed else "too_few"
-    return say(f"month.quorum.{'if_' if waiting else ''}{outcome}", **found.model_dump())
+def effect_sentence(attendance: Forecast, waiting: int) -> str:
+    outcome = "enough" if attendance.expected >= attendance.needed else "too_few"
+    return say(f"month.quorum.{'if_' if waiting else ''}{outcome}", **attendance.model_dump())

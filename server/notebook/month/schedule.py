@@ -1,4 +1,4 @@
-"""Chooses the session that the month's page is about, and the date of the next one. Pure."""
+"""Chooses the session that the checklist shows, and the date of the next one. Pure."""
 
 import re
 from collections.abc import Sequence
@@ -17,7 +17,7 @@ _NAMED_MONTH = re.compile(r"(?i)(ngày \d+ )?(tháng )(1[0-2]|0?[1-9])\b(?:( nă
 
 
 def month_number(when: date) -> int:
-    """Counted from the year 0. A time counts by its day in Vietnam."""
+    """Returns the number of months since the year 0, using the date in Vietnam."""
     day = when.astimezone(VIETNAM) if isinstance(when, datetime) else when
     return day.year * 12 + day.month - 1
 
@@ -27,12 +27,12 @@ def day_of(month: int, day: int = 1) -> date:
 
 
 def was_held(session: SessionRow) -> bool:
-    """It was opened and has ended, so it has minutes."""
+    """Returns whether the session was opened and has ended, and so has minutes."""
     return session.stage in ENDED and session.opened_at is not None
 
 
 def ahead(sessions: Sequence[SessionRow], now: datetime) -> list[SessionRow]:
-    """Those still to be opened, the next first. A draft of a past month is not one of them."""
+    """Returns the unopened sessions, earliest first, without drafts of past months."""
     this = month_number(now)
     drafts = [s for s in sessions if s.stage == "draft" and month_number(s.starts_at) >= this]
     convened = [s for s in sessions if s.stage in GATHERING]
@@ -40,7 +40,7 @@ def ahead(sessions: Sequence[SessionRow], now: datetime) -> list[SessionRow]:
 
 
 def monthly_session(sessions: Sequence[SessionRow], month: int) -> SessionRow | None:
-    """That month's own session, unless it was broken off. A draft comes last."""
+    """Returns the month's regular session that was not called off, preferring a convened one."""
     own = (s for s in sessions if s.kind in MONTHLY and month_number(s.starts_at) == month)
     standing = (s for s in own if s.stage not in BROKEN_OFF)
     return min(standing, key=lambda s: (s.stage == "draft", s.starts_at), default=None)
@@ -49,7 +49,10 @@ def monthly_session(sessions: Sequence[SessionRow], month: int) -> SessionRow | 
 def session_at_hand(
     sessions: Sequence[SessionRow], being_signed: str | None, now: datetime
 ) -> SessionRow | None:
-    """`being_signed` is the id of a session whose documents are unsigned and not yet overdue."""
+    """Chooses the session that the checklist shows.
+
+    `being_signed` is the id of a session whose documents are unsigned and not yet overdue.
+    """
     if running := [s for s in sessions if s.stage in RUNNING]:
         return running[-1]
     this, coming = month_number(now), ahead(sessions, now)
@@ -69,26 +72,26 @@ def session_at_hand(
 
 
 def broken_off(sessions: Sequence[SessionRow], month: int) -> SessionRow | None:
-    """The month's last regular session, if it was cancelled, adjourned or abandoned."""
+    """Returns the month's last regular session if it was cancelled, adjourned or abandoned."""
     own = [s for s in sessions if s.kind in REGULAR and month_number(s.starts_at) == month]
     return own[-1] if own and not monthly_session(sessions, month) else None
 
 
 def last_regular(sessions: Sequence[SessionRow]) -> SessionRow | None:
-    """The last one that was convened and not broken off: the model for the next."""
+    """Returns the latest regular session that was convened and not called off."""
     models = (s for s in sessions if s.kind in REGULAR and s.stage not in (*BROKEN_OFF, "draft"))
     return max(models, key=lambda s: s.starts_at, default=None)
 
 
 def due_day(month: int, rules: RuleSet) -> date:
-    """The usual day or, if that is a day off, the next working day that the rules allow."""
+    """Returns the month's usual meeting day or, on a day off, the next allowed working day."""
     usual, last = rules.number("session.regular_day"), rules.number("session.last_regular_day")
     days = (day_of(month, day) for day in range(usual, last + 1))
     return next((day for day in days if not day_off(day, rules)), day_of(month, usual))
 
 
 def next_start(sessions: Sequence[SessionRow], rules: RuleSet, now: datetime) -> datetime:
-    """When to hold the first monthly session that does not exist yet.
+    """Proposes a start time for the first monthly session that does not exist yet.
 
     On the usual day, or else as soon as papers can still be sent in time. A cell that has
     never convened here has met elsewhere, so it begins with the next usual day.
@@ -110,13 +113,13 @@ def next_start(sessions: Sequence[SessionRow], rules: RuleSet, now: datetime) ->
 
 
 def shift_months(title: str, months: int) -> str:
-    """“Báo cáo tháng 11” becomes “Báo cáo tháng 12”. A full date stays as it is."""
+    """Advances the months named in a title ("tháng 11" to "tháng 12"), except in full dates."""
 
-    def shifted(found: re.Match[str]) -> str:
-        day, word, month, joint, year = found.groups()
+    def shifted(match: re.Match[str]) -> str:
+        day, word, month, separator, year = match.groups()
         if day:
-            return found[0]
+            return match[0]
         years, new = divmod(int(month) - 1 + months, 12)
-        return f"{word}{new + 1}" + (f"{joint}{int(year) + years}" if year else "")
+        return f"{word}{new + 1}" + (f"{separator}{int(year) + years}" if year else "")
 
     return _NAMED_MONTH.sub(shifted, title) if months else title

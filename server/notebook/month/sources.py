@@ -1,4 +1,4 @@
-"""Every source of what a cell's leaders must notice."""
+"""Collects the checklist alerts from the notebook's features."""
 
 from datetime import date
 
@@ -20,6 +20,6 @@ SOURCES: list[Source] = [
 
 
 def needs_attention(conn: Connection, cell_id: str, today: date) -> list[Attention]:
-    """The lines of all sources, the urgent ones first."""
-    found = [line for source in SOURCES for line in source(conn, cell_id, today)]
-    return sorted(found, key=lambda line: not line.urgent)
+    """Returns the cell's alerts from all sources, urgent ones first."""
+    alerts = [line for source in SOURCES for line in source(conn, cell_id, today)]
+    return sorted(alerts, key=lambda line: not line.urgent)

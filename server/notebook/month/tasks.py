@@ -1,4 +1,4 @@
-"""Computes the month's tasks, their states and the next step. Pure."""
+"""Computes the checklist's tasks, their states and the next step. Pure."""
 
 from collections.abc import Sequence
 from dataclasses import dataclass
@@ -22,7 +22,7 @@ MISSED_AFTER = timedelta(hours=12)  # then the session is moved or cancelled, ra
 
 @dataclass(frozen=True, slots=True)
 class Signatures:
-    """What a session that was held still owes."""
+    """The signatures that a finished session's documents still need."""
 
     titles: Sequence[str] = ()  # of the documents that are not fully signed
     mine: bool = False  # the reader can write or sign one of them now
@@ -34,7 +34,7 @@ class Signatures:
 
 @dataclass(frozen=True, slots=True)
 class Progress:
-    """How far the session at hand has come."""
+    """A session's progress from preparation to signing, as the checklist shows it."""
 
     session: SessionRow
     items: int = 0
@@ -43,7 +43,7 @@ class Progress:
     resolution: Literal["none", "carried", "written"] = "none"  # carried: last month's words
     obstacles: Sequence[str] = ()  # to convening
     to_amend: Sequence[str] = ()  # members whose change keeps it from opening
-    chairs: bool = False  # the reader
+    chairs: bool = False  # the reader chairs the session
     summoned: int = 0
     absent: int = 0
     waiting: Sequence[str] = ()  # names of those whose absence request has no answer
@@ -55,7 +55,7 @@ class Progress:
 
 @dataclass(frozen=True, slots=True)
 class Upcoming:
-    """The first monthly session that does not exist yet."""
+    """A proposal for the next monthly session that has not been created yet."""
 
     starts_at: datetime
     has_model: bool
@@ -89,7 +89,7 @@ def month_tasks(
 
 
 def next_step(tasks: Sequence[MonthTask], progress: Progress | None) -> MonthStep | None:
-    """The first open task, or else the first optional one. A session in progress comes first."""
+    """Picks the task to offer next: a running session, else the first open or optional task."""
     offered = [task for state in ("open", "optional") for task in tasks if task.state == state]
     if progress and progress.session.stage in RUNNING:
         offered = [task for task in tasks if task.key == "meet"]
@@ -105,7 +105,7 @@ def next_step(tasks: Sequence[MonthTask], progress: Progress | None) -> MonthSte
 
 
 def _task(key: TaskKey, state: TaskState, case: str, link: str = "", **words: Any) -> MonthTask:
-    """Its texts are `month.KEY.CASE`."""
+    """Builds a checklist task from the texts under `month.KEY.CASE`."""
     text = f"month.{key}.{case}"
     return MonthTask(
         key=key,
@@ -160,11 +160,11 @@ def _papers(progress: Progress) -> MonthTask:
         return _task("papers", state, "carried", f"{page}/chuan-bi/nghi-quyet")
     names = [*progress.papers, *([say("month.papers.draft")] * (progress.resolution != "none"))]
     if names:
-        return _task("papers", "done", "sent", page, names=_some(names))
+        return _task("papers", "done", "sent", page, names=_abbreviate(names))
     return _task("papers", "optional" if changeable else "done", "none", page)
 
 
-def _some(names: Sequence[str]) -> str:
+def _abbreviate(names: Sequence[str]) -> str:
     if len(names) <= 3:
         return ", ".join(names)
     return say("month.papers.more", names=", ".join(names[:2]), n=len(names) - 2)
@@ -213,13 +213,13 @@ def _dues(dues: DuesCount, now: datetime) -> MonthTask:
 def _meet(progress: Progress, now: datetime) -> MonthTask:
     session = progress.session
     page, when = f"/phien/{session.id}", hour_vi(session.starts_at)
-    door = f"{page}/vao" + ("?tap-trung" if session.mode == ONE_ROOM else "")
-    entry = {"button": say("month.meet.chair"), "link": f"{page}/chu-tri"}
-    own = entry if progress.chairs else {}
+    join_link = f"{page}/vao" + ("?tap-trung" if session.mode == ONE_ROOM else "")
+    chair_link = {"button": say("month.meet.chair"), "link": f"{page}/chu-tri"}
+    overrides = chair_link if progress.chairs else {}
     if session.stage == "draft":
         return _task("meet", "locked", "unconvened", when=when)
     if session.stage in RUNNING:
-        return _task("meet", "open", "running", door).model_copy(update=own)
+        return _task("meet", "open", "running", join_link).model_copy(update=overrides)
     if was_held(session):
         case = "closed" if session.stage == "closed" else "broken_off"
         task = _task("meet", "done", case, page, when=hour_vi(session.closed_at or now))
@@ -232,9 +232,9 @@ def _meet(progress: Progress, now: datetime) -> MonthTask:
     if now - session.starts_at > MISSED_AFTER:
         return _task("meet", "open", "missed", _page(progress), when=when)
     if session.starts_at - now <= JOINING:
-        return _task("meet", "open", "due", door, when=when).model_copy(update=own)
+        return _task("meet", "open", "due", join_link, when=when).model_copy(update=overrides)
     case = "days" if days > 1 else "tomorrow" if days else "today"
-    return _task("meet", "waiting", case, door, when=when, days=days)
+    return _task("meet", "waiting", case, join_link, when=when, days=days)
 
 
 def _sign(progress: Progress, now: datetime) -> MonthTask:

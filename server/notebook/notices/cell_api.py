@@ -1,4 +1,4 @@
-"""HTTP handlers with which a cell's leaders send notices and see who has read them."""
+"""HTTP handlers for notices in a cell: reading and sending them, and read receipts."""
 
 from collections import defaultdict
 from datetime import timedelta
@@ -23,7 +23,7 @@ async def list_sent(call: Call) -> m.SentNotices:
 
 
 def _sent(conn: Connection, cell_id: str) -> m.SentNotices:
-    """With the committee's notices, so that the leaders can tell those who cannot read them."""
+    """Lists a cell's notices with read receipts, and the committee's, for leaders to pass on."""
     rows = [
         row
         for row in store.of_cell(conn, cell_id, MAX_LISTED)
@@ -31,9 +31,9 @@ def _sent(conn: Connection, cell_id: str) -> m.SentNotices:
     ]
     readers = defaultdict[str, list[NoticeReader]](list)
     everybody = store.recipients(conn, [row.id for row in rows])
-    order = {name: name_order(name) for name in {one.name for one in everybody}}
-    for one in sorted(everybody, key=lambda one: order[one.name]):
-        readers[one.notice_id].append(NoticeReader.from_row(one))
+    order = {name: name_order(name) for name in {reader.name for reader in everybody}}
+    for reader in sorted(everybody, key=lambda reader: order[reader.name]):
+        readers[reader.notice_id].append(NoticeReader.from_row(reader))
     return m.SentNotices(
         notices=[
             m.SentNotice.from_row(row, from_committee=bool(row.peer_id), recipients=readers[row.id])
@@ -58,8 +58,8 @@ async def send(call: Call[m.NoticeBody]) -> m.SentNotices:
         cell = people.cell_by_id(conn, cell_id)
         assert cell is not None
         author = audit_log.name_of(conn, call.principal.account_id or "")
-        said = cell.name, author, body.title, body.text, call.now
-        row = store.CellNoticeRow(call.services.new_id(), cell_id, "", *said)
+        fields = cell.name, author, body.title, body.text, call.now
+        row = store.CellNoticeRow(call.services.new_id(), cell_id, "", *fields)
         member_notices.publish(conn, row, chosen, call.now)
         return _sent(conn, cell_id)
 
@@ -67,8 +67,8 @@ async def send(call: Call[m.NoticeBody]) -> m.SentNotices:
 
 
 def _recipients(conn: Connection, call: Call[m.NoticeBody]) -> set[str]:
-    """Never the author."""
-    present = {one.id for one in people.current_members(conn, call.path["cell_id"])}
+    """Returns the member ids of a notice's recipients, never including its author."""
+    present = {member.id for member in people.current_members(conn, call.path["cell_id"])}
     chosen = present if call.body.members is None else set(call.body.members)
     if chosen - present:
         raise BadInput("notice_stranger")
@@ -83,7 +83,7 @@ def _is_repeated(
     return (
         call.now - row.sent_at < RETRY_PERIOD
         and (row.title, row.text, row.withdrawn_at) == (call.body.title, call.body.text, None)
-        and {one.member_id for one in store.recipients(conn, [row.id])} == chosen
+        and {reader.member_id for reader in store.recipients(conn, [row.id])} == chosen
     )
 
 

@@ -32,13 +32,13 @@ async def list_sent(call: Call) -> m.CommitteeNotices:
 
 
 def _sent(conn: Connection, call: Call) -> m.CommitteeNotices:
-    """Those to any cell that the officer follows, and those that their body sent further down."""
+    """Lists notices sent to the officer's cells, or by the officer's Party body to lower cells."""
     sender, notices = Sender(conn, call), []
     for copy in store.latest_dispatched(conn, sender.scope, MAX_LISTED):
-        said = _dispatch(conn, copy)
-        more = {"id": copy.about, "author": said.by, "sent_at": said.at}
+        dispatch = _dispatch(conn, copy)
+        origin = {"id": copy.about, "author": dispatch.by, "sent_at": dispatch.at}
         state = {"withdrawn": copy.withdrawn, "from_above": _is_from_above(sender, copy)}
-        notices.append(m.CommitteeNotice.from_row(said, **more, **state))
+        notices.append(m.CommitteeNotice.from_row(dispatch, **origin, **state))
     return m.CommitteeNotices(notices=notices)
 
 
@@ -51,34 +51,34 @@ def _dispatch(conn: Connection, copy: store.NoticeDispatch) -> Dispatch:
 
 
 async def send(call: Call[m.CommitteeNoticeBody]) -> m.CommitteeNotices:
-    """To all of those cells, or to none. The same words on the same day are the same notice."""
+    """Sends a notice to the chosen cells atomically. The same text is sent only once a day."""
     body = call.body
     if not body.title:
         raise BadInput("notice_untitled")
-    same = repr((call.actor.today, call.principal.account_id, body.title, body.text))
-    notice_id = call.services.keys.mac("member-notice", same.encode())[:32]
+    identity = repr((call.actor.today, call.principal.account_id, body.title, body.text))
+    notice_id = call.services.keys.mac("member-notice", identity.encode())[:32]
 
     def write(conn: Connection) -> m.CommitteeNotices:
         sender = Sender(conn, call)
         to = sender.address(body.cells, body.bodies)
         earlier = store.dispatched(conn, about=notice_id)
-        if any(one.withdrawn for one in earlier):
+        if any(copy.withdrawn for copy in earlier):
             raise Conflict("notice_withdrawn_today")
-        ages = [call.now - one.sent_at for one in _sent(conn, call).notices if not one.from_above]
+        ages = [call.now - old.sent_at for old in _sent(conn, call).notices if not old.from_above]
         if not earlier and sum(age < timedelta(days=1) for age in ages) >= MAX_PER_DAY:
             raise Conflict("notices_too_many", most=MAX_PER_DAY)
-        said = {"kind": "notice", "about": notice_id, "title": body.title, "text": body.text}
-        sender.send(to, **said)
+        fields = {"kind": "notice", "about": notice_id, "title": body.title, "text": body.text}
+        sender.send(to, **fields)
         return _sent(conn, call)
 
     return await call.services.database.write(write)
 
 
 def _copies(conn: Connection, call: Call) -> tuple[Sender, list[store.NoticeDispatch]]:
-    """Those of the notice in the path that the officer may see. Raises NotFound."""
+    """Returns the requested notice's per-cell copies that the officer may see. Raises NotFound."""
     sender = Sender(conn, call)
-    if found := store.dispatched(conn, sender.scope, about=call.path["notice_id"]):
-        return sender, found
+    if copies := store.dispatched(conn, sender.scope, about=call.path["notice_id"]):
+        return sender, copies
     raise NotFound
 
 
@@ -87,20 +87,20 @@ async def list_readers(call: Call) -> m.NoticeAtCells:
         sender, copies = _copies(conn, call)
         reports = store.reports(conn, call.path["notice_id"])
         own, below = {}, defaultdict[str, list[store.NoticeDispatch]](list)
-        for one in copies:
-            if sender.scope.assigned_to(cell := (one.peer_id, one.cell_id)):
-                own[cell] = one
+        for copy in copies:
+            if sender.scope.assigned_to(cell := (copy.peer_id, copy.cell_id)):
+                own[cell] = copy
             else:
-                below[sender.branch_of(cell)].append(one)
+                below[sender.branch_of(cell)].append(copy)
         names = assignments.cell_names(conn, own)
         cells = [
-            _at_cell(conn, one, names.get(cell, ""), reports.get(one.id))
-            for cell, one in own.items()
+            _at_cell(conn, copy, names.get(cell, ""), reports.get(copy.id))
+            for cell, copy in own.items()
         ]
-        bodies = [_at_body(sender.name_of(one), below[one], reports) for one in below]
+        bodies = [_at_body(sender.name_of(branch), below[branch], reports) for branch in below]
         return m.NoticeAtCells(
-            cells=sorted(cells, key=lambda one: title_order(one.name)),
-            bodies=sorted(bodies, key=lambda one: title_order(one.name)),
+            cells=sorted(cells, key=lambda row: title_order(row.name)),
+            bodies=sorted(bodies, key=lambda row: title_order(row.name)),
         )
 
     return await call.services.database.read(read)
@@ -109,11 +109,11 @@ async def list_readers(call: Call) -> m.NoticeAtCells:
 def _at_body(
     name: str, copies: list[store.NoticeDispatch], reports: dict[str, store.NoticeReportRow]
 ) -> m.NoticeAtBody:
-    readers = [who for one in copies if one.id in reports for who in reports[one.id].recipients]
+    readers = [who for copy in copies if copy.id in reports for who in reports[copy.id].recipients]
     return m.NoticeAtBody(
         name=name,
         cells=len(copies),
-        received=sum(one.received for one in copies),
+        received=sum(copy.received for copy in copies),
         recipients=len(readers),
         read=sum(bool(who.get("read_at")) for who in readers),
     )
@@ -122,22 +122,22 @@ def _at_body(
 def _at_cell(
     conn: Connection, copy: store.NoticeDispatch, name: str, report: store.NoticeReportRow | None
 ) -> m.NoticeAtCell:
-    readers = [NoticeReader.model_validate(one) for one in report.recipients] if report else []
+    readers = [NoticeReader.model_validate(row) for row in report.recipients] if report else []
     return m.NoticeAtCell(
         name=name,
         received=copy.received,
         older=report is None and not has_announced(conn, copy.peer_id, MEMBER_NOTICES),
         reported_at=report.reported_at if report else None,
-        recipients=sorted(readers, key=lambda one: name_order(one.name)),
+        recipients=sorted(readers, key=lambda reader: name_order(reader.name)),
     )
 
 
 async def remind(call: Call) -> Done:
-    """Each cell tells those who have not read. An officer can do so once a day."""
+    """Asks each cell to remind members who have not read the notice, at most once a day."""
 
     def write(conn: Connection) -> None:
         sender, copies = _copies(conn, call)
-        if all(one.withdrawn for one in copies):
+        if all(copy.withdrawn for copy in copies):
             raise Conflict("notice_withdrawn")
         if not _follow_up(conn, sender, copies, "notice_reminder"):
             raise Conflict("notice_reminded")
@@ -149,7 +149,7 @@ async def remind(call: Call) -> Done:
 async def withdraw(call: Call) -> m.CommitteeNotices:
     def write(conn: Connection) -> m.CommitteeNotices:
         sender, copies = _copies(conn, call)
-        if any(_is_from_above(sender, one) for one in copies):
+        if any(_is_from_above(sender, copy) for copy in copies):
             raise Forbidden("notice_from_above")
         _follow_up(conn, sender, copies, "notice_withdrawal")
         return _sent(conn, call)
@@ -160,15 +160,15 @@ async def withdraw(call: Call) -> m.CommitteeNotices:
 def _follow_up(
     conn: Connection, sender: Sender, copies: list[store.NoticeDispatch], kind: str
 ) -> int:
-    """To the cells where the notice is not withdrawn. Returns how many dispatches are new."""
-    standing = {(one.peer_id, one.cell_id): one for one in copies if not one.withdrawn}
-    to = {cell: sender.body_for(cell) for cell in standing}
-    about = {cell: {"about": one.id} for cell, one in standing.items()}
+    """Sends a reminder or withdrawal to cells where the notice is active; counts new messages."""
+    active = {(copy.peer_id, copy.cell_id): copy for copy in copies if not copy.withdrawn}
+    to = {cell: sender.body_for(cell) for cell in active}
+    about = {cell: {"about": copy.id} for cell, copy in active.items()}
     return len(sender.send(to, about, kind=kind, title=_dispatch(conn, copies[0]).title))
 
 
 async def receive_report(call: Call[NoticeReport]) -> Done:
-    """Ignores a report on what this installation never sent there, or lost in a restore."""
+    """Stores a cell's read receipts. Ignores a notice never sent there or lost in a restore."""
     body, peer_id = call.body, call.principal.peer_id or ""
 
     def write(conn: Connection) -> None:

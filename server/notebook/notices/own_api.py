@@ -1,4 +1,4 @@
-"""HTTP handlers for one's own notices: those of the system and of senders, as one list."""
+"""HTTP handlers for the caller's inbox, which holds system notices and notices from people."""
 
 from server.base.errors import NotFound
 from server.base.model import Done
@@ -13,17 +13,17 @@ MAX_LISTED = 200
 
 
 async def list_unread(call: Call) -> m.Notices:
-    """The oldest first."""
-    return m.Notices(notices=await call.services.database.read(_merged, call, True))
+    """Lists the caller's unread notices, oldest first."""
+    return m.Notices(notices=await call.services.database.read(_inbox, call, True))
 
 
 async def list_all(call: Call) -> m.Notices:
-    """The newest first."""
-    found = await call.services.database.read(_merged, call, False)
-    return m.Notices(notices=found[::-1])
+    """Lists the caller's read and unread notices, newest first."""
+    notices = await call.services.database.read(_inbox, call, False)
+    return m.Notices(notices=notices[::-1])
 
 
-def _merged(conn: Connection, call: Call, unread: bool) -> list[m.Notice]:
+def _inbox(conn: Connection, call: Call, unread: bool) -> list[m.Notice]:
     account_id = call.principal.account_id or ""
     rows = list(accounts.unseen_notices(conn, account_id))
     rows += [] if unread else accounts.seen_notices(conn, account_id, MAX_LISTED)
@@ -48,11 +48,11 @@ def _merged(conn: Connection, call: Call, unread: bool) -> list[m.Notice]:
         )
         for row in store.received(conn, account_id, MAX_LISTED, unread)
     ]
-    return sorted(of_system + of_senders, key=lambda one: one.at)
+    return sorted(of_system + of_senders, key=lambda notice: notice.at)
 
 
 async def mark_seen(call: Call[m.SeenBody]) -> Done:
-    """Only the system's notices: a sender's counts as read when it is opened."""
+    """Marks system notices as read. A notice from a person is marked when it is opened."""
     account_id = call.principal.account_id or ""
     await call.services.database.write(
         accounts.mark_notices_seen, account_id, call.body.ids, call.now
@@ -61,7 +61,7 @@ async def mark_seen(call: Call[m.SeenBody]) -> Done:
 
 
 async def open_notice(call: Call) -> m.NoticeText:
-    """Returns the text to a recipient, and records the reading."""
+    """Returns a notice's text to a recipient and marks it as read."""
 
     def write(conn: Connection) -> m.NoticeText:
         row = store.get(conn, call.path["notice_id"])
@@ -69,7 +69,7 @@ async def open_notice(call: Call) -> m.NoticeText:
             raise NotFound
         member_id = permissions.member_in(conn, call.principal.account_id or "", row.cell_id)
         if member_id is None or all(
-            one.member_id != member_id for one in store.recipients(conn, [row.id])
+            reader.member_id != member_id for reader in store.recipients(conn, [row.id])
         ):
             raise NotFound
         if row.withdrawn_at:

@@ -1,4 +1,4 @@
-"""The line of the secretary's month that says that members wait for an answer."""
+"""The checklist alert for members' opinions that await an answer."""
 
 from datetime import date
 

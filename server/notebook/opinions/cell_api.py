@@ -50,11 +50,11 @@ async def answer(call: Call[m.OpinionAnswerBody]) -> m.Opinions:
     cell_id = call.path["cell_id"]
 
     def write(conn: Connection) -> m.Opinions:
-        found = store.at_cell(conn, cell_id, id=call.path["opinion_id"])
-        if not found:
+        opinions = store.at_cell(conn, cell_id, id=call.path["opinion_id"])
+        if not opinions:
             raise NotFound
-        if exchange.record_answer(conn, call, found[0]):
-            member = people.member_by_id(conn, found[0].member_id)
+        if exchange.record_answer(conn, call, opinions[0]):
+            member = people.member_by_id(conn, opinions[0].member_id)
             if member and member.account_id and member.left_at is None:
                 accounts.replace_notices(
                     conn, "opinion_answered", [member.account_id], LINK, call.now, push=False

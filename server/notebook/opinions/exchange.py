@@ -1,4 +1,4 @@
-"""Sending, answering and erasing, which are the same at the cell and at the committee."""
+"""Submits, answers and erases members' opinions, both at the cell and at the committee."""
 
 from collections.abc import Sequence
 from datetime import timedelta
@@ -19,10 +19,10 @@ RETENTION = timedelta(days=365)  # after the answer
 def submit(
     conn: Connection, row: store.CellOpinionRow, earlier: Sequence[store.CellOpinionRow]
 ) -> bool:
-    """False if the same words still wait for an answer, as after a repeated request."""
+    """Stores an opinion. Returns False if the same text already awaits an answer."""
     if not row.text:
         raise BadInput("opinion_empty")
-    waiting = [one.text for one in earlier if one.answered_at is None]
+    waiting = [opinion.text for opinion in earlier if opinion.answered_at is None]
     if row.text in waiting:
         return False
     if len(waiting) >= MAX_UNANSWERED:
@@ -34,7 +34,7 @@ def submit(
 def record_answer(
     conn: Connection, call: Call[OpinionAnswerBody], row: store.CellOpinionRow
 ) -> bool:
-    """False if it has this very answer. Raises Conflict if it has another."""
+    """Stores the answer to an opinion. False if repeated; raises Conflict if another exists."""
     if not call.body.text:
         raise BadInput("opinion_empty")
     if row.answer == call.body.text:

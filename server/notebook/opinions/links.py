@@ -27,7 +27,7 @@ def send_link(
 
 
 def linked_member(conn: Connection, token: str, now: datetime) -> str:
-    """The member's id. A link ends when an officer changes or removes the contact."""
+    """Returns the member id of a link token, which is void once the member's contact changes."""
     link = store.link_by_token(conn, token_hash(token))
     contact = verified_contact(conn, link.member_id) if link else None
     if not (link and contact and contact.verified_at <= link.sent_at > now - LINK_LIFETIME):

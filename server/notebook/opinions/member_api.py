@@ -45,9 +45,10 @@ async def _writer(call: Call[m.OpinionCaller], purpose: str, **signed: str) -> W
 
 
 def _visible(conn: Connection, writer: Writer) -> list[store.CommitteeOpinionRow]:
-    """What this device sent. Unless it is in doubt, also all since the member's id got its name.
+    """Returns the opinions that this writer may read.
 
-    So a cell that gives the id to somebody else does not get at what was written before.
+    These are the device's own and, unless it is in doubt, all sent since the member id got its
+    name. A cell thus cannot read older ones by giving the id to somebody else.
     """
     member, device_id = writer.member, writer.device_id
     trusted = not device_id or device_id in independent_devices(
@@ -71,7 +72,7 @@ async def list_own(call: Call[m.OpinionCaller]) -> m.CommitteeOpinions:
 
 
 async def send(call: Call[m.CommitteeOpinionBody]) -> m.CommitteeOpinions:
-    """Also for a member whom the cell has struck from its roster."""
+    """Submits an opinion to the committee, even if the cell has removed the member."""
     writer = await _writer(call, "opinion", text=call.body.text)
     row = store.CommitteeOpinionRow(
         call.services.new_id(),
@@ -91,7 +92,7 @@ async def send(call: Call[m.CommitteeOpinionBody]) -> m.CommitteeOpinions:
 
 
 async def ask_for_link(call: Call[m.OpinionLinkBody]) -> Done:
-    """Answers alike whether or not the contact is a verified one, and past the limit."""
+    """Sends an access link to a verified contact. The response never reveals whether it did."""
     typed = call.body.contact.strip()
     email, phone = mail_address(pasted_mail_address(typed)) or "", normalise_phone(typed) or ""
     if not email and not phone:

@@ -13,13 +13,13 @@ from server.store.oversight import register
 
 
 async def list_tasks(call: Call) -> m.OpinionTasks:
-    """An access grant does not extend to opinions."""
+    """Lists opinions from the officer's assigned cells. Access grants do not cover opinions."""
 
     def read(conn: Connection) -> m.OpinionTasks:
         scope = assignments.access_scope(conn, call.principal.account_id or "", call.actor.today)
         rows = store.of_cells(conn, scope)
-        asking = {(row.peer_id, row.cell_id) for row in rows}
-        names = {cell: held.name for cell in asking if (held := register.cell(conn, *cell))}
+        cells = {(row.peer_id, row.cell_id) for row in rows}
+        names = {cell: entry.name for cell in cells if (entry := register.cell(conn, *cell))}
         return m.OpinionTasks(
             opinions=[
                 m.OpinionTask.from_row(row, cell_name=names.get((row.peer_id, row.cell_id), ""))
@@ -43,7 +43,7 @@ def _cell(call: Call) -> tuple[str, str]:
 
 
 async def open_opinion(call: Call) -> m.OpenedOpinion:
-    """The reading goes into the officer's own access log, of which no cell is told."""
+    """Returns an opinion and records this in the officer's access log, which no cell sees."""
 
     def read(conn: Connection) -> m.OpenedOpinion:
         row = _find(conn, call)

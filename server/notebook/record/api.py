@@ -22,8 +22,8 @@ OWN_PAGE = "/ho-so-cua-toi"
 
 
 async def show_own_records(call: Call) -> m.OwnRecords:
-    mine = await call.services.database.read(store.memberships, call.principal.account_id or "")
-    return m.OwnRecords(records=await _logged_and_read(call, mine))
+    ids = await call.services.database.read(store.memberships, call.principal.account_id or "")
+    return m.OwnRecords(records=await _logged_and_read(call, ids))
 
 
 async def show_record(call: Call) -> m.MemberRecord:
@@ -32,7 +32,7 @@ async def show_record(call: Call) -> m.MemberRecord:
 
 
 async def _logged_and_read(call: Call, member_ids: Sequence[str]) -> list[m.MemberRecord]:
-    """The reading is committed first: one that cannot be logged does not happen."""
+    """Returns member records after committing the access log, so no read goes unlogged."""
     database = call.services.database
     for member_id in member_ids:
         await database.write(
