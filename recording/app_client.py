@@ -1,4 +1,7 @@
-"""The recorder's HTTP client for the application: fetches jobs, posts signed checkpoints."""
+"""The recorder's HTTP client for the application: fetches jobs, posts signed checkpoints.
+
+Signatures are ECDSA P-256 over SHA-256, raw r‖s in unpadded base64url, as in WebCrypto.
+"""
 
 import json
 import logging
@@ -22,14 +25,14 @@ LONG_POLL_TIMEOUT = 16.0  # an idle application answers after 12 seconds
 
 @dataclass(frozen=True, slots=True)
 class Jobs:
-    """The sessions for this recorder, and those that others record."""
+    """The sessions assigned to this recorder, and the ids of those assigned to others."""
 
     mine: tuple[JobSpec, ...] = ()
     elsewhere: frozenset[str] = frozenset()
 
 
 class AppClient:
-    """Calls return None or False when the application does not answer; recording continues."""
+    """Calls the application's recorder API. Failed calls return None or False."""
 
     def __init__(self, config: RecorderConfig, signer: Signer) -> None:
         self._signer, self._name = signer, config.name
@@ -46,41 +49,44 @@ class AppClient:
     async def close(self) -> None:
         await self._http.close()
 
-    async def _ask(self, method: str, path: str, **more: Any) -> bytes:
+    async def _request(self, method: str, path: str, **options: Any) -> bytes:
         async with self._http.request(
-            method, self._url + path, allow_redirects=False, **more
-        ) as got:
-            if got.status >= 300:
-                raise aiohttp.ClientResponseError(got.request_info, (), status=got.status)
-            return await got.read()
+            method, self._url + path, allow_redirects=False, **options
+        ) as response:
+            if response.status >= 300:
+                raise aiohttp.ClientResponseError(response.request_info, (), status=response.status)
+            return await response.read()
 
     async def jobs(
         self, problem: str = "", overloaded: int | None = None, wait: bool = False
     ) -> Jobs | None:
-        """The sessions to be recorded now; None if the application cannot say.
+        """Fetches the sessions to record now; returns None if the request fails.
 
-        `problem` is why nothing could be written now, empty if all is well; `overloaded`, how many
-        seconds ago it last had to record smaller. With `wait`, an idle application answers only
-        when a session begins, or after some seconds (long polling)."""
-        asked = {"recorder": self._name} | ({"problem": problem} if problem else {})
-        asked |= {} if overloaded is None else {"overloaded": str(overloaded)}
-        asked |= {"wait": "1"} if wait else {}
+        `problem` reports why the disk is unwritable, and `overloaded` the seconds since video
+        quality was last reduced. With `wait`, an idle application answers only when a session
+        begins, or after some seconds (long polling).
+        """
+        query = {"recorder": self._name} | ({"problem": problem} if problem else {})
+        query |= {} if overloaded is None else {"overloaded": str(overloaded)}
+        query |= {"wait": "1"} if wait else {}
         timeout = aiohttp.ClientTimeout(total=LONG_POLL_TIMEOUT if wait else TIMEOUT)
         try:
-            body = await self._ask("GET", "/api/recorder/jobs", params=asked, timeout=timeout)
+            body = await self._request("GET", "/api/recorder/jobs", params=query, timeout=timeout)
             answer = json.loads(body)
             mine = tuple(_spec(job) for job in answer["jobs"])
             jobs = Jobs(mine, frozenset(answer.get("elsewhere", ())))
         except (aiohttp.ClientError, TimeoutError, ValueError, KeyError, TypeError) as error:
-            self._log_trouble(_brief(error))
+            self._log_trouble(_error_summary(error))
             return None
         self._log_trouble("")
         self._answered = True
         return jobs
 
     def _log_trouble(self, trouble: str) -> None:
-        """Logs each problem once. Started together, the recorder is ready before the
-        application."""
+        """Logs each change in the application's reachability once.
+
+        Failures before its first answer are no warnings: the recorder usually starts first.
+        """
         if trouble == self._trouble:
             return
         if not trouble:
@@ -101,9 +107,9 @@ class AppClient:
         body = json.dumps(facts, ensure_ascii=False, separators=(",", ":")).encode()
         headers = {"Content-Type": "application/json", **self._signer.headers(body)}
         try:
-            await self._ask("POST", path, data=body, headers=headers)
+            await self._request("POST", path, data=body, headers=headers)
         except (aiohttp.ClientError, TimeoutError) as error:
-            log.warning("the application does not take %s: %s", path, _brief(error))
+            log.warning("the application does not take %s: %s", path, _error_summary(error))
             return False
         return True
 
@@ -124,7 +130,7 @@ def _spec(job: Mapping[str, Any]) -> JobSpec:
     )
 
 
-def _brief(error: Exception) -> str:
+def _error_summary(error: Exception) -> str:
     if isinstance(error, aiohttp.ClientResponseError):
         return f"HTTP {error.status}"
     return type(error).__name__

@@ -1,4 +1,4 @@
-"""Decoding of recorded audio for speech recognisers: mono, 16 kHz, 16 bits."""
+"""Decodes recorded and late-sent audio to 16-bit mono at 16 kHz, and encodes WAV and WebM."""
 
 import io
 import wave
@@ -12,7 +12,7 @@ RATE = 16_000
 
 
 def decoded(file: bytes) -> bytes:
-    """The samples of a segment, or of any other file of audio. Raises BadSegment."""
+    """Decodes a segment or another audio file to samples. Raises BadSegment."""
     resampler = av.AudioResampler("s16", "mono", RATE)
     try:
         with av.open(io.BytesIO(file), "r") as container:
@@ -22,10 +22,11 @@ def decoded(file: bytes) -> bytes:
 
 
 def excerpt(segments: Iterable[tuple[int, bytes]], from_ms: int, to_ms: int) -> bytes:
-    """A WAV file of that time, out of segments and when each begins. Raises BadSegment."""
-    each = 2 * RATE // 1000  # bytes of a millisecond
+    """Cuts a time range from (start in ms, segment) pairs as a WAV file. Raises BadSegment."""
+    per_ms = 2 * RATE // 1000  # bytes
     parts = (
-        decoded(file)[max(0, from_ms - at) * each : (to_ms - at) * each] for at, file in segments
+        decoded(file)[max(0, from_ms - at) * per_ms : (to_ms - at) * per_ms]
+        for at, file in segments
     )
     return wav(b"".join(parts))
 
@@ -46,7 +47,7 @@ class Decoder:
         self._resampler = av.AudioResampler("s16", "mono", RATE)
 
     def decode(self, packet: bytes) -> bytes:
-        """Returns no samples for a packet that does not decode."""
+        """Decodes one packet to samples; an undecodable packet gives none."""
         try:
             return _samples(self._resampler, self._codec.decode(av.Packet(packet)))
         except av.FFmpegError:
@@ -54,5 +55,5 @@ class Decoder:
 
 
 def _samples(resampler: av.AudioResampler, frames: Iterable[av.AudioFrame | None]) -> bytes:
-    made = (part for frame in frames for part in resampler.resample(frame))
-    return b"".join(bytes(part.planes[0])[: 2 * part.samples] for part in made)
+    parts = (part for frame in frames for part in resampler.resample(frame))
+    return b"".join(bytes(part.planes[0])[: 2 * part.samples] for part in parts)

@@ -9,7 +9,10 @@ HOLD_NS = 10_000_000_000
 
 
 class CameraChoice:
-    """Goes by person, because somebody may speak into one device and be filmed by another."""
+    """Tracks who spoke recently, to decide which cameras are recorded large.
+
+    Keyed by person, because somebody may speak into one device and be filmed by another.
+    """
 
     def __init__(self) -> None:
         self._large_until: dict[str, int] = {}
@@ -20,14 +23,20 @@ class CameraChoice:
     def small(
         self, tracks: Iterable[RemoteTrack], large: Collection[str] | None, now_ns: int
     ) -> frozenset[str]:
-        """The cameras of all who neither spoke lately nor are in `large`; None means everybody."""
+        """Returns the camera tracks of people who neither spoke recently nor are in `large`.
+
+        If `large` is None, no camera is recorded small.
+        """
         if large is None:
             return frozenset()
-        spared = {*large, *(one for one, until in self._large_until.items() if now_ns < until)}
+        exempt = {
+            *large,
+            *(person for person, until in self._large_until.items() if now_ns < until),
+        }
         return frozenset(
             track.sid
             for track in tracks
-            if track.source == "camera" and _person(track.participant_identity) not in spared
+            if track.source == "camera" and _person(track.participant_identity) not in exempt
         )
 
 

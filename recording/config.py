@@ -11,9 +11,11 @@ from signaling.shared.settings import SettingsReader
 
 @dataclass(frozen=True, slots=True)
 class RecorderConfig:
-    """`livekit_url`, if set, replaces the address that jobs carry (a server often reaches the
-    engine by an internal name). The recorders of one installation share its sessions and the same
-    `directory`; `name` tells them apart."""
+    """The recorder's settings.
+
+    `livekit_url`, if set, overrides the jobs' address, as the engine often has an internal name. An
+    installation's recorders share its sessions and `directory`; `name` tells them apart.
+    """
 
     app_url: str
     service_key: str = field(repr=False)
@@ -24,9 +26,7 @@ class RecorderConfig:
 
     @classmethod
     def from_env(cls, environ: Mapping[str, str]) -> "RecorderConfig":
-        """CHIBO_APP_URL, CHIBO_SERVICE_KEY or CHIBO_SERVICE_KEY_FILE, CHIBO_RECORDER_KEY_FILE,
-        CHIBO_RECORDING_DIR, and optionally LIVEKIT_INTERNAL_URL. Raises BadConfig listing all
-        that is wrong."""
+        """Reads the settings from the environment. Raises BadConfig listing every problem."""
         read = SettingsReader(environ, unreadable="{name} cannot be read: {reason}".format)
         for name in ("CHIBO_APP_URL", "CHIBO_RECORDER_KEY_FILE", "CHIBO_RECORDING_DIR"):
             if not read.text(name):

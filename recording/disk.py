@@ -35,7 +35,7 @@ _SAFE = re.compile(r"[A-Za-z0-9_-]{1,80}")
 
 @dataclass(frozen=True, slots=True)
 class Resumed:
-    """What an earlier run left: nothing (`last_ms` 0), or media up to `last_ms`.
+    """The state of a reopened recording: it has media up to `last_ms`, which is 0 if it is new.
 
     `next_index` is each track's next segment number, `gaps` the number of gaps in the manifest.
     """
@@ -71,7 +71,7 @@ class _Totals:
 
 
 def write_problem(root: Path) -> str:
-    """Why no recording could be written there now; empty if one could."""
+    """Tries a write in `root`; returns the error message, or "" on success."""
     probe = root / ".probe"
     try:
         with probe.open("wb") as file:
@@ -85,8 +85,11 @@ def write_problem(root: Path) -> str:
 
 
 class SessionDisk:
-    """`recipient` is the age public key to which segments are encrypted; empty for none. Raises
-    RecordingError if the key or the session's id is invalid."""
+    """Writes the journals, segments and manifest of one session's recording.
+
+    Segments are encrypted to the age public key `recipient`, unless it is empty. Raises
+    RecordingError if the key or the session's id is invalid.
+    """
 
     def __init__(self, root: Path, session_id: str, room: str, recipient: str = "") -> None:
         if not _SAFE.fullmatch(session_id):
@@ -120,7 +123,7 @@ class SessionDisk:
         return shutil.disk_usage(self.directory).free
 
     def open(self) -> Resumed:
-        """Creates the directory, or takes it up again and finishes what a crash left open.
+        """Creates the directory, or reopens it and finishes what a crash left open.
 
         Raises Busy while another recorder writes there."""
         for journal_file in self._journals.values():
@@ -129,7 +132,7 @@ class SessionDisk:
         for name in ("segments", "open"):
             (self.directory / name).mkdir(parents=True, exist_ok=True)
         path = self.directory / manifest.NAME
-        self._hold(path)
+        self._lock_manifest(path)
         if not path.exists() or b"\n" not in path.read_bytes():
             path.write_bytes(b"")
             self._chain, self._totals = Chain(), _Totals()
@@ -157,9 +160,10 @@ class SessionDisk:
         return Resumed(last, records[0]["time_ms"], dict(totals.indexes), totals.gaps)
 
     def apply(self, effects: Iterable[Effect]) -> dict[str, int]:
-        """Carries out effects in order; returns until when (ns) each track is safe on disk,
-        leaving out pictures that do not decode.
-        Raises OSError if the disk refuses, after which `open` must be called again."""
+        """Writes effects in order; returns the time (ns) up to which each track is safely on disk.
+
+        Undecodable video is not counted. After an OSError, `open` must be called again.
+        """
         until: dict[str, int] = {}
         touched: set[tuple[str, int]] = set()
         for effect in effects:
@@ -183,7 +187,7 @@ class SessionDisk:
         return until
 
     def gap(self, gap: Gap, track: str = "", participant: str = "") -> int:
-        """Puts a gap on record; returns its number in this recording, from 1."""
+        """Writes a gap to the manifest; returns its number in this recording, from 1."""
         self.record(
             "gap",
             track=track,
@@ -195,8 +199,7 @@ class SessionDisk:
         return self._totals.gaps
 
     def end(self, final: bool) -> dict[str, Any]:
-        """Writes an end or pause record; returns the totals that are reported to the
-        application."""
+        """Writes an end or pause record; returns the totals for the application."""
         totals = self._totals
         facts = {
             "segments": totals.segments,
@@ -213,7 +216,7 @@ class SessionDisk:
             self._lock.close()
             self._lock = None
 
-    def _hold(self, path: Path) -> None:
+    def _lock_manifest(self, path: Path) -> None:
         """Locks the manifest: two writers would break its hash chain. A crash frees the lock."""
         if self._lock is not None:
             return
@@ -249,8 +252,10 @@ class SessionDisk:
             self._check_picture(head, first)
 
     def _check_picture(self, head: SegmentHead, keyframe: bytes) -> None:
-        """Decoding costs as much as all other work on a segment, so a track that has decoded at
-        this size is checked again only after some segments."""
+        """Checks that a keyframe decodes, every few segments and whenever the size changes.
+
+        Decoding each one would cost as much as all other work on a segment.
+        """
         good = self._decoded.get(head.track)
         same_size = good is not None and (good.width, good.height) == (head.width, head.height)
         if good is not None and same_size and head.index - good.index < DECODE_EVERY:
@@ -324,9 +329,9 @@ class SessionDisk:
         head, units = entry.head, entry.units
         # Players jump to the end after the last frame. So a last frame that was shown for long is
         # written short, and players hold it for the duration in the manifest.
-        stood = head.kind == "video" and last_ticks > RATES["video"]
+        was_static = head.kind == "video" and last_ticks > RATES["video"]
         try:
-            data = mux(head, units, RATES["video"] // 10 if stood else last_ticks)
+            data = mux(head, units, RATES["video"] // 10 if was_static else last_ticks)
         except BadSegment:
             # The journal is kept for manual recovery, and the manifest gets a gap.
             log.exception("%s cannot be made into a file", path.name)

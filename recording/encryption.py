@@ -15,9 +15,9 @@ Encrypt = Callable[[bytes], bytes]
 
 
 def encryptor(*recipients: str) -> Encrypt:
-    """A function that encrypts to age X25519 recipients (`age1…`). Raises BadConfig."""
+    """Returns a function that encrypts to age X25519 recipients (`age1…`). Raises BadConfig."""
     try:
-        keys = [x25519.Recipient.from_str(one) for one in recipients]
+        keys = [x25519.Recipient.from_str(recipient) for recipient in recipients]
     except RecipientError as error:
         raise BadConfig(f"no age recipient: {error}") from error
     return lambda data: bytes(pyrage.encrypt(data, keys))
@@ -25,4 +25,4 @@ def encryptor(*recipients: str) -> Encrypt:
 
 def decrypt(data: bytes, *identities: str) -> bytes:
     """Decrypts a segment; an identity is an `AGE-SECRET-KEY-1…`. Raises DecryptError."""
-    return bytes(pyrage.decrypt(data, [x25519.Identity.from_str(one) for one in identities]))
+    return bytes(pyrage.decrypt(data, [x25519.Identity.from_str(key) for key in identities]))

@@ -17,7 +17,7 @@ class Run(NamedTuple):
 
 
 class Bounds(NamedTuple):
-    """What a run must continue. Times are widened RTP times."""
+    """The limits within which packets continue the open segment. Times are unwrapped RTP times."""
 
     seq: int  # of its first packet
     after: int  # the time of the segment's last unit
@@ -54,14 +54,14 @@ def _audio_packets(
 
 
 def _frames(packets: Sequence[rtp.Packet], start: int, seq: int) -> Iterator[tuple[int, bytes]]:
-    """Whole frames other than keyframes, each with the index of its last packet."""
+    """Yields complete frames up to the next keyframe, each with the index of its last packet."""
     parts: list[bytes] = []
     for index in range(start, len(packets)):
         packet = packets[index]
-        found = vp8.descriptor(packet.payload)
-        if found is None or packet.seq != seq + index - start & 0xFFFF:
+        descriptor = vp8.descriptor(packet.payload)
+        if descriptor is None or packet.seq != seq + index - start & 0xFFFF:
             return
-        length, begins = found
+        length, begins = descriptor
         if begins == bool(parts) or (parts and packet.timestamp != packets[index - 1].timestamp):
             return
         parts.append(packet.payload[length:])

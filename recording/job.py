@@ -45,7 +45,7 @@ KINDS = {
 
 @dataclass(frozen=True, slots=True)
 class JobSpec:
-    """What the application asks for. Media older than `confirm_seconds`, a rule of the session,
+    """The application's recording order. Media older than `confirm_seconds`, a rule of the session,
     does not count as recorded; `checkpoint_nonce` changes when it wants a checkpoint; `recipient`
     is the session's age public key, empty to store segments in the clear."""
 
@@ -79,9 +79,10 @@ class _Written:
 
 
 class RecordingJob:
-    """`start` → many `update` and `status` → `stop`. Also the client's handler.
+    """Records one session and handles the events of its media client.
 
-    Raises RecordingError if the specification makes no sense."""
+    Call `start`, then `update` and `status`, then `stop`. Raises RecordingError for a bad spec.
+    """
 
     def __init__(
         self,
@@ -121,7 +122,7 @@ class RecordingJob:
         self._last_heard_ns = 0
 
     async def start(self) -> None:
-        """Takes up what an earlier run left. Raises OSError or RecordingError if it cannot."""
+        """Opens or resumes the recording and joins the room. Raises OSError or RecordingError."""
         await self._open_disk("recorder-restart")
         await self._client.start()
         self._task = spawn(self._run())
@@ -144,8 +145,7 @@ class RecordingJob:
         self._client.take_layer(layer, self._cameras.small(tracks, self.spec.large_cameras, now))
 
     async def stop(self, *, final: bool) -> dict[str, Any]:
-        """Closes all segments; `final` ends the recording, otherwise it is to be continued.
-        Returns the facts that the application is told at the end."""
+        """Closes all segments and returns the totals. Unless `final`, the recording can resume."""
         await self._client.stop()
         if self._task:
             self._task.cancel()
@@ -165,7 +165,7 @@ class RecordingJob:
         return facts
 
     async def flush(self, *, speech_only: bool = False) -> None:
-        """Puts everything received so far on disk, or only what captions wait for."""
+        """Writes all received media to disk, or only the speech that live captions need."""
         async with self._disk_lock:
             if self._stopped:
                 return
@@ -175,14 +175,14 @@ class RecordingJob:
                     self._start_over()
                 waiting = joined(self._effects)
                 effects, self._effects = _split_speech(waiting) if speech_only else (waiting, [])
-                until, recorded, said = await self._on_disk(
+                until, recorded, speech_count = await self._on_disk(
                     self._write, effects, tuple(self._new_gaps), tuple(self._speeches)
                 )
             except (OSError, RecordingError) as error:
                 self._fail(str(error))
                 return
             del self._new_gaps[: len(recorded)]
-            del self._speeches[:said]
+            del self._speeches[:speech_count]
         self._unacked_gaps += recorded
         for effect in effects:
             if isinstance(effect, Append):
@@ -237,7 +237,7 @@ class RecordingJob:
             due = self._clock() + int(TICK * 1e9)
             await self._until_tick()
             now = self._clock()
-            # What waits unread is not missing, nor what came while this process did not run.
+            # Packets that are still unread, or arrived while this process stalled, are not lost.
             read_until = min(due, now - int(self.behind * 1e9))
             for sid, recorder in self._recorders.items():
                 self._take(sid, recorder.tick(read_until))
@@ -329,7 +329,7 @@ class RecordingJob:
                     self._outage.tracks.setdefault(sid, effect.until_ns)
 
     def _end_gap_if_back(self, now: int) -> bool:
-        """The gap lasts until every open microphone and camera is being recorded again."""
+        """Ends the outage once all unmuted tracks are back or overdue; returns whether it did."""
         outage = self._outage
         if outage is None or not outage.back_ns or self._disk_problem:
             return False
@@ -400,7 +400,9 @@ class RecordingJob:
     def on_participants(self, participants: Sequence[Participant]) -> None:
         # No server announces that a speaker who has left has stopped.
         present = {person.sid for person in participants}
-        self.on_speakers([(one.sid, 0.0) for one in self._people if one.sid not in present])
+        self.on_speakers(
+            [(person.sid, 0.0) for person in self._people if person.sid not in present]
+        )
         self._people = participants
 
     def on_speakers(self, levels: Sequence[tuple[str, float]]) -> None:

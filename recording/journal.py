@@ -24,7 +24,7 @@ UNIT, CLOCK = 1, 2
 
 @dataclass(frozen=True, slots=True)
 class SegmentHead:
-    """What is known when a segment begins."""
+    """The header of a segment's journal: its track, number, owner and picture size."""
 
     track: str
     index: int
@@ -47,7 +47,7 @@ class Unit:
 
 @dataclass(frozen=True, slots=True)
 class Journal:
-    """What could be read: `torn` if the file ends within a record or with a false checksum."""
+    """A parsed journal. `torn` means that it ends within a record or with a wrong checksum."""
 
     head: SegmentHead
     units: tuple[Unit, ...]
@@ -72,7 +72,7 @@ def clock_bytes(ticks: int, utc_ns: int) -> bytes:
 
 
 def read(path: Path) -> Journal | None:
-    """None if the head is incomplete or damaged."""
+    """Reads a journal file; returns None if its header is incomplete or damaged."""
     return parse(path.read_bytes())
 
 
@@ -88,7 +88,7 @@ def parse(data: bytes) -> Journal | None:
 
 
 def _parse_head(line: bytes) -> SegmentHead | None:
-    """No checksum covers this line."""
+    """Parses and validates the header line, which has no checksum; None if it is invalid."""
     try:
         head = SegmentHead(**json.loads(line))
     except (ValueError, TypeError, RecursionError):
@@ -99,7 +99,7 @@ def _parse_head(line: bytes) -> SegmentHead | None:
 
 
 def records(data: bytes, at: int) -> tuple[list[Unit], tuple[int, int] | None, int]:
-    """The whole ones from there on: units, the newest clock, and where they end."""
+    """Parses complete records from offset `at`; returns units, newest clock and end offset."""
     units: list[Unit] = []
     clock: tuple[int, int] | None = None
     while at + _RECORD.size <= len(data):

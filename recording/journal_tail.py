@@ -24,21 +24,21 @@ class JournalTail:
         self._seen: set[str] = set()
 
     def read_new(self) -> list[tuple[SegmentHead, list[Unit]]]:
-        """The packets written since the last call, each track's in order. Raises OSError."""
+        """Returns the packets written since the last call, in order. Raises OSError."""
         names = {name for name in os.listdir(self._folder) if name.endswith(".journal")}
         self._seen &= names
         for name in sorted(names - self._seen):
             with suppress(FileNotFoundError):
                 self._follow(name)
-        found = []
-        for name, one in list(self._followed.items()):
-            data = one.torn + one.file.read()
+        batches = []
+        for name, followed in list(self._followed.items()):
+            data = followed.torn + followed.file.read()
             units, _, end = journal.records(data, 0)
-            one.torn = data[end:]
-            found.append((one.head, units))
+            followed.torn = data[end:]
+            batches.append((followed.head, units))
             if name not in names:
                 self._followed.pop(name).file.close()
-        return found
+        return batches
 
     def close(self) -> None:
         while self._followed:

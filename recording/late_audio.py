@@ -15,15 +15,15 @@ _BYTES_PER_MS = 2 * RATE // 1000
 
 
 def read_samples(file: bytes, form: str, duration_ms: int) -> bytes:
-    """Exactly `duration_ms` of mono 16-bit samples.
+    """Decodes an uploaded audio file to exactly `duration_ms` of mono 16-bit samples.
 
     Raises BadSegment if the file is not of that format and length. Decoding stops at the length.
     """
     wanted, slack = duration_ms * _BYTES_PER_MS, PADDING_MS * _BYTES_PER_MS
     resampler, samples = av.AudioResampler("s16", "mono", RATE), bytearray()
-    only = {"codec_whitelist": DECODERS[form]}
+    options = {"codec_whitelist": DECODERS[form]}
     try:
-        with av.open(io.BytesIO(file), "r", format=form, container_options=only) as container:
+        with av.open(io.BytesIO(file), "r", format=form, container_options=options) as container:
             codec = container.streams.audio[0].codec_context  # None if no decoder is known
             if len(container.streams) > 1 or getattr(codec, "name", "") != DECODERS[form]:
                 raise BadSegment(f"not one stream of {DECODERS[form]}")
@@ -33,7 +33,9 @@ def read_samples(file: bytes, form: str, duration_ms: int) -> bytes:
                 # FFmpeg's own decoder turns some steady tones into a burst at full volume.
                 head, codec = codec.extradata, av.CodecContext.create("libopus", "r")
                 codec.extradata = head
-            for frame in (one for packet in container.demux() for one in codec.decode(packet)):
+            for frame in (
+                decoded for packet in container.demux() for decoded in codec.decode(packet)
+            ):
                 for part in resampler.resample(frame):
                     samples += bytes(part.planes[0])[: 2 * part.samples]
                 if len(samples) > wanted + slack:
@@ -46,7 +48,7 @@ def read_samples(file: bytes, form: str, duration_ms: int) -> bytes:
 
 
 def to_webm(samples: bytes, silenced: Iterable[tuple[int, int]] = ()) -> bytes:
-    """Opus in WebM, without sound in the `silenced` spans (ms from the start).
+    """Encodes samples as Opus in WebM, muting the `silenced` spans (ms from the start).
 
     The bytes are the same on every call, because players ask for ranges of them.
     """

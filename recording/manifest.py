@@ -37,7 +37,7 @@ class Chain:
     head: str = FIRST_PREV
 
     def line(self, record: Mapping[str, Any]) -> tuple[bytes, "Chain"]:
-        """The record as the chain's next line, newline included, and the chain after it."""
+        """Encodes a record as the next line, with newline; also returns the advanced chain."""
         whole = {**record, "seq": self.seq, "prev": self.head}
         line = encode(whole)
         return line + b"\n", Chain(self.seq + 1, digest(line))
@@ -52,7 +52,7 @@ def digest(line: bytes) -> str:
 
 
 def parse(lines: Iterable[bytes]) -> tuple[list[Record], Chain]:
-    """All records of an intact chain. Raises BadManifest naming the first broken line."""
+    """Parses manifest lines and checks their hash chain. Raises BadManifest at a broken line."""
     chain = Chain()
     records: list[Record] = []
     for number, line in enumerate(lines, 1):
@@ -81,8 +81,10 @@ def check_fields(records: Iterable[Record]) -> None:
 
 
 def read(directory: Path) -> tuple[list[Record], Chain]:
-    """A last line without newline was never confirmed to anybody and is left out.
-    Raises BadManifest if the file is missing, the chain broken or a record malformed."""
+    """Reads a recording's manifest, ignoring an unterminated (never acknowledged) last line.
+
+    Raises BadManifest if the file is missing, the chain broken or a record malformed.
+    """
     try:
         data = (directory / NAME).read_bytes()
     except FileNotFoundError:

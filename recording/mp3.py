@@ -11,10 +11,10 @@ BIT_RATE = 32_000
 
 
 def mp3_from_wave(wave: Path) -> bytes:
-    """Raises ValueError if the file is missing or no WAV."""
-    made = io.BytesIO()
+    """Encodes a WAV file as MP3. Raises ValueError if it is missing or invalid."""
+    output = io.BytesIO()
     try:
-        with av.open(str(wave), format="wav") as source, av.open(made, "w", "mp3") as target:
+        with av.open(str(wave), format="wav") as source, av.open(output, "w", "mp3") as target:
             stream = target.add_stream("libmp3lame", rate=SAMPLE_RATE, layout="mono")
             assert isinstance(stream, av.AudioStream)
             stream.bit_rate = BIT_RATE
@@ -24,9 +24,9 @@ def mp3_from_wave(wave: Path) -> bytes:
             target.mux(stream.encode(None))
     except av.FFmpegError as error:
         raise ValueError(error.strerror) from None
-    return made.getvalue()
+    return output.getvalue()
 
 
 def main() -> None:
-    """For the confined runner: encodes the file that the argument names."""
+    """Subprocess entry point: writes the WAV file named by the argument to stdout as MP3."""
     sys.stdout.buffer.write(mp3_from_wave(Path(sys.argv[1])))

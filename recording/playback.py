@@ -31,7 +31,7 @@ class PlaybackSegment:
 
 @dataclass(frozen=True, slots=True)
 class PlaybackTrack:
-    """One published track; somebody who came back has further tracks."""
+    """One recorded track with its segments. A participant who rejoins gets new tracks."""
 
     track: str
     participant: str
@@ -46,7 +46,7 @@ class PlaybackTrack:
 
 @dataclass(frozen=True, slots=True)
 class PlaybackGap:
-    """`track` is empty when everything was missing."""
+    """A period missing from one track, or from all tracks if `track` is empty."""
 
     track: str
     from_ms: int
@@ -73,12 +73,12 @@ class Timeline:
 
 
 def timeline(directory: Path) -> Timeline:
-    """Raises BadManifest if the manifest is missing or its chain broken."""
+    """Reads a recording's timeline. Raises BadManifest if the manifest is missing or broken."""
     return timeline_of(manifest.read(directory)[0])
 
 
 def timeline_of(records: Iterable[Record], late: Iterable[Record] = ()) -> Timeline:
-    """The timeline that a manifest's records tell, with the segments of a supplement. Pure."""
+    """Builds the timeline from a manifest's records and the segments of late speech."""
     segments: dict[str, list[Record]] = {}
     gaps: list[PlaybackGap] = []
     speech: list[PlaybackSpeech] = []
@@ -107,24 +107,26 @@ def timeline_of(records: Iterable[Record], late: Iterable[Record] = ()) -> Timel
                 continue
             case other:
                 raise AssertionError(f"unknown record {other}")
-    for found in segments.values():
-        found.sort(key=lambda r: r["index"])
-    for record in sorted(late, key=lambda r: r["start_utc_ms"]):  # numbered as they arrived
+    for track_segments in segments.values():
+        track_segments.sort(key=lambda record: record["index"])
+    for record in sorted(
+        late, key=lambda record: record["start_utc_ms"]
+    ):  # numbered as they arrived
         segments.setdefault(record["track"], []).append(record)
-    tracks = tuple(_track(track, found) for track, found in segments.items())
-    spans = [s for track in tracks for s in track.segments]
+    tracks = tuple(_track(track, track_segments) for track, track_segments in segments.items())
+    spans = [span for track in tracks for span in track.segments]
     return Timeline(
-        min((s.start_ms for s in spans), default=0),
-        max((s.start_ms + s.duration_ms for s in spans), default=0),
-        tuple(sorted(tracks, key=lambda t: t.segments[0].start_ms)),
-        tuple(sorted(gaps, key=lambda g: g.from_ms)),
-        tuple(sorted(speech, key=lambda s: s.from_ms)),
+        min((span.start_ms for span in spans), default=0),
+        max((span.start_ms + span.duration_ms for span in spans), default=0),
+        tuple(sorted(tracks, key=lambda track: track.segments[0].start_ms)),
+        tuple(sorted(gaps, key=lambda gap: gap.from_ms)),
+        tuple(sorted(speech, key=lambda span: span.from_ms)),
         ended,
     )
 
 
 def segment_path(directory: Path, track: str, index: int) -> Path | None:
-    """The file of a segment that the manifest knows; None if it knows no such."""
+    """Returns a segment's path, or None if the manifest does not list it."""
     for record in manifest.read(directory)[0]:
         if (record["type"], record.get("track"), record.get("index")) == (
             "segment",
@@ -144,16 +146,16 @@ def _track(track: str, records: list[Record]) -> PlaybackTrack:
         first["kind"],
         tuple(
             PlaybackSegment(
-                r["index"],
-                r["start_utc_ms"],
-                r["duration_ms"],
-                r["bytes"],
-                r["width"],
-                r["height"],
-                r["file"],
-                tuple(r["silenced"]) if r["type"] == "late" else (),
-                r.get("closed", ""),
+                record["index"],
+                record["start_utc_ms"],
+                record["duration_ms"],
+                record["bytes"],
+                record["width"],
+                record["height"],
+                record["file"],
+                tuple(record["silenced"]) if record["type"] == "late" else (),
+                record.get("closed", ""),
             )
-            for r in records
+            for record in records
         ),
     )

@@ -17,7 +17,7 @@ class Lost:
 
 
 class ReorderBuffer:
-    """Duplicate and late packets are dropped silently."""
+    """Puts RTP packets in sequence order, dropping duplicate and late ones."""
 
     def __init__(self) -> None:
         self._unwrap = rtp.Unwrapper(16)
@@ -31,7 +31,7 @@ class ReorderBuffer:
         return None if self._held else self._next
 
     def skip(self, count: int) -> None:
-        """Notes that the caller has handled so many packets from `expected` on."""
+        """Advances past `count` packets that the caller has handled without the buffer."""
         assert self._next is not None
         self._next += count
         self._unwrap.widen(self._next - 1 & 0xFFFF)
@@ -57,7 +57,7 @@ class ReorderBuffer:
         return self._in_order(now_ns) + self.expire(now_ns)
 
     def expire(self, now_ns: int) -> list[rtp.Packet | Lost]:
-        """Gives up holes older than the wait."""
+        """Declares packets lost after WAIT_NS; returns the losses and the packets behind them."""
         out: list[rtp.Packet | Lost] = []
         while self._held and now_ns - self._since_ns >= WAIT_NS:
             out += self._skip_hole()

@@ -1,4 +1,7 @@
-"""The recorder process: polls the application for sessions and runs one job for each."""
+"""The recorder process: polls the application for sessions and runs one job for each.
+
+While it lags, it asks for smaller simulcast layers so that it loses no packets.
+"""
 
 import asyncio
 import contextlib
@@ -57,7 +60,7 @@ async def _main(config: RecorderConfig, signer: Signer) -> None:
 
 @dataclass(frozen=True, slots=True)
 class _Reported:
-    """What was last reported of a session, at `when` on the monotonic clock."""
+    """The last checkpoint sent for a session; `when` is on the monotonic clock."""
 
     when: float = 0.0
     nonce: str = ""
@@ -86,7 +89,7 @@ class Recorder:
         jobs = Jobs()
         while not stop.is_set():
             asked_at, idle = time.monotonic(), not (jobs.mine or self._jobs or self._unreported)
-            poll = spawn(self._ask(wait=idle))
+            poll = spawn(self._fetch_jobs(wait=idle))
             await asyncio.wait([poll, stopped], return_when=asyncio.FIRST_COMPLETED)
             if not poll.done():
                 poll.cancel()
@@ -139,7 +142,7 @@ class Recorder:
         for job in self._jobs.values():
             job.take_layer(layer)
 
-    async def _ask(self, wait: bool) -> Jobs | None:
+    async def _fetch_jobs(self, wait: bool) -> Jobs | None:
         """Fetches the jobs and reports disk problems and overload, also while there are no jobs."""
         if time.monotonic() - self._disk_tried > DISK_CHECK_INTERVAL:
             self._disk_problem = await asyncio.to_thread(write_problem, self._config.directory)
@@ -160,14 +163,14 @@ class Recorder:
 
     async def _follow(self, jobs: Jobs) -> None:
         wanted = {spec.session_id: spec for spec in jobs.mine}
-        self._refused = {s: why for s, why in self._refused.items() if s in wanted}
+        self._refused = {s: reason for s, reason in self._refused.items() if s in wanted}
         for session_id in list(self._jobs.keys() - wanted.keys()):
             job = self._jobs.pop(session_id)
             self._reported.pop(session_id, None)
-            goes_on = session_id in jobs.elsewhere
+            reassigned = session_id in jobs.elsewhere
             try:
-                facts = await job.stop(final=not goes_on)
-                if not goes_on:
+                facts = await job.stop(final=not reassigned)
+                if not reassigned:
                     self._unreported[session_id] = facts
             except (OSError, RecordingError) as error:
                 log.error("%s cannot be ended yet: %s", session_id, error)
@@ -200,7 +203,7 @@ class Recorder:
         log.info("recording %s", spec.session_id)
 
     def _recover_abandoned(self, running: set[str]) -> None:
-        """Ends what was being recorded when the recorder died and is no longer wanted."""
+        """Finishes recordings that a crashed recorder left open and that no job continues."""
         for path in self._config.directory.iterdir():
             if path.name in running or not (path / manifest.NAME).exists():
                 continue
@@ -217,8 +220,8 @@ class Recorder:
         now, job = time.monotonic(), self._jobs.get(spec.session_id)
         status = job.status() if job else None
         state: State = status.state if status else "stopped"
-        whole = [gap.id for gap in status.gaps if not gap.track_sid] if status else []
-        new = _Reported(now, spec.checkpoint_nonce, state, max(whole, default=reported.gap))
+        outages = [gap.id for gap in status.gaps if not gap.track_sid] if status else []
+        new = _Reported(now, spec.checkpoint_nonce, state, max(outages, default=reported.gap))
         # A chair waits for this: report at once when recording stops or resumes, and again when the
         # gap is known.
         if now - reported.when < CHECKPOINT_INTERVAL and new == replace(reported, when=now):

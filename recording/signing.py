@@ -26,7 +26,7 @@ def spki(public: ec.EllipticCurvePublicKey) -> bytes:
 
 
 def key_id(public: ec.EllipticCurvePublicKey) -> str:
-    """First 16 hex digits of the SHA-256 of the key's SubjectPublicKeyInfo in DER."""
+    """Returns the first 16 hex digits of the SHA-256 of the key's DER SubjectPublicKeyInfo."""
     return hashlib.sha256(spki(public)).hexdigest()[:16]
 
 
@@ -61,7 +61,7 @@ class Signer:
 
 
 def verify(public: ec.EllipticCurvePublicKey, body: bytes, signature: str) -> bool:
-    """Whether `signature`, as in X-Signature, is this key's over exactly these bytes."""
+    """Returns whether `signature`, an X-Signature header, is valid for these bytes and key."""
     try:
         raw = base64.b64decode(signature + "=" * (-len(signature) % 4), b"-_", validate=True)
     except ValueError:

@@ -1,4 +1,8 @@
-"""Speech intervals of each participant, derived from periodic audio levels. Pure."""
+"""Derives who speaks when from periodic audio levels, and from that which cameras are recorded in
+the smallest layer to save storage.
+
+Pure.
+"""
 
 from dataclasses import dataclass
 
@@ -35,12 +39,12 @@ class SpeechLog:
         return list(self._speaking)
 
     def level(self, participant: str, dbov: int, now_ns: int) -> None:
-        """The loudest level of the second before `now_ns`."""
+        """Records a participant's peak audio level in the second before `now_ns`."""
         if dbov < HEARD_DBOV:
             self._heard(participant, 1 - dbov / rtp.SILENT, now_ns, holding=False)
 
     def announced(self, participant: str, level: float, now_ns: int) -> None:
-        """The server says that somebody speaks, or with level 0 that he stopped."""
+        """Records the server's active-speaker event; level 0 means that the speaker stopped."""
         if level > 0:
             self._heard(participant, level, now_ns, holding=True)
         elif participant in self._speaking:

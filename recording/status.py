@@ -37,7 +37,7 @@ class GapStatus:
 
 @dataclass(frozen=True, slots=True)
 class RecorderStatus:
-    """`seq` and `head` name the manifest's last record; `problem` is why it is not recording."""
+    """A recording's status. `seq` and `head` identify the manifest's last record."""
 
     session_id: str
     seq: int
@@ -48,19 +48,19 @@ class RecorderStatus:
     bytes: int
     disk_free: int
     state: State
-    problem: str
+    problem: str  # why nothing is being recorded
     time_ms: int
 
     def payload(self, checkpoint_nonce: str) -> dict[str, Any]:
-        """The checkpoint as the application receives it."""
+        """Returns the status as the JSON of a checkpoint request."""
         return {**asdict(self), "checkpoint_nonce": checkpoint_nonce}
 
 
 def is_fresh(last_written_ms: int, muted: bool, now_ms: int, confirm_seconds: int) -> bool:
-    """No opening and no vote rests on evidence older than `confirm_seconds`."""
+    """Returns whether a track is unmuted and was written within `confirm_seconds`."""
     return not muted and now_ms - last_written_ms <= 1000 * confirm_seconds
 
 
 def not_recording(session_id: str, problem: str, now_ms: int) -> RecorderStatus:
-    """The status of a session whose recording could not be started."""
+    """Returns the status of a session whose recording could not be started."""
     return RecorderStatus(session_id, 0, "", (), (), 0, 0, 0, "waiting", problem, now_ms)

@@ -28,12 +28,12 @@ Samples: TypeAlias = "array[int]"
 
 
 def portrait(path: Path, name: str, hue: int, seconds: int = 8) -> None:
-    """A loop of somebody who sits before a camera and leans a little."""
+    """Writes a video loop of a drawn person who sways slightly."""
     write(path, _encode_video(list(_sitting(name, hue, seconds)), 90_000))
 
 
 def speech(path: Path, text: str = SPOKEN, seconds: int = 8) -> None:
-    """A loop of espeak-ng's Vietnamese voice. Raises OSError where espeak-ng is missing."""
+    """Writes an audio loop of `text` spoken by espeak-ng. Raises OSError if it is missing."""
     spoken = subprocess.run(
         ["espeak-ng", "-v", "vi", "-s", "150", "--stdout", text],
         check=True,
@@ -43,12 +43,12 @@ def speech(path: Path, text: str = SPOKEN, seconds: int = 8) -> None:
 
 
 def voice(path: Path, wav: bytes, seconds: int = 8) -> None:
-    """A loop of a WAV file's audio."""
+    """Writes an audio loop made from a WAV file."""
     write(path, _encode_audio(_resampled(wav)[: seconds * AUDIO_CLOCK], seconds, 24_000))
 
 
 def hum(path: Path, seconds: int = 8, pitch: int = 160) -> None:
-    """A stand-in for speech where no voice is installed: a tone that swells like syllables."""
+    """Writes a pulsing tone, which replaces speech where no synthesiser is installed."""
     samples = array("h")
     for n in range(seconds * AUDIO_CLOCK):
         t = n / AUDIO_CLOCK
@@ -59,7 +59,7 @@ def hum(path: Path, seconds: int = 8, pitch: int = 160) -> None:
 
 
 def flash_and_beep(video: Path, audio: Path, seconds: int = 10) -> None:
-    """A white flash and a beep that begin together every two seconds, otherwise dark and still."""
+    """Writes test video and audio with a simultaneous flash and beep every two seconds."""
     frames = []
     for n in range(seconds * FPS):
         on = n / FPS % FLASH_EVERY < FLASH_LENGTH
@@ -74,14 +74,14 @@ def flash_and_beep(video: Path, audio: Path, seconds: int = 10) -> None:
 
 
 def _sitting(name: str, hue: int, seconds: int) -> Iterator[Image.Image]:
-    """Drawn twice as large, so that edges are smooth."""
+    """Yields the frames of a seated person, drawn at double size to smooth the edges."""
     hair = HAIR[hue % len(HAIR)]
     for n in range(seconds * FPS):
         image = Image.new("RGB", (2 * WIDTH, 2 * HEIGHT), f"hsl({hue}, 16%, 44%)")
         draw = ImageDraw.Draw(image)
         angle = 2 * math.pi * n / (seconds * FPS)
         x, y = WIDTH + 14 * math.sin(angle), 5 * math.cos(2 * angle)
-        if " Thị " in name:  # as women's names have it
+        if " Thị " in name:  # a common part of women's names
             draw.rounded_rectangle((x - 80, y + 60, x + 80, y + 300), 76, fill=hair)
         draw.rounded_rectangle(
             (x - 150, y + 262, x + 150, y + 460), 80, fill=f"hsl({hue}, 30%, 24%)"
@@ -153,7 +153,7 @@ def _encode_audio(samples: Samples, seconds: int, bit_rate: int) -> Asset:
 
 
 def _level(block: Samples) -> int:
-    """RFC 6464: root mean square in -dBov."""
+    """Returns a block's audio level as RMS in -dBov (RFC 6464)."""
     power = math.sqrt(sum(s * s for s in block) / len(block)) / 32768
     return 127 if power <= 0 else min(127, max(0, round(-20 * math.log10(power))))
 

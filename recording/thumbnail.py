@@ -13,25 +13,29 @@ WIDTH = 480
 
 
 def moment(timeline: Timeline, among: Container[tuple[str, int]]) -> tuple[str, int, float] | None:
-    """The track, segment number and second nearest to the middle of the recording, `among` those
-    segments; None if none has video."""
-    wanted = (timeline.start_ms + timeline.end_ms) // 2
-    shown = [
-        (abs(s.start_ms + s.duration_ms // 2 - wanted), -s.width, track.track, s)
+    """Picks the thumbnail's (track, segment, second) nearest the middle; None without video."""
+    middle = (timeline.start_ms + timeline.end_ms) // 2
+    candidates = [
+        (
+            abs(segment.start_ms + segment.duration_ms // 2 - middle),
+            -segment.width,
+            track.track,
+            segment,
+        )
         for track in timeline.tracks
         if track.kind == "video"
-        for s in track.segments
-        if (track.track, s.index) in among
+        for segment in track.segments
+        if (track.track, segment.index) in among
     ]
-    if not shown:
+    if not candidates:
         return None
-    _, _, track, segment = min(shown, key=lambda choice: choice[:3])
-    seek = min(max(wanted - segment.start_ms, 0), segment.duration_ms // 2) / 1000
+    _, _, track, segment = min(candidates, key=lambda choice: choice[:3])
+    seek = min(max(middle - segment.start_ms, 0), segment.duration_ms // 2) / 1000
     return track, segment.index, seek
 
 
 def thumbnail(source: bytes, seek: float) -> bytes:
-    """A JPEG of what a segment shows at that second. Raises BadSegment if it cannot be read."""
+    """Returns a segment's frame at second `seek` as JPEG. Raises BadSegment if unreadable."""
     try:
         frame = _frame_at(source, seek)
     except (av.FFmpegError, IndexError) as error:
@@ -46,7 +50,7 @@ def thumbnail(source: bytes, seek: float) -> bytes:
 
 
 def _frame_at(source: bytes, seconds: float) -> av.VideoFrame | None:
-    """The frame shown then, or the last one before."""
+    """Returns the video frame at `seconds`, or the last frame of a shorter segment."""
     shown = None
     with av.open(io.BytesIO(source), "r", format="webm") as file:
         file.seek(int(seconds * av.time_base))  # to the keyframe before it

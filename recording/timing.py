@@ -58,7 +58,7 @@ class TrackClock:
         return self._report is not None and self._publisher.value is not None
 
     def utc_ns(self, ticks: int) -> int:
-        """Before the first report: as if the fastest packet had taken no time."""
+        """Converts RTP time to Unix ns. Without a sender report, uses the fastest arrival."""
         captured, offset = self._captured(ticks), self._publisher.value
         if captured is not None and offset is not None:
             return captured + offset
