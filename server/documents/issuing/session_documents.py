@@ -32,7 +32,7 @@ from server.store.meeting import events
 MAX_CACHED_SESSIONS = 8
 _history_cache: dict[
     tuple[int, str], SessionHistory
-] = {}  # by head: each press would fold the whole log again
+] = {}  # by log head, so that each request need not replay the log
 
 
 @dataclass(frozen=True, slots=True)
@@ -66,7 +66,7 @@ class SessionDocuments:
         return self.leaders - self.impediments.keys()
 
     def impediment(self, name: str, person: str) -> Impediment | None:
-        """Why a leader may pass on that person's signature of that document."""
+        """Returns the reason why the person's signature may be reassigned, or None."""
         out_of_office = needs_cell_leader(self.course, name) and person not in self.leaders
         return self.impediments.get(person) or ("out_of_office" if out_of_office else None)
 
@@ -85,7 +85,7 @@ class SessionDocuments:
         return [
             name
             for name, versions in self.versions.items()
-            if versions and any(one.person == person for one in versions[-1].record.unsigned)
+            if versions and any(signer.person == person for signer in versions[-1].record.unsigned)
         ]
 
     def signable_by(self, person: str) -> list[str]:
@@ -100,13 +100,14 @@ class SessionDocuments:
         return possible and name not in IN_SEALED_REPORT and not self.awaits_sealed_report
 
     def person(self, account_id: str | None) -> str:
-        return next((person for person, one in self.accounts.items() if one == account_id), "")
+        return next(
+            (person for person, account in self.accounts.items() if account == account_id), ""
+        )
 
     def version(self, name: str, number: str) -> DocumentVersion:
-        """Raises NotFound."""
-        for one in self.versions.get(name, ()):
-            if str(one.record.version) == number:
-                return one
+        for version in self.versions.get(name, ()):
+            if str(version.record.version) == number:
+                return version
         raise NotFound
 
 
@@ -116,7 +117,7 @@ def due_at(course: SessionHistory) -> datetime | None:
 
 
 async def load_session_documents(services: CoreServices, session_id: str) -> SessionDocuments:
-    """Raises NotFound for a session that was never convened."""
+    """Loads a session's drafts, versions and signers. Raises NotFound if never convened."""
     read = services.database.read
     head = await read(events.head, session_id)
     if head is None or head[0] == 0:
@@ -131,36 +132,36 @@ async def load_session_documents(services: CoreServices, session_id: str) -> Ses
 
 def _folder(conn: Connection, course: SessionHistory) -> SessionDocuments:
     session_id = course.state.session
-    gone = DISPOSABLE_DOCUMENTS if disposals.destroyed(conn, session_id, "documents") else ()
+    destroyed = DISPOSABLE_DOCUMENTS if disposals.destroyed(conn, session_id, "documents") else ()
     versions: dict[str, list[DocumentVersion]] = {
-        name: [] for name in issuable_names(course) if name not in gone
+        name: [] for name in issuable_names(course) if name not in destroyed
     }
     errors = outbox.errors(conn, store.OUTBOX_KIND, session_id)
     for row in store.versions(conn, store.OURS, session_id):
         version = DocumentVersion.from_row(row, errors.get(row.sha256, ""))
         versions.setdefault(row.name, []).append(version)
     for name in versions.keys() & IN_SEALED_REPORT:
-        signed = {one.record.version for one in versions[name]}
+        signed = {version.record.version for version in versions[name]}
         if (
             reported_version := _sealed_version(conn, course, name)
         ) and reported_version.record.version not in signed:
             versions[name].append(reported_version)
     roster = store.roster_of(conn, session_id)
-    people = {one.person: one.account_id for one in roster if one.account_id and one.may_sign}
-    former = frozenset(one.person for one in roster if one.left_reason)
-    impediments = {one.person: reason for one in roster if (reason := _impediment(one))}
+    people = {row.person: row.account_id for row in roster if row.account_id and row.may_sign}
+    former = frozenset(row.person for row in roster if row.left_reason)
+    impediments = {row.person: reason for row in roster if (reason := _impediment(row))}
     leading = accounts.leaders_of(conn, course.state.convened.cell_id)
     leaders = frozenset(person for person, account in people.items() if account in leading)
     drafts = store.drafts(conn, session_id)
     return SessionDocuments(course, drafts, versions, people, leaders - former, impediments, former)
 
 
-def _impediment(one: RosterSigner) -> Impediment | None:
-    return one.left_reason or ("barred" if one.barred else None)
+def _impediment(signer: RosterSigner) -> Impediment | None:
+    return signer.left_reason or ("barred" if signer.barred else None)
 
 
 def _sealed_version(conn: Connection, course: SessionHistory, name: str) -> DocumentVersion | None:
-    """None until the worker has made it."""
+    """Returns the unsigned version in the sealed report, or None until it is rendered."""
     state = course.state
     pdf, page = (reports.file_row(conn, state.session, name, form) for form in ("pdf", "html"))
     if pdf is None or page is None or not (state.report_sealed or state.corrections):

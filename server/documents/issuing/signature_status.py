@@ -29,7 +29,7 @@ Rows = Sequence[IssuedDocumentRow]  # the oldest version first
 
 @dataclass(frozen=True, slots=True)
 class RequiredDocuments:
-    versions: Mapping[str, int]  # by name, the least that will do
+    versions: Mapping[str, int]  # the minimum version of each document, by name
     due: datetime
 
 
@@ -51,7 +51,7 @@ def missing_documents(owed: RequiredDocuments, rows: Rows) -> list[str]:
 
 
 def overdue_findings(owed: RequiredDocuments | None, rows: Rows, now: datetime) -> list[Finding]:
-    """A note on overdue documents. It is no fault: what has arrived is still intact."""
+    """Returns a note, not a fault, if required documents are missing after the deadline."""
     if owed is None or now <= owed.due or not (names := missing_documents(owed, rows)):
         return []
     titles = ", ".join(map(title_of, names)).lower()
@@ -62,28 +62,32 @@ def overdue_findings(owed: RequiredDocuments | None, rows: Rows, now: datetime) 
 def document_faults(rows: Rows) -> Iterator[Finding]:
     """The faults of each document's newest version, which supersedes the earlier ones."""
     for name, row in {row.name: row for row in rows}.items():
-        for one in row.findings:
-            if one["level"] in ("broken", "unchecked"):
+        for stored in row.findings:
+            if stored["level"] in ("broken", "unchecked"):
                 of = {"title": title_of(name), "version": row.version}
-                yield Finding(one["level"], say("issuing.found.of", **of, sentence=one["sentence"]))
+                yield Finding(
+                    stored["level"], say("issuing.found.of", **of, sentence=stored["sentence"])
+                )
 
 
 def correction_notes(rows: Rows) -> Iterator[Finding]:
     """The declared corrections of each document's newest version, with their differences."""
     for name, row in {row.name: row for row in rows}.items():
         if Record.from_signed_json(row.sealed).corrects:
-            for one in row.findings:
-                if one.get("about") == "text" and one["level"] == "note":
+            for stored in row.findings:
+                if stored.get("about") == "text" and stored["level"] == "note":
                     of = {"title": title_of(name), "version": row.version}
-                    yield Finding("note", say("issuing.found.of", **of, sentence=one["sentence"]))
+                    yield Finding(
+                        "note", say("issuing.found.of", **of, sentence=stored["sentence"])
+                    )
 
 
 def passed_signatures(rows: Rows) -> Iterator[Finding]:
-    """Each signature of a document's newest version that was passed to somebody else."""
+    """Yields a finding for each reassigned signature of each document's newest version."""
     for name, row in {row.name: row for row in rows}.items():
         of = {"title": title_of(name), "version": row.version}
-        for one in passing_findings(Record.from_signed_json(row.sealed)):
-            yield replace(one, sentence=say("issuing.found.of", **of, sentence=one.sentence))
+        for note in passing_findings(Record.from_signed_json(row.sealed)):
+            yield replace(note, sentence=say("issuing.found.of", **of, sentence=note.sentence))
 
 
 def update_signature_summary(conn: Connection, peer_id: str, session_id: str) -> None:
@@ -91,7 +95,7 @@ def update_signature_summary(conn: Connection, peer_id: str, session_id: str) ->
     verdicts.mark_stale(conn, peer_id, session_id)
     if stored := store.owed(conn, session_id):
         rows = store.versions(conn, peer_id, session_id)
-        levels = {one.level for one in document_faults(rows)}
+        levels = {fault.level for fault in document_faults(rows)}
         lacking = missing_documents(RequiredDocuments(stored.owed, stored.sign_by), rows)
         worst = (level for level in ("broken", "unchecked") if level in levels)
         store.set_signature_status(conn, session_id, next(worst, "missing" if lacking else ""))

@@ -52,7 +52,7 @@ def as_http_refusal(fault: SignatureFault) -> Refused:
 def require_turn(folder: SessionDocuments, version: DocumentVersion, person: str) -> Signer:
     """Raises Refused unless that person signs this version next."""
     record, name = version.record, folder.course.state.name(person)
-    people = [one.person for one in record.signers]
+    people = [signer.person for signer in record.signers]
     if person not in people or not folder.may_sign(record.name, person):
         raise as_http_refusal(SignatureFault("no_authority", name=name))
     if version is not folder.versions[record.name][-1]:
@@ -85,19 +85,19 @@ async def sign_version(
         await store_sealed_forms(services, folder.course, version)
     values = await _store_signed_file(services, record, done, actor.now)
 
-    def keep(conn: Connection) -> None:
+    def save(conn: Connection) -> None:
         if not store.put(conn, version.row, values):
             raise Conflict("issue_changed")
         index_issued(conn, store.OURS, record.session, folder.course, record.name)
         actor.audit(conn, "issued.sign", f"{record.title}: {folder.course.state.convened.title}")
 
-    await services.database.write(keep)
+    await services.database.write(save)
 
 
 async def store_sealed_forms(
     services: CoreServices, course: SessionHistory, version: DocumentVersion
 ) -> None:
-    """Copies page and Word file of a sealed document to where its own record names them."""
+    """Copies a sealed document's HTML and DOCX to the blob names that its record gives."""
     for form in ("html", "docx"):
         with suppress(Conflict):  # sealed in a wording that can no longer be rendered
             data = await read_version_file(services, course, version, form)
@@ -111,7 +111,7 @@ async def _sign_under_any_name(
     by: SoftwareKey | Pkcs11Token | bytes,
     now: datetime,
 ) -> tuple[Record, ValidatedPdf]:
-    """Uses the first record whose signer the certificate names. Raises SignatureFault."""
+    """Signs using the first record whose signer name matches the certificate."""
     for record in records[:-1]:
         try:
             return await _add_signature(services, record, pdf, by, now)
@@ -128,7 +128,7 @@ async def _add_signature(
     by: SoftwareKey | Pkcs11Token | bytes,
     now: datetime,
 ) -> tuple[Record, ValidatedPdf]:
-    """Raises SignatureFault."""
+    """Signs the PDF, or timestamps an upload that was signed elsewhere."""
     record, expected, stamping = _prepare_signature(services, record, now)
     if not isinstance(by, bytes):
         return record, await isolation.signing_queue(
@@ -142,10 +142,10 @@ async def _add_signature(
 
 
 def _with_other_names(conn: Connection, folder: SessionDocuments, record: Record) -> list[Record]:
-    """The record with each other name that its next signer's certificate may bear: the present
-    name on the roster, and either name without a namesake's letter.
+    """Returns a copy of the record for each other name that the signer's certificate may bear.
 
-    Empty for a session before law 2, whose committee may not know of corrected names.
+    These are the current roster name, and either name without a namesake's letter. Empty before law
+    2, when the committee may not support corrected names.
     """
     state, signer = folder.course.state, record.next_signer
     if signer is None or signer.person not in state.members or not state.convened.under_law(2):
@@ -204,8 +204,8 @@ async def _store_signed_file(
     await services.blobs.put(record.blob_name(), done.pdf)
     return record.columns(store.OURS, record.signed_json(services.keys.seal)) | {
         "findings": [
-            asdict(one)
-            for one in (
+            asdict(finding)
+            for finding in (
                 *signature_findings(done.signatures),
                 *passing_findings(record),
                 *record.name_findings(),

@@ -26,14 +26,14 @@ def signing_methods(call: Call, rules: RuleSet) -> list[Way]:
         "token": bool(call.services.config.signing.module),
         "outside": True,
     }
-    return [way for way, there in offered.items() if there]
+    return [way for way, available in offered.items() if available]
 
 
 @asynccontextmanager
 async def signing_key(
     call: Call, offered: list[Way], way: Way, secret: str, name: str
 ) -> AsyncIterator[SoftwareKey | Pkcs11Token]:
-    """Counts as a wrong password or PIN unless the block ends without an error."""
+    """Yields the caller's signing key. An error in the block counts as a failed password try."""
     services = call.services
     if way not in offered:
         raise BadInput("sign_way")
@@ -50,7 +50,7 @@ async def signing_key(
 
 
 async def signed_upload(call: Call) -> bytes:
-    """The file that the signer's own program has signed; empty if the form has none."""
+    """Returns the uploaded, externally signed file; empty if the form has none."""
     assert isinstance(call.request, Request)
     try:
         async with call.request.form(max_files=1, max_fields=0) as form:

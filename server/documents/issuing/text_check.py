@@ -29,36 +29,36 @@ class Row:
 
 
 class Page:
-    """What is still unread of it."""
+    """The text spans of a PDF page that have not been matched yet."""
 
     def __init__(self, stretches: Sequence[TextSpan]) -> None:
         self.unread, self.floor = deque(stretches), math.inf
         self.columns: list[list[TextSpan]] = []  # the cells of the last row that had no head
 
     def take(self, wanted: Sequence[str], row: Row) -> list[str]:
-        """Reads as much of a row as stands here, and gives the rest of each cell."""
+        """Matches as much of a row as this page has; returns each cell's unmatched text."""
         rest, cells, edge = list(wanted), list[list[TextSpan]](), -math.inf
         for n in range(len(rest)):
             cell: list[TextSpan] = []
-            while self.unread and rest[n].startswith((one := self.unread[0]).text):
-                placed = edge < one.left and one.y < self.floor - LINE and _follows(cell, one)
-                hidden = one.covered and not row.signed_on
-                if hidden or not placed or (row.head and not self._in_column(one, n)):
+            while self.unread and rest[n].startswith((span := self.unread[0]).text):
+                placed = edge < span.left and span.y < self.floor - LINE and _follows(cell, span)
+                hidden = span.covered and not row.signed_on
+                if hidden or not placed or (row.head and not self._in_column(span, n)):
                     break
                 cell.append(self.unread.popleft())
-                rest[n] = rest[n][len(one.text) :]
+                rest[n] = rest[n][len(span.text) :]
             cells.append(cell)
-            edge = max((one.right for one in cell), default=edge)
-        self.floor = min((one.y for cell in cells for one in cell), default=self.floor)
+            edge = max((span.right for span in cell), default=edge)
+        self.floor = min((span.y for cell in cells for span in cell), default=self.floor)
         if not row.head:
             self.columns = cells
         return rest
 
-    def _in_column(self, one: TextSpan, n: int) -> bool:
-        """Or a number could move into an empty cell beside it."""
-        after = all(head.right < one.left for cell in self.columns[:n] for head in cell)
+    def _in_column(self, span: TextSpan, n: int) -> bool:
+        """Whether the span lies in column `n`, so that no number can shift to an empty cell."""
+        after = all(head.right < span.left for cell in self.columns[:n] for head in cell)
         return after and all(
-            one.right < head.left for cell in self.columns[n + 1 :] for head in cell
+            span.right < head.left for cell in self.columns[n + 1 :] for head in cell
         )
 
 
@@ -79,12 +79,12 @@ def first_difference(document: Document, printed: VisibleText) -> str | None:
 
 
 def lacks_words(document: Document, printed: VisibleText, words: str) -> bool:
-    """Whether a paragraph of the document has these words, and the pages surely have not."""
+    """Whether these words are in the expected document but certainly missing from the PDF."""
     wanted, bodies = _latin(_letters(words)), _bodies(document, printed)
     paragraphs = (row.cells[0] for row in _rows(document) if len(row.cells) == 1 and not row.head)
-    if not bodies or wanted in _latin("".join(one.text for body in bodies for one in body)):
+    if not bodies or wanted in _latin("".join(span.text for body in bodies for span in body)):
         return False
-    return any(wanted in _latin(_letters(one)) for one in paragraphs)
+    return any(wanted in _latin(_letters(paragraph)) for paragraph in paragraphs)
 
 
 def letter_balance(document: Document, printed: VisibleText) -> tuple[int, int]:
@@ -94,39 +94,39 @@ def letter_balance(document: Document, printed: VisibleText) -> tuple[int, int]:
     not recognised as the document's.
     """
     rows, bodies = list(_rows(document)), _bodies(document, printed)
-    ours = _latin(_letters("".join(cell for row in rows for cell in row.cells)))
-    theirs = _latin("".join(one.text for body in bodies for one in body)) if bodies else ours
-    wanted, found = Counter(ours), Counter(theirs)
+    expected = _latin(_letters("".join(cell for row in rows for cell in row.cells)))
+    shown = _latin("".join(span.text for body in bodies for span in body)) if bodies else expected
+    wanted, actual = Counter(expected), Counter(shown)
     for head in {_latin(_letters("".join(row.head))) for row in rows if row.head}:
-        found -= Counter(head * (theirs.count(head) - ours.count(head)))  # again on later pages
-    return (wanted - found).total(), (found - wanted).total()
+        actual -= Counter(head * (shown.count(head) - expected.count(head)))  # again on later pages
+    return (wanted - actual).total(), (actual - wanted).total()
 
 
 def altered_table_row(document: Document, printed: VisibleText, cell: str) -> Cells | None:
-    """The row with that cell which the pages surely have otherwise.
+    """Returns the table row containing `cell` if the PDF certainly prints it differently.
 
-    A row that continues on the next page is not in one piece either. So in a table of several
-    pages, only missing letters are sure.
+    A row may be split by a page break, so in a table of several pages only missing letters count as
+    proof.
     """
     bodies, lacking = _bodies(document, printed), letter_balance(document, printed)[0]
-    theirs = _latin("".join(one.text for body in bodies for one in body))
+    shown = _latin("".join(span.text for body in bodies for span in body))
     for row in _rows(document) if bodies else ():
         if len(row.head) > 1 and cell in row.cells:
             head, words = (_latin(_letters("".join(cells))) for cells in (row.head, row.cells))
-            if words not in theirs and (lacking or theirs.count(head) == 1):
+            if words not in shown and (lacking or shown.count(head) == 1):
                 return row.cells
     return None
 
 
 def _latin(words: str) -> str:
-    """Letters, their marks and digits: other signs pdfium may give in another form or order."""
+    """Keeps only letters, diacritics and digits, as pdfium may alter or reorder other signs."""
     return re.sub(r"[^0-9A-Za-zĐđ\u0300-\u0323]", "", unicodedata.normalize("NFKD", words))
 
 
-def _follows(cell: Sequence[TextSpan], one: TextSpan) -> bool:
-    if not cell or one.y < cell[-1].y - LINE:
+def _follows(cell: Sequence[TextSpan], span: TextSpan) -> bool:
+    if not cell or span.y < cell[-1].y - LINE:
         return True
-    return abs(one.y - cell[-1].y) < 0.1 and one.left > cell[-1].right - KERNING
+    return abs(span.y - cell[-1].y) < 0.1 and span.left > cell[-1].right - KERNING
 
 
 def _bodies(document: Document, printed: VisibleText) -> list[list[TextSpan]]:
@@ -134,21 +134,21 @@ def _bodies(document: Document, printed: VisibleText) -> list[list[TextSpan]]:
     footers = {_letters(document.footer + more) for more in ("", say("reports.unprintable"))}
     bodies = []
     for number, page in enumerate(printed, 1):
-        body = [one._replace(text=_plain(one.text)) for one in page]
-        downwards, footer = sorted(body, key=lambda one: (-one.y, one.left)), ""
+        body = [span._replace(text=_plain(span.text)) for span in page]
+        downwards, footer = sorted(body, key=lambda span: (-span.y, span.left)), ""
         while downwards and footer not in footers:
             footer = downwards.pop().text + footer
         if not downwards:
             return []
         top, *below = downwards
-        numbered = top.text == str(number) and all(one.y < top.y - LINE for one in below)
+        numbered = top.text == str(number) and all(span.y < top.y - LINE for span in below)
         wanted = set(below if numbered else downwards)
-        bodies.append([one for one in body if one in wanted])
+        bodies.append([span for span in body if span in wanted])
     return bodies
 
 
 def _rows(document: Document) -> Iterator[Row]:
-    """In the order that the Party's form prescribes."""
+    """Yields the document's text as rows, in the order of the Party's prescribed layout."""
     issuer = f"{document.superior} {document.issuer} * {document.number}"
     yield Row((issuer, f"{say('reports.party')} {document.place_date}"))
     yield Row((f"{document.title} {document.subject}" + " -----" * bool(document.place_date),))
@@ -159,7 +159,7 @@ def _rows(document: Document) -> Iterator[Row]:
             yield from (Row(cells, block.head) for cells in block.rows)
         elif isinstance(block, Aside):
             yield Row((block.heading,))
-            yield from (Row((plain(one),), (block.heading,)) for one in block.paragraphs)
+            yield from (Row((plain(line),), (block.heading,)) for line in block.paragraphs)
         else:
             yield Row((block.text if isinstance(block, Heading) else plain(block),))
     left = " ".join(document.recipients) or _signed(document.left)
@@ -175,6 +175,6 @@ def _letters(words: str) -> str:
 
 
 def _plain(words: str) -> str:
-    """One spelling of what looks alike, without what takes no ink."""
+    """Normalises Unicode and ligatures, and removes whitespace and invisible characters."""
     words = unicodedata.normalize("NFD", words).replace("\ufb01", "fi").replace("\ufb02", "fl")
-    return "".join(one for one in "".join(words.split()) if unicodedata.category(one) != "Cf")
+    return "".join(char for char in "".join(words.split()) if unicodedata.category(char) != "Cf")

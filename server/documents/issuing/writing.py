@@ -47,56 +47,56 @@ def writing_places(folder: SessionDocuments, name: str) -> list[WritingPlace]:
     texts = folder.drafts[name].texts if name in folder.drafts else {}
     return [
         WritingPlace(
-            key=one.key,
-            label=say(f"issuing.place.{one.key}"),
-            text=texts.get(one.key, one.proposed),
-            most=LIMITS_BY_PLACE.get(one.key, DEFAULT_LIMITS)[0],
-            proposed=one.proposed,
-            later=is_later_text(name, one.key),
+            key=field.key,
+            label=say(f"issuing.place.{field.key}"),
+            text=texts.get(field.key, field.proposed),
+            most=LIMITS_BY_PLACE.get(field.key, DEFAULT_LIMITS)[0],
+            proposed=field.proposed,
+            later=is_later_text(name, field.key),
         )
-        for one in editable_texts(folder.course, name)
+        for field in editable_texts(folder.course, name)
     ]
 
 
 def correctable_passages(folder: SessionDocuments, name: str) -> list[WritingPlace]:
-    """None before version 1, which is always the decided text word for word."""
+    """Lists the decided passages open to spelling correction; none before version 1 exists."""
     texts = folder.drafts[name].texts if name in folder.drafts else {}
     return [
         WritingPlace(
-            key=one.key,
-            label=one.title,
-            text=texts.get(one.key, one.words),
+            key=passage.key,
+            label=passage.title,
+            text=texts.get(passage.key, passage.words),
             most=DEFAULT_LIMITS[0],
-            proposed=one.words,
+            proposed=passage.words,
         )
-        for one in (decided_passages(folder.course, name) if folder.versions[name] else ())
+        for passage in (decided_passages(folder.course, name) if folder.versions[name] else ())
     ]
 
 
 def _stored_texts(folder: SessionDocuments, name: str) -> dict[str, str]:
-    """Every place, and the passages that are corrected."""
-    corrected = (one for one in correctable_passages(folder, name) if one.text != one.proposed)
-    return {one.key: one.text for one in (*writing_places(folder, name), *corrected)}
+    """Returns the draft's texts by key: every editable field and each corrected passage."""
+    corrected = (text for text in correctable_passages(folder, name) if text.text != text.proposed)
+    return {text.key: text.text for text in (*writing_places(folder, name), *corrected)}
 
 
 def within_limits(key: str, words: str) -> bool:
-    most, lines = LIMITS_BY_PLACE.get(key, DEFAULT_LIMITS)
-    return len(words) <= most and len(words.splitlines()) <= lines
+    chars, lines = LIMITS_BY_PLACE.get(key, DEFAULT_LIMITS)
+    return len(words) <= chars and len(words.splitlines()) <= lines
 
 
 async def save_draft(
     services: CoreServices, folder: SessionDocuments, name: str, body: WritingBody
 ) -> None:
-    """Raises BadInput; Conflict when somebody else has written since it was read."""
+    """Validates and saves a draft's texts. Raises Conflict if it changed since it was read."""
     texts = _stored_texts(folder, name)
-    passages = {one.key: one for one in correctable_passages(folder, name)}
-    places = {one.key: one for one in writing_places(folder, name)} | passages
+    passages = {passage.key: passage for passage in correctable_passages(folder, name)}
+    places = {place.key: place for place in writing_places(folder, name)} | passages
     for key, words in body.texts.items():
         if key not in places:
             raise BadInput("issue_place")
         if not within_limits(key, words):
-            most, lines = LIMITS_BY_PLACE.get(key, DEFAULT_LIMITS)
-            raise BadInput("issue_long", place=places[key].label, most=most, lines=lines)
+            chars, lines = LIMITS_BY_PLACE.get(key, DEFAULT_LIMITS)
+            raise BadInput("issue_long", place=places[key].label, most=chars, lines=lines)
         texts[key] = paragraphs(words)
         if key in passages and passages[key].proposed in (words, texts[key]):
             del texts[key]
@@ -111,16 +111,16 @@ async def save_draft(
 
 
 def _require_form_only(course: SessionHistory, name: str, texts: Mapping[str, str]) -> None:
-    for one in corrections_of(decided_passages(course, name), texts):
-        if excess := one.excess:
+    for correction in corrections_of(decided_passages(course, name), texts):
+        if excess := correction.excess:
             why = say(f"issuing.found.excess.{excess}")
-            raise BadInput("issue_not_form", name=one.passage.name, why=why)
+            raise BadInput("issue_not_form", name=correction.passage.name, why=why)
 
 
 def next_version_input(
     folder: SessionDocuments, name: str, now: datetime, reason: str = "…"
 ) -> VersionInput:
-    """The version that the draft would make now. Raises Conflict if nobody could sign it."""
+    """Returns the inputs for the draft's next version. Raises Conflict if nobody can sign."""
     course = folder.course
     signers = signers_of(course, name, folder.able_leaders) or signers_of(
         course, name, folder.leaders
@@ -172,19 +172,19 @@ async def freeze_version(
         await services.blobs.put(record.blob_name(form), data)
     values = record.columns(store.OURS, record.signed_json(services.keys.seal)) | {"findings": []}
 
-    def keep(conn: Connection) -> None:
+    def save(conn: Connection) -> None:
         if not store.put(conn, None, values):
             raise Conflict("issue_changed")
         index_issued(conn, store.OURS, record.session, course, name)
         actor.audit(conn, "issued.fix", f"{record.title}: {course.state.convened.title}")
 
-    await services.database.write(keep)
+    await services.database.write(save)
 
 
 def _numbered(
     conn: Connection, actor: Actor, course: SessionHistory, issue: VersionInput, read: int
 ) -> VersionInput:
-    """The number stays with the draft: a failure after this leaves no gap in the register."""
+    """Allocates the document's number and stores it with the draft, so a failure skips none."""
     session_id, cell_id = course.state.session, course.state.convened.cell_id
     draft = store.drafts(conn, session_id).get(issue.name)
     require_revision(read, draft.revision if draft else 0, "issue_changed")
@@ -200,7 +200,7 @@ def _numbered(
 
 
 def _differs_from_earlier_releases(course: SessionHistory, issue: VersionInput) -> bool:
-    """If not, a committee on such a release can check the document, and need not be waited for."""
+    """Whether releases before 0.3.0 would lay the document out differently and so fail it."""
     return draft_document(course, issue) != draft_document(course, replace(issue, set_apart=False))
 
 

@@ -1,1 +1,1 @@
-"""Papers of a session: their conversion, their text and their reading aloud."""
+"""A session's attachments (papers): conversion, text extraction and text-to-speech."""

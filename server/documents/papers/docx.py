@@ -37,12 +37,12 @@ _DAMAGED = (zipfile.BadZipFile, zlib.error, expat.ExpatError, EOFError, RuntimeE
 
 
 def docx_text(data: bytes) -> PaperText:
-    """Raises UnreadableText. Every block is on page 1: only the PDF knows where pages end."""
+    """Extracts a DOCX file's text, with every block on page 1. Raises UnreadableText."""
     try:
         with zipfile.ZipFile(io.BytesIO(data)) as archive:
             targets = {
-                one.get("Type", "").rpartition("/")[2]: one.get("Target", "").lstrip("/")
-                for one in _part(archive, "_rels/.rels")
+                link.get("Type", "").rpartition("/")[2]: link.get("Target", "").lstrip("/")
+                for link in _part(archive, "_rels/.rels")
             }
             main = _part(archive, targets.get("officeDocument", "word/document.xml"))
             names = ("styles", "numbering", "footnotes", "endnotes")
@@ -95,7 +95,7 @@ def _local(name: str) -> str:
 
 
 def _children(parent: Element, *tags: str) -> Iterator[Element]:
-    """Those with these tags, also inside content controls, links and tracked insertions."""
+    """Yields children with these tags, also inside content controls, links and insertions."""
     for child in parent:
         if child.tag in tags:
             yield child
@@ -190,14 +190,14 @@ class _Reader:
     def _is(self, paragraph: Element, run: Element, what: str) -> bool:
         return is_on(self._format(paragraph, run, what))
 
-    def _format(self, paragraph: Element, run: Element, what: str) -> str | None:
-        path = f"rPr/{what}"
-        said = (
+    def _format(self, paragraph: Element, run: Element, tag: str) -> str | None:
+        path = f"rPr/{tag}"
+        settings = (
             value(run, path),
             self._styles.value(value(run, "rPr/rStyle"), path),
             self._styles.value(self._style(paragraph), path),
         )
-        return next((one for one in said if one is not None), None)
+        return next((setting for setting in settings if setting is not None), None)
 
     def _follow_field(self, mark: str | None) -> None:
         if mark == "begin" and len(self._fields) < MAX_DEPTH:

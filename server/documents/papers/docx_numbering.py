@@ -12,8 +12,8 @@ LARGEST = 32767  # Word counts no further
 
 def value(element: Element | None, path: str) -> str | None:
     """The `val` of the element at `path`: empty if it has none, None if there is no element."""
-    found = None if element is None else element.find(path)
-    return None if found is None else found.get("val", "")
+    child = None if element is None else element.find(path)
+    return None if child is None else child.get("val", "")
 
 
 def number(text: str | None, default: int) -> int:
@@ -39,10 +39,10 @@ class Styles:
             name = value(style, "basedOn")
 
     def value(self, name: str | None, path: str) -> str | None:
-        """What the style says, or else the one it is based on."""
+        """Returns a property of the named style, or else of the styles it is based on."""
         if (name, path) not in self._known:
-            said = (value(style, path) for style in self._chain(name))
-            self._known[name, path] = next((one for one in said if one is not None), None)
+            values = (value(style, path) for style in self._chain(name))
+            self._known[name, path] = next((text for text in values if text is not None), None)
         return self._known[name, path]
 
 
@@ -50,8 +50,8 @@ class Numbering:
     """Counts the numbered paragraphs as Word does, when it is given them in order."""
 
     def __init__(self, root: Element, styles: Styles) -> None:
-        self._abstract = {one.get("abstractNumId"): one for one in root.findall("abstractNum")}
-        self._lists = {one.get("numId"): one for one in root.findall("num")}
+        self._abstract = {node.get("abstractNumId"): node for node in root.findall("abstractNum")}
+        self._lists = {node.get("numId"): node for node in root.findall("num")}
         self._styles = styles
         self._counts: dict[str | None, dict[int, int]] = {}
         self._begun: set[tuple[str, int]] = set()
@@ -78,8 +78,8 @@ class Numbering:
         if value(level, "numFmt") == "bullet":
             return pattern if pattern in ("-", "–", "+", "*") else "•"
 
-        def counted(found: re.Match[str]) -> str:
-            n = int(found[1]) - 1
+        def counted(match: re.Match[str]) -> str:
+            n = int(match[1]) - 1
             form = value(self._level(list_id, n), "numFmt")
             count = counts.setdefault(n, self._start(list_id, n))
             return _written(count, "decimal" if is_on(value(level, "isLgl")) else form)
@@ -97,8 +97,8 @@ class Numbering:
         return name
 
     def _override(self, list_id: str, depth: int) -> Element | None:
-        found = self._lists.get(list_id)
-        return None if found is None else found.find(f"lvlOverride[@ilvl='{depth}']")
+        num = self._lists.get(list_id)
+        return None if num is None else num.find(f"lvlOverride[@ilvl='{depth}']")
 
     def _level(self, list_id: str, depth: int) -> Element | None:
         for owner in (

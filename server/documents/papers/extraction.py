@@ -22,7 +22,7 @@ _turns: WeakKeyDictionary[asyncio.AbstractEventLoop, asyncio.Lock] = WeakKeyDict
 
 
 async def read_docx(data: bytes) -> PaperText:
-    """Raises UnreadableText."""
+    """Extracts a DOCX file's text in the sandbox. Raises UnreadableText."""
     if (text := await _text({}, b"", data)) is None:
         raise UnreadableText
     return text
@@ -31,23 +31,23 @@ async def read_docx(data: bytes) -> PaperText:
 async def read_pdf(
     pdf: bytes, docx: bytes | None = None, recognised: Mapping[int, str] | None = None
 ) -> PaperText:
-    """Without blocks if the file's text cannot be read; its pictures still serve."""
+    """Extracts a PDF's text in the sandbox; the result is empty if it is unreadable."""
     text = await _text({"recognised": recognised or {}}, pdf, docx or b"")
     return text or PaperText(source="none")
 
 
 async def locate_blocks(pdf: bytes, text: PaperText) -> PaperText:
-    """The same text, whose blocks name their pages of the PDF if those can be read."""
+    """Returns the text with each block's PDF page number, or unchanged on failure."""
     return await _text({"text": await in_thread_pool(text.model_dump_json)}, pdf) or text
 
 
 async def page_for_screen(pdf: bytes, page: int) -> bytes:
-    """As WebP; empty if it cannot be drawn."""
+    """Renders a PDF page as WebP; empty on failure."""
     return await _ask({"page": page, "pixels": SCREEN_PIXELS, "mode": "RGB", "format": "WEBP"}, pdf)
 
 
 async def page_for_ocr(pdf: bytes, page: int, turn: int) -> bytes:
-    """As PGM, turned clockwise by `turn` degrees; empty if it cannot be drawn."""
+    """Renders a PDF page as PGM, rotated clockwise by `turn` degrees; empty on failure."""
     request = {"page": page, "pixels": OCR_PIXELS, "mode": "L", "format": "PPM", "turn": turn}
     return await _ask(request, pdf)
 
@@ -60,7 +60,7 @@ async def _text(request: Mapping[str, object], pdf: bytes, docx: bytes = b"") ->
 
 
 async def _ask(request: Mapping[str, object], pdf: bytes, docx: bytes = b"") -> bytes:
-    """One at a time, because each takes a core."""
+    """Runs the extraction subprocess, one request at a time because each takes a core."""
     async with _turns.setdefault(asyncio.get_running_loop(), asyncio.Lock()):
         data = pack([json.dumps(request).encode(), pdf, docx])
         return await decode(Job(["server.documents.papers.extraction_subprocess"], LIMITS, data))

@@ -25,7 +25,7 @@ class Formatted:
 
 
 def written_out(runs: Iterable[Formatted]) -> Iterator[tuple[str, bool]]:
-    """Each text, and whether it is bold. Neighbours that are struck through share one bracket."""
+    """Yields (text, bold) pairs, with strikethrough and superscripts shown in plain text."""
     for struck, group in groupby(runs, lambda run: run.struck and run.text != "\n"):
         pieces = [(_placed(run), run.bold) for run in group]
         whole = "".join(text for text, _ in pieces)

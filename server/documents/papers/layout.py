@@ -20,7 +20,7 @@ _SENTENCE_END = (".", ":", ";", "!", "?", "…", ".”", ".)", './.')  # fmt: sk
 
 @dataclass(frozen=True, slots=True)
 class _Column:
-    """Where the lines of a text begin and end, and how they usually follow each other."""
+    """The margins, font size and line spacing of a page's text."""
 
     left: float
     right: float
@@ -31,7 +31,7 @@ class _Column:
     def of(cls, lines: Sequence[Line]) -> "_Column":
         steps = [(b.baseline - a.baseline) / a.size for a, b in pairwise(lines)]
         usual = sorted(step for step in steps if 0.8 < step < 2.6) or [1.2]
-        lefts, rights = sorted(one.left for one in lines), sorted(one.right for one in lines)
+        lefts, rights = sorted(line.left for line in lines), sorted(line.right for line in lines)
         few = len(lines) // 12  # a stamp or a note in the margin
         size = median(word.size for line in lines for word in line.words)
         return cls(lefts[few], rights[-1 - few], size, usual[len(usual) // 4])
@@ -42,7 +42,7 @@ class _Column:
 
 
 def blocks_of(pages: Sequence[Page]) -> list[TextBlock]:
-    """A paragraph that goes on after the end of a page is one block."""
+    """Converts pages to text blocks, joining a paragraph that spans a page break."""
     blocks: list[TextBlock] = []
     for page in _without_headers(pages):
         for index, block in enumerate(_page_blocks(page)):
@@ -65,7 +65,7 @@ def _goes_on(last: TextBlock, block: TextBlock) -> bool:
 
 
 def _without_headers(pages: Sequence[Page]) -> Iterator[Page]:
-    """Without page numbers, and without what stands at the edge of most pages."""
+    """Yields the pages without page numbers and running headers or footers."""
 
     def key(line: Line) -> str:
         return re.sub(r"\d+", "0", line.text)
@@ -85,7 +85,7 @@ def _without_headers(pages: Sequence[Page]) -> Iterator[Page]:
 
 
 def _edge_lines(page: Page) -> Iterator[Line]:
-    """The first and the last row, if they are near the edge and in no table."""
+    """Yields a page's top and bottom lines if they are near the edge and outside tables."""
     lines, grids = list(lines_of(page.words)), list(grids_of(page))
     if not lines:
         return
@@ -101,7 +101,7 @@ def _page_blocks(page: Page) -> Iterator[TextBlock]:
     grids = list(grids_of(page))
     parts: list[Grid | list[Word]] = []
     for word in page.words:
-        grid = next((one for one in grids if one.cell_of(word)), None)
+        grid = next((grid for grid in grids if grid.cell_of(word)), None)
         if grid and (cell := grid.cell_of(word)):
             cell.words.append(word)
             if grid not in parts:
@@ -121,8 +121,8 @@ def _page_blocks(page: Page) -> Iterator[TextBlock]:
         for lines, aside in _frames_apart(list(lines_of(part)), page):
             if aside:
                 runs = (tidy(_pieces([line])) for line in lines)
-                found = (text_block(one, aside=True, page=page.number) for one in runs)
-                yield from filter(None, found)
+                blocks = (text_block(line, aside=True, page=page.number) for line in runs)
+                yield from filter(None, blocks)
             else:
                 yield from _body(lines, column, page.number)
 
@@ -147,22 +147,22 @@ def _begins_in_cell(last: Line, line: Line) -> bool:
 
 
 def _frames_apart(lines: list[Line], page: Page) -> Iterator[tuple[list[Line], bool]]:
-    """The body, and between it the letterhead and the signatures, column by column."""
-    while anchor := next((one for one in lines if _is_anchor(one, page)), None):
+    """Splits lines into groups, each flagged True if it is a letterhead or signature block."""
+    while anchor := next((line for line in lines if _is_anchor(line, page)), None):
         zone = [anchor]
-        near = (one for one in lines if one.baseline > anchor.baseline - 1.5 * anchor.size)
-        for line in sorted(near, key=lambda one: one.baseline):
+        near = (line for line in lines if line.baseline > anchor.baseline - 1.5 * anchor.size)
+        for line in sorted(near, key=lambda line: line.baseline):
             if not _is_off_centre(line, page):
                 if line.baseline > anchor.baseline:
                     break
             elif line is not anchor:
                 zone.append(line)
-        ends = [one for one in zone[:12] if _LAST_OF_LETTERHEAD.search(one.text)]
+        ends = [line for line in zone[:12] if _LAST_OF_LETTERHEAD.search(line.text)]
         if ends and anchor.baseline < page.height / 4:
             zone = [n for n in zone if n.baseline < ends[-1].baseline + n.size or n is anchor]
         first = min(map(lines.index, zone))
         yield lines[:first], False
-        yield sorted(zone, key=lambda one: (one.middle > page.width / 2, one.baseline)), True
+        yield sorted(zone, key=lambda line: (line.middle > page.width / 2, line.baseline)), True
         lines = [line for line in lines[first:] if line not in zone]
     yield lines, False
 
@@ -245,7 +245,7 @@ def _begins_paragraph(before: list[Line], line: Line, column: _Column) -> bool:
 
 
 def _pieces(lines: list[Line]) -> Iterator[tuple[str, bool]]:
-    """A number such as 12-CT/TW that was broken after its hyphen is whole again."""
+    """Yields (word, bold) pairs, rejoining words split after a hyphen, such as 12-CT/TW."""
     for line in lines:
         for word in line.words:
             broken = word is line.words[-1] and len(word.text) > 1 and word.text.endswith("-")

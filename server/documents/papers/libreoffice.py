@@ -28,7 +28,7 @@ _SETTINGS: dict[str, dict[str, object]] = {
 
 
 def find_program(kind: Kind = "text") -> Path | None:
-    """The program itself, if it can read this kind: `soffice` is a script that starts others."""
+    """Returns the path of `soffice.bin`, not its launcher, if it can read this kind of file."""
     script = shutil.which("soffice") or shutil.which("libreoffice")
     if script is None:
         return None
@@ -43,7 +43,7 @@ def find_program(kind: Kind = "text") -> Path | None:
 async def convert_file(
     program: Path, source: Path, reader: str, target: str, limits: Limits
 ) -> Path | None:
-    """The new file beside `source`, or None. `target` is a suffix, perhaps with a filter."""
+    """Converts `source` to `target` (suffix[:filter]). Returns the new file, or None."""
     folder = source.parent
     settings = folder / "profile/user/registrymodifications.xcu"
     if not settings.exists():
@@ -62,12 +62,12 @@ async def convert_file(
         status = (await run(job)).status
         if status != _RESTART:
             break
-    made = source.with_suffix("." + target.partition(":")[0])
-    return made if status == 0 and made.is_file() else None
+    output = source.with_suffix("." + target.partition(":")[0])
+    return output if status == 0 and output.is_file() else None
 
 
 def pdf_target(kind: Kind, pages: int) -> str:
-    """Makes at most that many pages, and no form fields, bookmarks or notes."""
+    """Returns LibreOffice's PDF export filter: a page limit, no forms, bookmarks or notes."""
     off = ("ExportFormFields", "ExportBookmarks", "ExportNotes", "ExportHiddenSlides")
     options = {name: {"type": "boolean", "value": "false"} for name in off}
     options["IsSkipEmptyPages"] = {"type": "boolean", "value": "true"}

@@ -17,17 +17,19 @@ _OPTIONS = "-l vie --dpi 300 --psm 6 -c thresholding_method=2 -c tessedit_create
 
 def find_tesseract() -> tuple[Path, Path] | None:
     """The program and the folder of its Vietnamese data, if both are installed."""
-    if not (found := shutil.which("tesseract")):
+    if not (path := shutil.which("tesseract")):
         return None
-    program = Path(found).resolve()
-    files = (one for place in _DATA for one in program.parents[1].glob(f"{place}/vie.traineddata"))
-    return next(((program, one.parent) for one in files), None)
+    program = Path(path).resolve()
+    files = (
+        file for place in _DATA for file in program.parents[1].glob(f"{place}/vie.traineddata")
+    )
+    return next(((program, file.parent) for file in files), None)
 
 
 async def recognise(data_dir: Path, pdf: bytes, page: int) -> str:
-    """Tesseract's table of the page's words; empty if it failed. Raises NoIsolation.
+    """Runs OCR on a page and returns Tesseract's TSV; empty on failure. Raises NoIsolation.
 
-    A page that cannot be read is turned: wide tables are scanned sideways, and sheets upside down.
+    An unreadable page is retried rotated, as it may be scanned sideways or upside down.
     """
     for turn in (0, 90, 270, 180):
         table = await _words(data_dir, await page_for_ocr(pdf, page, turn))

@@ -1,4 +1,4 @@
-"""Names, styles and text in a flat OpenDocument file, the form in which papers are cleaned."""
+"""Reads names, styles and text of a flat OpenDocument file, and converts legacy fonts."""
 
 import re
 from collections.abc import Iterable, Iterator
@@ -35,12 +35,12 @@ def find(element: Element, path: str) -> list[Element]:
 
 
 def centimetres(length: str | None) -> float:
-    found = re.fullmatch(r"(-?[\d.]+)(cm|mm|in|pt)", length or "")
-    return float(found[1]) * _CENTIMETRES[found[2]] if found else 0.0
+    match = re.fullmatch(r"(-?[\d.]+)(cm|mm|in|pt)", length or "")
+    return float(match[1]) * _CENTIMETRES[match[2]] if match else 0.0
 
 
 def remove(element: Element) -> None:
-    """Keeps the text that follows it."""
+    """Removes an XML element but keeps the text that follows it."""
     parent, before = element.getparent(), element.getprevious()
     if parent is None:
         return
@@ -65,7 +65,7 @@ class Styles:
         return self._styles.get((family, style_name))
 
     def value(self, family: str, style_name: str | None, attribute: str) -> str | None:
-        """Without a name, that of the family's default style."""
+        """Returns a style's own or inherited attribute; without a name, the default style's."""
         key = (family, style_name, attribute)
         if key not in self._values:
             self._values[key] = None  # a style may be its own ancestor
@@ -76,7 +76,7 @@ class Styles:
         return self._values[key]
 
     def of(self, element: Element, attribute: str) -> str | None:
-        """What the element's own style says."""
+        """Returns the attribute's value in the element's own style."""
         for family, reference in _REFERENCES.get(element.tag, _SHAPE):
             style_name = element.get(name(reference))
             if style_name and (value := self.value(family, style_name, attribute)):
@@ -84,9 +84,9 @@ class Styles:
         return None
 
     def inherited(self, element: Element, attribute: str) -> str | None:
-        """What its style says, or else that of the nearest element around it."""
-        for one in (element, *element.iterancestors()):
-            if value := self.of(one, attribute):
+        """Returns a style attribute of the element, or else of its nearest ancestor that has it."""
+        for node in (element, *element.iterancestors()):
+            if value := self.of(node, attribute):
                 return value
         return None
 
@@ -116,7 +116,7 @@ def is_inline(element: Element) -> bool:
 
 
 def pieces(paragraph: Element) -> Iterator[tuple[Element, str, Element]]:
-    """Its text in order: the node, "text" or "tail", and the element whose style applies."""
+    """Yields a paragraph's text pieces as (node, "text" or "tail", styling element)."""
     if paragraph.text:
         yield paragraph, "text", paragraph
     for child in paragraph:
@@ -128,7 +128,7 @@ def pieces(paragraph: Element) -> Iterator[tuple[Element, str, Element]]:
 
 def lines_of(elements: Iterable[Element], styles: Styles) -> str:
     """The paragraphs' text for people to read, one on each line."""
-    lines = (written_out(_runs(one, styles)) for one in elements)
+    lines = (written_out(_runs(element, styles)) for element in elements)
     return paragraphs("\n".join("".join(text for text, _ in line) for line in lines))
 
 
@@ -147,7 +147,7 @@ def _runs(element: Element, styles: Styles) -> Iterator[Formatted]:
 
 
 def _position(value: str) -> Position:
-    """From "super 58%", "-33% 58%" or "0% 100%"."""
+    """Parses a text position such as "super 58%" into raised, lowered or normal."""
     if value.startswith(("sub", "-")):
         return "lowered"
     return "raised" if re.match("super|[1-9]", value) else "normal"

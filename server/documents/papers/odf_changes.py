@@ -10,6 +10,7 @@ _GRID = tuple(name(f"table:{tag}") for tag in ("table-column", "table-cell", "co
 
 
 def remove_deleted_text(root: Element) -> None:
+    """Accepts tracked deletions, which LibreOffice leaves in place between two marks."""
     deletions = set(find(root, "//text:changed-region[text:deletion]/@text:id"))
     if not deletions:
         return

@@ -1,4 +1,4 @@
-"""Removes from a flat OpenDocument file what its author does not see as part of the paper."""
+"""Removes comments, tracked changes and hidden content from a flat OpenDocument file."""
 
 from collections.abc import Iterator
 from itertools import chain
@@ -55,12 +55,12 @@ _METADATA_FIELDS = """
 
 
 def clean(root: Element) -> set[Omission]:
-    """Changes the document, and tells what was there. Hidden cells are left to `odf_sheets`."""
+    """Strips hidden content in place and returns its kinds. `odf_sheets` handles cells."""
     styles = Styles(root)
-    found = {omission: find(root, path) for omission, path in _REPORTED.items()}
-    omitted = {omission for omission, elements in found.items() if elements}
+    matches = {omission: find(root, path) for omission, path in _REPORTED.items()}
+    omitted = {omission for omission, elements in matches.items() if elements}
     remove_deleted_text(root)
-    for element in chain(*found.values()):
+    for element in chain(*matches.values()):
         remove(element)
     for element in list(root.iter(*map(name, _UNREPORTED.split()))):
         remove(element)
@@ -111,13 +111,13 @@ def _remove_hidden_text(paragraph: Element, styles: Styles) -> bool:
     def hidden(element: Element) -> bool:
         return styles.inherited(element, "text:display") == "none"
 
-    found = False
+    removed = False
     for node, place, owner in pieces(paragraph):
         if hidden(owner):
-            found = found or bool(getattr(node, place).strip())
+            removed = removed or bool(getattr(node, place).strip())
             setattr(node, place, "")
     for element in find(paragraph, ".//text:note | .//draw:*[@text:anchor-type='as-char']"):
         if hidden(element):
-            found = True
+            removed = True
             remove(element)
-    return found
+    return removed

@@ -14,6 +14,7 @@ def legacy_font(family: str) -> Font | None:
 
 
 def convert_fonts(root: Element) -> None:
+    """Converts text typed in the legacy fonts (.VnTime, VNI-Times) to Unicode."""
     faces = {
         face.get(name("style:name")): face.get(name("svg:font-family"), "").strip("'\"")
         for face in find(root, "office:font-face-decls/style:font-face")
@@ -24,11 +25,11 @@ def convert_fonts(root: Element) -> None:
     default = styles.value("paragraph", None, "style:font-name")
 
     def family(element: Element) -> str:
-        for one in (element, *element.iterancestors()):
-            if found := faces.get(styles.of(one, "style:font-name")):
-                return str(found)
-            if found := styles.of(one, "fo:font-family"):
-                return found.strip("'\"")
+        for node in (element, *element.iterancestors()):
+            if face := faces.get(styles.of(node, "style:font-name")):
+                return str(face)
+            if face := styles.of(node, "fo:font-family"):
+                return face.strip("'\"")
         return str(faces.get(default, ""))
 
     for paragraph in root.iter(*PARAGRAPHS):
