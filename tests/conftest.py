@@ -1,6 +1,6 @@
-"""A private PostgreSQL cluster for the run, and each test's own database on either kind.
+"""Shared pytest setup: speed-ups, and a new SQLite or PostgreSQL database for each test.
 
-Property tests run on shared machines: how long one example takes says nothing.
+Hypothesis has no deadline, because timing on shared machines is unreliable.
 """
 
 import gc
@@ -28,8 +28,8 @@ from tests.support.postgres import Cluster
 NUMBERS = count(1)
 gc.set_threshold(20_000)  # tests have memory to spare, and no time
 
-# Here, since what stands in a folder's own conftest comes too late for modules read before it.
-# Every run draws the same inputs, so that what they find is found again; `make fuzz` draws others.
+# # Set here, because a folder's own conftest is loaded too late for earlier modules.
+# # Every run draws the same inputs, so failures are reproducible; `make fuzz` draws others.
 settings.register_profile(
     "steady",
     deadline=None,
@@ -57,12 +57,12 @@ Bundle.load = lambda dist: built_bundle() if dist == BUILT_PAGES else LOAD_BUNDL
 
 
 def pytest_collection_finish() -> None:
-    """What was imported stays: looking through it again and again took a tenth of the time."""
+    """Excludes imported objects from garbage collection, which took a tenth of the run time."""
     gc.freeze()
 
 
 def pytest_runtest_setup() -> None:
-    """Schemathesis makes Hypothesis print nothing for an input, in every test of the process."""
+    """Restores Hypothesis's input printer, which Schemathesis disables, and plain tracebacks."""
     core.RepresentationPrinter = RepresentationPrinter
     if not structlog.is_configured():
         # Its default draws each traceback in colour, which blocks the event loop for a second.
@@ -96,7 +96,7 @@ ssl.SSLContext.load_verify_locations = load_verify_locations
 
 @pytest.fixture(scope="session")
 def postgres_cluster() -> Iterator[Cluster]:
-    """Running, for the whole run."""
+    """A PostgreSQL cluster that runs for the whole test session."""
     cluster = Cluster()
     cluster.start()
     yield cluster
@@ -114,7 +114,7 @@ def postgres_url(postgres_cluster: Cluster) -> Iterator[str]:
 
 @pytest.fixture(params=["sqlite", pytest.param("postgres", marks=pytest.mark.postgres)])
 def database_url(request: pytest.FixtureRequest, tmp_path: Path) -> str:
-    """A new database of each kind, with today's schema."""
+    """The URL of a new SQLite or PostgreSQL database with the current schema."""
     if request.param == "sqlite":
         return with_schema(f"sqlite:///{tmp_path}/chibo.db")
     return str(request.getfixturevalue("postgres_url"))
@@ -122,7 +122,7 @@ def database_url(request: pytest.FixtureRequest, tmp_path: Path) -> str:
 
 @pytest.fixture(params=["sqlite", pytest.param("postgres", marks=pytest.mark.postgres)])
 def bare_database(request: pytest.FixtureRequest, tmp_path: Path) -> Iterator[Database]:
-    """A database of each kind in which nothing is."""
+    """An open SQLite or PostgreSQL database without any tables."""
     if request.param == "sqlite":
         opened = Database(f"sqlite:///{tmp_path}/chibo.db")
     else:
@@ -134,7 +134,7 @@ def bare_database(request: pytest.FixtureRequest, tmp_path: Path) -> Iterator[Da
 
 @pytest.fixture
 def database(database_url: str) -> Iterator[Database]:
-    """A database of each kind with today's schema."""
+    """An open SQLite or PostgreSQL database with the current schema."""
     opened = Database(database_url)
     yield opened
     opened.close()

@@ -1,4 +1,4 @@
-"""What is left of a session: its log, and a report that is returned and corrected."""
+"""Browser steps after a session: checking its log, returning and correcting its report."""
 
 import io
 import json
@@ -12,7 +12,7 @@ from tests.support.stack import OFFICER
 
 
 async def the_report_is_returned(meeting: Meeting) -> Screen:
-    """An officer finds it by its number, and sends it back with a reason."""
+    """Has an officer open the report and return it with a reason. Returns their screen."""
     await meeting.until(lambda view: view["delivery"]["state"] == "acknowledged")
     officer = await meeting.sit(OFFICER, DESKTOP)
     await officer.sign_in()
@@ -28,7 +28,7 @@ async def the_report_is_returned(meeting: Meeting) -> Screen:
 
 
 async def the_report_is_corrected(meeting: Meeting, chair: Screen, officer: Screen) -> None:
-    """What was sealed stays; the addendum goes as a second version, beside the first."""
+    """Has the chair send an addendum as version 2, and checks that version 1 is kept."""
     address = f"/phien/{meeting.watcher.session_id}/sau-hop"
     await chair.page.goto(chair.person.url.rstrip("/") + address)
     await chair.sees("Cấp trên trả lại báo cáo")
@@ -61,8 +61,8 @@ def the_log_tells_it(log: list[dict[str, Any]]) -> None:
     order += ["left", "device-key-revoked", "removed", "motion-proposed", "hand-entered"]
     order += ["objection-raised", "vote-voided", "vote-announced", "recess-begun", "resumed"]
     order += ["chair-handed", "chair-taken"]
-    places = [types.index(each) for each in [*order, "adjourned"]]
+    places = [types.index(event_type) for event_type in [*order, "adjourned"]]
     assert places == sorted(places), types
     checked_in = [json.loads(line["body"])["data"] for line in log if line["type"] == "checked-in"]
-    ways = sorted(each["how"] for each in checked_in if each["place"] == "in_room")
+    ways = sorted(check_in["how"] for check_in in checked_in if check_in["place"] == "in_room")
     assert ways == ["code", "secretary"]

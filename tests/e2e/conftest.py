@@ -16,9 +16,9 @@ from tests.support.stack import Stack, started
 
 @pytest.fixture
 def stack(tmp_path: Path) -> Iterator[Stack]:
-    """A demo of its own for one test."""
-    with started(tmp_path) as made:
-        yield made
+    """A separate running demo installation for one test."""
+    with started(tmp_path) as demo:
+        yield demo
 
 
 @pytest.fixture(scope="module", params=os.environ.get("CHIBO_TEST_SITES", "scaled").split(","))

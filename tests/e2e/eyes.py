@@ -1,4 +1,4 @@
-"""What a critical eye objects to on a page: axe-core, overflow, cut words, small targets."""
+"""Checks a page for accessibility violations, overflow, clipped text and small targets."""
 
 from functools import cache
 from typing import Any
@@ -109,24 +109,24 @@ def axe_source() -> str:
 
 
 async def barriers(page: Page, *rules: str, minor: bool = False) -> list[str]:
-    """Serious violations of these rules of axe-core, or of all; with `minor`, any violation."""
+    """Returns serious axe-core violations of `rules` (default: all); with `minor`, any."""
     if not await page.evaluate("'axe' in window"):
         await page.evaluate(axe_source())
-    found: list[dict[str, Any]] = await page.evaluate(AXE, list(rules) or None)
+    violations: list[dict[str, Any]] = await page.evaluate(AXE, list(rules) or None)
     return [
-        f"{each['id']} ({each['impact']}): {each['help']}: {', '.join(each['where'])}"
-        for each in found
-        if minor or each["impact"] in SERIOUS
+        f"{rule['id']} ({rule['impact']}): {rule['help']}: {', '.join(rule['where'])}"
+        for rule in violations
+        if minor or rule["impact"] in SERIOUS
     ]
 
 
 async def flaws(page: Page) -> list[str]:
-    """What does not fit, is cut off, or is too small to press at the page's present size."""
-    found: list[str] = await page.evaluate(FLAWS, SMALL)
-    return found
+    """Lists elements that overflow, are clipped or are too small to press."""
+    problems: list[str] = await page.evaluate(FLAWS, SMALL)
+    return problems
 
 
 async def out_of_reach(page: Page) -> list[str]:
-    """Buttons that something else covers, and bars that leave too little of the page."""
-    found: list[str] = await page.evaluate(OUT_OF_REACH, MOST)
-    return found
+    """Lists covered buttons, and fixed bars that take up too much of the page."""
+    problems: list[str] = await page.evaluate(OUT_OF_REACH, MOST)
+    return problems

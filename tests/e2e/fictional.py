@@ -1,4 +1,4 @@
-"""The built pages with fictional answers (`npm run mock`): every screen without a server."""
+"""Serves the built pages against the mock API (`npm run mock`), without a server."""
 
 import os
 import re
@@ -23,10 +23,10 @@ ENTERED = """() => {
 
 @contextmanager
 def fictional_answers() -> Iterator[str]:
-    """`npm run mock` at a free port."""
-    served = "node node_modules/vite/bin/vite.js preview --config mock/vite.config.ts"
+    """Runs the mock web server on a free port and yields its URL."""
+    command = "node node_modules/vite/bin/vite.js preview --config mock/vite.config.ts"
     process = subprocess.Popen(
-        [*served.split(), "--host", "127.0.0.1", "--port", "0"],
+        [*command.split(), "--host", "127.0.0.1", "--port", "0"],
         cwd=ROOT / "web",
         env=os.environ | {"NO_COLOR": "1"},
         stdout=subprocess.PIPE,
@@ -35,8 +35,8 @@ def fictional_answers() -> Iterator[str]:
     assert process.stdout is not None
     try:
         for line in process.stdout:
-            if found := re.search(r"http://127\.0\.0\.1:\d+", line):
-                yield found[0]
+            if match := re.search(r"http://127\.0\.0\.1:\d+", line):
+                yield match[0]
                 return
         raise AssertionError("the pages are not served")
     finally:
@@ -66,7 +66,7 @@ async def settled(page: Page) -> None:
 
 
 async def with_roles(page: Page, *roles: dict[str, Any]) -> None:
-    """The mock's user is a secretary; without roles, an ordinary member."""
+    """Replaces the roles of the mock's user, a secretary. No roles means an ordinary member."""
 
     async def answer(route: Route) -> None:
         await route.fulfill(json=await (await route.fetch()).json() | {"roles": roles})

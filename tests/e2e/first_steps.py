@@ -26,7 +26,7 @@ PASSWORD = "hoa ban trắng 1954"
 
 @asynccontextmanager
 async def empty(folder: Path, **env: str) -> AsyncIterator[tuple[str, str]]:
-    """The address of a new installation, and the one-time link's own part."""
+    """Starts a new installation. Yields its URL and the first administrator's link suffix."""
     config = Config.load(settings(folder, CHIBO_WEB_DIST=str(ROOT / "web/dist"), **env))
     database = Database(config.database_url)
     await asyncio.to_thread(upgrade, database)
@@ -39,7 +39,7 @@ async def empty(folder: Path, **env: str) -> AsyncIterator[tuple[str, str]]:
 
 
 async def enter(browser: Browser, origin: str, link: str, name: str, phone: str) -> Page:
-    """Follows the link, sets the password and signs in with the lock of the own machine."""
+    """Follows a one-time link, sets the password and signs in with a virtual passkey."""
     page = await browser.new_page(viewport=DESK)
     page.set_default_timeout(PATIENCE)
     device = await page.context.new_cdp_session(page)
@@ -67,7 +67,7 @@ async def press(page: Page, *names: str) -> None:
 
 
 async def well_made(page: Page, name: str) -> None:
-    """On a narrow phone and on a desk."""
+    """Asserts that the page has no layout or accessibility problems at two screen sizes."""
     for size in (NARROWEST, DESK):
         await page.set_viewport_size(size)
         await picture(page, f"{name}-{size['width']}")

@@ -1,4 +1,4 @@
-"""The list of screens that are shown with fictional answers."""
+"""The screens that the gallery tests open against the mock API."""
 
 AT_ONCE = 3  # pages, so that one is drawn while others wait
 MEMBERS_HOME = "trang-dang-vien"

@@ -1,4 +1,4 @@
-"""A person who has a keyboard and nothing else."""
+"""Keyboard-only navigation for browser tests."""
 
 from playwright.async_api import Page
 
@@ -22,13 +22,13 @@ RING = """() => {
 
 
 class Keys:
-    """Tab, Enter and Space on one page. What is focused must always be seen to be."""
+    """Operates a page by keyboard and checks that the focus is always visible."""
 
     def __init__(self, page: Page) -> None:
         self.page = page
 
     async def to(self, name: str, presses: int = 80) -> None:
-        """Tabs until `name` has the focus. AssertionError with what was passed."""
+        """Presses Tab until `name` has the focus, or fails with the labels that it passed."""
         passed: list[str] = []
         for _ in range(presses):
             await self.page.keyboard.press("Tab")

@@ -1,4 +1,4 @@
-"""Everybody of one hybrid session: who sits at a screen, who is there without one."""
+"""The participants of a hybrid session in a browser test, with or without a browser."""
 
 from collections.abc import AsyncIterator
 from contextlib import AsyncExitStack, asynccontextmanager, suppress
@@ -30,7 +30,7 @@ CALM = "--use-fake-device-for-media-stream=fps=5"
 
 @dataclass(slots=True)
 class Meeting:
-    """Everybody of the session. `quiet` are there without a screen."""
+    """All participants of the session: `at` have a browser, `quiet` are headless clients."""
 
     stack: Stack
     browser: Browser
@@ -53,14 +53,14 @@ class Meeting:
         return self.watcher.view
 
     def person(self, name: str) -> dict[str, Any]:
-        return next(each for each in self.view["people"] if each["name"] == name)
+        return next(person for person in self.view["people"] if person["name"] == name)
 
     async def until(self, holds: Any, seconds: float = 60) -> None:
         await self.watcher.until(holds, seconds)
 
     async def until_person(self, name: str, seconds: float = 60, **facts: Any) -> None:
         def holds(view: dict[str, Any]) -> bool:
-            person = next(each for each in view["people"] if each["name"] == name)
+            person = next(entry for entry in view["people"] if entry["name"] == name)
             return all(person[key] == value for key, value in facts.items())
 
         await self.until(holds, seconds)
@@ -104,7 +104,7 @@ async def panel(leader: Screen, name: str) -> Locator:
 
 
 async def act_on(leader: Screen, name: str, act: str) -> None:
-    """Unfolds somebody's line in the people panel and presses an act."""
+    """Expands a person's row in the people panel and presses an action button."""
     people = await panel(leader, "Người dự")
     line = people.get_by_role("listitem").filter(has_text=name).first
     unfold = line.get_by_role("button").first
@@ -114,6 +114,6 @@ async def act_on(leader: Screen, name: str, act: str) -> None:
 
 
 async def other_act(chair: Screen, act: str) -> None:
-    """Presses a lawful act that is not the next step."""
+    """Presses an action in the chair's menu of other actions."""
     await chair.press("Việc khác")
     await chair.page.get_by_role("dialog").get_by_role("button", name=act).click()

@@ -1,4 +1,4 @@
-"""The demo on a clock of its own, with counted presses and photographed screens."""
+"""Runs the demo on a fake clock, counting clicks and taking screenshots for the guide."""
 
 import asyncio
 import time
@@ -65,7 +65,7 @@ class Months:
 
     @asynccontextmanager
     async def without_screens(self, names: list[str]) -> AsyncIterator[list[HeadlessMember]]:
-        """In the room of the newest session."""
+        """Joins the named members to the newest session as headless clients."""
         async with AsyncExitStack() as leaving:
             members = []
             for name in names:
@@ -78,7 +78,7 @@ class Months:
             yield members
 
     async def photograph(self, person: str, name: str) -> None:
-        """For the guide."""
+        """Saves a screenshot of a person's page for the user guide."""
         page = self[person].page
         await page.wait_for_function(STILL)
         await page.evaluate(DRAWN)
@@ -90,7 +90,7 @@ class Months:
 
 
 def set_clock(stack: Stack, moment: str) -> int:
-    """By whole steps of the sign-in codes, so that they change when the machine's clock says so."""
+    """Sets the fake clock to about `moment`, in whole sign-in code periods. Returns the offset."""
     ahead = datetime.fromisoformat(f"{moment}+07:00").timestamp() - time.time()
     offset = round(ahead / CODE_SECONDS) * CODE_SECONDS
     new = stack.data / "clock.new"
@@ -100,13 +100,13 @@ def set_clock(stack: Stack, moment: str) -> int:
 
 
 def draw_figure(file: Path) -> Path:
-    """What the cameras show, five times a second. Chromium's own pattern would puzzle a reader."""
+    """Writes a fake camera video of a silhouette; Chromium's pattern would puzzle a reader."""
     frame = Image.new("RGB", (320, 240), "#6b8794")
     pen = ImageDraw.Draw(frame)
     pen.ellipse((75, 160, 245, 330), "#26394a")
     pen.ellipse((118, 55, 202, 155), "#d6a67c")
     light, *colours = frame.convert("YCbCr").split()
-    planes = light.tobytes() + b"".join(one.resize((160, 120)).tobytes() for one in colours)
+    planes = light.tobytes() + b"".join(plane.resize((160, 120)).tobytes() for plane in colours)
     file.write_bytes(b"YUV4MPEG2 W320 H240 F5:1 Ip A1:1 C420jpeg\nFRAME\n" + planes)
     return file
 

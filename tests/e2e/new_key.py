@@ -1,4 +1,4 @@
-"""The upper committee's key is lost: who takes the new one, and what members' devices say to it."""
+"""Browser steps for replacing the committee's lost key, and members' devices' reactions."""
 
 import re
 
@@ -15,7 +15,7 @@ COMPARED = "Đã so, trùng khớp"
 
 
 async def lost_and_replaced(stack: Stack, browser: Browser) -> str:
-    """By both administrators, as they do it. Returns what the committee reads out from now on."""
+    """Replaces the committee's key and pairs the cell again. Returns the new fingerprint."""
     van = await Screen.open(stack, browser, CELLS, DESKTOP, "/quan-tri")
     phong = await Screen.open(stack, browser, COMMITTEES, DESKTOP, "/quan-tri")
     await van.sign_in()
@@ -39,13 +39,13 @@ async def lost_and_replaced(stack: Stack, browser: Browser) -> str:
 
 
 async def read_out(administrator: Screen) -> str:
-    """The fingerprint of their own installation."""
+    """Returns the key fingerprint of the administrator's own installation."""
     await administrator.go_to("Kết nối")
     return await administrator.page.locator("p.print").first.inner_text()
 
 
 def lose_the_key(stack: Stack) -> None:
-    """Its disk is gone with the key: the committee signs by another, which nobody signed for."""
+    """Replaces the committee's signing key with an unrelated one, as after losing its disk."""
     seal = PrivateKey.generate()
     (stack.data / "committee/keys/seal.pem").write_bytes(seal.to_pem())
     for role in ("worker", "app"):
@@ -53,16 +53,16 @@ def lose_the_key(stack: Stack) -> None:
 
     def signs_anew() -> bool:
         try:
-            told = fetch(f"{stack.committee_url}/api/installation")
+            installation = fetch(f"{stack.committee_url}/api/installation")
         except OSError:
             return False
-        return bool(told["seal"]["key_id"] == seal.key_id)
+        return bool(installation["seal"]["key_id"] == seal.key_id)
 
     stack.wait(signs_anew, 60)
 
 
 async def taken_by_its_fingerprint(van: Screen, old: str, new: str) -> None:
-    """The other administrator types what he hears; one group from another key is not enough."""
+    """Accepts the new key by typing its fingerprint, after a partly wrong one is refused."""
     dialog = van.page.get_by_role("dialog")
     await expect(dialog).to_contain_text(old)
     await expect(dialog).to_contain_text(new)
@@ -79,7 +79,7 @@ async def taken_by_its_fingerprint(van: Screen, old: str, new: str) -> None:
 
 
 async def asked(member: Screen, new: str, name: str) -> None:
-    """They see who took it and what to compare, press, and are not asked again."""
+    """Checks that the member sees the new key's fingerprint, then confirms the notice."""
     notice = member.page.get_by_role("status").filter(has_text=TAKEN)
     await expect(notice).to_contain_text(new)
     await expect(member.page.get_by_role("alert")).to_have_count(0)
@@ -92,14 +92,14 @@ async def asked(member: Screen, new: str, name: str) -> None:
 
 
 async def left_for_later(member: Screen, new: str) -> None:
-    """Nobody compares 32 characters in the middle of a meeting; the secretary does it for them."""
+    """Checks that the member is told to compare the new fingerprint after the meeting."""
     await member.sees("Sau buổi họp, thư ký giúp đồng chí so mã mới.")
     await expect(member.page.get_by_text(new)).to_have_count(0)
     await expect(member.button(COMPARED)).to_have_count(0)
 
 
 async def the_room_goes_on(member: Screen) -> None:
-    """What the log says is shown, and nothing is asked or wrong."""
+    """Checks that the room still works and shows no key notice or alert."""
     await member.press_control("Danh sách")
     await member.sees("Mã của máy này")
     await member.press("Đóng")
@@ -112,19 +112,19 @@ async def nothing_is_asked(member: Screen) -> None:
 
 
 async def lied_to(member: Screen) -> None:
-    """The server names somebody else than who took the key: a word that nobody signed."""
+    """Alters the server's response so that the key acceptance names the wrong person."""
 
     async def lie(route: Route) -> None:
-        told = fetch(f"{member.stack.url}/api/installation")
-        for word in told["witness"]["acceptances"]:
-            word["by"] = "Lò Văn Chung"
-        await route.fulfill(json=told)
+        installation = fetch(f"{member.stack.url}/api/installation")
+        for acceptance in installation["witness"]["acceptances"]:
+            acceptance["by"] = "Lò Văn Chung"
+        await route.fulfill(json=installation)
 
     await member.page.route("**/api/installation*", lie)
 
 
 async def alarmed(member: Screen, name: str) -> None:
-    """Told what is wrong and whom to tell; there is nothing to confirm, now or later."""
+    """Checks that the member sees a forgery alert that cannot be confirmed away."""
     alarm = member.page.get_by_role("alert").filter(has_text=FORGED)
     await expect(alarm).to_contain_text("gọi ngay chủ trì")
     await member.look(name)

@@ -1,4 +1,4 @@
-"""Attaches a paper to the demo's session and finds it on a page."""
+"""Attaches a document to the demo's session and locates it on a page."""
 
 from playwright.async_api import Locator, expect
 
@@ -21,7 +21,7 @@ async def marks(screen: Screen, words: str) -> None:
 
 
 async def attach_report(chair: HeadlessMember) -> str:
-    """To the first item."""
+    """Attaches a PDF report to the first agenda item and returns the document's id."""
     answer = await chair.account.http.post(
         f"/api/sessions/{chair.session_id}/documents",
         files={"file": (f"{NAME}.pdf", report_pdf(), "application/pdf")},

@@ -1,4 +1,4 @@
-"""A recording played back on a screen: what is seen and heard of it, against what was recorded."""
+"""Checks the player's video and audio in a browser against what was recorded."""
 
 import re
 from collections.abc import Iterable
@@ -75,41 +75,40 @@ class File:
 
 @dataclass(frozen=True, slots=True)
 class Watched:
-    """What one window of playback showed."""
+    """Samples of the player's state during one period of playback."""
 
     files: dict[str, File]
     samples: list[dict[str, Any]]
 
     def place(self, element: dict[str, Any]) -> float:
-        """Where an element is on the recording's clock."""
+        """Returns a media element's position in the recording, in milliseconds."""
         return float(self.files[element["path"]].start + element["time"])
 
     def pictures(self) -> list[str]:
-        """The files of the large picture, in the order in which they were shown."""
-        paths = [each["picture"]["path"] for each in self.samples if each["picture"]]
+        """Returns the files shown in the main video, in order."""
+        paths = [sample["picture"]["path"] for sample in self.samples if sample["picture"]]
         return list(dict.fromkeys(paths))
 
     def longest_stand(self, clock: str) -> float:
-        """Milliseconds of a clock, `wall` or the recording's `at`, for which the large picture did
-        not change while there was one to change."""
+        """Returns the main video's longest freeze in ms, by `wall` or recording (`at`) time."""
         longest, since, look = 0.0, self.samples[0][clock], None
-        for each in self.samples:
-            picture = each["picture"]
+        for sample in self.samples:
+            picture = sample["picture"]
             if picture is None or picture["look"] != look:
-                since, look = each[clock], picture and picture["look"]
-            longest = max(longest, each[clock] - since)
+                since, look = sample[clock], picture and picture["look"]
+            longest = max(longest, sample[clock] - since)
         return longest
 
     def span(self) -> float:
         return float(self.samples[-1]["at"] - self.samples[0]["at"])
 
     def share(self, holds: Iterable[bool]) -> float:
-        told = list(holds)
-        return sum(told) / len(told) if told else 1.0
+        outcomes = list(holds)
+        return sum(outcomes) / len(outcomes) if outcomes else 1.0
 
 
 async def played_back(leader: Screen, session_id: str, speaker: str) -> None:
-    """Well over a minute of media at double speed: over files' borders, a turn, and a gap."""
+    """Plays the recording at double speed and checks file boundaries, a speech and a gap."""
     await leader.page.goto(leader.person.url.rstrip("/") + f"/phien/{session_id}/ban-ghi")
     await leader.button("Phát").wait_for()
     path = f"/api/sessions/{session_id}/recording"
@@ -121,7 +120,7 @@ async def played_back(leader: Screen, session_id: str, speaker: str) -> None:
     await leader.sees("Tốc độ 2")
     turn = next(mark for mark in recording["marks"] if mark["kind"] == "floor")
     gaps = recording["gaps"]
-    gap = max(gaps, key=lambda each: each["to_ms"] - each["from_ms"])
+    gap = max(gaps, key=lambda gap: gap["to_ms"] - gap["from_ms"])
     spoken = await watched(leader, files, turn["at_ms"] - 4 * SECOND, 22)
     length = (gap["to_ms"] - gap["from_ms"]) / SECOND
     broken = await watched(leader, files, gap["from_ms"] - 10 * SECOND, (24 + length) / SPEED)
@@ -137,15 +136,15 @@ async def played_back(leader: Screen, session_id: str, speaker: str) -> None:
 
 def files_of(recording: dict[str, Any]) -> dict[str, File]:
     return {
-        each["url"]: File(
+        segment["url"]: File(
             track["id"],
             track["person"],
             track["kind"],
-            each["start_ms"],
-            each["start_ms"] + each["duration_ms"],
+            segment["start_ms"],
+            segment["start_ms"] + segment["duration_ms"],
         )
         for track in recording["tracks"]
-        for each in track["segments"]
+        for segment in track["segments"]
     }
 
 
@@ -163,17 +162,17 @@ async def watched(leader: Screen, files: dict[str, File], start: int, seconds: f
 
 
 def it_runs(seen: Watched, seconds: float) -> None:
-    """The clock goes on, pictures differ, and all elements stand where the clock does."""
+    """Asserts that playback advances, frames change and all media elements stay in sync."""
     assert seen.span() > 0.7 * seconds * SPEED * SECOND
     assert seen.longest_stand("at") <= STANDS * SPEED * SECOND
     assert seen.longest_stand("wall") < HANGS * SECOND
-    assert all(each["front"] for each in seen.samples), "something lies over the picture"
-    looks = {each["picture"]["look"] for each in seen.samples if each["picture"]}
+    assert all(sample["front"] for sample in seen.samples), "something lies over the picture"
+    looks = {sample["picture"]["look"] for sample in seen.samples if sample["picture"]}
     assert len(looks) > len(seen.samples) / 4
     right = seen.share(
-        each["at"] - BEFORE <= seen.place(element) <= each["at"] + AFTER
-        for each in seen.samples
-        for element in (*each["sounds"], *([each["picture"]] if each["picture"] else []))
+        sample["at"] - BEFORE <= seen.place(element) <= sample["at"] + AFTER
+        for sample in seen.samples
+        for element in (*sample["sounds"], *([sample["picture"]] if sample["picture"] else []))
     )
     assert right > 0.95, f"{right:.0%} of the elements are where the clock is"
 
@@ -181,53 +180,55 @@ def it_runs(seen: Watched, seconds: float) -> None:
 def who_has_the_floor_is_seen_and_heard(seen: Watched, turn: dict[str, Any], name: str) -> None:
     start = turn["at_ms"] + SECOND
     end = min(turn["end_ms"] - 2 * SECOND, seen.samples[-1]["at"])
-    within = [each for each in seen.samples if start < each["at"] < end]
+    within = [sample for sample in seen.samples if start < sample["at"] < end]
     lasts = (end - start) / SPEED  # ms, as played
     assert lasts > 2 * SECOND, "the turn is too short to be watched"
     assert len(within) > lasts / 100 / 2, "the turn was hardly shown"
-    assert {each["name"] for each in within} == {name}
-    shown = {seen.files[each["picture"]["path"]].person for each in within if each["picture"]}
+    assert {sample["name"] for sample in within} == {name}
+    shown = {seen.files[sample["picture"]["path"]].person for sample in within if sample["picture"]}
     assert shown == {turn["person"]}
     spoken = [file for file in seen.files.values() if file.person == turn["person"]]
     voices = [file for file in spoken if file.kind == "audio"]
     heard = seen.share(
-        any(seen.files[sound["path"]].person == turn["person"] for sound in each["sounds"])
-        for each in within
-        if any(v.start + SECOND < each["at"] < v.end - 2 * SECOND for v in voices)
+        any(seen.files[sound["path"]].person == turn["person"] for sound in sample["sounds"])
+        for sample in within
+        if any(v.start + SECOND < sample["at"] < v.end - 2 * SECOND for v in voices)
     )
     assert voices
     assert heard > 0.9, f"{name} is heard {heard:.0%} of the time"
-    for each in seen.samples:
-        for sound in each["sounds"]:
+    for sample in seen.samples:
+        for sound in sample["sounds"]:
             file = seen.files[sound["path"]]
-            assert file.start - AFTER <= each["at"] <= file.end + BEFORE, "a voice out of its time"
+            assert file.start - AFTER <= sample["at"] <= file.end + BEFORE, (
+                "a voice out of its time"
+            )
 
 
 def the_gap_is_told(seen: Watched, gap: dict[str, Any], gaps: list[dict[str, Any]]) -> None:
-    """Within the gap it says so and nothing old stays in sight; behind it the picture runs.
+    """Asserts that a gap shows a notice and no stale media, and that video resumes after it.
 
-    The slider tells the second that has begun: the clock is up to a second further.
+    The slider shows whole seconds, so the clock is up to a second ahead of it.
     """
-    told = [each for each in seen.samples if "Đoạn này không ghi được" in each["notice"]]
-    assert told, "the gap was leapt over"
+    noticed = [sample for sample in seen.samples if "Đoạn này không ghi được" in sample["notice"]]
+    assert noticed, "the gap was leapt over"
     wrong = [
-        each["at"]
-        for each in told
-        if not any(g["from_ms"] - SECOND < each["at"] < g["to_ms"] for g in gaps)
+        sample["at"]
+        for sample in noticed
+        if not any(g["from_ms"] - SECOND < sample["at"] < g["to_ms"] for g in gaps)
     ]
     assert not wrong, f"told at {wrong}, while there were {gaps}"
     start, end = gap["from_ms"], gap["to_ms"]
-    within = [each for each in seen.samples if start <= each["at"] <= end - SECOND]
-    assert all(each in told for each in within), "a part of the gap is not told"
-    for each in told:
-        for element in (*each["sounds"], *filter(None, [each["picture"]])):
-            assert seen.files[element["path"]].end >= each["at"], "something old stays in sight"
-    behind = [each for each in seen.samples if each["at"] > end + 2 * SECOND]
-    assert len({each["picture"]["look"] for each in behind if each["picture"]}) > 5
+    within = [sample for sample in seen.samples if start <= sample["at"] <= end - SECOND]
+    assert all(sample in noticed for sample in within), "a part of the gap is not told"
+    for sample in noticed:
+        for element in (*sample["sounds"], *filter(None, [sample["picture"]])):
+            assert seen.files[element["path"]].end >= sample["at"], "something old stays in sight"
+    behind = [sample for sample in seen.samples if sample["at"] > end + 2 * SECOND]
+    assert len({sample["picture"]["look"] for sample in behind if sample["picture"]}) > 5
 
 
 async def jumps_land(leader: Screen, recording: dict[str, Any], files: dict[str, File]) -> None:
-    """An agenda item, a vote, which shows what was voted on, and the next one by its key."""
+    """Checks that jumping to an agenda item or a vote seeks to the right position."""
     page = leader.page
     starts = {path: file.start for path, file in files.items()}
     await page.evaluate(PRESSED)
@@ -260,8 +261,7 @@ async def everybody_and_one_person_are_seen(leader: Screen) -> None:
 
 
 async def files_that_fail(leader: Screen, turn: dict[str, Any], files: dict[str, File]) -> None:
-    """A file that cannot be had is told, and fetched anew when asked. One that is refused because
-    the proof of the second factor has ended asks for another, and then the picture is back."""
+    """Checks that the player retries a failed download and asks for an expired second factor."""
     page, notice = leader.page, leader.page.get_by_text("Không tải được một đoạn hình hoặc tiếng.")
     starts = {path: file.start for path, file in files.items()}
     refused = re.compile(r"/recording/[^/]+\.webm$")
@@ -284,7 +284,7 @@ async def files_that_fail(leader: Screen, turn: dict[str, Any], files: dict[str,
     end_proofs(leader)
     await seek(leader, (unseen.start + unseen.end) // 2)
     opened: list[str] = []
-    page.on("request", lambda asked: opened.append(asked.url))
+    page.on("request", lambda request: opened.append(request.url))
     await leader.prove()
     await expect(notice).to_have_count(0)
     landed = [starts, (unseen.start + unseen.end) // 2, 2500, SPEED]
@@ -302,7 +302,7 @@ def asks_why(request: Request) -> bool:
 
 
 def end_proofs(leader: Screen) -> None:
-    """As if everybody's second factor had been given a day ago."""
+    """Backdates every second-factor check by a day, so that it has expired."""
     config = make_plans(leader.stack.data, leader.stack.env, None)[0].config
     database = Database(config.database_url)
     ago = datetime.now(UTC) - timedelta(days=1)

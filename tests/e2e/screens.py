@@ -1,4 +1,4 @@
-"""People at real browsers: what they press, and what they see and hear."""
+"""Drives real browsers as users: pressing buttons and checking video and audio."""
 
 import contextlib
 import json
@@ -89,7 +89,7 @@ STILL = "() => document.getAnimations().every(each => each.playState !== 'runnin
 
 @asynccontextmanager
 async def chromium(*more: str) -> AsyncIterator[Browser]:
-    """`more` are arguments of the command line; the last of a name counts."""
+    """Launches Chromium with `more` command-line arguments, which override the defaults."""
     async with async_playwright() as playwright:
         browser = await playwright.chromium.launch(
             executable_path=CHROMIUM, args=[*ARGUMENTS, *more]
@@ -101,7 +101,7 @@ async def chromium(*more: str) -> AsyncIterator[Browser]:
 
 
 async def without_media(context: BrowserContext, session: str, here: bool = False) -> None:
-    """Its pages enter that session's room at once, without picture or sound."""
+    """Makes the context's pages enter the session's room directly, without video or audio."""
     await context.route("**/media-token", lambda _: None)  # stays unanswered
     how = json.dumps({"camera": False, "microphone": False, "pictures": False, "here": here})
     await context.add_init_script(f"sessionStorage.setItem('join:{session}', '{how}')")
@@ -119,7 +119,7 @@ async def picture(page: Page, name: str) -> None:
 
 
 async def press_control(page: Page, name: str) -> None:
-    """Presses a control of the room where the width has put it: in sight, or in the row's menu."""
+    """Presses a room control, opening the overflow menu if the control is hidden there."""
     control = page.get_by_role("button", name=re.compile(f"^{name}")).first
     more = page.get_by_role("group", name="Điều khiển").get_by_role("button", name="Thêm")
     await control.or_(more).first.wait_for()
@@ -129,7 +129,7 @@ async def press_control(page: Page, name: str) -> None:
 
 
 async def go_to(page: Page, place: str) -> None:
-    """Presses one of the navigation's places, in the top bar or among a phone's tabs."""
+    """Presses a navigation link in the top bar or a phone's tab bar."""
     places = page.get_by_role("navigation", name="Các mục chính")
     await places.get_by_role("link", name=place, exact=True).click()
 
@@ -154,7 +154,7 @@ class Screen:
     async def open(
         cls, stack: Stack, browser: Browser, name: str, size: Any, path: str = ""
     ) -> "Screen":
-        """At the start page of somebody of the demo, or at `path` of theirs."""
+        """Opens a browser for a demo person at their start page or at `path`."""
         phone = size == PHONE
         context = await browser.new_context(
             viewport=size,
@@ -178,7 +178,7 @@ class Screen:
         await self._give_code("Đăng nhập", "**/api/sign-in/factor")
 
     async def prove(self) -> None:
-        """Gives the second factor again, to the sheet that asks for it."""
+        """Enters the second factor again in the dialog that asks for it."""
         await self._give_code("Xác nhận", "**/api/me/factor")
 
     async def _give_code(self, act: str, path: str) -> None:
@@ -237,7 +237,7 @@ class Screen:
         await self.page.wait_for_function(VOTED)
 
     def step(self) -> Locator:
-        """The bar's button for the lawful step: the last, unless something else is due first."""
+        """Locates the next-step button in the chair's step bar."""
         bar = self.step_bar()
         return bar.locator(".step").or_(bar.get_by_role("button").last).first
 
@@ -294,8 +294,8 @@ class Screen:
         return self.page.get_by_role("region", name="Bước tiếp theo")
 
     async def _answered(self, label: str, asks: str) -> str:
-        """Waits for another step, a refusal, or a question, which is where `asks` finds one."""
-        found = await self.page.wait_for_function(
+        """Waits for a press's outcome: `done`, `refused`, or `asked` if selector `asks` matches."""
+        outcome = await self.page.wait_for_function(
             """([label, asks]) => {
               if (document.querySelector(asks)) return 'asked';
               if (document.querySelector('p.refused[role=alert]')) return 'refused';
@@ -305,10 +305,10 @@ class Screen:
             }""",
             arg=[label, asks],
         )
-        return str(await found.json_value())
+        return str(await outcome.json_value())
 
     async def frames(self) -> int:
-        """Decoded frames of all remote pictures so far."""
+        """Returns the number of frames decoded so far in all remote videos."""
         return int(await self.page.evaluate(DECODED))
 
     async def sees_moving_pictures(self) -> None:
@@ -317,7 +317,7 @@ class Screen:
         await self.page.wait_for_function(grown, arg=before)
 
     async def hears(self) -> float:
-        """The loudest sample heard; fails while it is silence."""
+        """Waits for audible sound and returns its peak level. Fails if there is only silence."""
         heard = 0.0
         for _ in range(PATIENCE // 3000):
             heard = float(await self.page.evaluate(LOUDNESS))
@@ -329,16 +329,16 @@ class Screen:
         await picture(self.page, name)
 
     async def look(self, name: str) -> None:
-        """Keeps the page as it is on a phone and on a desk, and notes what is wrong with it."""
-        own = self.page.viewport_size
-        assert own is not None
+        """Takes phone and desktop screenshots and records layout and accessibility problems."""
+        original_size = self.page.viewport_size
+        assert original_size is not None
         await self.page.wait_for_function(STILL)
-        self.complaints += [f"{name}: {each}" for each in await barriers(self.page)]
+        self.complaints += [f"{name}: {problem}" for problem in await barriers(self.page)]
         for size, word in ((PHONE, "phone"), (DESKTOP, "desktop"), (NARROWEST, "narrow")):
             await self.page.set_viewport_size(size)
             await self.page.evaluate(DRAWN)
-            found = await flaws(self.page)
-            self.complaints += [f"{name}-{word}: {each}" for each in found]
+            problems = await flaws(self.page)
+            self.complaints += [f"{name}-{word}: {problem}" for problem in problems]
             if size is not NARROWEST:
                 await self.picture(f"{name}-{word}")
-        await self.page.set_viewport_size(own)
+        await self.page.set_viewport_size(original_size)

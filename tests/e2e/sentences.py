@@ -1,4 +1,4 @@
-"""A microphone that says the number of each second as tones, and a reader of its recordings."""
+"""A fake microphone that encodes each second's number as tones (a sentence), and a decoder."""
 
 from collections import defaultdict
 from collections.abc import Iterator
@@ -19,7 +19,7 @@ SAMPLES = round(RATE * WINDOW)
 
 
 def microphone(zero: float) -> str:
-    """A page's script. Sentence n begins n seconds after `zero`."""
+    """Returns the fake microphone's page script. Sentence n begins n seconds after `zero`."""
     return f"""(() => {{
       const real = navigator.mediaDevices.getUserMedia.bind(navigator.mediaDevices);
       let context, voice, said = 0;
@@ -56,7 +56,7 @@ def microphone(zero: float) -> str:
 
 
 def number_in(samples: np.ndarray) -> int | None:
-    """The sentence that one window holds clearly."""
+    """Decodes the number from the tones in an audio window, or returns None if unclear."""
     levels = np.abs(np.fft.rfft(samples * np.hanning(SAMPLES))) * 4 / SAMPLES
     digits = []
     for lowest in LOWEST:
@@ -68,12 +68,14 @@ def number_in(samples: np.ndarray) -> int | None:
 
 
 def numbers_in(file: bytes) -> Iterator[tuple[float, int]]:
-    """Seconds into an Opus file, and the sentence there."""
+    """Yields the time in seconds and the value of each number decoded from an Opus file."""
     with av.open(BytesIO(file)) as container:
-        frames = [(max(0.0, each.time), each.to_ndarray()[0]) for each in container.decode(audio=0)]
+        frames = [
+            (max(0.0, frame.time), frame.to_ndarray()[0]) for frame in container.decode(audio=0)
+        ]
     for first in range(len(frames) - 1):
         at, samples = frames[first]
-        following = np.concatenate([each for _, each in frames[first : first + 6]])
+        following = np.concatenate([chunk for _, chunk in frames[first : first + 6]])
         for start in range(0, min(len(samples), len(following) - SAMPLES + 1), SAMPLES // 2):
             if (number := number_in(following[start : start + SAMPLES])) is not None:
                 yield at + start / RATE + WINDOW / 2, number
@@ -81,20 +83,20 @@ def numbers_in(file: bytes) -> Iterator[tuple[float, int]]:
 
 @dataclass(frozen=True, slots=True)
 class Heard:
-    """Half a window of a sentence."""
+    """One detection of a test tone in the recording, covering half an analysis window."""
 
     at: float  # seconds into the recording
     late: bool
 
 
 async def sentences_in(account: Account, tracks: list[dict]) -> dict[int, list[Heard]]:
-    """Everything that the player would play of a recording's tracks, by sentence."""
-    found = defaultdict(list)
-    for track in (each for each in tracks if each["kind"] == "audio"):
+    """Decodes the recording's audio tracks and returns the detections by sentence number."""
+    detections = defaultdict(list)
+    for track in (track for track in tracks if track["kind"] == "audio"):
         for segment in track["segments"]:
             file = (await account.http.get(segment["url"])).raise_for_status().content
             for at, number in numbers_in(file):
-                found[number].append(
+                detections[number].append(
                     Heard(segment["start_ms"] / 1000 + at, track["id"].startswith("late-"))
                 )
-    return found
+    return detections

@@ -1,4 +1,4 @@
-"""Signs in at a browser with a password or the device's lock."""
+"""Signs in through a browser with a password or a virtual passkey."""
 
 from playwright.async_api import Page
 

@@ -1,4 +1,4 @@
-"""A recording whose flashes and beeps are known, given to the built pages at an address."""
+"""Serves the player a synthetic recording with flashes and beeps at known times."""
 
 import json
 import re
@@ -23,7 +23,7 @@ QUIET = 127  # -dBov
 
 
 def taped(folder: Path, kind: str, start: int, end: int, marks: tuple[int, ...]) -> bytes:
-    """One file of the recording. In between the marks a microphone sends next to nothing."""
+    """Builds one recording segment with a flash or beep at each mark and silence between."""
     asset = assets.read(folder / kind)
     rate = RATES[kind] // 1000
     units = []
@@ -45,36 +45,36 @@ def taped(folder: Path, kind: str, start: int, end: int, marks: tuple[int, ...])
 def recording(
     folder: Path, marks: tuple[int, ...], borders: Mapping[str, tuple[int, ...]]
 ) -> tuple[dict[str, Any], dict[str, bytes]]:
-    """What a player gets, and its files by their addresses."""
+    """Builds a synthetic recording. Returns its API description and its files by URL."""
     synthetic.flash_and_beep(folder / "video", folder / "audio", seconds=1)
     files, tracks = {}, []
-    for kind, each in borders.items():
+    for kind, times in borders.items():
         segments = []
-        for n, (start, end) in enumerate(pairwise(each)):
+        for n, (start, end) in enumerate(pairwise(times)):
             url = f"/taped/{kind}-{n}.webm"
             files[url] = taped(folder, kind, start, end, marks)
             segments.append({"url": url, "start_ms": start, "duration_ms": end - start})
         source = {"video": "camera", "audio": "microphone"}[kind]
         track = {"id": kind, "person": "p01", "name": "Lò Văn Chung", "kind": kind}
         tracks.append(track | {"source": source, "segments": segments})
-    told = {
+    description = {
         "session_id": "taped",
         "title": "Sinh hoạt thường kỳ",
         "cell_name": "Chi bộ bản Nà Lúa",
         "started_at": "2026-12-03T12:30:00Z",
-        "duration_ms": max(each[-1] for each in borders.values()),
+        "duration_ms": max(times[-1] for times in borders.values()),
         "thumbnail": None,
         "tracks": tracks,
         "marks": [],
         "showings": [],
         "gaps": [],
     }
-    return told, files
+    return description, files
 
 
 @contextmanager
-def played_at(told: dict[str, Any], files: dict[str, bytes]) -> Iterator[str]:
-    """The address of the page that plays it; all else is answered as fiction has it."""
+def played_at(description: dict[str, Any], files: dict[str, bytes]) -> Iterator[str]:
+    """Serves the recording in front of the mock API and yields the player page's URL."""
     with fictional_answers() as pages:
 
         class Handler(BaseHTTPRequestHandler):
@@ -84,12 +84,14 @@ def played_at(told: dict[str, Any], files: dict[str, bytes]) -> Iterator[str]:
                 if self.path in files:
                     self._file(files[self.path])
                 elif self.path.endswith("/recording"):
-                    self._answer(200, "application/json", json.dumps(told).encode())
+                    self._answer(200, "application/json", json.dumps(description).encode())
                 else:
                     self._pass_on()
 
             def _file(self, data: bytes) -> None:
-                """In ranges, as the application does: a player cannot seek without them."""
+                """Serves a byte range of the file, as the application does; seeking requires
+                ranges.
+                """
                 wanted = re.fullmatch(r"bytes=(\d+)-(\d*)", self.headers.get("Range", "bytes=0-"))
                 assert wanted is not None
                 first, last = int(wanted[1]), min(int(wanted[2] or len(data)), len(data) - 1)
@@ -97,13 +99,15 @@ def played_at(told: dict[str, Any], files: dict[str, bytes]) -> Iterator[str]:
                 self._answer(206, "video/webm", data[first : last + 1], place)
 
             def _pass_on(self) -> None:
-                asked = urllib.request.Request(pages + self.path)
+                request = urllib.request.Request(pages + self.path)
                 for name in ("Accept", "Referer"):
                     if value := self.headers.get(name):
-                        asked.add_header(name, value)
+                        request.add_header(name, value)
                 try:
-                    with urllib.request.urlopen(asked) as found:
-                        self._answer(found.status, found.headers["Content-Type"], found.read())
+                    with urllib.request.urlopen(request) as response:
+                        self._answer(
+                            response.status, response.headers["Content-Type"], response.read()
+                        )
                 except urllib.error.HTTPError as error:
                     self._answer(error.code, "application/json", error.read())
 

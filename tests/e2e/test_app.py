@@ -1,4 +1,4 @@
-"""The installed app in real browsers: push, offline reading, upgrades, and the way out of Zalo."""
+"""Browser tests of the installed app: push, offline reading, upgrades and links in Zalo."""
 
 import asyncio
 import os
@@ -53,7 +53,7 @@ EVIDENCE = """(write) => new Promise((done) => {
 
 
 class Line:
-    """One address for the browser, which can be cut or led to another application."""
+    """A TCP proxy for the browser that can be disconnected or pointed at another server."""
 
     def __init__(self, target: str) -> None:
         self.port = free_port()
@@ -140,7 +140,7 @@ async def cell(tmp_path: Path) -> AsyncIterator[Cell]:
         yield made
 
 
-async def test_firefox_decrypts_and_shows_a_push_while_the_page_is_closed(cell: Cell) -> None:
+async def test_firefox_shows_push_notification_while_page_is_closed(cell: Cell) -> None:
     preferences = {
         "dom.push.serverURL": f"ws://127.0.0.1:{cell.push.port}/",
         "dom.push.testing.allowInsecureServerURL": True,
@@ -182,7 +182,7 @@ async def keep_papers(page: Page) -> None:
     await expect(page.get_by_text("Đã lưu 1 thông báo triệu tập")).to_be_visible()
 
 
-async def test_summons_and_paper_are_read_offline_until_sign_out(cell: Cell) -> None:
+async def test_summons_and_documents_are_readable_offline_until_sign_out(cell: Cell) -> None:
     session = await cell.convene("Báo cáo", "Bản nhầm")
     async with chromium() as browser:
         page = await cell.phone(browser, "/tai-khoan")
@@ -224,7 +224,7 @@ async def test_summons_and_paper_are_read_offline_until_sign_out(cell: Cell) -> 
         assert await page.evaluate(EVIDENCE, False) == ["kept", "kept"]
 
 
-async def test_a_revoked_phone_deletes_its_papers_at_the_next_contact(cell: Cell) -> None:
+async def test_revoked_phone_deletes_offline_documents_when_next_online(cell: Cell) -> None:
     await cell.convene()
     async with chromium() as browser:
         page = await cell.phone(browser, "/tai-khoan")
@@ -235,7 +235,7 @@ async def test_a_revoked_phone_deletes_its_papers_at_the_next_contact(cell: Cell
 
 
 def another_build(folder: Path) -> Path:
-    """The same pages, with one script under another name, as when its content has changed."""
+    """Copies the web build with one script renamed, to simulate a new release."""
     dist = Path(shutil.copytree(ROOT / "web/dist", folder / "dist", copy_function=os.symlink))
     page = (dist / "index.html").read_text()
     last = re.findall(r'<script[^>]* src="/(assets/[^"]+)"', page)[-1]
@@ -245,7 +245,7 @@ def another_build(folder: Path) -> Path:
     return dist
 
 
-async def test_an_upgrade_reloads_the_room_and_spares_typed_text(
+async def test_upgrade_reloads_room_but_not_page_with_typed_text(
     cell: Cell, tmp_path: Path
 ) -> None:
     session = await cell.convene()
@@ -274,7 +274,7 @@ async def test_an_upgrade_reloads_the_room_and_spares_typed_text(
         cell.line.lead_to(None)
 
 
-async def test_a_link_leaves_zalo_with_its_whole_address(cell: Cell) -> None:
+async def test_zalo_offers_to_open_full_url_in_system_browser(cell: Cell) -> None:
     host = cell.origin.removeprefix("http://")
     async with chromium() as browser:
         page = await browser.new_page(user_agent="Mozilla/5.0 (Linux; Android 9) Zalo android/12")

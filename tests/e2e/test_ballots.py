@@ -1,6 +1,6 @@
-"""Chair, counting board and a member afar at real browsers, on the real application.
+"""Browser tests of paper ballots with the chair, counting board and a remote member.
 
-No media flow here: a stand-in speaks for the recorder, and who has no screen raises a hand.
+There is no media: the recorder is faked, and members without a browser vote by hand.
 """
 
 import asyncio
@@ -32,7 +32,7 @@ pytestmark = [pytest.mark.browser, pytest.mark.timeout(600)]
 
 
 def snapshot(seed: int) -> dict[str, Any]:
-    """As a phone takes it: far larger than what the server takes."""
+    """Returns a photo upload as large as a phone's, far above the server's size limit."""
     file, size = io.BytesIO(), (2400, 1600)
     Image.frombytes("L", size, random.Random(seed).randbytes(2400 * 1600)).save(file, "JPEG")
     return {"name": "IMG.jpg", "mimeType": "image/jpeg", "buffer": file.getvalue()}
@@ -40,7 +40,7 @@ def snapshot(seed: int) -> dict[str, Any]:
 
 @dataclass
 class Sitting:
-    """Eleven official members and a probationary one; `desk` is the chair's other device."""
+    """A session of 11 official members and a probationer; `desk` is the chair's API client."""
 
     desk: live_session.Person
     at: dict[str, Screen]
@@ -112,8 +112,8 @@ class Sitting:
 
 
 @asynccontextmanager
-async def sitting(folder: Path, agenda: dict[str, str], **told: str) -> AsyncIterator[Sitting]:
-    """At the first item of that agenda: what is put, by its kind."""
+async def sitting(folder: Path, agenda: dict[str, str], **options: str) -> AsyncIterator[Sitting]:
+    """Yields a session at its first item. `agenda` maps decision kinds to motion texts."""
     config = Config.load(settings(folder))
     items = tuple(
         AgendaLine(
@@ -121,8 +121,8 @@ async def sitting(folder: Path, agenda: dict[str, str], **told: str) -> AsyncIte
         )
         for n, (of, put) in enumerate(agenda.items(), 1)
     )
-    tokens = await live_session.settle(config, 12, items=items, **told)
-    afar = [AFAR] if told["mode"] == "hybrid" else []
+    tokens = await live_session.settle(config, 12, items=items, **options)
+    afar = [AFAR] if options["mode"] == "hybrid" else []
     async with AsyncExitStack() as stack:
         services = build_services(config)
         stack.callback(services.database.close)
@@ -156,7 +156,9 @@ async def sitting(folder: Path, agenda: dict[str, str], **told: str) -> AsyncIte
         log = list(await services.session.log.entries(live_session.SESSION))
         assert faults(log) == []
         assert list(find_breaches(live_session.SESSION, [line.logged() for line in log])) == []
-        assert [one for screen in screens for one in screen.troubles + screen.complaints] == []
+        assert [
+            problem for screen in screens for problem in screen.troubles + screen.complaints
+        ] == []
 
 
 async def election_with_a_tie(s: Sitting) -> None:
@@ -236,7 +238,7 @@ async def discipline_called_ordinary(s: Sitting) -> None:
     await s.chair.look("ballots-ordinary")
 
 
-async def test_a_hybrid_congress(tmp_path: Path) -> None:
+async def test_hybrid_congress_holds_election_classification_and_admission(tmp_path: Path) -> None:
     agenda = {
         "elect_committee": "Bầu chi ủy nhiệm kỳ mới",
         "classify_member": "Xếp loại đảng viên",
@@ -251,7 +253,7 @@ async def test_a_hybrid_congress(tmp_path: Path) -> None:
         await discipline_called_ordinary(s)
 
 
-async def test_discipline_in_one_room(tmp_path: Path) -> None:
+async def test_in_room_session_decides_discipline_by_paper_ballot(tmp_path: Path) -> None:
     async with sitting(tmp_path, {"discipline": "Xem xét kỷ luật"}, mode="in_room") as s:
         await s.chair.press("Bầu cử, xét đảng viên")
         await s.chair.page.get_by_label("Đồng chí", exact=True).select_option("p04")

@@ -1,4 +1,4 @@
-"""An administrator keeps a province of 100 communes and 3,000 cells, and hands one commune on."""
+"""Browser test of administering a province of 100 communes and 3,000 cells."""
 
 import re
 from datetime import UTC, datetime
@@ -28,7 +28,7 @@ def add_communes(conn: Connection) -> None:
             cells.create_cell(conn, actor, commune, f"Chi bộ thôn {m}", managed=managed)
 
 
-async def test_a_province_is_reorganised_and_a_commune_gets_its_administrator(
+async def test_administrator_reorganises_province_and_appoints_commune_administrator(
     tmp_path: Path,
 ) -> None:
     async with empty(tmp_path) as (origin, link), chromium() as browser:

@@ -1,5 +1,4 @@
-"""A member blurs her background, and every frame that her browser gives a sender is looked at.
-The chair watches her, also in a floating window, and mutes all."""
+"""Browser test of background blur (every sent frame), picture-in-picture and mute-all."""
 
 import re
 from collections.abc import AsyncIterator, Awaitable, Callable
@@ -70,7 +69,7 @@ async def screens(tmp_path: Path) -> AsyncIterator[tuple[Screen, Screen]]:
 
 
 async def more_frames(sen: Screen) -> list[int]:
-    """All frames so far, once eight more that are not black have been sent."""
+    """Waits for eight more non-black frames and returns the sharpness of all frames sent."""
     lit = "sent.filter(step => step > 0).length"
     await sen.page.wait_for_function(f"() => {lit} >= {await sen.page.evaluate(lit) + 8}")
     return list(await sen.page.evaluate("sent"))
@@ -82,21 +81,21 @@ async def in_devices(sen: Screen, act: Callable[[], Awaitable[object]]) -> None:
     await sen.press("Xong")
 
 
-async def test_blur_sends_no_sharp_frame_and_the_chair_mutes_all(
+async def test_background_blur_leaks_no_sharp_frame_and_chair_mutes_all(
     screens: tuple[Screen, Screen],
 ) -> None:
     sen, chair = screens
     page, switch = sen.page, sen.page.get_by_role("switch", name="Làm mờ nền")
-    asked: list[str] = []
-    sen.context.on("request", lambda request: asked.append(request.url))
+    urls: list[str] = []
+    sen.context.on("request", lambda request: urls.append(request.url))
     await page.add_init_script(WATCH_SENDERS)
     await page.reload()
     await sen.sign_in()
     await sen.enter_as_member()
     assert min((await more_frames(sen))[-5:]) > SHARP, "the measure tells a sharp frame"
-    assert not [url for url in asked if url.endswith((".wasm", ".tflite"))]
+    assert not [url for url in urls if url.endswith((".wasm", ".tflite"))]
 
-    await it_fails_and_she_is_asked(sen)
+    await check_camera_stays_off_when_blur_fails(sen)
     await sen.press("Thử lại")
     assert max(await more_frames(sen)) < BLURRED, "from the first frame"
     await sen.picture("blurred-desktop")
@@ -128,12 +127,12 @@ async def test_blur_sends_no_sharp_frame_and_the_chair_mutes_all(
     await sen.press("Tôi đã sẵn sàng")
     assert max(await more_frames(sen)) < BLURRED, "chosen in the device test"
 
-    hosts = {urlsplit(url).hostname for url in asked if url.startswith("http")}
+    hosts = {urlsplit(url).hostname for url in urls if url.startswith("http")}
     assert hosts <= {urlsplit(page.url).hostname, "localhost", "127.0.0.1"}
     assert not sen.troubles + chair.troubles
 
 
-async def it_fails_and_she_is_asked(sen: Screen) -> None:
+async def check_camera_stays_off_when_blur_fails(sen: Screen) -> None:
     await sen.context.route("**/*.tflite", lambda route: route.abort())
     await sen.press_control("Thiết bị, nền")
     await sen.page.get_by_role("switch", name="Làm mờ nền").check()

@@ -1,4 +1,4 @@
-"""In browsers: from the close, through a mail server, to a confirmation and a dispute."""
+"""Browser test of members confirming or disputing a closed session by emailed link."""
 
 import re
 from datetime import UTC, datetime
@@ -39,7 +39,7 @@ async def phone(browser: Browser, url: str) -> Screen:
     return screen
 
 
-async def test_one_member_confirms_and_another_disputes(
+async def test_members_confirm_and_dispute_session_from_emailed_links(
     pair: Pair, office: PostOffice, monkeypatch: pytest.MonkeyPatch
 ) -> None:
     cell, above = pair
@@ -53,7 +53,7 @@ async def test_one_member_confirms_and_another_disputes(
 
     async with cell.worker(), above.worker():
         await until(all_mailed)
-    links = {one["To"][0]: re.findall(r"http\S+", one.get_content())[0] for one in office.taken}
+    links = {mail["To"][0]: re.findall(r"http\S+", mail.get_content())[0] for mail in office.taken}
     fourth = await above.services.database.read(
         register.find_member, "installation1", "cell1", "member4"
     )

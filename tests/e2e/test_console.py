@@ -1,4 +1,4 @@
-"""The demo's session of seven items and two votes, led by the red button alone."""
+"""Browser test of chairing the demo's session with only the red next-step button."""
 
 import asyncio
 import re
@@ -42,7 +42,7 @@ async def joined(stack: Stack) -> AsyncIterator[list[HeadlessMember]]:
 
 
 async def red(chair: Screen, label: str, *in_dialog: str) -> None:
-    """Waits until the one red button says this, and presses it."""
+    """Waits until the primary (red) button shows `label`, then presses it."""
     button = chair.page.locator(".button.primary:not(.busy)")
     await expect(button).to_have_text(re.compile(label))
     await button.click()
@@ -61,7 +61,7 @@ async def vote(chair: Screen, members: list[HeadlessMember]) -> None:
 
 
 async def notes_outlive_trouble(secretary: Screen, chair: Screen, watcher: HeadlessMember) -> None:
-    """Item 1 is at hand, and nobody has spoken."""
+    """Checks that the secretary's notes survive an item change, reloads and a failed request."""
     page, field = secretary.page, secretary.page.get_by_role("textbox", name="Nội dung ghi chép")
     await field.fill("Thu đủ đảng phí.")
     await red(chair, "Sang mục 2")
@@ -82,7 +82,7 @@ async def notes_outlive_trouble(secretary: Screen, chair: Screen, watcher: Headl
     await expect(field).to_have_value("Đang viết dở")
 
 
-async def test_the_chair_holds_a_session_in_32_presses_and_no_note_is_lost(stack: Stack) -> None:
+async def test_chair_runs_session_in_32_presses_without_losing_notes(stack: Stack) -> None:
     async with chromium(CALM) as browser, joined(stack) as members:
         watcher = members[0]  # the secretary's second device
         path = f"/phien/{watcher.session_id}"
@@ -122,11 +122,13 @@ async def test_the_chair_holds_a_session_in_32_presses_and_no_note_is_lost(stack
         print(f"presses of the chair: {presses}")
         assert presses <= MOST_PRESSES
         view = watcher.view
-        first, second = (one["item"]["id"] for one in view["items"][:2])
-        assert [one["state"] for one in view["items"]] == ["done"] * 7
-        assert [(one["passed"], one["approve"]) for one in view["motions"]] == [(True, 12)] * 2
+        first, second = (entry["item"]["id"] for entry in view["items"][:2])
+        assert [entry["state"] for entry in view["items"]] == ["done"] * 7
+        assert [(motion["passed"], motion["approve"]) for motion in view["motions"]] == [
+            (True, 12)
+        ] * 2
         assert view["work"]["score"]["agreed"]
-        assert [(one["item_id"], one["text"]) for one in view["notes"]] == [
+        assert [(note["item_id"], note["text"]) for note in view["notes"]] == [
             (first, "Thu đủ đảng phí."),
             (second, "Mương chưa sửa xong."),
         ]

@@ -1,4 +1,4 @@
-"""Last month's task is brought back, in a session in one room that also has a secret item."""
+"""Browser test of task review, dues and scoring in an in-room session with a secret item."""
 
 import asyncio
 import re
@@ -20,7 +20,7 @@ ITEM = {"kind": "discussion", "title": "Nhiệm vụ tháng tới", "minutes": 3
 
 
 async def begun(account: Account, *items: dict[str, object]) -> tuple[HeadlessMember, str]:
-    """A session in one room at its agenda, and Sen's pseudonym; all but her are entered."""
+    """Runs an in-room session's roll call without Sen. Returns the chair and Sen's id."""
     draft = await account.post(
         f"/api/cells/{account.me['cell_id']}/sessions",
         title="Sinh hoạt thường kỳ",
@@ -33,7 +33,7 @@ async def begun(account: Account, *items: dict[str, object]) -> tuple[HeadlessMe
     await account.post(f"{path}/convene")
     chair = HeadlessMember(account, draft["id"])
     chair.view = await account.get(f"{path}/view")
-    people = {one["name"]: one["id"] for one in chair.view["people"]}
+    people = {person["name"]: person["id"] for person in chair.view["people"]}
     sen = people.pop(SEN)
     await chair.command("open")
     await chair.command("name-secretary", person=people[SECRETARY])
@@ -67,7 +67,7 @@ async def prepare(chair: Screen, path: str) -> None:
     await page.goto(urljoin(page.url, f"{path}/chu-tri"))
 
 
-async def test_last_months_task_is_brought_back_and_scored(stack: Stack) -> None:
+async def test_session_reviews_last_months_task_and_is_scored(stack: Stack) -> None:
     account = await stack.account(CHAIR)
     await last_month(account)
     held, _ = await begun(account, {**ITEM, "contents": ["state_secret"]})

@@ -1,4 +1,4 @@
-"""In browsers: from a search to a finding, its answer and the conclusion; and a permit."""
+"""Browser test of an officer's search, finding, conclusion and permit for a cell."""
 
 import re
 
@@ -23,7 +23,9 @@ async def write(screen: Screen, act: str, text: str) -> None:
     await screen.page.get_by_role("listitem").filter(has_text=text).wait_for()
 
 
-async def test_a_finding_goes_down_and_its_answer_comes_back(pair: Pair, reported: Meeting):
+async def test_officers_finding_reaches_cell_and_reply_reaches_officer(
+    pair: Pair, reported: Meeting
+):
     async with chromium() as browser:
         officer = await seated(browser, await pair[1].officer(), DESKTOP)
         await officer.page.get_by_role("searchbox", name="Tìm kiếm").press("Enter")

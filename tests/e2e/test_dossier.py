@@ -1,4 +1,4 @@
-"""Tests the tampering table of docs/specifications/dossier-format.md with both verifiers."""
+"""Checks the verify command and offline page against dossier-format.md's tampering table."""
 
 import asyncio
 import os
@@ -44,7 +44,7 @@ signatures = cache(lambda trust, *given: verify_dossier_document(*given, datetim
 
 @pytest.fixture(scope="module", autouse=True)
 def _forked_signing() -> Iterator[None]:
-    """Starting Python for each signature and check would be most of this file's time."""
+    """Forks the signing processes, because starting Python for each would dominate run time."""
     with pytest.MonkeyPatch.context() as patch:
         patch.setattr(runner, "_start", forked_decoders.start)
         patch.setattr(isolation, "read_visible_text", cache(visible_text.extract_visible_text))
@@ -53,8 +53,8 @@ def _forked_signing() -> Iterator[None]:
 
 @pytest.fixture(scope="module")
 def others(tmp_path_factory: pytest.TempPathFactory) -> Iterator[Authorities]:
-    with running(tmp_path_factory.mktemp("authorities")) as found:
-        yield found
+    with running(tmp_path_factory.mktemp("authorities")) as authorities:
+        yield authorities
 
 
 @pytest.fixture(scope="module")
@@ -64,7 +64,7 @@ def folder(tmp_path_factory: pytest.TempPathFactory) -> Path:
 
 @pytest_asyncio.fixture(scope="module", loop_scope="module")
 async def truth(folder: Path, others: Authorities) -> Truth:
-    """Reported, returned, corrected, signed and accepted. Both servers are off afterwards."""
+    """Genuine dossiers of a session that was reported, returned, corrected and accepted."""
     cell = Installation.prepare(folder / "cell", "cell", "Chi bộ bản Thử", "installation1")
     committee = Installation.prepare(folder / "committee", "committee", "Đảng ủy xã Thử")
     await cell.start()
@@ -120,27 +120,29 @@ async def rely(page: Page, trust: Path | None) -> None:
         await page.click("#distrust")
 
 
-async def test_the_table_has_every_deed():
+async def test_documented_tampering_table_lists_every_tested_forgery():
     assert [row[0] for row in ROWS] == list(EVERY)
 
 
 @pytest.mark.parametrize(("row", "who", "word", "says"), CASES)
-async def test_command_and_page_give_the_verdict_of_the_table(
+async def test_command_and_offline_page_give_documented_tampering_verdict(
     truth: Truth, page: Page, folder: Path, row: str, who: str, word: str, says: str
 ):
     forger, path = Forger(truth, who if who == "committee" else "cell"), folder / f"{row}.zip"
     known = [forger.rows[-1]["hash"]] if row.endswith("-known") else []
     known += [fingerprint(truth.keys["committee"].public)] if row == "own-acceptance" else []
     trust = truth.others.trusted_with_sha1(folder / "trust") if row.endswith("-trusted") else None
-    made = await asyncio.to_thread(EVERY[row], forger)
-    path.write_bytes(made if isinstance(made, bytes) else made.sealed())
+    forged = await asyncio.to_thread(EVERY[row], forger)
+    path.write_bytes(forged if isinstance(forged, bytes) else forged.sealed())
     means = Means(replay_findings, partial(signatures, trust), known)
     verdict = await asyncio.to_thread(verify_dossier, path, means)
-    named = [
-        one.sentence for one in verdict.findings.found if one.level != "ok" or word == "complete"
+    sentences = [
+        finding.sentence
+        for finding in verdict.findings.found
+        if finding.level != "ok" or word == "complete"
     ]
     assert (verdict.word, verdict.headline) == (word, VERDICT_HEADLINES[word]), verdict.reasons
-    assert says in " ".join(named + verdict.reasons), named
+    assert says in " ".join(sentences + verdict.reasons), sentences
 
     await page.fill("#known", "".join(known))
     await rely(page, trust)
@@ -152,14 +154,16 @@ async def test_command_and_page_give_the_verdict_of_the_table(
     assert await card.locator("h2 + ul li").all_text_contents() == verdict.reasons
     assert await card.locator("h3 + ul li").all_text_contents() == verdict.skipped + verdict.caveats
     assert verdict.about in shown
-    checks = [f"{MARK[one.level]}: {one.sentence}" for one in verdict.findings.found]
+    checks = [f"{MARK[finding.level]}: {finding.sentence}" for finding in verdict.findings.found]
     assert await card.locator("> details li").all_text_contents() == checks
     answers = verdict.answers
     three = (answers.lawful, answers.intact, answers.witnesses) if verdict.evidence else ()
-    assert await card.locator("section > p").all_text_contents() == [one.sentence for one in three]
+    assert await card.locator("section > p").all_text_contents() == [
+        answer.sentence for answer in three
+    ]
 
 
-async def test_the_page_says_which_signature_it_cannot_check(
+async def test_offline_page_names_unsupported_signature_algorithm(
     truth: Truth, page: Page, folder: Path
 ):
     made = await asyncio.to_thread(outside, Forger(truth, "cell"), md_algorithm="sha224")
@@ -171,7 +175,7 @@ async def test_the_page_says_which_signature_it_cannot_check(
     assert await card.get_attribute("data-word") == "unknown"
 
 
-async def test_no_file_can_be_changed_or_removed(truth: Truth, tmp_path: Path):
+async def test_changing_or_removing_any_dossier_file_is_detected(truth: Truth, tmp_path: Path):
     files, path = files_in(truth.dossiers["cell"]), tmp_path / "changed.zip"
     for name, data in files.items():
         for other in (flipped(data), None):
@@ -180,7 +184,7 @@ async def test_no_file_can_be_changed_or_removed(truth: Truth, tmp_path: Path):
             assert (verdict.word, verdict.sealed_by) == ("altered", ""), name
 
 
-async def test_the_command_says_it(truth: Truth, tmp_path: Path, capsys):
+async def test_verify_command_prints_verdict_and_caveats(truth: Truth, tmp_path: Path, capsys):
     path = tmp_path / "ho-so.zip"
     forger = Forger(truth, "cell")
     path.write_bytes(
@@ -188,10 +192,12 @@ async def test_the_command_says_it(truth: Truth, tmp_path: Path, capsys):
     )
     known = fingerprint(truth.keys["committee"].public)
     assert await asyncio.to_thread(cli.main, ["verify", str(path), "--known", known]) == 0
-    told = capsys.readouterr().out
-    assert f"Kết luận: {VERDICT_HEADLINES['gaps']}.\n  - Biên bản: hồ sơ chưa có bản ký số." in told
-    assert "mà đồng chí có khớp với hồ sơ" in told
-    assert "Lưu ý: Có chữ ký hoặc dấu thời gian do chính máy chủ của chi bộ cấp" in told
-    assert re.findall("Lưu ý: Chưa biết khóa có đúng là của (.+) không", told) == ["chi bộ"]
-    assert "Chi bộ bản Thử, buổi họp ngày" in told
-    assert "Không kiểm" not in told
+    output = capsys.readouterr().out
+    assert (
+        f"Kết luận: {VERDICT_HEADLINES['gaps']}.\n  - Biên bản: hồ sơ chưa có bản ký số." in output
+    )
+    assert "mà đồng chí có khớp với hồ sơ" in output
+    assert "Lưu ý: Có chữ ký hoặc dấu thời gian do chính máy chủ của chi bộ cấp" in output
+    assert re.findall("Lưu ý: Chưa biết khóa có đúng là của (.+) không", output) == ["chi bộ"]
+    assert "Chi bộ bản Thử, buổi họp ngày" in output
+    assert "Không kiểm" not in output

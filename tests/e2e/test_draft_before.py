@@ -83,7 +83,7 @@ async def reply_read_and_comment(sen: Screen) -> None:
     await expect(red).to_have_count(0)
 
 
-async def test_from_pasted_text_to_a_comment_and_a_second_version(stack: Stack) -> None:
+async def test_pasted_draft_resolution_is_commented_on_and_revised(stack: Stack) -> None:
     account = await stack.account(CHAIR)
     (today,) = (await account.get("/api/sessions"))["sessions"]
     starts = (datetime.now(UTC) + timedelta(days=8)).isoformat()
@@ -123,6 +123,8 @@ async def test_from_pasted_text_to_a_comment_and_a_second_version(stack: Stack) 
             await sen.sees(words)
         await sen.press("Rút lại")
         await expect(sen.page.get_by_text(COMMENT)).to_have_count(0)
-        found = [each for screen in (chair, sen) for each in screen.troubles + screen.complaints]
-        assert not found, "\n".join(found)
+        problems = [
+            problem for screen in (chair, sen) for problem in screen.troubles + screen.complaints
+        ]
+        assert not problems, "\n".join(problems)
     await account.close()

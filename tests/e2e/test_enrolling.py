@@ -1,4 +1,4 @@
-"""In browsers: an officer invites, members enrol, and one phone for three is noticed."""
+"""Browser test of device enrolment, including a warning about a phone shared by three."""
 
 import pytest
 from playwright.async_api import expect
@@ -17,7 +17,7 @@ pytestmark = pytest.mark.browser
 ZALO = "Mozilla/5.0 (Linux; Android 9; wv) Chrome/90.0 Mobile Safari/537.36 Zalo android/12"
 
 
-async def test_members_enrol_by_screen_and_by_card(pair: Pair) -> None:
+async def test_members_enrol_devices_by_qr_code_and_printed_card(pair: Pair) -> None:
     above = pair[1]
     await pair[0].services.database.write(enter_cell)
     await synchronise(pair[0])
@@ -52,7 +52,9 @@ async def test_members_enrol_by_screen_and_by_card(pair: Pair) -> None:
         await own.look("enrol-done")
         await officer.sees("Đăng ký trước officer")
         listed = ok(await client.get("/api/officer/cells/installation1/cell1/enrolments"))
-        assert [d["has_passkey"] for one in listed["members"] for d in one["devices"]] == [True]
+        assert [d["has_passkey"] for member in listed["members"] for d in member["devices"]] == [
+            True
+        ]
 
         await officer.press("Đóng")
         await officer.press("In thẻ cho 4 người")

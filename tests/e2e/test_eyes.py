@@ -1,4 +1,4 @@
-"""The critical eye itself: it finds what is wrong with a page, and blames what is at fault."""
+"""Tests that the layout checks of eyes.py find problems and name the right element."""
 
 from collections.abc import AsyncIterator
 
@@ -22,7 +22,7 @@ async def page() -> AsyncIterator[Page]:
         yield await browser.new_page(viewport={"width": 400, "height": 600})
 
 
-async def test_what_widens_the_page_is_named_and_not_what_scrolls_inside_it(page: Page) -> None:
+async def test_overflow_check_names_wide_element_and_ignores_scroll_containers(page: Page) -> None:
     await page.set_content(GOOD + SCROLLS)
     assert await flaws(page) == []
     for content in (WIDE + SCROLLS, SCROLLS + WIDE, SCROLLS + WIDE + "<p>the last word</p>"):
@@ -30,7 +30,7 @@ async def test_what_widens_the_page_is_named_and_not_what_scrolls_inside_it(page
         assert await flaws(page) == ["the page is 100 px too wide: a wide heading <h1>"]
 
 
-async def test_cut_words_small_targets_and_covered_buttons_are_named(page: Page) -> None:
+async def test_layout_checks_report_clipped_text_small_and_covered_buttons(page: Page) -> None:
     await page.set_content(
         GOOD
         + "<p style='width: 50px; overflow: hidden; white-space: nowrap'>words that are cut</p>"

@@ -1,4 +1,4 @@
-"""In a browser: the first screen of a dossier says whether to worry, and why."""
+"""Browser test that a dossier's page shows its verdict and reasons without scrolling."""
 
 import pytest
 from playwright.async_api import expect
@@ -9,7 +9,7 @@ from tests.e2e.screens import chromium
 pytestmark = pytest.mark.browser
 
 
-async def test_answers_warnings_and_the_next_step_are_in_sight() -> None:
+async def test_dossier_verdict_warnings_and_next_step_show_without_scrolling() -> None:
     with fictional_answers() as url:
         async with chromium() as browser, visitor(browser, url) as page:
             await page.set_viewport_size({"width": 1366, "height": 768})

@@ -1,4 +1,4 @@
-"""From the link that an empty installation prints to a cell whose secretary can summon it."""
+"""Browser test of first-time setup, from the administrator's link to drafting a session."""
 
 import re
 from contextlib import AsyncExitStack
@@ -16,7 +16,7 @@ def steps(page: Page) -> Any:
     return page.get_by_role("region", name="Việc tiếp theo")
 
 
-async def test_an_empty_installation_leads_to_a_first_session(tmp_path: Path) -> None:
+async def test_setup_steps_lead_from_empty_installation_to_first_session(tmp_path: Path) -> None:
     async with AsyncExitStack() as stack:
         cell, link = await stack.enter_async_context(empty(tmp_path / "cell"))
         above, its_link = await stack.enter_async_context(

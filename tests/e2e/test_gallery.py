@@ -1,8 +1,4 @@
-"""Every screen with fictional answers, on the smallest phone, on a desk, in large text
-and in both themes.
-
-What other tests meet by playing a session is met here at once, at the sizes that are tight.
-"""
+"""Checks every screen against the mock API: phone and desktop, large text, both themes."""
 
 import asyncio
 import os
@@ -48,7 +44,7 @@ SHEETS = {
 
 
 async def opened(page: Page, label: str | re.Pattern[str], sheet: bool) -> None:
-    """Presses what opens a part of the page, whose code may still have to come."""
+    """Presses a button or tab and waits for its lazily loaded panel or dialog."""
     top = page.locator("body, dialog[open]").last  # below a dialog nothing can be pressed
     button = top.get_by_role("button", name=label)
     await button.or_(top.get_by_role("tab", name=label)).first.click()
@@ -62,36 +58,39 @@ async def fits(page: Page, name: str, size: ViewportSize) -> list[str]:
     await settled(page)
     if not os.environ.get("CI"):  # nobody looks at them there, and they take minutes
         await picture(page, f"g-{name}")
-    found = [*await flaws(page), *await out_of_reach(page)]
+    problems = [*await flaws(page), *await out_of_reach(page)]
     await page.evaluate("scrollTo(0, 0)")
-    return [f"{name}: {each}" for each in found]
+    return [f"{name}: {problem}" for problem in problems]
 
 
 async def in_theme(page: Page, theme: Literal["light", "dark"]) -> None:
-    """As the system asks for it."""
+    """Emulates the system's colour scheme and waits until the page has applied it."""
     await page.emulate_media(color_scheme=theme)
     await expect(page.locator("html")).to_have_attribute("data-theme", theme)
     await page.wait_for_function(STILL)
 
 
 async def on_a_phone(page: Page, name: str) -> list[str]:
-    found = [f"{name}: {each}" for each in await barriers(page, minor=True)]
-    return [*found, *await fits(page, f"{name}-phone", PHONE)]
+    problems = [f"{name}: {problem}" for problem in await barriers(page, minor=True)]
+    return [*problems, *await fits(page, f"{name}-phone", PHONE)]
 
 
 async def on_a_desk(page: Page, name: str) -> list[str]:
-    found = await fits(page, f"{name}-zoomed", ZOOMED)
+    problems = await fits(page, f"{name}-zoomed", ZOOMED)
     await in_theme(page, "dark")  # it changes only colours
-    found += await fits(page, f"{name}-desktop", DESK)
-    return [*found, *[f"{name}-dark: {each}" for each in await barriers(page, *COLOUR_RULES)]]
+    problems += await fits(page, f"{name}-desktop", DESK)
+    return [
+        *problems,
+        *[f"{name}-dark: {problem}" for problem in await barriers(page, *COLOUR_RULES)],
+    ]
 
 
 async def large(page: Page, name: str) -> list[str]:
     await in_theme(page, "dark")
-    found = await fits(page, f"{name}-large", PHONE)
+    problems = await fits(page, f"{name}-large", PHONE)
     await page.add_style_tag(content="html { font-size: 32px }")  # 200 %
     await page.evaluate(DRAWN)
-    return [*found, *[f"{name}-200: {each}" for each in await barriers(page, minor=True)]]
+    return [*problems, *[f"{name}-200: {problem}" for problem in await barriers(page, minor=True)]]
 
 
 OF_MEMBERS = {name for name, (path, *_) in SCREENS.items() if path.endswith(("/", "/phong"))}
@@ -111,12 +110,12 @@ async def test_every_screen_fits_and_every_button_can_be_pressed(
     look: Callable[[Page, str], Awaitable[list[str]]], names: set[str], more: tuple[str, ...]
 ) -> None:
     ARTEFACTS.mkdir(parents=True, exist_ok=True)
-    found: list[str] = []
+    problems: list[str] = []
     free = asyncio.Semaphore(AT_ONCE)
 
     async def visit(browser: Browser, url: str, name: str, path: str, *presses: str) -> None:
         async with free, visitor(browser, url) as page:
-            page.on("pageerror", lambda error: found.append(f"{name}: {error}"))
+            page.on("pageerror", lambda error: problems.append(f"{name}: {error}"))
             if name == MEMBERS_HOME:
                 await with_roles(page)
             try:
@@ -124,14 +123,14 @@ async def test_every_screen_fits_and_every_button_can_be_pressed(
                 await settled(page)
                 for label in presses:
                     await opened(page, label, name in SHEETS and label == presses[-1])
-                found.extend(await look(page, name))
+                problems.extend(await look(page, name))
             except Unfinished as error:  # the findings on all other screens are still wanted
-                found.append(f"{name}: {error}")
+                problems.append(f"{name}: {error}")
 
     with fictional_answers() as url:
         async with chromium(*more) as browser:
             await asyncio.gather(*(visit(browser, url, n, *SCREENS[n]) for n in sorted(names)))
-    assert not found, "\n".join(found)
+    assert not problems, "\n".join(problems)
 
 
 # What opens a dialog or a sheet in which nothing has been done yet.
@@ -146,8 +145,7 @@ OPENERS = {
 }
 
 
-async def test_escape_closes_what_a_press_opened() -> None:
-    """All but the sheet of a vote that has begun, which a member leaves by deciding."""
+async def test_escape_closes_every_dialog_except_open_ballot() -> None:
     left: list[str] = []
     free = asyncio.Semaphore(AT_ONCE)
 
@@ -176,7 +174,7 @@ async def test_escape_closes_what_a_press_opened() -> None:
     assert not left, "\n".join(left)
 
 
-async def test_a_phone_on_its_side_has_picture_and_buttons_in_sight() -> None:
+async def test_landscape_phone_shows_speaker_and_controls() -> None:
     with fictional_answers() as url:
         async with chromium() as browser, visitor(browser, url) as page:
             await page.set_viewport_size({"width": 740, "height": 360})
@@ -188,8 +186,7 @@ async def test_a_phone_on_its_side_has_picture_and_buttons_in_sight() -> None:
             await expect(page.get_by_text("Đang phát biểu")).to_be_in_viewport(ratio=1)
 
 
-async def test_the_phones_back_button_does_not_leave_a_meeting() -> None:
-    """It closes what lies over the room, and then asks."""
+async def test_back_button_closes_dialog_then_asks_before_leaving_meeting() -> None:
     with fictional_answers() as url:
         async with chromium() as browser, visitor(browser, url) as page:
             await page.set_viewport_size(PHONE)
@@ -212,7 +209,7 @@ IN_SIGHT = """() => [...document.querySelectorAll('[role=radio]')].filter(each =
 
 
 @pytest.mark.parametrize("more", [(), (LARGE_LETTERS,)])
-async def test_all_three_choices_are_in_sight_or_none(more: tuple[str, ...]) -> None:
+async def test_ballot_shows_all_three_choices_or_none(more: tuple[str, ...]) -> None:
     with fictional_answers() as url:
         async with chromium(*more) as browser:
             for size in (ZOOMED, PHONE, SMALLEST, SMALLEST | {"height": 400}):
@@ -236,7 +233,7 @@ PLACES = """() => [...document.querySelectorAll('dialog .choice button')]
 
 
 @pytest.mark.parametrize("scene", ["dang-vien-bieu-quyet", "dang-vien-phieu-du-thao"])
-async def test_a_ballot_says_who_sees_the_vote_and_its_buttons_stay_still(scene: str) -> None:
+async def test_ballot_says_who_sees_vote_and_buttons_do_not_shift(scene: str) -> None:
     with fictional_answers() as url:
         async with chromium() as browser, visitor(browser, url) as page:
             await page.goto(f"/phien/{scene}/phong")
@@ -250,7 +247,7 @@ async def test_a_ballot_says_who_sees_the_vote_and_its_buttons_stay_still(scene:
                 assert await page.evaluate(PLACES) == before
 
 
-async def test_no_choice_is_offered_on_another_text_than_the_motion_names() -> None:
+async def test_ballot_offers_no_choices_when_draft_differs_from_motion() -> None:
     with fictional_answers() as url:
         async with chromium() as browser, visitor(browser, url) as page:
             await page.goto("/phien/dang-vien-du-thao-khac/phong")
@@ -261,7 +258,7 @@ async def test_no_choice_is_offered_on_another_text_than_the_motion_names() -> N
             await expect(ballot).to_have_count(0)
 
 
-async def test_the_chosen_theme_holds_from_the_first_paint_but_not_in_print() -> None:
+async def test_chosen_theme_applies_from_first_paint_but_not_in_print() -> None:
     dark, light = "rgb(27, 25, 22)", "rgb(251, 248, 242)"
     with fictional_answers() as url:
         async with chromium() as browser, visitor(browser, url) as page:
@@ -294,8 +291,8 @@ SHOWN = """() => {
 
 
 @pytest.mark.parametrize("letters", ["100%", "140%", "200%"])
-async def test_no_motion_is_shown_in_part_as_if_it_were_whole(letters: str) -> None:
-    """Whichever way the letters became large: a page's own root size moves no media query."""
+async def test_long_motion_is_never_truncated_without_indication(letters: str) -> None:
+    """Enlarges the root font size, which triggers no media query."""
     with fictional_answers() as url:
         async with chromium() as browser:
             for size in (PHONE, SMALLEST, DESK):
@@ -320,8 +317,8 @@ async def test_no_motion_is_shown_in_part_as_if_it_were_whole(letters: str) -> N
                         await leads.wait_for()
 
 
-async def test_no_dossier_that_is_not_whole_is_accepted_unawares() -> None:
-    """Reading why, or returning it, comes first; who accepts it still is told what is wrong."""
+async def test_accepting_altered_or_unchecked_dossier_shows_warning() -> None:
+    """The primary button offers to return the dossier or to finish checking it."""
     with fictional_answers() as url:
         async with chromium() as browser:
             for size in (PHONE, DESK):
@@ -356,16 +353,16 @@ MOMENTS = {
 }
 
 
-async def test_a_member_reads_what_holds_at_this_moment() -> None:
+async def test_member_status_line_matches_session_stage() -> None:
     with fictional_answers() as url:
         async with chromium() as browser:
-            for session, said in MOMENTS.items():
+            for session, status in MOMENTS.items():
                 async with visitor(browser, url) as page:
                     await page.goto(f"/phien/{session}/phong")
-                    await expect(page.locator(".foot .status")).to_have_text(said)
+                    await expect(page.locator(".foot .status")).to_have_text(status)
 
 
-async def test_once_the_minutes_are_agreed_nobody_is_said_to_read_them() -> None:
+async def test_reading_label_disappears_once_minutes_are_agreed() -> None:
     with fictional_answers() as url:
         async with chromium() as browser, visitor(browser, url) as page:
             await page.goto("/phien/da-nhat-tri/thu-ky")
@@ -376,7 +373,7 @@ async def test_once_the_minutes_are_agreed_nobody_is_said_to_read_them() -> None
             await expect(page.get_by_text(re.compile("đang đọc", re.I))).to_have_count(0)
 
 
-async def test_while_the_minutes_are_read_any_item_takes_a_note() -> None:
+async def test_notes_can_be_added_to_any_item_while_minutes_are_read() -> None:
     with fictional_answers() as url:
         async with chromium() as browser, visitor(browser, url) as page:
             await page.goto("/phien/doc-bien-ban/thu-ky")
@@ -388,7 +385,7 @@ async def test_while_the_minutes_are_read_any_item_takes_a_note() -> None:
                 await expect(page.get_by_role("textbox", name="Nội dung ghi chép")).to_be_editable()
 
 
-async def test_two_counts_of_people_say_what_they_count() -> None:
+async def test_official_and_total_attendance_counts_are_labelled() -> None:
     with fictional_answers() as url:
         async with chromium() as browser, visitor(browser, url) as page:
             await page.goto("/phien/dang-vien-hop/phong")

@@ -1,4 +1,4 @@
-"""A full meeting room: the sheet of names, the projector and the printed ballots."""
+"""Browser test of an in-room session: roll call, hands, projector and printed ballots."""
 
 import re
 from collections.abc import AsyncIterator
@@ -89,9 +89,11 @@ async def call_the_roll(room: Room) -> None:
     await expect(chair.page.get_by_role("radiogroup")).to_have_count(2)
     for command in ("finish-roll-call", "approve-agenda"):
         await room.desk.give(command)
-    found = {p["id"]: (p["attendance"], p["reason"]) for p in (await room.desk.view())["people"]}
-    assert [found[p][0] for p in people(1, 20)] == ["present"] * 20
-    assert (found["p21"], found["p22"]) == (("absent_reason", "Ốm"), ("absent", ""))
+    attendance = {
+        p["id"]: (p["attendance"], p["reason"]) for p in (await room.desk.view())["people"]
+    }
+    assert [attendance[p][0] for p in people(1, 20)] == ["present"] * 20
+    assert (attendance["p21"], attendance["p22"]) == (("absent_reason", "Ốm"), ("absent", ""))
 
 
 async def twenty_hands(room: Room) -> None:
@@ -146,7 +148,7 @@ async def printed_ballots(room: Room) -> None:
     assert all(name(person) in page for person in listed for page in (ballots[0], form))
 
 
-async def test_a_room_of_twenty_is_counted_and_votes_without_devices(room: Room) -> None:
+async def test_twenty_members_attend_and_vote_in_room_without_devices(room: Room) -> None:
     await call_the_roll(room)
     await twenty_hands(room)
     await printed_ballots(room)

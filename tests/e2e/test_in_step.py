@@ -1,4 +1,4 @@
-"""Speech stays in step with pictures: flashes and beeps of a recording, as browsers play them."""
+"""Browser test of audio-video sync in playback, using recorded flashes and beeps."""
 
 import json
 import os
@@ -87,7 +87,7 @@ PLAY = """async ([again, end, faster]) => {
 
 @pytest.fixture
 def loudspeaker(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> Iterator[None]:
-    """One that makes no sound. Without any, Firefox gives pages no sound either."""
+    """A silent PulseAudio output device, without which Firefox plays no audio."""
     program = shutil.which("pulseaudio")
     if program is None:
         pytest.skip("needs pulseaudio")
@@ -96,7 +96,7 @@ def loudspeaker(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> Iterator[Non
     process = subprocess.Popen(
         [
             *(program, "-n", "--daemonize=no", "--use-pid-file=no", "--exit-idle-time=-1"),
-            *(f"--load={each}" for each in modules),
+            *(f"--load={module}" for module in modules),
         ],
         env=os.environ | {"HOME": str(tmp_path), "XDG_RUNTIME_DIR": str(tmp_path)},
         stderr=subprocess.DEVNULL,
@@ -127,13 +127,13 @@ async def test_flash_and_beep_come_together(
     with played_at(*recording(tmp_path, MARKS, BORDERS)) as url:
         async with opened() as page:
             await page.goto(url)
-            found = await page.evaluate(PLAY, [AGAIN, BORDERS["video"][-1] - 1000, FASTER])
+            observed = await page.evaluate(PLAY, [AGAIN, BORDERS["video"][-1] - 1000, FASTER])
     apart = [
-        round(beep - min(found["flashes"], key=lambda flash: abs(flash - beep)))
-        for beep, _ in found["beeps"]
+        round(beep - min(observed["flashes"], key=lambda flash: abs(flash - beep)))
+        for beep, _ in observed["beeps"]
     ]
     print(f"the beep comes so many ms after its flash: {apart}")
-    assert len(apart) == len(MARKS) + sum(mark > AGAIN for mark in MARKS), json.dumps(found)
+    assert len(apart) == len(MARKS) + sum(mark > AGAIN for mark in MARKS), json.dumps(observed)
     assert max(map(abs, apart)) <= APART
-    pitches = [hertz for _, hertz in found["beeps"]]
+    pitches = [hertz for _, hertz in observed["beeps"]]
     assert pitches == pytest.approx([BEEP_HZ] * len(pitches), abs=50), "speed changes the pitch"
