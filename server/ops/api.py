@@ -25,71 +25,70 @@ COUNTED = {
 
 
 async def healthz(_call: Call) -> Response:
-    """This process answers. Nothing else is asked, so that a slow database restarts nobody."""
+    """Answers the liveness check. Tests nothing, so that a slow database causes no restart."""
     return JSONResponse({"status": "ok"})
 
 
 async def readyz(call: Call) -> Response:
-    """Whether a session could be held now; 503 if not. `why` says what stands in the way,
-    `warnings` what will before long: codes of alarms.
+    """Answers the readiness check: 503 if a session could not be held now.
 
-    The supervisor adds `?processes=1`. While no session is running and its processes are well,
-    the answer then says only that."""
+    `why` lists the codes of urgent alarms, and `warnings` the others. The supervisor adds
+    `?processes=1`, which checks only the processes while they are healthy and no session runs.
+    """
     services = call.services
     brief = call.request.query_params.get("processes") == "1" and session_service(services).hub.idle
     if brief and await are_processes_well(services, services.probes, call.now):
         return JSONResponse({"checks": dict.fromkeys(("database", "recorder", "worker"), "ok")})
-    seen = await check_health(services, services.probes, call.now)
-    alarms = evaluate_alarms(seen, call.now)
-    why = [alarm.code for alarm in alarms if alarm.urgent]
+    health = await check_health(services, services.probes, call.now)
+    alarms = evaluate_alarms(health, call.now)
+    urgent = [alarm.code for alarm in alarms if alarm.urgent]
     checks = {
-        "database": seen.database,
-        "media": seen.media,
-        "storage": seen.storage,
-        "recorder": seen.recorder,
-        "worker": seen.worker,
+        "database": health.database,
+        "media": health.media,
+        "storage": health.storage,
+        "recorder": health.recorder,
+        "worker": health.worker,
     }
     body = {
-        "status": "not ready" if why else "ok",
+        "status": "not ready" if urgent else "ok",
         "checks": checks,
-        "sign_in": "unknown" if seen.database == "away" else await _sign_in(call),
-        "why": why,
+        "sign_in": "unknown" if health.database == "away" else await _sign_in(call),
+        "why": urgent,
         "warnings": [alarm.code for alarm in alarms if not alarm.urgent],
     }
-    return JSONResponse(body, 503 if why else 200)
+    return JSONResponse(body, 503 if urgent else 200)
 
 
 async def metrics(call: Call) -> Response:
     services = call.services
-    seen = await check_health(services, services.probes, call.now)
-    if seen.database != "away":  # the gauges below say so, and whoever asks does not wait long
+    health = await check_health(services, services.probes, call.now)
+    if health.database != "away":  # otherwise the gauges below report it without delay
         with suppress(Unavailable):
             for name, count in (await services.database.read(counts.all_counts, call.now)).items():
                 services.metrics.set_gauge(name, COUNTED[name], count)
             statuses = await services.database.read(jobs.all_statuses)
             for name, (text, values) in job_gauges(statuses).items():
                 services.metrics.set_labelled_gauge(name, text, "name", values)
-    for name, (text, value) in gauges(seen, call.now).items():
+    for name, (text, value) in gauges(health, call.now).items():
         services.metrics.set_gauge(name, text, value)
     return Response(services.metrics.render(), media_type="text/plain; version=0.0.4")
 
 
 async def list_alarms(call: Call) -> Alarms:
-    """What the administrator should do something about, and what."""
+    """Lists the active alarms for the administrator, each with its remedy."""
     services = call.services
-    seen = await check_health(services, services.probes, call.now)
-    return Alarms(alarms=[describe_alarm(alarm) for alarm in evaluate_alarms(seen, call.now)])
+    health = await check_health(services, services.probes, call.now)
+    return Alarms(alarms=[describe_alarm(alarm) for alarm in evaluate_alarms(health, call.now)])
 
 
 async def list_jobs(call: Call) -> BackgroundJobs:
-    """The worker's background jobs: when each is due, last succeeded and last failed."""
+    """Lists the background jobs with their next run, last success and last failure."""
     statuses = await call.services.database.read(jobs.all_statuses)
     return BackgroundJobs(jobs=[describe_job(status) for status in statuses])
 
 
 async def _sign_in(call: Call) -> str:
-    """`slowed`: so much was mistyped behind one address that people there have to wait, though
-    everything works."""
+    """Returns the sign-in status: `slowed` if an address is throttled after failed attempts."""
     try:
         slowed = await call.services.database.read(is_any_address_throttled, call.now)
     except Exception:

@@ -1,4 +1,4 @@
-"""What the cell's sessions say of one member: attendance, and decisions about them."""
+"""Reads a member's attendance, and decisions about them, from the cell's sessions."""
 
 from datetime import UTC, datetime
 
@@ -18,26 +18,26 @@ _EVER = datetime(1970, 1, 1, tzinfo=UTC)
 
 
 def attendance(conn: Connection, member: MemberRow) -> list[RecordAttendance]:
-    """Closed sessions, the newest first. One that the member did not have to attend is left out."""
-    found = []
+    """Lists the member's attendance at the closed sessions they had to attend, newest first."""
+    marks = []
     for row in followup.own_sessions(conn, member.cell_id, _EVER):
         stored = (row.figures or {}).get("roll")
         if row.stage != "closed" or not stored:
             continue
         roll = Roll.model_validate(stored)
         if member.id in roll.came:
-            found.append(RecordAttendance.from_row(row, mark="present"))
+            marks.append(RecordAttendance.from_row(row, mark="present"))
         elif absent := roll.absent.get(member.id):
             mark = "excused" if absent.excused else "absent"
-            found.append(RecordAttendance.from_row(row, mark=mark))
-    return sorted(found, key=lambda one: one.starts_at, reverse=True)
+            marks.append(RecordAttendance.from_row(row, mark=mark))
+    return sorted(marks, key=lambda entry: entry.starts_at, reverse=True)
 
 
 def session_decisions(conn: Connection, member: MemberRow) -> list[RecordDecision]:
-    """Announced in sessions that have ended. They say nothing of any other member."""
+    """Lists sanctions and ratings of this member from ended sessions, naming nobody else."""
     people = followup.summoned_members(conn, member.cell_id)
     matters: dict[tuple[str, str], Matter] = {}
-    found = []
+    decisions = []
     for row in followup.log_entries(conn, member.cell_id, ("motion-proposed", "count-announced")):
         event = event_of(row)
         if isinstance(event, e.MotionProposed) and event.matter:
@@ -47,8 +47,10 @@ def session_decisions(conn: Connection, member: MemberRow) -> list[RecordDecisio
             if matter is None:
                 continue
             for person, verdict in zip(matter.names, event.verdicts, strict=False):
-                named, _ = people.get((row.session_id, person), ("", ""))
-                if named == member.id and (title := decision_title(matter, verdict, member.name)):
+                member_id, _ = people.get((row.session_id, person), ("", ""))
+                if member_id == member.id and (
+                    title := decision_title(matter, verdict, member.name)
+                ):
                     classed = matter.purpose is Purpose.CLASSIFY
                     decision = RecordDecision(
                         kind="classification" if classed else "discipline",
@@ -56,12 +58,12 @@ def session_decisions(conn: Connection, member: MemberRow) -> list[RecordDecisio
                         date=row.opened_at.astimezone(VIETNAM).date(),
                         source=say("record.proposed" if matter.proposes else "record.voted"),
                     )
-                    found.append(decision)
-    return found
+                    decisions.append(decision)
+    return decisions
 
 
 def decision_title(matter: Matter, verdict: Verdict, name: str) -> str:
-    """Empty for a question that failed, and for one that is neither a sanction nor a class."""
+    """Returns the title of a passed sanction or a yearly rating; empty for anything else."""
     if matter.purpose is Purpose.CLASSIFY:
         return say(f"ballots.verdict.{verdict}") if verdict in CLASSES else ""
     if matter.purpose not in SANCTIONS or verdict != Verdict.PASSED:

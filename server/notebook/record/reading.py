@@ -1,4 +1,4 @@
-"""Puts a member's record together for one reader."""
+"""Builds a member's record for one reader: status, attendance, dues, tasks and decisions."""
 
 from datetime import date
 
@@ -18,23 +18,24 @@ from server.store.notebook.dues import paid_months
 
 
 def read_record(conn: Connection, member_id: str, reader: Actor) -> m.MemberRecord:
-    """The caller has checked that the reader is the member or leads their cell.
+    """Builds a member's record.
 
-    A former member gets the facts about themselves, and nothing of the cell's work.
+    A former member gets their own data, but none of the cell's work. The caller must have checked
+    that the reader is the member or leads their cell.
     """
     member = require_member(conn, member_id)
     own = member.account_id == reader.account_id
-    outside = own and member.left_at is not None
+    former = own and member.left_at is not None
     attendance = history.attendance(conn, member)
-    tasks = [] if outside else cell_tasks(conn, member.cell_id, reader.today)
+    tasks = [] if former else cell_tasks(conn, member.cell_id, reader.today)
     decisions = [*history.session_decisions(conn, member), *_entered(conn, member_id)]
     dues = sorted(paid_months(conn, member_id).items(), reverse=True)
     return m.MemberRecord(
         standing=_standing(conn, member),
-        attendance=[one.model_copy(update={"title": ""}) if outside else one for one in attendance],
+        attendance=[row.model_copy(update={"title": ""}) if former else row for row in attendance],
         dues=[m.RecordDues(month=month, mark=mark) for month, mark in dues],
         tasks=[task for task in reversed(tasks) if task.member_id == member_id],
-        decisions=sorted(decisions, key=lambda one: one.date, reverse=True),
+        decisions=sorted(decisions, key=lambda decision: decision.date, reverse=True),
         requests=[m.RecordRequest.from_row(row) for row in store.requests(conn, member_id)],
         readers=[
             m.RecordReader.from_row(row, own=row.account_id == member.account_id)
@@ -52,7 +53,7 @@ def require_member(conn: Connection, member_id: str) -> MemberRow:
 
 
 def may_change(conn: Connection, member: MemberRow, account_id: str | None) -> bool:
-    """A leader may, but their own record only if the cell has no other leader."""
+    """Checks if an account may edit the record. Leaders may, but only a sole leader their own."""
     leaders = {
         holder.id
         for office in permissions.LEADERS
@@ -63,7 +64,7 @@ def may_change(conn: Connection, member: MemberRow, account_id: str | None) -> b
 
 
 def waiting_requests(conn: Connection, cell_id: str, _today: date) -> list[Attention]:
-    """The request's words are in the record only, where reading them is logged."""
+    """Returns alerts for pending correction requests, without the text, whose reads are logged."""
     waiting = store.waiting_members(conn, cell_id)
     return [
         Attention(say("record.asks", name=name), say("record.asks_detail"), f"/dang-vien/{member}")
@@ -74,11 +75,11 @@ def waiting_requests(conn: Connection, cell_id: str, _today: date) -> list[Atten
 def _standing(conn: Connection, member: MemberRow) -> m.RecordStanding:
     cell = people.cell_by_id(conn, member.cell_id)
     assert cell is not None
-    held = permissions.roles_held(conn, member.account_id or "")
+    roles = permissions.roles_held(conn, member.account_id or "")
     return m.RecordStanding.from_row(
         member,
         cell_name=cell.name,
-        offices=[office for office in permissions.LEADERS if (office, member.cell_id) in held],
+        offices=[office for office in permissions.LEADERS if (office, member.cell_id) in roles],
         probation_ends=probation_ends(member),
     )
 

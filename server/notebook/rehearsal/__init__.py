@@ -1,1 +1,1 @@
-"""The rehearsal: a session on the real screens that counts for nothing and is removed."""
+"""Rehearsals: practice sessions on the real screens, which have no effect and are deleted."""

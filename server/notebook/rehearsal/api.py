@@ -19,7 +19,7 @@ from voting.kinds import REHEARSAL
 
 
 async def start_rehearsal(call: Call) -> LatestRehearsal:
-    """The caller chairs it. While one runs, asking again changes nothing."""
+    """Starts a rehearsal chaired by the caller. Changes nothing if one is already running."""
     services = call.services
     if prepared := await services.database.write(_prepare, call):
         first = convened_event(prepared, services.keys, services.web_bundle)
@@ -39,7 +39,7 @@ def _prepare(conn: Connection, call: Call) -> Preparation | None:
     cell_id, at_once = call.path["cell_id"], call.services.config.sessions_at_once
     convening.lock_schedule(conn)
     running = lifetime.running(store.listed(conn))
-    own = next((one for one in running if one.cell_id == cell_id), None)
+    own = next((rehearsal for rehearsal in running if rehearsal.cell_id == cell_id), None)
     if own and own.head_seq:
         return None
     if not own and (code := lifetime.obstacle(conn, cell_id, len(running), call.now, at_once)):
@@ -69,7 +69,7 @@ def _create(conn: Connection, call: Call) -> str:
         {"kind": "discussion", "title": say("rehearsal.speaking"), "motion": None},
         {"kind": "vote", "title": say("rehearsal.voting"), "motion": say("rehearsal.motion")},
     ]
-    items = [{**one, "id": new_id(), "number": n, "minutes": 10} for n, one in enumerate(agenda, 1)]
+    items = [{**row, "id": new_id(), "number": n, "minutes": 10} for n, row in enumerate(agenda, 1)]
     convening.put_agenda(conn, session_id, items)
     return session_id
 
@@ -83,7 +83,7 @@ async def end_rehearsal(call: Call) -> LatestRehearsal:
 
 
 async def show_rehearsal(call: Call) -> LatestRehearsal:
-    """The cell's newest, until it is removed; none for whoever takes no part in it."""
+    """Returns the cell's latest rehearsal, or none if the caller does not take part in it."""
     session_id = await _latest(call)
     if session_id is None:
         return LatestRehearsal(rehearsal=None)
@@ -110,8 +110,8 @@ async def show_rehearsal(call: Call) -> LatestRehearsal:
 
 
 async def _latest(call: Call) -> str | None:
-    found = await call.services.database.read(store.listed)
-    own = [one for one in found if one.cell_id == call.path["cell_id"] and one.head_seq]
+    rehearsals = await call.services.database.read(store.listed)
+    own = [row for row in rehearsals if row.cell_id == call.path["cell_id"] and row.head_seq]
     return (lifetime.running(own) or own)[-1].id if own else None
 
 

@@ -26,24 +26,24 @@ CHECK_EVERY = timedelta(seconds=30)
 
 
 def obstacle(conn: Connection, cell_id: str, earlier: int, now: datetime, at_once: int) -> str:
-    """The code of why this cell may not rehearse now; empty if it may.
+    """Returns the error code that prevents the cell from rehearsing now, or an empty string.
 
-    `earlier` rehearsals of other cells run, and the server carries `at_once` sessions (0: any).
+    `earlier` counts other cells' running rehearsals. `at_once` is the session limit (0: none).
     """
     real = store.real_sessions(conn, now - LATE_START, now + MARGIN)
-    if any(one.cell_id == cell_id for one in real):
+    if any(session.cell_id == cell_id for session in real):
         return "rehearsal_real_session"
-    carried = earlier + sum(one.mode != ONE_ROOM for one in real)
-    return "rehearsal_server_full" if at_once and carried >= at_once else ""
+    load = earlier + sum(session.mode != ONE_ROOM for session in real)
+    return "rehearsal_server_full" if at_once and load >= at_once else ""
 
 
 def running(rehearsals: Sequence[store.ListedRehearsal]) -> list[store.ListedRehearsal]:
-    return [one for one in rehearsals if one.ended is None]
+    return [rehearsal for rehearsal in rehearsals if rehearsal.ended is None]
 
 
-async def end(log: SessionLog, session_id: str, why: str, now: datetime) -> tuple[Entry, ...]:
-    """Ends it at any stage, unless it has ended, and returns the new log entries."""
-    reason = say(f"rehearsal.ended.{why}")
+async def end(log: SessionLog, session_id: str, code: str, now: datetime) -> tuple[Entry, ...]:
+    """Ends a rehearsal at any stage, unless already ended, and returns the new log entries."""
+    reason = say(f"rehearsal.ended.{code}")
 
     def decided(state: State, _now: datetime) -> Events:
         if state.stage in ENDED:
@@ -55,19 +55,19 @@ async def end(log: SessionLog, session_id: str, why: str, now: datetime) -> tupl
 
 
 async def end_and_remove_rehearsals(services: CoreServices) -> datetime | None:
-    """Ends those that are too long or in a real session's way, and removes the ended ones."""
+    """Ends rehearsals that overrun or block a real session, and deletes old ended ones."""
     database, now = services.database, services.clock()
-    found = await database.read(store.listed)
+    rehearsals = await database.read(store.listed)
     log, continuing = SessionLog(database, lambda _session_id: None), 0
-    for one in found:
-        if one.ended or not one.head_seq:  # without a log its start was interrupted
-            if now >= (from_text(one.ended) if one.ended else one.starts_at) + KEPT:
-                await database.write(store.remove, one.id)
+    for row in rehearsals:
+        if row.ended or not row.head_seq:  # without a log its start was interrupted
+            if now >= (from_text(row.ended) if row.ended else row.starts_at) + KEPT:
+                await database.write(store.remove, row.id)
             continue
-        asked = one.cell_id, continuing, now, services.config.sessions_at_once
-        why = "time" if now >= one.starts_at + LONGEST else await database.read(obstacle, *asked)
-        if why:
-            await end(log, one.id, why, now)
+        args = row.cell_id, continuing, now, services.config.sessions_at_once
+        code = "time" if now >= row.starts_at + LONGEST else await database.read(obstacle, *args)
+        if code:
+            await end(log, row.id, code, now)
         else:
             continuing += 1
-    return now + CHECK_EVERY if found else None
+    return now + CHECK_EVERY if rehearsals else None

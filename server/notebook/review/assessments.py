@@ -1,4 +1,4 @@
-"""Who hands in a self-assessment, until when, and whether it may be online."""
+"""Members' self-assessments: who owes one, until when, and how a member submits it."""
 
 from datetime import date, timedelta
 
@@ -19,18 +19,18 @@ RETENTION = timedelta(days=365)  # of typed texts, after the deadline
 
 
 def is_barred(conn: Connection, cell_id: str, today: date) -> bool:
-    """A self-assessment is a personnel matter, and as barred online as these are."""
+    """Checks if the rules forbid personnel matters, and therefore self-assessments, online."""
     return bool(online_bars([Content.PERSONNEL], rules_of_cell(conn, cell_id, today)))
 
 
 def is_assessed(member: MemberRow) -> bool:
-    """Not a member who is exempt from work and sessions, nor a guest from another cell."""
+    """Checks if the member owes a self-assessment. Exempt members and guests do not."""
     return not member.exempt and member.temporary != "here"
 
 
 def assessed_members(conn: Connection, cell_id: str) -> list[MemberRow]:
-    members = [one for one in people.current_members(conn, cell_id) if is_assessed(one)]
-    roles = people.roles_of(conn, {one.account_id for one in members if one.account_id})
+    members = [row for row in people.current_members(conn, cell_id) if is_assessed(row)]
+    roles = people.roles_of(conn, {member.account_id for member in members if member.account_id})
     return list(in_roster_order(members, roles))
 
 
@@ -53,7 +53,7 @@ def assessments_missing(conn: Connection, cell_id: str, today: date) -> list[Att
     if review is None or not is_collecting(conn, review, today):
         return []
     rows = store.assessments(conn, cell_id, review.year)
-    missing = sum(not is_handed_in(rows.get(one.id)) for one in assessed_members(conn, cell_id))
+    missing = sum(not is_handed_in(rows.get(row.id)) for row in assessed_members(conn, cell_id))
     title = say("review.missing", count=missing)
     detail = say("review.due_on", day=f"{review.due_on:%d/%m/%Y}")
     link = f"/tong-ket?nam={review.year}"

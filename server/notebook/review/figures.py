@@ -25,7 +25,7 @@ _TASK_ENTRIES = ("task-given", "task-withdrawn", "task-reviewed")
 
 @dataclass(frozen=True, slots=True)
 class HeldSession:
-    """A closed session. Its attendance is that of the minutes' closing line."""
+    """Statistics of one closed session, with attendance as recorded at its closing."""
 
     day: date
     kind: str
@@ -49,24 +49,24 @@ class YearFigures:
 
     @property
     def months(self) -> list[int]:
-        """Those that have begun."""
+        """The numbers of the year's months that have already begun."""
         return [month for month in range(1, 13) if date(self.year, month, 1) <= self.today]
 
 
 def load_figures(conn: Connection, cell_id: str, year: int, today: date) -> YearFigures:
     members = people.members(conn, cell_id)
     marks = dues.marks_of_cell(conn, cell_id, f"{year}-01", f"{year}-12")
-    listed = (one for _, one in list_petitions(conn, cell_id))
-    petitions = [one for one in listed if date.fromisoformat(one.made_on).year == year]
+    listed = (petition for _, petition in list_petitions(conn, cell_id))
+    petitions = [row for row in listed if date.fromisoformat(row.made_on).year == year]
     return YearFigures(
         year=year,
         today=today,
         sessions=_sessions(followup.log_entries(conn, cell_id, _SESSION_ENTRIES), year),
         tasks=_tasks(followup.log_entries(conn, cell_id, _TASK_ENTRIES), year),
         petitions=len(petitions),
-        answered=sum(bool(one.answer) for one in petitions),
+        answered=sum(bool(petition.answer) for petition in petitions),
         members=members,
-        dues={int(m[5:]): count(members, marks, m) for m in sorted({one.month for one in marks})},
+        dues={int(m[5:]): count(members, marks, m) for m in sorted({row.month for row in marks})},
     )
 
 
@@ -104,7 +104,7 @@ def _session(log: Sequence[EndedSessionEntry]) -> HeldSession:
 
 
 def _is_resolution(motion: e.MotionProposed) -> bool:
-    """A whole draft, or a resolution without one; not a single point or amendment."""
+    """Checks if a motion is on a whole resolution, rather than on one point or amendment."""
     if motion.draft:
         return motion.draft.amendment is None and motion.draft.part is None
     return motion.decision == "resolution"

@@ -34,8 +34,8 @@ def _render_docx(document: Document, at: datetime) -> bytes:
 _RENDERERS = {"docx": _render_docx, "pdf": render_pdf}
 
 
-def _subject(call: Call) -> tuple[str, int]:
-    """The cell and the year of the path. Raises NotFound for a year that is not offered."""
+def _cell_and_year(call: Call) -> tuple[str, int]:
+    """Returns the cell id and year in the URL path. Raises NotFound for a year out of range."""
     now = call.actor.today.year
     if call.path["year"] not in map(str, range(now - YEARS_BACK, now + 1)):
         raise NotFound
@@ -47,17 +47,17 @@ async def show_review(call: Call) -> m.YearReview:
 
 
 def _review(conn: Connection, call: Call) -> m.YearReview:
-    cell_id, year = _subject(call)
+    cell_id, year = _cell_and_year(call)
     review, session = store.review(conn, cell_id, year), store.review_session(conn, cell_id, year)
     rows, due_on = store.assessments(conn, cell_id, year), review.due_on if review else None
     listed = [
         m.Assessed(
-            member_id=one.id,
-            name=one.name,
-            on_paper=one.id in rows and rows[one.id].on_paper,
-            handed_at=rows[one.id].handed_at if one.id in rows else None,
+            member_id=member.id,
+            name=member.name,
+            on_paper=member.id in rows and rows[member.id].on_paper,
+            handed_at=rows[member.id].handed_at if member.id in rows else None,
         )
-        for one in assessments.assessed_members(conn, cell_id)
+        for member in assessments.assessed_members(conn, cell_id)
     ]
     return m.YearReview(
         year=year,
@@ -73,7 +73,7 @@ def _review(conn: Connection, call: Call) -> m.YearReview:
 
 async def set_deadline(call: Call[m.ReviewDeadlineBody]) -> m.YearReview:
     """Opens the review, or moves its deadline."""
-    (cell_id, year), today = _subject(call), call.actor.today
+    (cell_id, year), today = _cell_and_year(call), call.actor.today
     if not today <= call.body.due_on <= today + LATEST_DEADLINE:
         raise BadInput("review_deadline")
 
@@ -93,13 +93,13 @@ async def set_deadline(call: Call[m.ReviewDeadlineBody]) -> m.YearReview:
 
 
 async def note_paper(call: Call[m.PaperReceivedBody]) -> m.YearReview:
-    """Records only that a paper was handed in, or takes that back."""
-    (cell_id, year), body = _subject(call), call.body
+    """Sets or clears the mark that a member handed in their self-assessment on paper."""
+    (cell_id, year), body = _cell_and_year(call), call.body
 
     def note(conn: Connection) -> None:
         people.lock_cell(conn, cell_id)
-        asked = {one.id for one in assessments.assessed_members(conn, cell_id)}
-        if body.member_id not in asked or store.review(conn, cell_id, year) is None:
+        assessed = {member.id for member in assessments.assessed_members(conn, cell_id)}
+        if body.member_id not in assessed or store.review(conn, cell_id, year) is None:
             raise NotFound
         row = store.assessment(conn, body.member_id, year)
         store.put_assessment(conn, replace(row, on_paper=body.received))
@@ -109,8 +109,8 @@ async def note_paper(call: Call[m.PaperReceivedBody]) -> m.YearReview:
 
 
 async def read_assessment(call: Call) -> m.HandedAssessment:
-    """What was handed in, never the draft. The member sees the reading in their record."""
-    cell_id, year = _subject(call)
+    """Returns a submitted self-assessment, never a draft. The member can see who read it."""
+    cell_id, year = _cell_and_year(call)
 
     def read(conn: Connection) -> m.HandedAssessment:
         member = people.member_by_id(conn, call.path["member_id"])
@@ -135,7 +135,7 @@ async def show_summary(call: Call) -> m.YearSummary:
 
 
 def _summary(conn: Connection, call: Call) -> tuple[m.YearSummary, YearFigures]:
-    cell_id, year = _subject(call)
+    cell_id, year = _cell_and_year(call)
     figures = load_figures(conn, cell_id, year, call.actor.today)
     changed = store.changed_sections(conn, cell_id, year)
     sections = [
@@ -147,20 +147,20 @@ def _summary(conn: Connection, call: Call) -> tuple[m.YearSummary, YearFigures]:
         )
         for key, drafted in summary.drafted_sections(figures).items()
     ]
-    revision = revision_of([one.text for one in sections])
+    revision = revision_of([section.text for section in sections])
     return m.YearSummary(sections=sections, revision=revision), figures
 
 
 async def save_summary(call: Call[m.YearSummaryBody]) -> m.YearSummary:
-    """A section that reads as drafted goes on following the records."""
-    cell_id, year = _subject(call)
+    """Saves edited sections of the yearly summary. Unedited ones stay generated from the data."""
+    cell_id, year = _cell_and_year(call)
 
     def save(conn: Connection) -> None:
         people.lock_cell(conn, cell_id)
         current, _ = _summary(conn, call)
         require_revision(call.body.revision, current.revision)
-        typed = ((one, call.body.sections.get(one.key, one.text)) for one in current.sections)
-        changed: dict[str, str] = {one.key: text for one, text in typed if text != one.drafted}
+        typed = ((old, call.body.sections.get(old.key, old.text)) for old in current.sections)
+        changed: dict[str, str] = {old.key: text for old, text in typed if text != old.drafted}
         store.put_sections(conn, cell_id, year, changed)
 
     await call.services.database.write(save)
@@ -168,7 +168,7 @@ async def save_summary(call: Call[m.YearSummaryBody]) -> m.YearSummary:
 
 
 async def download_summary(call: Call) -> Response:
-    """Dated by the day, so that attaching the same text twice is noticed."""
+    """Returns the yearly summary as DOCX or PDF, dated by day so duplicate files hash alike."""
     form, today = call.path["form"], datetime.combine(call.actor.today, time(), VIETNAM)
     if form not in _RENDERERS:
         raise NotFound
@@ -183,5 +183,5 @@ def _document(conn: Connection, call: Call, today: datetime) -> Document:
     shown, figures = _summary(conn, call)
     cell = people.cell_by_id(conn, call.path["cell_id"])
     assert cell is not None
-    sections = {one.key: one.text for one in shown.sections}
+    sections = {section.key: section.text for section in shown.sections}
     return summary.summary_document(figures, sections, cell.name, cell.committee, today)

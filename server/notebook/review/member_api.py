@@ -41,7 +41,7 @@ def _own(conn: Connection, call: Call) -> OwnAssessment | None:
 
 
 async def save_own(call: Call[AssessmentBody]) -> MyReview:
-    """Keeps the draft, and hands it in if asked. The deadline refuses nothing."""
+    """Saves the caller's draft self-assessment and submits it if asked, even past the deadline."""
     body = call.body
 
     def save(conn: Connection) -> None:

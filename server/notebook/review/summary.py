@@ -1,4 +1,4 @@
-"""Words the year's figures as the sections of a summary, and makes its document. Pure."""
+"""Computes the statistics of a cell's year and drafts its yearly summary from them."""
 
 from collections import Counter
 from collections.abc import Iterable, Iterator, Mapping
@@ -26,7 +26,7 @@ def text(key: str, **params: object) -> str:
 
 
 def drafted_sections(figures: YearFigures) -> dict[SectionKey, str]:
-    """The last two are judgements, which only the cell can write."""
+    """Drafts the yearly summary's sections. The cell must write the last two itself."""
     return {
         "sessions": "\n".join([*_sessions(figures), *_attendance(figures), _scores(figures)]),
         "decisions": "\n".join(_decisions(figures)),
@@ -42,11 +42,11 @@ def _listed(months: Iterable[int]) -> str:
 
 
 def _sessions(figures: YearFigures) -> Iterator[str]:
-    kinds = Counter(one.kind for one in figures.sessions)
+    kinds = Counter(session.kind for session in figures.sessions)
     parts = (text("of_kind", count=n, kind=text(f"kind.{kind}")) for kind, n in kinds.items())
     if kinds:
         yield text("held", year=figures.year, count=kinds.total(), kinds=", ".join(parts))
-    held = {one.day.month for one in figures.sessions if one.kind in MONTHLY}
+    held = {session.day.month for session in figures.sessions if session.kind in MONTHLY}
     if missing := [month for month in figures.months if month not in held]:
         yield text("months_missing", months=_listed(missing))
     elif len(held) == 12:
@@ -56,29 +56,29 @@ def _sessions(figures: YearFigures) -> Iterator[str]:
 
 
 def _attendance(figures: YearFigures) -> Iterator[str]:
-    whole = [one for one in figures.sessions if one.kind not in PARTIAL]
-    members, attended = sum(one.members for one in whole), sum(one.attended for one in whole)
+    whole = [session for session in figures.sessions if session.kind not in PARTIAL]
+    members, attended = sum(row.members for row in whole), sum(row.attended for row in whole)
     if members:
-        excused, share = sum(one.excused for one in whole), percent_vi(attended, members)
+        excused, share = sum(row.excused for row in whole), percent_vi(attended, members)
         absent = {"excused": excused, "unexcused": members - attended - excused}
         yield text("attendance", attended=attended, members=members, share=share, **absent)
 
 
 def _scores(figures: YearFigures) -> str:
-    scores = [one.score for one in figures.sessions if one.score]
+    scores = [session.score for session in figures.sessions if session.score]
     if not scores:
         return text("no_scores")
-    mean = f"{sum(one.total for one in scores) * 10 // len(scores) / 10:g}".replace(".", ",")
-    grades = Counter(say(f"course.minutes.grade.{one.grade}") for one in scores)
+    mean = f"{sum(score.total for score in scores) * 10 // len(scores) / 10:g}".replace(".", ",")
+    grades = Counter(say(f"course.minutes.grade.{score.grade}") for score in scores)
     listed = ", ".join(text("graded", count=n, grade=grade) for grade, n in grades.most_common())
     return text("scores", count=len(scores), mean=mean, grades=listed)
 
 
 def _decisions(figures: YearFigures) -> Iterator[str]:
     tasks = figures.tasks
-    yield text("resolutions", count=sum(one.resolutions for one in figures.sessions))
-    found = (one for one in ("done", "dropped", "ongoing") if tasks[one])
-    outcomes = ", ".join(text(f"outcome.{one}", count=tasks[one]) for one in found)
+    yield text("resolutions", count=sum(session.resolutions for session in figures.sessions))
+    occurring = (outcome for outcome in ("done", "dropped", "ongoing") if tasks[outcome])
+    outcomes = ", ".join(text(f"outcome.{outcome}", count=tasks[outcome]) for outcome in occurring)
     yield text("tasks", count=tasks.total(), outcomes=outcomes) if tasks else text("no_tasks")
     if figures.petitions:
         yield text("petitions", count=figures.petitions, answered=figures.answered)
@@ -90,15 +90,15 @@ def _roster(figures: YearFigures) -> Iterator[str]:
     def that_year(day: date | None) -> bool:
         return day is not None and day.year == figures.year
 
-    own = [one for one in figures.members if one.temporary != "here"]
-    current = [one for one in own if one.left_at is None]
-    official = sum(one.kind == "official" for one in current)
+    own = [member for member in figures.members if member.temporary != "here"]
+    current = [member for member in own if member.left_at is None]
+    official = sum(member.kind == "official" for member in current)
     kinds = {"official": official, "probationary": len(current) - official}
     yield text("members", day=f"{figures.today:%d/%m/%Y}", count=len(current), **kinds)
-    left = [one.left_reason for one in own if that_year(one.left_at)]
+    left = [member.left_reason for member in own if that_year(member.left_at)]
     changes = {
-        "admitted": sum(that_year(one.admitted_on) for one in own),
-        "official": sum(that_year(one.official_on) for one in own),
+        "admitted": sum(that_year(member.admitted_on) for member in own),
+        "official": sum(that_year(member.official_on) for member in own),
         "transferred": left.count("transferred"),
         "left": len(left) - left.count("transferred"),
     }
@@ -108,7 +108,7 @@ def _roster(figures: YearFigures) -> Iterator[str]:
 
 def _dues(figures: YearFigures) -> Iterator[str]:
     if counts := figures.dues.values():
-        paid, owing = sum(one.paid for one in counts), sum(one.owing for one in counts)
+        paid, owing = sum(month.paid for month in counts), sum(month.owing for month in counts)
         yield text("dues", months=len(counts), paid=paid, owing=owing)
     if missing := [month for month in figures.months if month not in figures.dues]:
         yield text("dues_missing", months=_listed(missing))
@@ -117,7 +117,7 @@ def _dues(figures: YearFigures) -> Iterator[str]:
 def summary_document(
     figures: YearFigures, sections: Mapping[SectionKey, str], cell: str, above: str, now: datetime
 ) -> Document:
-    """A draft without number or name. Empty sections are left out; the table is never edited."""
+    """Builds the yearly summary as an unnumbered, unsigned draft, omitting empty sections."""
     blocks: list[Block] = []
     written = [(key, words) for key, words in sections.items() if words]
     for number, (key, words) in enumerate(written, 1):
@@ -144,6 +144,6 @@ def summary_document(
     )
 
 
-def _row(one: HeldSession) -> tuple[str, ...]:
-    kind, score = text(f"kind.{one.kind}").capitalize(), str(one.score.total) if one.score else ""
-    return f"{one.day:%d/%m/%Y}", kind, f"{one.attended}/{one.members}", score
+def _row(row: HeldSession) -> tuple[str, ...]:
+    kind, score = text(f"kind.{row.kind}").capitalize(), str(row.score.total) if row.score else ""
+    return f"{row.day:%d/%m/%Y}", kind, f"{row.attended}/{row.members}", score

@@ -1,4 +1,4 @@
-"""Handlers with which a leader confirms or dismisses a proposed change of the roster."""
+"""HTTP handlers for proposed roster changes and for handing over the office of secretary."""
 
 from datetime import date, datetime
 from typing import Any
@@ -23,14 +23,14 @@ async def list_changes(call: Call) -> m.RosterChanges:
     cell_id = call.path["cell_id"]
 
     def read(conn: Connection) -> m.RosterChanges:
-        waiting = {one.proposal: view for one, view in waiting_offices(conn, cell_id, call.now)}
-        names = {one.id: one.name for one in people.members(conn, cell_id)}
+        waiting = {row.proposal: view for row, view in waiting_offices(conn, cell_id, call.now)}
+        names = {member.id: member.name for member in people.members(conn, cell_id)}
         cell = people.cell_by_id(conn, cell_id)
         return m.RosterChanges(
             issuer=cell.committee if cell else "",
             proposals=[
-                one.model_copy(update={"waiting": waiting.get(one.id)})
-                for one in open_proposals(conn, cell_id, call.actor.today)
+                proposal.model_copy(update={"waiting": waiting.get(proposal.id)})
+                for proposal in open_proposals(conn, cell_id, call.actor.today)
             ],
             answered=[
                 m.AnsweredChange.from_row(
@@ -49,17 +49,17 @@ async def list_changes(call: Call) -> m.RosterChanges:
 def waiting_offices(
     conn: Connection, cell_id: str, now: datetime
 ) -> list[tuple[offices.OfficeChange, m.WaitingOffice]]:
-    found = []
+    waiting = []
     for row, change in offices.waiting_changes(conn, cell_id):
         if not has_lapsed(conn, row, now):
-            may = deciders(conn, cell_id, row.asked_by, row.account_id)
-            names = sorted(accounts.name_of(conn, one) for one in may)
-            found.append((change, m.WaitingOffice.from_row(row, deciders=names)))
-    return found
+            approvers = deciders(conn, cell_id, row.asked_by, row.account_id)
+            names = sorted(accounts.name_of(conn, account_id) for account_id in approvers)
+            waiting.append((change, m.WaitingOffice.from_row(row, deciders=names)))
+    return waiting
 
 
 async def confirm_change(call: Call[m.ConfirmChangeBody]) -> Done:
-    """A change of office then waits for a second person; any other is made at once."""
+    """Applies a proposed roster change. A change of office awaits a second person's approval."""
     actor, body, cell_id = call.actor, call.body, call.path["cell_id"]
     document = validate_document(body, actor.today)
 
@@ -115,7 +115,7 @@ def _change_member(
     proposal: m.RosterProposal,
     body: m.ConfirmChangeBody,
 ) -> str:
-    """Returns the member's id."""
+    """Applies an admission, full membership or expulsion, and returns the member's id."""
     on: date = body.on or body.date
     if proposal.kind == "admission":
         if on < body.date:
@@ -125,7 +125,7 @@ def _change_member(
     official = proposal.kind == "official"
     member_id = (body.member_id if official else None) or proposal.member_id
     member = next(
-        (one for one in people.current_members(conn, cell_id) if one.id == member_id), None
+        (row for row in people.current_members(conn, cell_id) if row.id == member_id), None
     )
     if member is None or (official and member.kind != "probationary"):
         raise BadInput("probationary_needed")

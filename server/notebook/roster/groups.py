@@ -21,7 +21,7 @@ async def save_group(call: Call[m.PartyGroupBody]) -> m.PartyGroups:
 
     def write(conn: Connection) -> m.PartyGroups:
         locked_cell(conn, cell_id)
-        others = {one.id: one for one in _groups(conn, cell_id).groups}
+        others = {group.id: group for group in _groups(conn, cell_id).groups}
         if group_id is not None:
             if group_id not in others:
                 raise NotFound()
@@ -30,7 +30,7 @@ async def save_group(call: Call[m.PartyGroupBody]) -> m.PartyGroups:
         row = store.PartyGroupRow(
             group_id or call.services.new_id(), cell_id, body.name, body.head_id, member_ids
         )
-        _require_fit(conn, row, list(others.values()))
+        _validate_group(conn, row, list(others.values()))
         store.put_group(conn, row)
         return _groups(conn, cell_id)
 
@@ -43,8 +43,8 @@ async def delete_group(call: Call) -> m.PartyGroups:
     return await list_groups(call)
 
 
-def _require_fit(conn: Connection, row: store.PartyGroupRow, others: list[m.PartyGroup]) -> None:
-    current = {one.id: one for one in people.current_members(conn, row.cell_id)}
+def _validate_group(conn: Connection, row: store.PartyGroupRow, others: list[m.PartyGroup]) -> None:
+    current = {member.id: member for member in people.current_members(conn, row.cell_id)}
     if not row.name:
         raise BadInput("group_name_missing")
     if row.head_id not in current or current[row.head_id].kind != "official":
@@ -59,13 +59,15 @@ def _require_fit(conn: Connection, row: store.PartyGroupRow, others: list[m.Part
 
 
 def _groups(conn: Connection, cell_id: str) -> m.PartyGroups:
-    free = {one.id: one for one in people.current_members(conn, cell_id)}
-    found = []
-    for row in sorted(store.groups(conn, cell_id), key=lambda one: title_order(one.name)):
-        here = {one: free.pop(one) for one in (row.head_id, *row.member_ids) if one in free}
+    free = {member.id: member for member in people.current_members(conn, cell_id)}
+    groups = []
+    for row in sorted(store.groups(conn, cell_id), key=lambda group: title_order(group.name)):
+        here = {id_: free.pop(id_) for id_ in (row.head_id, *row.member_ids) if id_ in free}
         head = here.get(row.head_id)
         head_id = head.id if head and head.kind == "official" else ""
         ids = sorted(here.keys() - {head_id})
         revision = revision_of(row.name, head_id, ids)
-        found.append(m.PartyGroup.from_row(row, head_id=head_id, member_ids=ids, revision=revision))
-    return m.PartyGroups(groups=found)
+        groups.append(
+            m.PartyGroup.from_row(row, head_id=head_id, member_ids=ids, revision=revision)
+        )
+    return m.PartyGroups(groups=groups)

@@ -30,34 +30,34 @@ async def show_handover(call: Call) -> m.SecretaryHandover:
             secretary=secretary.name if secretary else "",
             issuer=cell.committee,
             successors=[
-                m.Successor.from_row(one, can_sign_in=offices.can_sign_in(conn, one))
-                for one in in_roster_order(_others(conn, cell_id), ())
-                if members.may_lead(one)
+                m.Successor.from_row(member, can_sign_in=offices.can_sign_in(conn, member))
+                for member in in_roster_order(_others(conn, cell_id), ())
+                if members.may_lead(member)
             ],
             signatures=signatures,
             tasks=[task.line for task in open_tasks(conn, cell_id)],
             sessions=[
                 m.SessionAhead.from_row(row) for row in convening.upcoming_sessions(conn, cell_id)
             ],
-            waiting=next((shown for one, shown in waiting if one.kind == "secretary"), None),
+            waiting=next((shown for row, shown in waiting if row.kind == "secretary"), None),
         )
 
     return await read(view)
 
 
 async def hand_over(call: Call[m.SuccessorBody]) -> Done:
-    """It also answers the proposal of an election of the same member."""
+    """Requests a change of secretary, linked to any open proposal from that member's election."""
     actor, cell_id, member_id = call.actor, call.path["cell_id"], call.body.member_id
     document = validate_document(call.body, actor.today)
 
     def write(conn: Connection) -> None:
         members.locked_cell(conn, cell_id)
-        if member_id not in {one.id for one in _others(conn, cell_id)}:
+        if member_id not in {member.id for member in _others(conn, cell_id)}:
             raise BadInput("successor_needed")
         elections = (
-            one.id
-            for one in open_proposals(conn, cell_id, actor.today)
-            if (one.kind, one.member_id) == ("secretary", member_id)
+            proposal.id
+            for proposal in open_proposals(conn, cell_id, actor.today)
+            if (proposal.kind, proposal.member_id) == ("secretary", member_id)
         )
         change = offices.OfficeChange(
             kind="secretary",
@@ -83,12 +83,12 @@ async def withdraw_handover(call: Call) -> Done:
 
 
 def _secretary(conn: Connection, cell_id: str) -> MemberRow | None:
-    holders = {one.id for one in people.holders(conn, "secretary", cell_id)}
+    holders = {account.id for account in people.holders(conn, "secretary", cell_id)}
     current = people.current_members(conn, cell_id)
-    return next((one for one in current if one.account_id in holders), None)
+    return next((member for member in current if member.account_id in holders), None)
 
 
 def _others(conn: Connection, cell_id: str) -> list[MemberRow]:
-    """The current members but the secretary."""
+    """Returns the cell's current members except the secretary."""
     secretary = _secretary(conn, cell_id)
-    return [one for one in people.current_members(conn, cell_id) if one != secretary]
+    return [member for member in people.current_members(conn, cell_id) if member != secretary]

@@ -38,43 +38,43 @@ _BY_PURPOSE: dict[Purpose, store.ChangeKind] = {
 
 
 def open_proposals(conn: Connection, cell_id: str, today: date) -> list[RosterProposal]:
-    """The oldest first. Left out is what the roster already shows, however it got there."""
+    """Lists unanswered roster proposals, oldest first, except those the roster already shows."""
     answered = store.changes(conn, cell_id)
     votes = [
         vote
         for vote in _passed_votes(conn, cell_id)
         if today - _day(vote[0]) <= LAPSES
-        and _id(vote[0], vote[1]) not in {one.proposal for one in answered}
+        and _id(vote[0], vote[1]) not in {change.proposal for change in answered}
     ]
     if not votes:
         return []
     summoned = followup.summoned_members(conn, cell_id)
-    roster = {one.id: one for one in people.current_members(conn, cell_id)}
-    accounts = {one.account_id: one for one in roster.values()}
+    roster = {member.id: member for member in people.current_members(conn, cell_id)}
+    accounts = {member.account_id: member for member in roster.values()}
     holders = {
         role: [
-            accounts[one.id] for one in people.holders(conn, role, cell_id) if one.id in accounts
+            accounts[row.id] for row in people.holders(conn, role, cell_id) if row.id in accounts
         ]
         for role in LEADERS
     }
-    found = []
+    proposals = []
     for row, motion, kind, person in votes:
         member: MemberRow | None
         if person:
             member = roster.get(summoned[row.session_id, person][0])
-            stands = kind in ("strike", "expulsion") or (
-                any(member in some for some in holders.values())
+            applies = kind in ("strike", "expulsion") or (
+                any(member in leaders for leaders in holders.values())
                 if kind == "removal"
                 else member not in holders["secretary" if kind == "secretary" else "deputy"]
             )
-            if member is None or not stands:
+            if member is None or not applies:
                 continue
         else:
             member = _named_in(motion.text, list(roster.values())) if kind == "official" else None
         outgoing: list[MemberRow] = []
         if kind == "secretary" or (kind == "deputy" and row.kind == "congress"):
             outgoing += holders[kind]
-        found.append(
+        proposals.append(
             RosterProposal(
                 id=_id(row, motion),
                 kind=kind,
@@ -83,16 +83,16 @@ def open_proposals(conn: Connection, cell_id: str, today: date) -> list[RosterPr
                 text=motion.text,
                 member_id=member.id if member else None,
                 name=member.name if member else "",
-                replaces=[one.name for one in outgoing],
+                replaces=[leader.name for leader in outgoing],
             )
         )
-    return found
+    return proposals
 
 
 def _passed_votes(
     conn: Connection, cell_id: str
 ) -> Iterator[tuple[EndedSessionEntry, e.MotionProposed, store.ChangeKind, str]]:
-    """Each with the pseudonym of the member whom it is about; empty for a motion in free text."""
+    """Yields passed votes that change the roster, with the affected member's pseudonym, if any."""
     motions: dict[tuple[str, str], e.MotionProposed] = {}
     types = ("motion-proposed", "vote-announced", "count-announced")
     for row in followup.log_entries(conn, cell_id, types):
@@ -108,19 +108,19 @@ def _passed_votes(
                 names = motion.matter.names
                 if kind in LEADERS and isinstance(event, e.CountAnnounced):
                     rows = zip(names, event.verdicts, strict=False)
-                    names = tuple(one for one, verdict in rows if verdict == Verdict.ELECTED)
+                    names = tuple(name for name, verdict in rows if verdict == Verdict.ELECTED)
                 if names:
                     yield row, motion, kind, names[0]
 
 
 def _named_in(text: str, members: Sequence[MemberRow]) -> MemberRow | None:
-    """The one probationary member whose whole name the text contains."""
+    """Returns the probationary member fully named in the text, if there is exactly one."""
     words = canonical_spelling(re.sub(r"[.,;:()“”]", " ", text))
     named = [
-        one
-        for one in members
-        if one.kind == "probationary"
-        and re.search(rf"\b{re.escape(canonical_spelling(one.name))}\b", words)
+        member
+        for member in members
+        if member.kind == "probationary"
+        and re.search(rf"\b{re.escape(canonical_spelling(member.name))}\b", words)
     ]
     return named[0] if len(named) == 1 else None
 

@@ -27,23 +27,27 @@ def roster_attention(conn: Connection, cell_id: str, today: date) -> list[Attent
         title = say("roster.attention.proposals", n=len(proposals))
         lines.append(Attention(title, say("roster.attention.proposals_detail"), PAGE))
     probations = [
-        _about(one, say(f"roster.attention.{_tense(ends, today)}", day=_day(ends)), ends < today)
-        for one, ends in _ending_probations(conn, cell_id, today)
+        _about(row, say(f"roster.attention.{_tense(ends, today)}", day=_day(ends)), ends < today)
+        for row, ends in _ending_probations(conn, cell_id, today)
     ]
     coming = [
-        (found, one)
-        for one in people.current_members(conn, cell_id)
-        if (found := next_anniversary(one, today)) and found[0] - today <= ANNIVERSARY_NOTICE
+        (due, member)
+        for member in people.current_members(conn, cell_id)
+        if (due := next_anniversary(member, today)) and due[0] - today <= ANNIVERSARY_NOTICE
     ]
     anniversaries = [
-        _about(one, say("roster.attention.anniversary", years=years, day=f"{day:%d/%m}"))
-        for (day, years), one in sorted(coming, key=lambda pair: pair[0])
+        _about(member, say("roster.attention.anniversary", years=years, day=f"{day:%d/%m}"))
+        for (day, years), member in sorted(coming, key=lambda pair: pair[0])
     ]
-    return [*lines, *_at_most(probations, "probations"), *_at_most(anniversaries, "anniversaries")]
+    return [
+        *lines,
+        *_collapse_if_many(probations, "probations"),
+        *_collapse_if_many(anniversaries, "anniversaries"),
+    ]
 
 
 async def remind_of_probations(services: CoreServices) -> None:
-    """One notice for each end of probation."""
+    """Notifies the cell's leaders once when a member's probation is about to end."""
     now = services.clock()
     if await services.database.read(_unreminded, now):
         await services.database.write(_remind, now)
@@ -58,26 +62,26 @@ def _remind(conn: Connection, now: datetime) -> None:
 
 
 def _unreminded(conn: Connection, now: datetime) -> list[tuple[MemberRow, date]]:
-    told, today = key_values.with_prefix(conn, REMINDED), now.astimezone(VIETNAM).date()
+    sent, today = key_values.with_prefix(conn, REMINDED), now.astimezone(VIETNAM).date()
     return [
         (member, ends)
         for cell in people.cells(conn)
         if cell.probationary and accounts.leaders_of(conn, cell.id)
         for member, ends in _ending_probations(conn, cell.id, today)
-        if told.get(member.id) != ends.isoformat()
+        if sent.get(member.id) != ends.isoformat()
     ]
 
 
 def _ending_probations(conn: Connection, cell_id: str, today: date) -> list[tuple[MemberRow, date]]:
-    """Soon or already, of the cell's own members; the earliest first."""
+    """Lists the cell's own members whose probation ends soon or has ended, earliest first."""
     rules = rules_of_cell(conn, cell_id, today)
     until = today + timedelta(days=rules.number("probation.remind_days"))
-    found: list[tuple[MemberRow, date]] = [
-        (one, ends)
-        for one in people.current_members(conn, cell_id)
-        if one.temporary != "here" and (ends := probation_ends(one)) and ends <= until
+    ending: list[tuple[MemberRow, date]] = [
+        (member, ends)
+        for member in people.current_members(conn, cell_id)
+        if member.temporary != "here" and (ends := probation_ends(member)) and ends <= until
     ]
-    return sorted(found, key=lambda pair: pair[1])
+    return sorted(ending, key=lambda pair: pair[1])
 
 
 def _about(member: MemberRow, detail: str, urgent: bool = False) -> Attention:
@@ -85,7 +89,7 @@ def _about(member: MemberRow, detail: str, urgent: bool = False) -> Attention:
     return Attention(title, detail, f"{PAGE}/{member.id}", urgent)
 
 
-def _at_most(lines: list[Attention], topic: str) -> list[Attention]:
+def _collapse_if_many(lines: list[Attention], topic: str) -> list[Attention]:
     if len(lines) <= MOST_LINES:
         return lines
     title = say(f"roster.attention.{topic}", n=len(lines))

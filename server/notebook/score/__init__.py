@@ -1,1 +1,1 @@
-"""The points of a session's score that a leader prepares before it."""
+"""A draft of a session's self-assessed score, which a leader prepares in advance."""

@@ -1,4 +1,4 @@
-"""HTTP handlers for the prepared score. It only fills the dialog in which the score is claimed."""
+"""HTTP handlers for a session's draft score, which only prefills the scoring dialog."""
 
 from collections import defaultdict
 from collections.abc import Mapping
@@ -87,7 +87,7 @@ def _sheet(conn: Connection, session_id: str) -> PreparedScore:
 
 
 def _lines(conn: Connection, session: CellSession, points: Mapping[str, int]) -> list[PreparedLine]:
-    """Points above a criterion's present maximum are dropped: the rules may have changed."""
+    """Builds the score sheet. Drops points above a criterion's maximum, which may have changed."""
     rules = rules_of_cell(conn, session.cell_id, session.starts_at.astimezone(VIETNAM).date())
     how = dict.fromkeys(_ALWAYS_MEASURED, "measured")
     how |= dict.fromkeys(_MEASURED_IF_ANY, "measured_if_any")
@@ -102,7 +102,7 @@ def _lines(conn: Connection, session: CellSession, points: Mapping[str, int]) ->
 
 
 def _last_agreed(conn: Connection, session: CellSession) -> dict[str, int]:
-    """The judged points of the last score that a regular session of the cell agreed."""
+    """Returns the manually judged points of the last score agreed in a regular session."""
     claimed: dict[str, int] = {}
     agreed: dict[str, int] = {}
     for row in followup.log_entries(conn, session.cell_id, ("score-claimed", "score-agreed")):
@@ -110,7 +110,7 @@ def _last_agreed(conn: Connection, session: CellSession) -> dict[str, int]:
             continue
         if isinstance(event := event_of(row), e.ScoreClaimed):
             judged = (line for line in event.lines if not line.whole)
-            claimed = {one.key: one.points for one in judged if one.key not in _ALWAYS_MEASURED}
+            claimed = {row.key: row.points for row in judged if row.key not in _ALWAYS_MEASURED}
         else:
             agreed = claimed
     return agreed

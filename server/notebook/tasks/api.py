@@ -43,20 +43,20 @@ async def list_cell_tasks(call: Call) -> m.CellTasks:
 
     def read(conn: Connection) -> m.CellTasks:
         tasks = [
-            one for one in cell_tasks(conn, cell_id, call.actor.today) if one.outcome == "open"
+            task for task in cell_tasks(conn, cell_id, call.actor.today) if task.outcome == "open"
         ]
-        current = {one.id for one in people.current_members(conn, cell_id)}
+        current = {member.id for member in people.current_members(conn, cell_id)}
         return m.CellTasks(
             tasks=tasks,
             orphaned=[task.id for task in tasks if task.member_id not in current],
-            petitions=[one for _, one in reversed(list_petitions(conn, cell_id))],
+            petitions=[petition for _, petition in reversed(list_petitions(conn, cell_id))],
         )
 
     return await call.services.database.read(read)
 
 
 async def list_reviewed_tasks(call: Call) -> m.ReviewedTasks:
-    """Only the tasks that this session takes up, with the reports made before it ended."""
+    """Lists the tasks that a session reviews, with the progress reports made before it ended."""
     session_id, database = call.path["session_id"], call.services.database
     session = await database.read(convening.session_by_id, session_id)
     if session is None:

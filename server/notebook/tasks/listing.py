@@ -14,7 +14,7 @@ from server.store.notebook import task_reports
 def cell_tasks(
     conn: Connection, cell_id: str, today: date, until: datetime | None = None
 ) -> list[TaskShown]:
-    """Open and settled ones, by their day. Reports made after `until` are left out."""
+    """Lists a cell's open and closed tasks by date, ignoring progress reported after `until`."""
     reports, shown = task_reports.latest(conn, cell_id, until), []
     for task in given_tasks(conn, cell_id):
         report = reports.get(task.line.id)
@@ -33,7 +33,7 @@ def cell_tasks(
 
 
 def own_open_tasks(conn: Connection, account_id: str, today: date) -> list[TaskShown]:
-    """In every cell of which the account is a member now."""
+    """Lists the account's open tasks in every cell of which it is currently a member."""
     return [
         task
         for member_id, cell_id in followup.memberships(conn, account_id).items()
@@ -43,7 +43,7 @@ def own_open_tasks(conn: Connection, account_id: str, today: date) -> list[TaskS
 
 
 def tasks_in_trouble(conn: Connection, cell_id: str, today: date) -> list[Attention]:
-    """One line for the overdue tasks, and one for those whose member asks for help."""
+    """Returns one checklist alert for overdue tasks and one for blocked tasks."""
     tasks = [task for task in cell_tasks(conn, cell_id, today) if task.outcome == "open"]
     groups = {
         "blocked": [task for task in tasks if task.report and task.report.state == "blocked"],
@@ -51,10 +51,10 @@ def tasks_in_trouble(conn: Connection, cell_id: str, today: date) -> list[Attent
     }
     return [
         Attention(
-            say(f"tasks.{why}", n=len(found)),
-            say("tasks.first", name=found[0].name, text=found[0].text),
+            say(f"tasks.{problem}", n=len(group)),
+            say("tasks.first", name=group[0].name, text=group[0].text),
             "/cong-viec",
         )
-        for why, found in groups.items()
-        if found
+        for problem, group in groups.items()
+        if group
     ]

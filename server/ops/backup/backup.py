@@ -53,9 +53,9 @@ TRUST = "trust"
 def make_backup(
     config: Config, target: Path, passphrase_file: Path | None, pool: BackupPool | None = None
 ) -> str:
-    """Writes the archive and returns what it holds, as a sentence. An existing file stays.
+    """Writes a backup archive and returns a summary sentence. Never overwrites a file.
 
-    With a pool, a folder beside the archive, all but database and keys is put there.
+    With a pool (a folder beside the archive), only the database and keys go into the archive.
     """
     if target.exists():
         raise BackupFailed(f"{target} đã có; đặt tên tệp khác.")
@@ -93,7 +93,7 @@ def make_backup(
 
 
 def restore_backup(config: Config, source: Path, passphrase_file: Path | None) -> str:
-    """Unpacks into an empty installation, checking every file; nothing is left when one fails."""
+    """Restores a backup into an empty installation, verifying each file. Cleans up on failure."""
     if not is_empty(config.data_dir):
         raise BackupFailed(f"{config.data_dir} không trống; khôi phục vào một thư mục mới.")
     # Never into a folder that the operator maintains: a root removed there must not come back.
@@ -113,29 +113,29 @@ def restore_backup(config: Config, source: Path, passphrase_file: Path | None) -
                     _restore_keys(
                         config, decrypt_keys(path.read_bytes(), passphrase_file), unpacking
                     )
-            # The database last: we do not empty one of PostgreSQL again.
+            # The database comes last, because a failure does not empty PostgreSQL again.
             for name in listed:
                 if name.startswith("database/"):
                     restore_database(config, work / name.removeprefix("database/"))
-                    _mark(config, archive.made_at, archive.begun_at)
+                    _record_restore(config, archive.made_at, archive.begun_at)
         shutil.rmtree(work)
     except (OSError, tarfile.TarError, BackupFailed) as error:
-        why = explain_error(error) or str(error)
-        raise BackupFailed(f"Chưa khôi phục được: {why}") from error
+        reason = explain_error(error) or str(error)
+        raise BackupFailed(f"Chưa khôi phục được: {reason}") from error
     hint = "" if passphrase_file and KEYS in listed else f" Chép khóa vào {config.keys_dir}."
     if trust.exists() and trust != config.signing.trust_dir:
         hint += f" {say('backup.trust', here=trust, used=config.signing.trust_dir)}"
-    asks = "" if config.demo else f" {say('copy.next', command=start_command())}"
-    return f"Đã khôi phục {len(listed)} tệp vào {config.data_dir}.{hint}{asks}"
+    next_step = "" if config.demo else f" {say('copy.next', command=start_command())}"
+    return f"Đã khôi phục {len(listed)} tệp vào {config.data_dir}.{hint}{next_step}"
 
 
-def _mark(config: Config, made_at: datetime, begun_at: datetime) -> None:
+def _record_restore(config: Config, made_at: datetime, begun_at: datetime) -> None:
     restore = restores.Restore(begun_at, datetime.now(UTC))
     with closing(Database(config.database_url)) as database:
         database.write_blocking(mark_copy, made_at)
         database.write_blocking(
             record_outcome, "", made_at
-        )  # it knows only of the backup before itself
+        )  # the restored database knows only of the previous backup
         database.write_blocking(receipts.begin_series, made_at, restore.restored_at)
         database.write_blocking(restores.record_own, restore, config.installation_kind == "cell")
 
@@ -146,9 +146,9 @@ def check_backup(
     data_dir: Path,
     checked: Mapping[str, str] | None = None,
 ) -> None:
-    """Restores the database into scratch space and reads all else. Raises BackupFailed.
+    """Verifies a backup's hashes and test-restores its database. Raises BackupFailed.
 
-    With `checked`, an earlier backup's listing, it only compares the hashes of what differs.
+    With `checked`, an earlier backup's listing, only verifies the hashes of changed files.
     """
     with open_archive(source) as archive, scratch_folder(data_dir) as work:
         for name, digest in archive.listed.items():
@@ -157,19 +157,19 @@ def check_backup(
                 continue
             path = work / Path(name).name
             with archive.file(name) as file:
-                aside = in_tar and checked is None
-                found = write_file(path, file) if aside else file_sha256(file)
-            if found != digest:
+                extract = in_tar and checked is None
+                actual = write_file(path, file) if extract else file_sha256(file)
+            if actual != digest:
                 archive.forget(name)  # the next backup copies it anew
-            require_digest(name, found, digest)
-            if aside and name != KEYS:
+            require_digest(name, actual, digest)
+            if extract and name != KEYS:
                 check_database_copy(path)
-            elif aside and passphrase_file:
+            elif extract and passphrase_file:
                 decrypt_keys(path.read_bytes(), passphrase_file)
 
 
 def copied_folders(config: Config) -> Iterator[tuple[str, Path]]:
-    """What is copied file by file. Blobs in S3 are backed up where they are."""
+    """Yields the folders that are backed up file by file. Blobs in S3 are backed up there."""
     blobs = urlsplit(config.blob_url)
     if blobs.scheme == "file":
         yield "blobs", Path(unquote(blobs.path))
@@ -177,7 +177,7 @@ def copied_folders(config: Config) -> Iterator[tuple[str, Path]]:
 
 
 def files(config: Config) -> Iterator[tuple[str, Path]]:
-    """All of them, by their names in a backup."""
+    """Yields the archive name and path of every file to back up, except database and keys."""
     for kind, folder in copied_folders(config):
         for path in _files(folder, config.keys_dir):
             yield f"{kind}/{path.relative_to(folder).as_posix()}", path
@@ -187,22 +187,22 @@ def files(config: Config) -> Iterator[tuple[str, Path]]:
 
 
 def _files(folder: Path, keys: Path | None = None, above: tuple[Path, ...] = ()) -> Iterator[Path]:
-    """Through links, as the server reads them, but never to the `keys`.
+    """Walks a folder, following symlinks as the server does, but never into `keys`.
 
-    A folder that cannot be read, or a link to nothing, raises OSError: it is not left out silently.
+    Raises OSError for an unreadable folder or a dangling link, so nothing is skipped silently.
     """
     if (real := folder.resolve()) in above:
         return
     try:
         # Segments after the lists that name them, because both may be growing.
-        found = sorted(folder.iterdir(), key=lambda path: (path.name == "segments", path))
+        children = sorted(folder.iterdir(), key=lambda path: (path.name == "segments", path))
     except FileNotFoundError:
         return  # nothing was written there yet, or it has just been destroyed
-    for path in found:
+    for path in children:
         if path.is_symlink():
             path.stat()
-            to = path.resolve()
-            if keys and (to.is_relative_to(keys) or keys.is_relative_to(to)):
+            target = path.resolve()
+            if keys and (target.is_relative_to(keys) or keys.is_relative_to(target)):
                 continue
         if path.is_file():
             yield path
@@ -243,15 +243,15 @@ def _add_list(archive: tarfile.TarFile, listed: dict[str, str], pool: BackupPool
 def _add_keys(
     archive: tarfile.TarFile, config: Config, passphrase_file: Path, listed: dict[str, str]
 ) -> None:
-    # They come back into one folder: of two with one name, the one that the server reads.
+    # Keys are restored into one folder. If two share a name, keep the one the server reads.
     deepest_first = sorted(_files(config.keys_dir), key=lambda path: -len(path.parts))
-    found = {path.name: path for path in deepest_first}
-    if missing := sorted(set(FILES) - found.keys()):
+    by_name = {path.name: path for path in deepest_first}
+    if missing := sorted(set(FILES) - by_name.keys()):
         params = {"folder": config.keys_dir, "missing": ", ".join(missing)}
         raise BackupFailed(say("backup.no_keys", **params))
     inner = io.BytesIO()
     with tarfile.open(fileobj=inner, mode="w") as keys:
-        for name, path in found.items():
+        for name, path in by_name.items():
             _add_bytes(keys, name, path.read_bytes())
     encrypted = encrypt_keys(passphrase_file, inner.getvalue())
     _add_bytes(archive, KEYS, encrypted)

@@ -26,7 +26,7 @@ class ProgramFailed(BackupFailed):
 
 
 def copy_database(config: Config, work: Path) -> Path:
-    """A consistent copy: SQLite's backup API, or pg_dump's single snapshot.
+    """Writes a consistent copy of the database, with SQLite's backup API or pg_dump.
 
     The key parts of secret votes are left out, so that no copy can open a ballot later.
     """
@@ -53,35 +53,35 @@ def copy_database(config: Config, work: Path) -> Path:
 
 
 def _remove_key_parts(copy: sqlite3.Connection) -> None:
-    """Overwrites their rows. A database from before their table has none."""
+    """Securely deletes the secret ballots' key parts from a database copy, if it has the table."""
     if copy.execute("SELECT 1 FROM sqlite_master WHERE name = ?", (box_secret.name,)).fetchone():
         copy.execute("PRAGMA secure_delete=ON")
         copy.execute("DELETE FROM box_secret")
 
 
 def schema_version_of(copy: Path) -> str:
-    """Of which schema a copy is. Raises BackupFailed if it is no database of ours, or not whole."""
+    """Returns a database copy's schema version. Raises BackupFailed if it is damaged or alien."""
     try:
         if copy.name == POSTGRES:
-            wanted = ["--file=-", "--data-only", "--table=alembic_version", str(copy)]
-            found = _VERSION.findall(_call("pg_restore", wanted, {}))
-        else:  # nobody writes there, and nothing is to be written beside it
+            arguments = ["--file=-", "--data-only", "--table=alembic_version", str(copy)]
+            ids = _VERSION.findall(_call("pg_restore", arguments, {}))
+        else:  # immutable, so that SQLite creates no files beside the copy
             file = f"{copy.resolve().as_uri()}?mode=ro&immutable=1"
             with closing(sqlite3.connect(file, uri=True)) as conn:
-                found = [row[0] for row in conn.execute("SELECT version_num FROM alembic_version")]
+                ids = [row[0] for row in conn.execute("SELECT version_num FROM alembic_version")]
                 if conn.execute("PRAGMA quick_check(1)").fetchone() != ("ok",):
-                    found = []
+                    ids = []
     except (sqlite3.Error, ProgramFailed) as error:
         raise BackupFailed(say("backup.no_database", file=copy)) from error
-    if not found:
+    if not ids:
         raise BackupFailed(say("backup.no_database", file=copy))
-    return str(found[0])
+    return str(ids[0])
 
 
 def roll_back_database(database: Database, copy: Path) -> None:
     """Restores a database that is in use to the state of the copy."""
     if not database.sqlite:
-        command = shlex.join(["pg_restore", *_where(database), str(copy)])
+        command = shlex.join(["pg_restore", *_connection_args(database), str(copy)])
         raise BackupFailed(say("upgrade.by_hand", command=command))
     with sqlite3.connect(copy) as source, sqlite3.connect(str(database.url.database)) as target:
         source.backup(target)
@@ -101,9 +101,8 @@ def restore_database(config: Config, copy: Path) -> None:
         upgrade(database)  # it may have been made by an earlier version
 
 
-def _where(database: Database) -> list[str]:
-    """The whole address, with what it says of certificates and sockets, but for the password:
-    other users can read command lines."""
+def _connection_args(database: Database) -> list[str]:
+    """Returns pg_dump's connection arguments, without the password, which `ps` would show."""
     url = database.url.set(drivername="postgresql")._replace(password=None)
     return ["--no-owner", f"--dbname={url.render_as_string()}"]
 
@@ -111,11 +110,11 @@ def _where(database: Database) -> list[str]:
 def _run(program: str, arguments: list[str], database: Database) -> None:
     password = database.url.password
     env = {"PGPASSWORD": str(password)} if password else {}
-    _call(program, [*_where(database), *arguments], env)
+    _call(program, [*_connection_args(database), *arguments], env)
 
 
 def _call(program: str, arguments: list[str], env: dict[str, str]) -> str:
-    """What it printed."""
+    """Runs a PostgreSQL client program and returns its standard output."""
     command, env = [program, *arguments], os.environ | env
     try:
         return subprocess.run(command, env=env, check=True, capture_output=True, text=True).stdout
@@ -130,5 +129,5 @@ def check_database_copy(copy: Path) -> None:
         _call("pg_restore", [f"--file={os.devnull}", str(copy)], {})
         return
     with closing(Database(f"sqlite:///{copy}")) as database:
-        if found := database.write_blocking(check_integrity):
-            raise BackupFailed(say("backup.damaged", what=found))
+        if damage := database.write_blocking(check_integrity):
+            raise BackupFailed(say("backup.damaged", what=damage))

@@ -31,7 +31,7 @@ def decrypt_keys(sealed: bytes, file: Path) -> bytes:
 
 
 def _spellings(file: Path) -> list[str]:
-    """Ours first; then those of earlier releases, which took the file as it was."""
+    """Returns the passphrase variants to try: normalised first, then those of older releases."""
     try:
         text = decode_text(file.read_bytes(), file)
     except BadSettings as error:
@@ -40,5 +40,5 @@ def _spellings(file: Path) -> list[str]:
     if len(typed) < MIN_LENGTH:
         raise BackupFailed(f"mật khẩu của khóa cần ít nhất {MIN_LENGTH} ký tự.")
     plain = [normalize("NFC", typed), typed, normalize("NFD", typed)]
-    marked = [MARK + one for one in (text.rstrip(), *plain)]
+    marked = [MARK + spelling for spelling in (text.rstrip(), *plain)]
     return list(dict.fromkeys(plain + marked))
