@@ -18,7 +18,7 @@ async def password_given(village: Village, phone: str = SECRETARY) -> Browser:
     return browser
 
 
-async def test_a_phone_may_be_typed_with_spaces_or_country_code(village: Village) -> None:
+async def test_sign_in_accepts_phone_with_spaces_or_country_code(village: Village) -> None:
     for typed in ("0900 000 101", "+84 900 000 101", "0900.000.101"):
         body = {"phone": typed, "password": PASSWORD}
         step = await village.browser().ok("POST", "/api/sign-in/password", body)
@@ -28,14 +28,14 @@ async def test_a_phone_may_be_typed_with_spaces_or_country_code(village: Village
 
 
 @pytest.mark.parametrize("set_on", ["NFC", "NFD", "old keyboard"])
-async def test_a_password_is_one_whatever_keyboard_typed_it(village: Village, set_on: str) -> None:
+async def test_password_matches_in_any_unicode_form(village: Village, set_on: str) -> None:
     """Windows' own Vietnamese keyboard sends "ế" as "ê" and a tone; an iPhone sends one letter."""
     composed = "Mùa xuân biên giới, quế Hòa Bình"
     apart = unicodedata.normalize("NFD", composed)
     tones_apart = "Mu\u0300a xuân biên giơ\u0301i, quê\u0301 Ho\u0300a Bi\u0300nh"
     typed = {"NFC": composed, "NFD": apart, "old keyboard": tones_apart}
     secretary = await village.signed_in(SECRETARY)
-    # As it was stored before passwords had one form: whatever characters came.
+    # Earlier releases hashed the password without normalising it.
     hashed = passwords._hasher.hash(typed[set_on])
     await village.services.database.write(set_hash, SECRETARY, hashed)
     sign_in = {"phone": SECRETARY, "password": typed[set_on]}
@@ -44,8 +44,8 @@ async def test_a_password_is_one_whatever_keyboard_typed_it(village: Village, se
     change = {"old_password": composed, "new_password": typed[set_on]}
     await secretary.ok("POST", "/api/me/password", change)
     other_tone_place = composed.replace("Hòa", "Hoà").replace(" ", "\u00a0")
-    for given in (*typed.values(), other_tone_place):
-        sign_in = {"phone": SECRETARY, "password": given}
+    for variant in (*typed.values(), other_tone_place):
+        sign_in = {"phone": SECRETARY, "password": variant}
         await village.browser().ok("POST", "/api/sign-in/password", sign_in)
     wrong = {"phone": SECRETARY, "password": composed.replace("quế", "quê")}
     assert (await village.browser()("POST", "/api/sign-in/password", wrong)).status_code == 401
@@ -57,13 +57,13 @@ def set_hash(conn: Connection, phone: str, hashed: str) -> None:
     accounts.set_password(conn, account.id, hashed)
 
 
-async def test_the_password_alone_opens_nothing(village: Village) -> None:
+async def test_password_without_second_factor_gives_no_access(village: Village) -> None:
     browser = await password_given(village)
     answer = await browser("GET", "/api/me")
     assert (answer.status_code, answer.json()["code"]) == (401, "factor_missing")
 
 
-async def test_an_unknown_phone_and_a_wrong_password_get_the_same_answer(village: Village) -> None:
+async def test_unknown_phone_and_wrong_password_get_same_response(village: Village) -> None:
     wrong = {"phone": SECRETARY, "password": "sai mật khẩu"}
     unknown = {"phone": "0900000199", "password": PASSWORD}
     answers = [
@@ -74,7 +74,7 @@ async def test_an_unknown_phone_and_a_wrong_password_get_the_same_answer(village
     assert not answers[0].cookies
 
 
-async def test_the_second_factor_gives_a_new_token_and_voids_the_old_one(village: Village) -> None:
+async def test_second_factor_rotates_sign_in_token(village: Village) -> None:
     browser = await password_given(village)
     before = browser.http.cookies["chibo"]
     code = {"kind": "totp", "code": village.code(SECRETARY)}
@@ -86,14 +86,14 @@ async def test_the_second_factor_gives_a_new_token_and_voids_the_old_one(village
     assert (await thief("GET", "/api/me")).status_code == 401
 
 
-async def test_a_code_is_good_once_also_when_sent_twice_at_once(village: Village) -> None:
+async def test_totp_code_is_single_use_under_concurrency(village: Village) -> None:
     browsers = [await password_given(village) for _ in range(4)]
     code = {"kind": "totp", "code": village.code(SECRETARY)}
     answers = await asyncio.gather(*(b("POST", "/api/sign-in/factor", code) for b in browsers))
     assert sorted(answer.status_code for answer in answers) == [200, 401, 401, 401]
 
 
-async def test_sign_in_and_roll_call_within_one_code_still_work(village: Village) -> None:
+async def test_second_factor_stays_fresh_for_one_hour(village: Village) -> None:
     secretary = await village.signed_in(SECRETARY)
     me = await secretary.ok("GET", "/api/me")
     village.clock.forward(minutes=59)
@@ -102,7 +102,7 @@ async def test_sign_in_and_roll_call_within_one_code_still_work(village: Village
     assert me["factor_fresh_until"] < village.clock().isoformat()
 
 
-async def test_codes_one_step_early_or_late_are_taken_and_older_ones_not(village: Village) -> None:
+async def test_totp_accepts_at_most_one_step_of_drift(village: Village) -> None:
     for steps, expected in ((-2, 401), (-1, 200), (1, 200), (2, 401)):
         browser = await password_given(village)
         at = village.clock().timestamp() + 30 * steps
@@ -112,20 +112,20 @@ async def test_codes_one_step_early_or_late_are_taken_and_older_ones_not(village
         village.clock.forward(minutes=3)
 
 
-async def test_a_phone_whose_clock_is_off_is_told_so(village: Village) -> None:
-    for minutes, told in ((-11, False), (-9, True), (2, True)):
+async def test_totp_refusal_hints_at_wrong_phone_clock(village: Village) -> None:
+    for minutes, hinted in ((-11, False), (-9, True), (2, True)):
         browser = await password_given(village)
         at = village.clock().timestamp() + 60 * minutes
         code = {"kind": "totp", "code": pyotp.TOTP(village.secrets[SECRETARY]).at(int(at))}
         answer = await browser("POST", "/api/sign-in/factor", code)
         assert (answer.status_code, answer.json()["code"]) == (401, "wrong_code")
-        assert ("đặt giờ tự động" in answer.json()["message"]) == told, minutes
+        assert ("đặt giờ tự động" in answer.json()["message"]) == hinted, minutes
     # It was never taken, and counts like any other wrong code.
     statuses = [(await browser("POST", "/api/sign-in/factor", code)).status_code for _ in range(6)]
     assert statuses[-1] == 429
 
 
-async def test_a_code_used_a_moment_ago_blames_no_clock(village: Village) -> None:
+async def test_reused_totp_code_is_reported_as_already_used(village: Village) -> None:
     code = {"kind": "totp", "code": village.code(SECRETARY)}
     await (await password_given(village)).ok("POST", "/api/sign-in/factor", code)
     village.clock.forward(minutes=2)
@@ -133,7 +133,7 @@ async def test_a_code_used_a_moment_ago_blames_no_clock(village: Village) -> Non
     assert "đã dùng rồi" in again.json()["message"]
 
 
-async def test_guessing_is_slowed_per_source_and_who_is_signed_in_stays(village: Village) -> None:
+async def test_password_guessing_throttles_only_the_guessing_address(village: Village) -> None:
     member_at_work = await village.signed_in(SECRETARY, "10.0.0.1")
     village.clock.forward(minutes=1)
     guesser = village.browser("10.0.0.66")
@@ -154,7 +154,7 @@ async def test_guessing_is_slowed_per_source_and_who_is_signed_in_stays(village:
     assert (await guesser("POST", "/api/sign-in/password", wrong)).status_code == 401
 
 
-async def test_parallel_guesses_cannot_pass_the_limit(village: Village) -> None:
+async def test_parallel_password_guesses_cannot_exceed_limit(village: Village) -> None:
     guesser = village.browser("10.0.0.66")
     wrong = {"phone": SECRETARY, "password": "đoán bừa một cái"}
     tries = (guesser("POST", "/api/sign-in/password", wrong) for _ in range(20))
@@ -162,18 +162,18 @@ async def test_parallel_guesses_cannot_pass_the_limit(village: Village) -> None:
     assert statuses.count(401) == 6
 
 
-async def test_sign_ins_are_listed_and_another_one_can_be_ended(village: Village) -> None:
+async def test_user_can_list_and_revoke_own_sign_ins(village: Village) -> None:
     phone = await village.signed_in(SECRETARY)
     village.clock.forward(minutes=1)
     laptop = await village.signed_in(SECRETARY)
     listed = (await laptop.ok("GET", "/api/me/sign-ins"))["sign_ins"]
-    other = next(one for one in listed if not one["current"])
+    other = next(sign_in for sign_in in listed if not sign_in["current"])
     await laptop.ok("DELETE", f"/api/me/sign-ins/{other['id']}")
     assert (await phone("GET", "/api/me")).status_code == 401
     await laptop.ok("GET", "/api/me")
 
 
-async def test_somebody_elses_sign_in_cannot_be_ended(village: Village) -> None:
+async def test_user_cannot_revoke_other_users_sign_in(village: Village) -> None:
     secretary = await village.signed_in(SECRETARY)
     mine = (await secretary.ok("GET", "/api/me/sign-ins"))["sign_ins"][0]["id"]
     await village.person(MEMBER, "Quàng Văn Thịnh")
@@ -182,7 +182,7 @@ async def test_somebody_elses_sign_in_cannot_be_ended(village: Village) -> None:
     await secretary.ok("GET", "/api/me")
 
 
-async def test_a_sign_in_ends_after_twelve_idle_hours_and_after_seven_days(
+async def test_sign_in_expires_after_twelve_idle_hours_or_seven_days(
     village: Village,
 ) -> None:
     idle = await village.signed_in(SECRETARY)
@@ -198,7 +198,7 @@ async def test_a_sign_in_ends_after_twelve_idle_hours_and_after_seven_days(
     assert (await busy("GET", "/api/me")).status_code == 401
 
 
-async def test_signing_out_ends_it_on_the_server_too(village: Village) -> None:
+async def test_sign_out_invalidates_token_on_server(village: Village) -> None:
     browser = await village.signed_in(SECRETARY)
     token = browser.http.cookies["chibo"]
     await browser.ok("POST", "/api/sign-out")
@@ -206,7 +206,7 @@ async def test_signing_out_ends_it_on_the_server_too(village: Village) -> None:
     assert (await browser("GET", "/api/me")).status_code == 401
 
 
-async def test_a_new_password_ends_the_other_sign_ins(village: Village) -> None:
+async def test_password_change_revokes_other_sign_ins(village: Village) -> None:
     other = await village.signed_in(SECRETARY)
     village.clock.forward(minutes=1)
     mine = await village.signed_in(SECRETARY)
@@ -218,7 +218,7 @@ async def test_a_new_password_ends_the_other_sign_ins(village: Village) -> None:
     assert (await other("GET", "/api/me")).status_code == 401
 
 
-async def test_tokens_and_secrets_stand_nowhere_in_the_database(village: Village) -> None:
+async def test_database_holds_no_plaintext_tokens_or_secrets(village: Village) -> None:
     browser = await village.signed_in(SECRETARY)
     secret, token = village.secrets[SECRETARY], browser.http.cookies["chibo"]
     rows = await village.services.database.read(everything)
@@ -241,7 +241,7 @@ def everything(conn: object) -> str:
         (passwords._hasher.hash, (f"{PASSWORD} ",)),  # as earlier releases stored it
     ],
 )
-async def test_a_space_around_a_password_does_not_lock_its_owner_out(
+async def test_spaces_around_password_are_ignored(
     stored: Callable[[str], str], typed: tuple[str, ...]
 ) -> None:
     hashed = stored(f"{PASSWORD} ")
@@ -250,7 +250,7 @@ async def test_a_space_around_a_password_does_not_lock_its_owner_out(
     assert not await passwords.verify_password(hashed, PASSWORD.replace(" ", ""))
 
 
-async def test_a_foreign_number_stored_with_its_trunk_zero_signs_in(village: Village) -> None:
+async def test_foreign_number_stored_with_trunk_zero_signs_in(village: Village) -> None:
     await village.person("+8109012345678", "Lò Thị Đào")
     for typed in ("+81 090 1234 5678", "+81 90 1234 5678"):
         await password_given(village, typed)

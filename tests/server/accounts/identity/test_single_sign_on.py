@@ -1,4 +1,4 @@
-"""Single sign-on against a real OpenID provider: what it gives, and what it never does."""
+"""Single sign-on, tested against a real OpenID provider."""
 
 from collections.abc import AsyncIterator, Iterator
 from contextlib import asynccontextmanager
@@ -33,7 +33,7 @@ def provider() -> Iterator[OpenIdProvider]:
 
 
 class Office(Site):
-    """Sen is `sen` at the provider, and has linked that on the browser `own`."""
+    """A test site with single sign-on. The browser `own` has linked Sen to the login `sen`."""
 
     provider: OpenIdProvider
     own: Browser
@@ -49,7 +49,7 @@ class Office(Site):
         return await browser("POST", f"{path}/callback", await self.visit(browser, path, **how))
 
     async def entered(self) -> Browser:
-        """Signed in by the provider's second factor."""
+        """Returns a browser signed in with the OpenID provider's second factor."""
         browser = self.browser()
         assert (await self.through(browser, otp=True)).json()["step"] is None
         browser.csrf = (await browser.ok("GET", "/api/me"))["csrf"]
@@ -73,7 +73,7 @@ async def opened(
 
 @pytest.fixture
 async def office(tmp_path: Path, provider: OpenIdProvider) -> AsyncIterator[Office]:
-    """The provider's one-time password counts as a second factor."""
+    """A site that accepts the OpenID provider's one-time password as a second factor."""
     trust = {"CHIBO_OIDC_SECOND_FACTOR": "on", "CHIBO_OIDC_AMR": "otp"}
     async with opened(tmp_path, provider, **trust) as site:
         yield site
@@ -83,7 +83,7 @@ def code(response: httpx.Response) -> str:
     return str(response.json().get("code"))
 
 
-async def test_by_default_it_replaces_only_the_password(
+async def test_sso_replaces_only_password_by_default(
     tmp_path: Path, provider: OpenIdProvider, database_url: str
 ) -> None:
     async with opened(tmp_path, provider, database_url) as office:
@@ -93,12 +93,12 @@ async def test_by_default_it_replaces_only_the_password(
         assert (step["name"], step["enrol"]) == ("Lường Thị Sen", False)
         assert code(await browser("GET", "/api/me")) == "factor_missing"
         assert code(await browser("POST", "/api/sign-in/totp")) == "step_up_needed"
-        given = {"kind": "totp", "code": office.code(SEN)}
-        me = await browser.ok("POST", "/api/sign-in/factor", given)
+        factor = {"kind": "totp", "code": office.code(SEN)}
+        me = await browser.ok("POST", "/api/sign-in/factor", factor)
         assert (me["account_id"], me["roles"]) == (office.sen, [])
 
 
-async def test_the_providers_factor_signs_in_and_is_no_step_up(office: Office) -> None:
+async def test_sso_second_factor_signs_in_but_is_not_step_up(office: Office) -> None:
     assert (await office.through(office.browser())).json()["step"], "only a password was given"
     browser = await office.entered()
     me = await browser.ok("GET", "/api/me")
@@ -113,14 +113,14 @@ async def test_the_providers_factor_signs_in_and_is_no_step_up(office: Office) -
         assert code(await browser(method, path)) == "step_up_needed", path
 
 
-async def test_it_cannot_enrol_a_factor_even_for_an_account_without_one(office: Office) -> None:
+async def test_sso_sign_in_cannot_add_first_second_factor(office: Office) -> None:
     await office.services.database.write(factors.revoke, office.sen, office.clock())
     browser = office.browser()
     assert (await office.through(browser)).json()["step"]["enrol"] is False
     assert code(await browser("POST", "/api/sign-in/totp")) == "step_up_needed"
 
 
-async def test_a_matching_name_or_number_and_a_disabled_account_get_one_refusal(
+async def test_sso_refuses_unlinked_and_disabled_accounts_identically(
     office: Office,
 ) -> None:
     office.provider.issue_with(name="Lường Thị Sen", phone_number=SEN)
@@ -133,10 +133,10 @@ async def test_a_matching_name_or_number_and_a_disabled_account_get_one_refusal(
     assert "set-cookie" not in disabled.headers
 
 
-async def test_an_answer_counts_once_in_time_and_in_the_browser_that_asked(office: Office) -> None:
+async def test_sso_callback_is_single_use_expiring_and_browser_bound(office: Office) -> None:
     mine, other, finish = office.browser(), office.browser(), f"{SIGN_IN}/callback"
     answer = await office.visit(mine, SIGN_IN)
-    kept = httpx.Cookies(mine.http.cookies)
+    cookies = httpx.Cookies(mine.http.cookies)
     assert code(await other("POST", finish, answer)) == "sso_late"
     others_state = (await office.visit(other, SIGN_IN))["state"]
     assert code(await other("POST", finish, answer)) == "sso_late"
@@ -144,14 +144,14 @@ async def test_an_answer_counts_once_in_time_and_in_the_browser_that_asked(offic
     assert code(await mine("POST", finish, answer | {"state": others_state})) == "sso_late"
     assert code(await mine("POST", finish, answer | {"iss": "other"})) == "sso_refused"
     await mine.ok("POST", finish, answer)
-    mine.http.cookies = kept
+    mine.http.cookies = cookies
     assert code(await mine("POST", finish, answer)) == "sso_late"
     answer = await office.visit(mine, SIGN_IN)
     office.clock.forward(minutes=11)
     assert code(await mine("POST", finish, answer)) == "sso_late"
 
 
-async def test_another_process_finishes_it_without_discovery(
+async def test_other_process_completes_sso_without_discovery(
     tmp_path: Path, office: Office
 ) -> None:
     issuer, first = office.provider.issuer, office.browser()
@@ -168,19 +168,19 @@ async def test_another_process_finishes_it_without_discovery(
         second.services.database.close()
 
 
-async def test_it_returns_only_to_a_path_of_this_site(office: Office) -> None:
-    for asked in ("/phien/a?b=c", "//example.vn", "/\\example.vn", "/\t/example.vn", "https://a"):
-        answer = await office.through(office.browser(), return_to=asked)
-        assert answer.json()["return_to"] == (asked if asked.startswith("/phien") else "/")
+async def test_sso_redirects_only_to_local_paths(office: Office) -> None:
+    for path in ("/phien/a?b=c", "//example.vn", "/\\example.vn", "/\t/example.vn", "https://a"):
+        answer = await office.through(office.browser(), return_to=path)
+        assert answer.json()["return_to"] == (path if path.startswith("/phien") else "/")
 
 
-async def test_linking_asks_for_a_sign_in_of_an_age_that_can_be_met(office: Office) -> None:
-    asked = httpx.URL((await office.own.ok("POST", LINK))["url"]).params
-    assert asked["prompt"] == "login"
-    assert 0 < int(asked["max_age"]) <= 60
+async def test_sso_linking_requests_fresh_login_with_nonzero_max_age(office: Office) -> None:
+    params = httpx.URL((await office.own.ok("POST", LINK))["url"]).params
+    assert params["prompt"] == "login"
+    assert 0 < int(params["max_age"]) <= 60
 
 
-async def test_linking_is_deliberate_and_one_to_one(office: Office) -> None:
+async def test_sso_linking_needs_fresh_login_and_is_one_to_one(office: Office) -> None:
     await office.person(CHUNG, "Lò Văn Chung")
     chung = await office.signed_in(CHUNG)
     assert code(await office.through(chung, LINK)) == "sso_taken"
@@ -195,7 +195,7 @@ async def test_linking_is_deliberate_and_one_to_one(office: Office) -> None:
     assert code(await chung("POST", LINK)) == "step_up_needed"
 
 
-async def test_unlinking_ends_the_sign_ins_that_it_gave(office: Office) -> None:
+async def test_sso_unlinking_revokes_sso_sign_ins(office: Office) -> None:
     elsewhere = await office.entered()
     assert (await office.own.ok("GET", LINK))["linked_at"]
     await office.own.ok("DELETE", LINK)
@@ -205,7 +205,7 @@ async def test_unlinking_ends_the_sign_ins_that_it_gave(office: Office) -> None:
 
 
 @pytest.mark.parametrize("by", ["reset", "lost keys"])
-async def test_the_link_goes_with_the_password(office: Office, by: str) -> None:
+async def test_password_reset_removes_sso_link(office: Office, by: str) -> None:
     write, now = office.services.database.write, office.clock()
     if by == "reset":
         giver = Actor(await office.person(CHUNG, "Lò Văn Chung", "administrator"), now, new_id, now)
@@ -215,7 +215,7 @@ async def test_the_link_goes_with_the_password(office: Office, by: str) -> None:
     assert code(await office.through(office.browser(), otp=True)) == "sso_not_linked"
 
 
-async def test_keys_are_fetched_again_for_a_new_one_but_not_for_every_token(office: Office) -> None:
+async def test_provider_keys_are_refetched_on_rotation_with_rate_limit(office: Office) -> None:
     provider = office.provider
     before = provider.key_requests
     await office.entered()
@@ -229,19 +229,19 @@ async def test_keys_are_fetched_again_for_a_new_one_but_not_for_every_token(offi
     await office.entered()
 
 
-async def test_the_log_has_the_cause_and_no_code(office: Office) -> None:
+async def test_sso_failure_log_has_reason_but_no_secrets(office: Office) -> None:
     office.provider.issue_with(aud="other")
     browser = office.browser()
     answer = await office.visit(browser, SIGN_IN)
     with capture_logs() as logged:
         await browser("POST", f"{SIGN_IN}/callback", answer)
-    assert [one["reason"] for one in logged if one["event"] == "sso_failed"] == ["audience"]
+    assert [entry["reason"] for entry in logged if entry["event"] == "sso_failed"] == ["audience"]
     assert not any(secret in str(logged) for secret in (answer["code"], answer["state"], "eyJ"))
 
 
-def test_the_check_names_the_setting_that_is_wrong(provider: OpenIdProvider) -> None:
+def test_sso_configuration_check_names_wrong_setting(provider: OpenIdProvider) -> None:
     def checked(**changed: str) -> str:
-        env = provider.settings | {f"CHIBO_OIDC_{name}": one for name, one in changed.items()}
+        env = provider.settings | {f"CHIBO_OIDC_{name}": text for name, text in changed.items()}
         return "\n".join(map(str, check_single_sign_on(Config.load(env, at_work=False))))
 
     assert checked().startswith("✓")

@@ -1,4 +1,4 @@
-"""Who is slowed down behind one address, and who is not."""
+"""Throttling of sign-in attempts by users who share an IP address."""
 
 from datetime import UTC, datetime
 from pathlib import Path
@@ -24,14 +24,18 @@ def keys_of(folder: Path, member: int) -> list[slow.Key]:
     ]
 
 
-def test_a_whole_cell_signs_in_behind_one_address(database: Database, tmp_path: Path) -> None:
+def test_successful_sign_ins_from_one_address_are_not_throttled(
+    database: Database, tmp_path: Path
+) -> None:
     for member in range(2 * slow.SOURCE.free):
         tries = keys_of(tmp_path, member)
         database.write_blocking(slow.count_attempt, tries, NOW)
         database.write_blocking(slow.record_success, tries, NOW)
 
 
-def test_right_tries_between_do_not_hide_wrong_ones(database: Database, tmp_path: Path) -> None:
+def test_successful_sign_ins_do_not_reset_address_failure_count(
+    database: Database, tmp_path: Path
+) -> None:
     own = keys_of(tmp_path, 0)
     for victim in range(1, slow.SOURCE.free + 1):
         database.write_blocking(slow.count_attempt, keys_of(tmp_path, victim), NOW)
@@ -41,18 +45,18 @@ def test_right_tries_between_do_not_hide_wrong_ones(database: Database, tmp_path
         database.write_blocking(slow.count_attempt, own, NOW)
 
 
-async def mistype(village: Village, limit: slow.Limit, *whose: str) -> None:
-    """Others have, as often as costs nothing and once more."""
-    one = slow.key(village.services.keys, limit, *whose)
+async def mistype(village: Village, limit: slow.Limit, *key_parts: str) -> None:
+    """Records just enough failed attempts to trigger the throttle."""
+    key = slow.key(village.services.keys, limit, *key_parts)
 
     def tries(conn: Connection) -> None:
         for _ in range(limit.free + 1):
-            slow.count_attempt(conn, [one], village.clock())
+            slow.count_attempt(conn, [key], village.clock())
 
     await village.services.database.write(tries)
 
 
-async def test_who_shares_a_network_is_not_blamed_for_it(village: Village) -> None:
+async def test_address_throttle_message_suggests_another_network(village: Village) -> None:
     office, right = "10.0.0.1", {"phone": SECRETARY, "password": PASSWORD}
     await village.browser(office).ok("POST", "/api/sign-in/password", right)
     await mistype(village, slow.SOURCE, office)
@@ -67,7 +71,7 @@ async def test_who_shares_a_network_is_not_blamed_for_it(village: Village) -> No
     assert (await village.browser()("GET", "/readyz")).json()["sign_in"] == "ok"
 
 
-async def test_codes_guessed_elsewhere_are_not_called_the_persons_own(village: Village) -> None:
+async def test_factor_throttle_message_mentions_other_devices(village: Village) -> None:
     browser = village.browser()
     right = {"phone": SECRETARY, "password": PASSWORD}
     await browser.ok("POST", "/api/sign-in/password", right)

@@ -1,4 +1,4 @@
-"""The request that an SMS gateway's template makes, and answers that are not its own."""
+"""Building SMS gateway requests from a template, and handling the replies."""
 
 import json
 import socket
@@ -19,7 +19,7 @@ TRICK = '"}, {number} & to=0900 \\ ü'
 JSON = '{"to": "{number84}", "text": "{text}"}'
 
 
-def test_whatever_a_text_holds_stays_in_its_place() -> None:
+def test_sms_text_is_escaped_in_json_form_and_url() -> None:
     by_json = Gateway.parse("https://sms.example.vn", '{"Authorization": "Bearer x"}', JSON, "")
     _, headers, body = request(by_json, "0912000001", TRICK)
     assert json.loads(body or b"") == {"to": "84912000001", "text": TRICK}
@@ -47,29 +47,29 @@ def test_whatever_a_text_holds_stays_in_its_place() -> None:
         ("https://sms.example.vn?m={text}", "", ""),
     ],
 )
-def test_a_setting_that_cannot_work_says_so(url: str, headers: str, body: str) -> None:
+def test_invalid_sms_gateway_setting_is_refused(url: str, headers: str, body: str) -> None:
     with pytest.raises(BadGateway, match="CHIBO_SMS_"):
         Gateway.parse(url, headers, body, "")
 
 
 async def refusal(port: int) -> NotSent:
-    where = Gateway.parse(f"http://127.0.0.1:{port}/?key=bi-mat", "", JSON, "")
+    gateway = Gateway.parse(f"http://127.0.0.1:{port}/?key=bi-mat", "", JSON, "")
     with pytest.raises(NotSent) as caught:
-        await send(where, "0912000001", "Cuoc hop")
+        await send(gateway, "0912000001", "Cuoc hop")
     assert "bi-mat" not in str(caught.value)
     return caught.value
 
 
-async def test_a_gateway_that_fails_or_is_silent_is_told_of_in_time(
+async def test_sms_gateway_errors_and_timeouts_are_reported_promptly(
     monkeypatch: pytest.MonkeyPatch,
 ) -> None:
-    with SmsGateway().open() as there:
+    with SmsGateway().open() as gateway:
         for status, personal in ((302, False), (401, False), (422, True), (503, False)):
-            there.status = status
-            error = await refusal(there.port)
+            gateway.status = status
+            error = await refusal(gateway.port)
             assert (error.code, error.personal) == ("sms_refused", personal)
             assert str(status) in str(error)
-    assert (await refusal(there.port)).code == "sms_away"
+    assert (await refusal(gateway.port)).code == "sms_away"
     monkeypatch.setattr(sender, "SECONDS", 0.3)
     with socket.create_server(("127.0.0.1", 0)) as silent:
         before = time.monotonic()
@@ -78,7 +78,7 @@ async def test_a_gateway_that_fails_or_is_silent_is_told_of_in_time(
         assert time.monotonic() - before < 5
 
 
-async def test_the_http_client_does_not_give_up_before_the_gateway_has_had_its_time(
+async def test_http_timeout_is_not_shorter_than_sms_gateway_timeout(
     monkeypatch: pytest.MonkeyPatch,
 ) -> None:
     limits = []
@@ -93,14 +93,14 @@ async def test_the_http_client_does_not_give_up_before_the_gateway_has_had_its_t
     assert limit is None or limit >= sender.SECONDS
 
 
-def test_headers_copied_from_a_manual_are_sent_once() -> None:
+def test_configured_content_headers_are_not_duplicated() -> None:
     copied = '{"Content-Type": "application/json; charset=utf-8", "Content-Length": "87"}'
     gateway = Gateway.parse("https://sms.example.vn", copied, JSON, "")
     _, headers, _ = request(gateway, "0912000001", "Cuoc hop")
     assert headers == {"Content-Type": "application/json; charset=utf-8"}
 
 
-def test_a_soap_request_is_xml_whatever_the_text_holds() -> None:
+def test_sms_text_is_escaped_in_soap_request() -> None:
     template = (
         f'<s:Envelope xmlns:s="{sender.SOAP_11}"><s:Body><send note="{{text}}">'
         "<to>{number84}</to><text>{text}</text><raw><![CDATA[{text}]]></raw>"
@@ -110,7 +110,12 @@ def test_a_soap_request_is_xml_whatever_the_text_holds() -> None:
     gateway = Gateway.parse("https://sms.example.vn", "", template, "")
     _, headers, body = request(gateway, "0912000001", text)
     sent = ElementTree.fromstring(body or b"")[0][0]
-    assert [sent.get("note"), *(one.text for one in sent)] == [text, "84912000001", text, text]
+    assert [sent.get("note"), *(element.text for element in sent)] == [
+        text,
+        "84912000001",
+        text,
+        text,
+    ]
     assert headers == {"content-type": "text/xml; charset=utf-8", "SOAPAction": '""'}
 
 
@@ -132,15 +137,15 @@ def test_a_soap_request_is_xml_whatever_the_text_holds() -> None:
         ("", 500, "<s:Fault><faultstring>Sai mat khau</faultstring></s:Fault>", NotSent),
     ],
 )
-def test_a_reply_is_a_success_a_refusal_or_unclear(
+def test_sms_reply_is_classified_as_sent_refused_or_unconfirmed(
     accepted: str, status: int, reply: str, outcome: type[NotSent] | None
 ) -> None:
-    found = None
+    raised = None
     try:
         check_reply(accepted, status, reply)
     except NotSent as error:
-        found = type(error)
-    assert found is outcome
+        raised = type(error)
+    assert raised is outcome
 
 
 @pytest.mark.parametrize(
@@ -151,7 +156,7 @@ def test_a_reply_is_a_success_a_refusal_or_unclear(
         "key=bi%26mat-1&to={number}&text={text}",
     ],
 )
-async def test_a_reply_that_repeats_the_request_does_not_reveal_its_password(
+async def test_password_echoed_by_sms_gateway_is_redacted(
     body: str, monkeypatch: pytest.MonkeyPatch
 ) -> None:
     async def echo(_transport: object, asked: httpx.Request) -> httpx.Response:

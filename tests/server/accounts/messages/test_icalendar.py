@@ -25,7 +25,7 @@ def unfolded(data: bytes) -> list[str]:
     return data.replace(b"\r\n ", b"").decode().split("\r\n")
 
 
-def test_an_invitation_has_its_times_in_utc_and_asks_for_no_reply() -> None:
+def test_calendar_invitation_uses_utc_and_requests_no_rsvp() -> None:
     assert set(unfolded(calendar(APPOINTMENT).data)) >= {
         "METHOD:REQUEST",
         "UID:s1@chibo",
@@ -38,7 +38,7 @@ def test_an_invitation_has_its_times_in_utc_and_asks_for_no_reply() -> None:
     }
 
 
-def test_text_is_escaped_and_folded_by_bytes_between_characters() -> None:
+def test_calendar_text_is_escaped_and_folded_at_character_boundaries() -> None:
     path = "sinh-hoạt-chi-bộ-" * 12
     link = f"https://chibo.example.vn/{path}?a=1,2;b=\\3"
     data = calendar(replace(APPOINTMENT, link=link)).data
@@ -51,6 +51,6 @@ def test_text_is_escaped_and_folded_by_bytes_between_characters() -> None:
     assert icalendar.Calendar.from_ical(data).walk("VEVENT")[0]["location"] == link
 
 
-def test_the_library_is_not_loaded_when_a_process_starts() -> None:
+def test_icalendar_library_is_imported_lazily() -> None:
     script = f"import sys, {calendar.__module__}; sys.exit('icalendar' in sys.modules)"
     subprocess.run([sys.executable, "-c", script], check=True)

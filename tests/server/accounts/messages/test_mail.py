@@ -1,4 +1,4 @@
-"""One e-mail, to real servers in every mood."""
+"""Sending e-mail to real SMTP servers that accept, refuse or stall."""
 
 import socket
 import time
@@ -22,14 +22,14 @@ def server(port: int, url: str = "smtp://localhost:{}") -> MailServer:
     return MailServer.parse(url.format(port), FROM)
 
 
-def refusal(where: MailServer) -> NotSent:
-    return send(where, [MAIL.to], MAIL.subject, MAIL.text)[MAIL.to]
+def refusal(mail_server: MailServer) -> NotSent:
+    return send(mail_server, [MAIL.to], MAIL.subject, MAIL.text)[MAIL.to]
 
 
-def test_a_message_arrives_as_it_was_written() -> None:
-    with PostOffice().open() as office, SmtpConnection(server(office.port)) as line:
-        line.send(Mail(MAIL.to, "Giấy mời\r\nBcc: ai@example.vn", MAIL.text))
-        line.send(Mail("pao@example.vn", "Khác", "Khác\n", message_id="<mot@example.vn>"))
+def test_email_arrives_intact_without_header_injection() -> None:
+    with PostOffice().open() as office, SmtpConnection(server(office.port)) as smtp:
+        smtp.send(Mail(MAIL.to, "Giấy mời\r\nBcc: ai@example.vn", MAIL.text))
+        smtp.send(Mail("pao@example.vn", "Khác", "Khác\n", message_id="<mot@example.vn>"))
     first, second = office.taken
     assert first["From"] == FROM
     assert first["Subject"] == "Giấy mời Bcc: ai@example.vn"
@@ -39,17 +39,17 @@ def test_a_message_arrives_as_it_was_written() -> None:
     assert second["Message-ID"] == "<mot@example.vn>"
 
 
-def test_several_are_told_each_once_and_apart() -> None:
+def test_each_recipient_gets_one_separate_email() -> None:
     with PostOffice().open() as office:
         office.refused = {"day@example.vn": "550 5.1.1 no such user"}
         people = ["sen@example.vn", "day@example.vn", "pao@example.vn", "sen@example.vn"]
         missed = send(server(office.port), people, "Máy chủ", "Ổ đĩa sắp đầy.\n")
     assert list(missed) == ["day@example.vn"]
-    assert [one["To"] for one in office.taken] == ["sen@example.vn", "pao@example.vn"]
+    assert [mail["To"] for mail in office.taken] == ["sen@example.vn", "pao@example.vn"]
 
 
 @pytest.mark.parametrize("scheme", ["smtps", "smtp"])
-def test_a_login_travels_encrypted(
+def test_smtp_login_uses_verified_tls(
     scheme: str, tmp_path: Path, monkeypatch: pytest.MonkeyPatch
 ) -> None:
     context, at_once = certificate(tmp_path), scheme == "smtps"
@@ -73,7 +73,7 @@ def test_a_login_travels_encrypted(
 
 
 @pytest.mark.parametrize("without", ["PLAIN", "LOGIN"])
-def test_a_password_may_have_accents(without: str) -> None:
+def test_smtp_password_may_contain_accents(without: str) -> None:
     with PostOffice().open(auth_require_tls=False, auth_exclude_mechanism=[without]) as office:
         office.password = "mậtkhẩu"
         right = server(office.port, "smtp://hop:mậtkhẩu@localhost:{}")
@@ -83,36 +83,36 @@ def test_a_password_may_have_accents(without: str) -> None:
     assert len(office.taken) == 1
 
 
-def test_a_server_without_the_encryption_asked_for_gets_nothing() -> None:
+def test_no_email_is_sent_without_required_starttls() -> None:
     with PostOffice().open() as office:
         where = server(office.port, "smtp://localhost:{}?tls=starttls")
         assert refusal(where).code == "mail_offers_not"
     assert not office.taken
 
 
-def test_one_refused_address_holds_nobody_else_up() -> None:
-    with PostOffice().open() as office, SmtpConnection(server(office.port)) as line:
+def test_refused_address_does_not_block_other_emails() -> None:
+    with PostOffice().open() as office, SmtpConnection(server(office.port)) as smtp:
         office.refused = {MAIL.to: "550 5.1.1 no such user", "day@example.vn": "452 full"}
         office.refused["xa@example.vn"] = "550 5.7.1 relaying denied"
         with pytest.raises(NotSent) as gone:
-            line.send(MAIL)
+            smtp.send(MAIL)
         with pytest.raises(NotSent) as full:
-            line.send(Mail("day@example.vn", "a", "b"))
+            smtp.send(Mail("day@example.vn", "a", "b"))
         with pytest.raises(NotSent) as elsewhere:
-            line.send(Mail("xa@example.vn", "a", "b"))
-        line.send(Mail("pao@example.vn", "a", "b"))
+            smtp.send(Mail("xa@example.vn", "a", "b"))
+        smtp.send(Mail("pao@example.vn", "a", "b"))
         office.answer = "554 5.7.1 looks like spam"
         with pytest.raises(NotSent) as spam:
-            line.send(Mail("pao@example.vn", "a", "b"))
+            smtp.send(Mail("pao@example.vn", "a", "b"))
     assert gone.value.final
     assert "no such user" in str(gone.value)
     assert not full.value.final
     assert not elsewhere.value.final
     assert (spam.value.code, spam.value.final) == ("mail_refused", True)
-    assert [one["To"] for one in office.taken] == ["pao@example.vn"]
+    assert [mail["To"] for mail in office.taken] == ["pao@example.vn"]
 
 
-def test_an_address_is_blamed_only_if_the_reply_is_about_it() -> None:
+def test_smtp_errors_distinguish_bad_address_from_relay_refusal() -> None:
     replies = {
         "550 SMTP AUTH is required for message submission on port 587": "mail_relay",
         "550 relay not permitted": "mail_relay",
@@ -133,14 +133,14 @@ def test_an_address_is_blamed_only_if_the_reply_is_about_it() -> None:
     assert (error.code, error.final) == ("mail_relay", False)
 
 
-def test_a_server_that_is_away_is_named() -> None:
+def test_connection_error_names_unreachable_smtp_server() -> None:
     port = free_port()
     error = refusal(server(port))
     assert f"localhost:{port}" in str(error)
     assert not error.final
 
 
-def test_a_silent_server_does_not_hold_for_ever(monkeypatch: pytest.MonkeyPatch) -> None:
+def test_silent_smtp_server_times_out(monkeypatch: pytest.MonkeyPatch) -> None:
     monkeypatch.setattr(sender, "ANSWER", 0.3)
     with socket.create_server(("127.0.0.1", 0)) as silent:
         before = time.monotonic()
@@ -158,10 +158,10 @@ def test_a_silent_server_does_not_hold_for_ever(monkeypatch: pytest.MonkeyPatch)
         ("smtp://localhost", (25, "none")),
     ],
 )
-def test_an_address_says_how_to_connect(url: str, expected: tuple[int, str]) -> None:
-    found = MailServer.parse(url, FROM)
-    assert (found.port, found.security) == expected
-    assert "mat-khau" not in repr(found)
+def test_smtp_url_determines_port_and_encryption(url: str, expected: tuple[int, str]) -> None:
+    parsed = MailServer.parse(url, FROM)
+    assert (parsed.port, parsed.security) == expected
+    assert "mat-khau" not in repr(parsed)
 
 
 @pytest.mark.parametrize(
@@ -176,12 +176,12 @@ def test_an_address_says_how_to_connect(url: str, expected: tuple[int, str]) -> 
         ("smtp://mail.example.vn", "a@b.vn\r\nBcc: c@d.vn"),
     ],
 )
-def test_a_setting_that_cannot_work_says_so(url: str, sender: str) -> None:
+def test_invalid_smtp_setting_is_refused(url: str, sender: str) -> None:
     with pytest.raises(BadMailServer):
         MailServer.parse(url, sender)
 
 
-def test_addresses_are_what_mail_servers_take() -> None:
+def test_email_addresses_are_normalised_or_rejected() -> None:
     assert mail_address(" Sen.Luong@Gmail.com ") == "Sen.Luong@gmail.com"
     assert mail_address("sen@họp.vn") == "sen@xn--hp-68s.vn"
     for wrong in (

@@ -34,7 +34,7 @@ async def roster(desk: Desk, cell_id: str) -> list[Any]:
     return (await desk("GET", "/api/cells/{cell_id}/members", cell_id=cell_id)).members
 
 
-async def test_a_preview_shows_every_line_and_writes_nothing(desk: Desk, cell_id: str) -> None:
+async def test_import_preview_shows_all_lines_and_writes_nothing(desk: Desk, cell_id: str) -> None:
     shown = await load(desk, cell_id, GOOD, preview=True)
     assert (shown.errors, shown.written) == (0, 0)
     assert [(line.line, line.name) for line in shown.lines] == [
@@ -45,9 +45,7 @@ async def test_a_preview_shows_every_line_and_writes_nothing(desk: Desk, cell_id
     assert await roster(desk, cell_id) == []
 
 
-async def test_the_same_file_twice_changes_nothing_the_second_time(
-    desk: Desk, cell_id: str
-) -> None:
+async def test_roster_import_is_idempotent(desk: Desk, cell_id: str) -> None:
     assert (await load(desk, cell_id, GOOD)).written == 3
     first = await roster(desk, cell_id)
     assert (await load(desk, cell_id, "\ufeff" + GOOD.replace("\n", "\r\n"))).written == 0
@@ -58,19 +56,17 @@ async def test_the_same_file_twice_changes_nothing_the_second_time(
     assert (cuong.exempt, cuong.suspended, cuong.circumstance) == (False, True, "abroad")
 
 
-async def test_addresses_of_a_list_are_kept_until_another_says_otherwise(
-    desk: Desk, cell_id: str
-) -> None:
-    named = "họ tên;sđt;loại;Địa chỉ email\nLò Văn An;0912000001;ct;an@example.vn\n"
-    assert (await load(desk, cell_id, named)).written == 1
+async def test_import_keeps_existing_email_and_skips_invalid_one(desk: Desk, cell_id: str) -> None:
+    text = "họ tên;sđt;loại;Địa chỉ email\nLò Văn An;0912000001;ct;an@example.vn\n"
+    assert (await load(desk, cell_id, text)).written == 1
     assert (await load(desk, cell_id, GOOD)).errors == 0
     assert (await roster(desk, cell_id))[0].email == "an@example.vn"
-    shown = await load(desk, cell_id, named.replace("an@example", "an@@example"))
+    shown = await load(desk, cell_id, text.replace("an@example", "an@@example"))
     assert shown.errors == 0
     assert "Bỏ qua địa chỉ e-mail chưa đúng: an@@example.vn." in shown.notes
 
 
-async def test_one_wrong_line_keeps_all_lines_out_and_every_error_is_named(
+async def test_invalid_line_aborts_import_and_all_errors_are_listed(
     desk: Desk, cell_id: str
 ) -> None:
     wrong = GOOD + "=HYPERLINK();09;đảng viên;có lẽ;;sao Hỏa;bận\nLò Văn An;0912000001;ct;;;;\n"
@@ -81,9 +77,7 @@ async def test_one_wrong_line_keeps_all_lines_out_and_every_error_is_named(
     assert await roster(desk, cell_id) == []
 
 
-async def test_a_known_member_is_changed_and_what_the_file_does_not_say_is_kept(
-    desk: Desk, cell_id: str
-) -> None:
+async def test_import_updates_member_and_keeps_omitted_fields(desk: Desk, cell_id: str) -> None:
     body = {
         "name": "Lò Văn An",
         "phone": "0912000001",
@@ -97,7 +91,7 @@ async def test_a_known_member_is_changed_and_what_the_file_does_not_say_is_kept(
     assert (an.kind, an.honour, an.detained) == ("official", "Huy hiệu 50 năm tuổi Đảng", True)
 
 
-async def test_a_list_of_names_alone_leaves_everybodys_standing(desk: Desk, cell_id: str) -> None:
+async def test_import_without_status_columns_keeps_member_status(desk: Desk, cell_id: str) -> None:
     await load(desk, cell_id, GOOD)
     before = await roster(desk, cell_id)
     names = "họ tên;sđt;loại\n" + "".join(f"{m.name};{m.phone};{m.kind}\n" for m in before)
@@ -107,7 +101,7 @@ async def test_a_list_of_names_alone_leaves_everybodys_standing(desk: Desk, cell
     assert (await load(desk, cell_id, GOOD.replace(";x;", ";;"))).written == 1  # says: not exempt
 
 
-async def test_a_phone_of_somebody_else_is_an_error_of_its_line(desk: Desk, cell_id: str) -> None:
+async def test_imported_phone_of_other_member_is_line_error(desk: Desk, cell_id: str) -> None:
     body = {"name": "Quàng Thị Dung", "phone": "0912000002", "kind": "official"}
     await desk("POST", "/api/cells/{cell_id}/members", body, cell_id=cell_id)
     shown = await load(desk, cell_id, GOOD, preview=True)
@@ -131,7 +125,7 @@ async def test_a_phone_of_somebody_else_is_an_error_of_its_line(desk: Desk, cell
         (HEADER + "\nLò Văn An;0912000001;ct;;;;;thừa", "nhiều ô hơn số cột"),
     ],
 )
-async def test_a_file_that_is_not_the_form_is_refused_in_a_sentence(
+async def test_malformed_csv_is_refused_with_explanation(
     desk: Desk, cell_id: str, text: str, part: str
 ) -> None:
     shown = await load(desk, cell_id, text)
@@ -139,7 +133,7 @@ async def test_a_file_that_is_not_the_form_is_refused_in_a_sentence(
     assert part in shown.lines[0].errors[0]
 
 
-def test_every_circumstance_of_the_rules_can_be_written_in_words() -> None:
+def test_every_member_circumstance_has_csv_label() -> None:
     assert set(CIRCUMSTANCES.values()) == set(Circumstance)
 
 
@@ -174,7 +168,7 @@ TITLES = {
     newline=st.sampled_from(["\n", "\r\n"]),
     quoting=st.sampled_from([csv.QUOTE_ALL, csv.QUOTE_MINIMAL]),
 )
-def test_whatever_a_spreadsheet_writes_is_read_back(
+def test_roster_round_trips_in_any_csv_dialect(
     people: list[dict[str, str]],
     order: list[str],
     delimiter: str,
@@ -212,21 +206,21 @@ def test_whatever_a_spreadsheet_writes_is_read_back(
         }
 
 
-def test_a_header_of_many_columns_is_refused_at_once() -> None:
+def test_csv_with_too_many_columns_is_refused_quickly() -> None:
     began = time.thread_time()
-    (told,) = parse(";" * 200_000 + "sdt;" * 1500)
-    assert time.thread_time() - began < 0.7  # every name was looked for in all columns before it
-    assert told.errors == ("Danh sách có quá nhiều cột: tối đa 100.",)
+    (line,) = parse(";" * 200_000 + "sdt;" * 1500)
+    assert time.thread_time() - began < 0.7  # guards against quadratic header matching
+    assert line.errors == ("Danh sách có quá nhiều cột: tối đa 100.",)
 
 
 @given(st.text())
-def test_no_text_breaks_the_reader(text: str) -> None:
+def test_csv_parser_survives_arbitrary_text(text: str) -> None:
     for line in parse(text):
         assert line.errors or line.member
 
 
 @given(st.text(), st.text(";,\t\n\"' 0123456789chínhtứdụ"))
-def test_no_body_breaks_the_reader(one: str, other: str) -> None:
+def test_csv_parser_survives_arbitrary_rows_after_valid_header(one: str, other: str) -> None:
     for line in parse(f"{HEADER}\n{one}\n{other}"):
         assert (line.member is None) == bool(line.errors)
         assert line.line >= 1

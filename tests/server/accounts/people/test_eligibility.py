@@ -19,7 +19,9 @@ async def shown(desk: Desk, cell_id: str) -> Any:
     return await desk("GET", "/api/cells/{cell_id}/eligibility", cell_id=cell_id)
 
 
-async def test_the_sum_is_shown_as_a_sentence(desk: Desk, cell_id: str, member: Body) -> None:
+async def test_online_eligibility_is_explained_with_counts(
+    desk: Desk, cell_id: str, member: Body
+) -> None:
     await fill(desk, cell_id, member, here=9, away=13)
     view = await shown(desk, cell_id)
     assert view.sentence == (
@@ -28,14 +30,16 @@ async def test_the_sum_is_shown_as_a_sentence(desk: Desk, cell_id: str, member: 
     assert view.eligible
 
 
-async def test_exactly_one_half_is_not_enough(desk: Desk, cell_id: str, member: Body) -> None:
+async def test_exactly_half_unable_to_gather_is_not_eligible_online(
+    desk: Desk, cell_id: str, member: Body
+) -> None:
     await fill(desk, cell_id, member, here=11, away=11)
     view = await shown(desk, cell_id)
     assert (view.eligible, view.cannot_meet, view.needed) == (False, 11, 12)
     assert view.sentence.endswith("(cần ít nhất 12): chưa đủ điều kiện.")
 
 
-async def test_who_is_outside_the_sum_is_named_with_the_reason(
+async def test_eligibility_lists_excluded_members_with_reason(
     desk: Desk, cell_id: str, member: Body
 ) -> None:
     await fill(desk, cell_id, member, here=2, away=2)
@@ -54,12 +58,14 @@ async def test_who_is_outside_the_sum_is_named_with_the_reason(
     assert (view.members, view.exempt, view.suspended, view.denominator) == (7, 1, 1, 5)
     assert view.members - view.exempt - view.suspended == view.denominator
     assert (view.cannot_meet, view.eligible) == (3, True)
-    why = [row.excluded_why for row in view.rows if not row.counted]
-    assert sorted(why) == ["exempt", "suspended", "temporary_here"]
+    reasons = [row.excluded_why for row in view.rows if not row.counted]
+    assert sorted(reasons) == ["exempt", "suspended", "temporary_here"]
     assert len(view.rows) == 8
 
 
-async def test_authorisations_are_checked_and_listed_newest_first(desk: Desk, cell_id: str) -> None:
+async def test_authorisations_are_validated_and_listed_newest_first(
+    desk: Desk, cell_id: str
+) -> None:
     path = "/api/cells/{cell_id}/authorisations"
     body = {
         "issuer": "Đảng ủy xã Mường Tha",
@@ -82,7 +88,7 @@ async def test_authorisations_are_checked_and_listed_newest_first(desk: Desk, ce
             await desk("POST", path, body | wrong, cell_id=cell_id)
 
 
-async def test_every_rule_in_force_is_listed_in_vietnamese_with_its_source(desk: Desk) -> None:
+async def test_rules_are_listed_in_vietnamese_with_sources(desk: Desk) -> None:
     listed = await desk("GET", "/api/rules")
     by_key = {rule.key: rule for rule in listed.rules}
     threshold = by_key["eligibility.threshold"]

@@ -1,4 +1,4 @@
-"""Lists as cells and offices have them: each gives the same seven people, or one sentence."""
+"""Importing member lists in real-world layouts, file formats and encodings."""
 
 import base64
 import csv
@@ -61,7 +61,7 @@ def html(rows: list[list[str]]) -> str:
 
 
 def workbook(rows: list[list[str]], name: str = "Danh sách") -> bytes:
-    """The least that is an XLSX; digits alone become numbers, as when typed."""
+    """Builds a minimal XLSX file; all-digit values become numbers, as when typed."""
 
     def cell(value: str) -> str:
         if value.isdigit():
@@ -151,14 +151,14 @@ MISREAD = written(form()).encode().decode("latin-1")  # as a program shows UTF-8
         written(TWO_COLUMNS),
     ],
 )
-def test_every_usual_form_gives_the_same_people(source: str | bytes) -> None:
+def test_common_list_formats_parse_to_same_members(source: str | bytes) -> None:
     reading = read(source)
     assert people(reading) == PEOPLE
     assert reading.guesses == []
 
 
 def windows_1258(text: str) -> bytes:
-    """As Windows saves it: letters with their hat, tones apart."""
+    """Encodes text as Windows-1258, with tone marks as separate characters."""
     out = b""
     for char in text:
         try:
@@ -187,14 +187,14 @@ def windows_1258(text: str) -> bytes:
         (workbook(form(VNI)), "VNI"),
     ],
 )
-def test_what_was_converted_is_shown_before_it_is_written(source: str | bytes, shown: str) -> None:
+def test_legacy_encoding_is_converted_with_warning(source: str | bytes, shown: str) -> None:
     reading = read(source)
     assert people(reading) == PEOPLE
     (guess,) = reading.guesses
     assert shown in guess
 
 
-def test_every_letter_of_the_old_fonts_is_known() -> None:
+def test_vni_and_tcvn3_conversion_covers_all_vietnamese_letters() -> None:
     vowels = "aàảãáạăằẳẵắặâầẩẫấậeèẻẽéẹêềểễếệiìỉĩíịoòỏõóọôồổỗốộơờởỡớợuùủũúụưừửữứựyỳỷỹýỵđ"
     vni = (
         "a aø aû aõ aù aï aê aè aú aü aé aë aâ aà aå aã aá aä e eø eû eõ eù eï eâ eà eå eã eá eä "
@@ -214,19 +214,19 @@ def test_every_letter_of_the_old_fonts_is_known() -> None:
     "name",
     ["Y Brô̆ Êban", "H' Kơ̆ng Niê", "Krông Mlô", "Lò Thanh Hà", "Vì Văn Pâng", "Hồ Ý", "Siu Hê"],
 )
-def test_names_in_unicode_are_left_alone(name: str) -> None:
+def test_unicode_names_are_not_converted(name: str) -> None:
     reading = read(written([FORM, [name, "0900000401", "ct"]]))
     assert people(reading) == [(name, "0900000401", "official")]
     assert reading.guesses == []
 
 
-def test_one_name_in_an_old_font_leaves_those_in_unicode_alone() -> None:
+def test_only_legacy_encoded_names_are_converted_in_mixed_list() -> None:
     names = ["Cµ ThÞ Thóy", "Lò Minh Hùng", "Vàng Hữu Thịnh", "Đỗ Minh Dũng", "Tòng Văn Thảo"]
     rows = [[name, f"090000040{n}", "ct"] for n, name in enumerate(names)]
-    assert [one[0] for one in people(read(written([FORM, *rows])))] == ["Cà Thị Thúy", *names[1:]]
+    assert [row[0] for row in people(read(written([FORM, *rows])))] == ["Cà Thị Thúy", *names[1:]]
 
 
-def test_the_partys_register_tells_who_is_official_and_who_has_left() -> None:
+def test_import_infers_member_kind_and_departure_from_dates() -> None:
     titles = ["Số TT", "HỌ VÀ TÊN\nHọ và tên khai sinh", "Ngày vào Đảng, ngày chính thức"]
     titles += ["Ngày chuyển đi, đến đảng bộ cơ sở", "Ngày từ trần, lý do"]
     rows = [
@@ -256,7 +256,7 @@ FAR = '<row r="1"><c r="A1"><v>1</v></c></row><row r="1048576"><c r="XFD1048576"
         (zipped(f"<sheetData>{FAR}</sheetData>"), "quá lớn"),
     ],
 )
-def test_what_cannot_be_read_gives_one_sentence_at_once(source: str | bytes, told: str) -> None:
+def test_unreadable_file_fails_quickly_with_one_error(source: str | bytes, told: str) -> None:
     began = time.monotonic()
     (line,) = read(source).lines
     (error,) = line.errors
@@ -274,20 +274,22 @@ def test_what_cannot_be_read_gives_one_sentence_at_once(source: str | bytes, tol
         ("không có", "", ""),
     ],
 )
-def test_telephones_as_spreadsheets_leave_them(cell: str, phone: str | None, said: str) -> None:
+def test_mangled_spreadsheet_phones_are_repaired_or_reported(
+    cell: str, phone: str | None, said: str
+) -> None:
     (line,) = read(written([FORM, ["Lò Văn An", cell, "ct"]])).lines
     assert (line.member.phone if line.member else None) == phone
     assert said in " ".join((*line.errors, *line.notes))
 
 
-def test_who_has_no_official_day_for_long_is_asked_about() -> None:
+def test_old_admission_without_official_date_is_import_error() -> None:
     rows = [USUAL, ["1", "Lò Văn An", "1950", "03/02/1975", "", "0912000001"], *usual()[1:]]
     first = read(written(rows)).lines[0]
     assert first.member is None
     assert "03/02/1975" in first.errors[0]
 
 
-def test_a_list_that_does_not_say_the_kind_asks_for_it() -> None:
+def test_import_without_member_kind_column_asks_for_kind() -> None:
     rows = [FORM[:2], *([name, phone] for name, phone, _ in PEOPLE)]
     assert read(written(rows)).asks_kind
     assert {kind for _, _, kind in people(read(written(rows), kind="official"))} == {"official"}
@@ -305,7 +307,7 @@ async def roster(desk: Desk, cell_id: str) -> dict[str, Any]:
     return {member.name: member for member in shown.members}
 
 
-async def test_a_workbook_is_written_and_its_second_spelling_changes_nothing(
+async def test_reimport_with_variant_name_spelling_changes_nothing(
     desk: Desk, cell_id: str
 ) -> None:
     assert (await load(desk, cell_id, workbook(usual()))).written == 7
@@ -315,9 +317,7 @@ async def test_a_workbook_is_written_and_its_second_spelling_changes_nothing(
     assert set(await roster(desk, cell_id)) == {name for name, _, _ in PEOPLE}
 
 
-async def test_right_lines_are_written_without_the_wrong_ones_only_when_asked(
-    desk: Desk, cell_id: str
-) -> None:
+async def test_import_skips_invalid_lines_only_on_request(desk: Desk, cell_id: str) -> None:
     rows = [*form(), ["Lò Văn 3", "0912000009", "ct"]]
     assert (await load(desk, cell_id, rows)).written == 0
     shown = await load(desk, cell_id, rows, without_wrong=True)
@@ -325,7 +325,7 @@ async def test_right_lines_are_written_without_the_wrong_ones_only_when_asked(
     assert len(await roster(desk, cell_id)) == 7
 
 
-async def test_a_couple_with_one_telephone_and_one_who_has_none_are_all_members(
+async def test_members_with_shared_or_no_phone_get_sign_in_numbers(
     desk: Desk, cell_id: str
 ) -> None:
     couple = [
@@ -346,9 +346,7 @@ async def test_a_couple_with_one_telephone_and_one_who_has_none_are_all_members(
     assert await roster(desk, cell_id) == members
 
 
-async def test_a_later_list_with_telephones_gives_them_to_who_had_none(
-    desk: Desk, cell_id: str
-) -> None:
+async def test_reimport_adds_phone_to_member_without_one(desk: Desk, cell_id: str) -> None:
     await load(desk, cell_id, [FORM, ["Bạc Cầm Khải", "", "ct"]])
     before = (await roster(desk, cell_id))["Bạc Cầm Khải"]
     await desk.administer()
@@ -358,7 +356,7 @@ async def test_a_later_list_with_telephones_gives_them_to_who_had_none(
     assert (after.id, after.phone) == (before.id, "0900000431")
 
 
-async def test_a_program_that_shows_no_notes_writes_nothing_that_needs_a_look(
+async def test_import_warnings_are_errors_for_clients_that_hide_them(
     desk: Desk, cell_id: str
 ) -> None:
     path = "/api/cells/{cell_id}/members/csv"
@@ -368,7 +366,7 @@ async def test_a_program_that_shows_no_notes_writes_nothing_that_needs_a_look(
     assert await roster(desk, cell_id) == {}
 
 
-def test_what_decides_who_counts_is_shown_or_asked_on_its_line() -> None:
+def test_import_flags_lines_that_mention_exemption_or_death() -> None:
     text = (
         "Họ tên;SĐT;Loại;Miễn sinh hoạt;Ghi chú\n"
         "Lò Văn An;0912000001;ct;x;\n"
@@ -383,7 +381,7 @@ def test_what_decides_who_counts_is_shown_or_asked_on_its_line() -> None:
     assert dung == []
 
 
-def test_a_second_sheet_with_people_is_named() -> None:
+def test_import_warns_about_unread_second_sheet() -> None:
     both = io.BytesIO(workbook(form(), "Chính thức"))
     with zipfile.ZipFile(both) as file:
         parts = {name: file.read(name).decode() for name in file.namelist()}
@@ -393,8 +391,8 @@ def test_a_second_sheet_with_people_is_named() -> None:
     start = parts[links].index("<Relationship Id")
     link = parts[links][start:].replace("r1", "r2").replace("sheet1", "sheet2")
     parts[links] = parts[links].replace("</Relationships>", link)
-    one = parts["xl/worksheets/sheet1.xml"]
-    parts["xl/worksheets/sheet2.xml"] = one[: one.rindex("<row>")] + "</sheetData></worksheet>"
+    xml = parts["xl/worksheets/sheet1.xml"]
+    parts["xl/worksheets/sheet2.xml"] = xml[: xml.rindex("<row>")] + "</sheetData></worksheet>"
     with zipfile.ZipFile(both, "w") as file:
         for name, text in parts.items():
             file.writestr(name, text)

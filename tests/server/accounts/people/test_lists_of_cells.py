@@ -1,4 +1,4 @@
-"""A list that names several cells, or another cell, is never imported as it is."""
+"""A member list that names several cells, or another cell, needs a choice of cell."""
 
 import unicodedata
 from dataclasses import replace
@@ -42,20 +42,22 @@ def assert_divided(source: str | bytes) -> None:
 
 
 @pytest.mark.parametrize("form", SEVERAL)
-def test_several_cells_stop_the_list_until_one_is_chosen(form: str) -> None:
+def test_list_of_several_cells_needs_cell_choice_before_import(form: str) -> None:
     assert_divided(SEVERAL[form])
     assert_divided(unicodedata.normalize("NFD", SEVERAL[form]))
 
 
 @pytest.mark.parametrize("prefix", ["", "CB "])
-def test_a_sheet_for_each_cell(prefix: str, monkeypatch: pytest.MonkeyPatch) -> None:
+def test_workbook_with_sheet_per_cell_needs_cell_choice(
+    prefix: str, monkeypatch: pytest.MonkeyPatch
+) -> None:
     parts = {"Nà Lầu": f"{HEAD}\n{AN}\n{BINH}", "Nà Lâu": f"{HEAD}\n{CUONG}"}
-    sheets = [replace(sheets_of_text(one)[0], name=prefix + n) for n, one in parts.items()]
+    sheets = [replace(sheets_of_text(text)[0], name=prefix + n) for n, text in parts.items()]
     monkeypatch.setattr(rows, "sheets_of_file", lambda _: sheets)
     assert_divided(b"workbook")
 
 
-def test_only_the_open_cell_needs_no_choice() -> None:
+def test_list_naming_only_current_cell_needs_no_choice() -> None:
     for source in (
         f"CHI BỘ NÀ LẦU\n{HEAD}\n{AN}\nT/M CHI BỘ;;Bí thư",
         f"{HEAD};Chi bộ\n{AN};bản Nà Lầu",
@@ -64,7 +66,7 @@ def test_only_the_open_cell_needs_no_choice() -> None:
         assert names(read(source)) == ["Lò Văn An"], source
 
 
-async def test_a_list_of_another_cell_is_written_only_once_it_is_chosen(desk: Desk, cell_id: str):
+async def test_list_of_other_cell_is_imported_only_when_chosen(desk: Desk, cell_id: str):
     path, body = "/api/cells/{cell_id}/members/csv", {"text": f"Chi bộ Pá Có\n{HEAD}\n{AN}"}
     stopped = await desk("POST", path, body | {"without_wrong": True}, cell_id=cell_id)
     assert (stopped.written, stopped.cells) == (0, ["Chi bộ Pá Có"])

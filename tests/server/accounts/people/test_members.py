@@ -31,32 +31,30 @@ async def audit(desk: Desk) -> list[tuple[str, str]]:
     return [(line.action, line.subject) for line in lines]
 
 
-async def test_a_new_member_has_an_account_that_no_password_opens(
+async def test_new_member_gets_account_without_password(
     desk: Desk, cell_id: str, member: Body
 ) -> None:
-    made = await add(desk, cell_id, member(1, phone="+84 912 000 001"))
-    assert made.phone == "0912000001"
-    assert not made.has_factor
-    account = await desk.services.database.read(accounts.by_id, made.account_id)
+    added = await add(desk, cell_id, member(1, phone="+84 912 000 001"))
+    assert added.phone == "0912000001"
+    assert not added.has_factor
+    account = await desk.services.database.read(accounts.by_id, added.account_id)
     assert account.password_hash is None
     assert (await audit(desk))[0] == ("member.create", "Lò Văn B (Chi bộ bản Phiêng Lót)")
 
 
-async def test_an_address_is_right_or_refused_and_stays_when_nothing_is_said_of_it(
+async def test_member_email_is_validated_and_kept_when_omitted(
     desk: Desk, cell_id: str, member: Body
 ) -> None:
     await desk.administer()
-    made = await add(desk, cell_id, member(1, email=" Lo.An@Example.vn "))
-    assert made.email == "Lo.An@example.vn"
+    added = await add(desk, cell_id, member(1, email=" Lo.An@Example.vn "))
+    assert added.email == "Lo.An@example.vn"
     with pytest.raises(BadInput, match="bad_email"):
-        await change(desk, made.id, member(1, email="an@example.vn\r\nBcc: ai@example.vn"))
-    assert (await change(desk, made.id, member(1, honour="Huy hiệu 30 năm"))).email == made.email
-    assert (await change(desk, made.id, member(1, email=""))).email == ""
+        await change(desk, added.id, member(1, email="an@example.vn\r\nBcc: ai@example.vn"))
+    assert (await change(desk, added.id, member(1, honour="Huy hiệu 30 năm"))).email == added.email
+    assert (await change(desk, added.id, member(1, email=""))).email == ""
 
 
-async def test_a_member_of_two_cells_has_one_account(
-    desk: Desk, cell_id: str, member: Body
-) -> None:
+async def test_member_of_two_cells_has_one_account(desk: Desk, cell_id: str, member: Body) -> None:
     await desk.administer()
     home = await add(desk, cell_id, member(1, temporary="elsewhere"))
     body = {"name": "Chi bộ Trường Tiểu học", "committee": "Đảng ủy xã Mường Tha"}
@@ -72,7 +70,7 @@ async def desk_of(desk: Desk, role: str) -> Any:
     return await desk("GET", "/api/cells")
 
 
-async def test_a_phone_never_gives_one_person_the_account_of_another(
+async def test_new_member_with_another_persons_phone_is_refused(
     desk: Desk, cell_id: str, member: Body
 ) -> None:
     await add(desk, cell_id, member(1))
@@ -87,7 +85,7 @@ async def test_a_phone_never_gives_one_person_the_account_of_another(
     assert (await desk("GET", MEMBERS, cell_id=other.id)).members == []
 
 
-async def test_a_new_phone_moves_the_account_and_a_taken_one_is_refused(
+async def test_phone_change_updates_account_unless_number_is_taken(
     desk: Desk, cell_id: str, member: Body
 ) -> None:
     first = await add(desk, cell_id, member(1))
@@ -114,7 +112,7 @@ async def test_a_new_phone_moves_the_account_and_a_taken_one_is_refused(
         ({"left_at": "2026-11-03"}, "left_in_future"),
     ],
 )
-async def test_what_is_not_right_is_refused_in_a_sentence(
+async def test_invalid_member_field_is_refused_with_message(
     desk: Desk, cell_id: str, member: Body, more: dict[str, Any], code: str
 ) -> None:
     with pytest.raises(BadInput) as refusal:
@@ -124,12 +122,12 @@ async def test_what_is_not_right_is_refused_in_a_sentence(
     assert await audit(desk) == [("cell.create", "Chi bộ bản Phiêng Lót")]
 
 
-async def test_a_change_of_standing_is_audited_from_and_to(
+async def test_member_status_change_is_audited_with_old_and_new_values(
     desk: Desk, cell_id: str, member: Body
 ) -> None:
-    made = await add(desk, cell_id, member(1, kind="probationary"))
+    added = await add(desk, cell_id, member(1, kind="probationary"))
     body = member(1, exempt=True, circumstance="abroad")
-    changed = await change(desk, made.id, body)
+    changed = await change(desk, added.id, body)
     assert (changed.kind, changed.exempt, changed.circumstance) == ("official", True, "abroad")
     assert (await audit(desk))[0][1] == (
         "Lò Văn B (Chi bộ bản Phiêng Lót): loại dự bị → chính thức; "
@@ -137,11 +135,11 @@ async def test_a_change_of_standing_is_audited_from_and_to(
         "hoàn cảnh dự họp tập trung được → ở nước ngoài"
     )
     lines = len(await audit(desk))
-    await change(desk, made.id, body)
+    await change(desk, added.id, body)
     assert len(await audit(desk)) == lines
 
 
-async def test_a_cell_has_one_secretary(desk: Desk, cell_id: str, member: Body) -> None:
+async def test_cell_has_at_most_one_secretary(desk: Desk, cell_id: str, member: Body) -> None:
     first, second = [await add(desk, cell_id, member(n)) for n in (1, 2)]
     assert (await give(desk, first.id, "secretary", "administrator")).roles == [
         "secretary",
@@ -166,12 +164,12 @@ async def test_a_cell_has_one_secretary(desk: Desk, cell_id: str, member: Body) 
         {"temporary": "here"},
     ],
 )
-async def test_only_active_official_members_of_the_cell_lead_it(
+async def test_only_active_official_members_can_lead_cell(
     desk: Desk, cell_id: str, member: Body, more: dict[str, Any]
 ) -> None:
-    made = await add(desk, cell_id, member(1, **more))
+    added = await add(desk, cell_id, member(1, **more))
     with pytest.raises(Conflict):
-        await give(desk, made.id, "deputy")
+        await give(desk, added.id, "deputy")
     leader = await add(desk, cell_id, member(2))
     await give(desk, leader.id, "deputy")
     with pytest.raises(Conflict) as refusal:
@@ -179,7 +177,7 @@ async def test_only_active_official_members_of_the_cell_lead_it(
     assert refusal.value.code == "leader_must_be_official"
 
 
-async def test_the_last_administrator_stays(desk: Desk, cell_id: str, member: Body) -> None:
+async def test_last_administrator_cannot_be_removed(desk: Desk, cell_id: str, member: Body) -> None:
     first, second = [await add(desk, cell_id, member(n)) for n in (1, 2)]
     await give(desk, first.id, "administrator")
     with pytest.raises(Conflict):
@@ -188,31 +186,31 @@ async def test_the_last_administrator_stays(desk: Desk, cell_id: str, member: Bo
     assert (await give(desk, first.id)).roles == []
 
 
-async def test_leaving_the_cell_ends_its_roles_and_coming_back_does_not_restore_them(
+async def test_leaving_cell_ends_roles_and_return_does_not_restore_them(
     desk: Desk, cell_id: str, member: Body
 ) -> None:
-    made = await add(desk, cell_id, member(1))
-    await give(desk, made.id, "secretary")
-    left = await change(desk, made.id, member(1, left_at="2026-11-01"))
+    added = await add(desk, cell_id, member(1))
+    await give(desk, added.id, "secretary")
+    left = await change(desk, added.id, member(1, left_at="2026-11-01"))
     assert (left.roles, left.left_at) == ([], date(2026, 11, 1))
     assert [action for action, _ in await audit(desk)][:2] == ["member.change", "role.end"]
     back = await add(desk, cell_id, member(1))
-    assert (back.id, back.left_at, back.roles) == (made.id, None, [])
+    assert (back.id, back.left_at, back.roles) == (added.id, None, [])
     with pytest.raises(NotFound):
         await change(desk, "nobody", member(1))
 
 
-async def test_the_roster_begins_with_the_secretary_and_ends_with_those_who_left(
+async def test_roster_lists_secretary_first_and_departed_members_last(
     desk: Desk, cell_id: str, member: Body
 ) -> None:
-    made = [await add(desk, cell_id, member(n)) for n in (3, 1, 2, 4)]
-    await give(desk, made[3].id, "secretary")
-    await change(desk, made[1].id, member(1, left_at="2026-11-01"))
+    added = [await add(desk, cell_id, member(n)) for n in (3, 1, 2, 4)]
+    await give(desk, added[3].id, "secretary")
+    await change(desk, added[1].id, member(1, left_at="2026-11-01"))
     listed = (await desk("GET", MEMBERS, cell_id=cell_id)).members
     assert [m.name[-1] for m in listed] == ["E", "C", "D", "B"]
 
 
-async def test_cells_have_names_of_their_own_and_members_see_only_theirs(
+async def test_cell_names_are_unique_and_members_see_only_own_cell(
     desk: Desk, cell_id: str
 ) -> None:
     body = {"name": "Chi bộ  bản Phiêng Lót ", "committee": "Đảng ủy xã Mường Tha"}
@@ -229,17 +227,17 @@ async def test_cells_have_names_of_their_own_and_members_see_only_theirs(
     assert (await desk("GET", "/api/cells")).cells == []
 
 
-async def test_a_foreign_number_stored_with_its_trunk_zero_is_the_same_number(
+async def test_foreign_number_with_trunk_zero_counts_as_duplicate(
     desk: Desk, cell_id: str, member: Body
 ) -> None:
     await desk.administer()
-    made = await add(desk, cell_id, member(1))
+    added = await add(desk, cell_id, member(1))
     write, earlier = desk.services.database.write, "+8109012345678"
-    await write(people.change_member, made.id, {"phone": earlier})
-    await write(people.change_account, made.account_id, earlier, made.name)
+    await write(people.change_member, added.id, {"phone": earlier})
+    await write(people.change_account, added.account_id, earlier, added.name)
     with pytest.raises(Conflict):
         await add(desk, cell_id, member(1, phone="+81 90 1234 5678"))
-    corrected = await change(desk, made.id, member(1, phone="+81 90 1234 5678"))
+    corrected = await change(desk, added.id, member(1, phone="+81 90 1234 5678"))
     assert corrected.phone == "+819012345678"
 
 
@@ -247,7 +245,7 @@ async def test_a_foreign_number_stored_with_its_trunk_zero_is_the_same_number(
     "pasted",
     ["Lò Thị Ba <ba@example.org>", "\u202aba@example.org\u202c", "mailto:ba@example.org"],
 )
-async def test_an_address_is_taken_as_mail_programs_copy_it(
+async def test_email_pasted_from_mail_client_is_normalised(
     desk: Desk, cell_id: str, member: Body, pasted: str
 ) -> None:
     assert (await add(desk, cell_id, member(1, email=pasted))).email == "ba@example.org"

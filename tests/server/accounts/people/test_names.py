@@ -42,16 +42,16 @@ from server.base.user_text import one_line, paragraphs
         ("٠٩١٢٣٤٥٦٧٨", None),
     ],
 )
-def test_phones_have_one_spelling(typed: str, kept: str | None) -> None:
+def test_phone_numbers_are_normalised(typed: str, kept: str | None) -> None:
     assert normalise_phone(typed) == kept
 
 
-def test_one_signs_in_with_a_telephone_or_the_number_made_for_them() -> None:
+def test_sign_in_accepts_phone_or_generated_number() -> None:
     assert sign_in_number("+84 912 345 678") == "0912345678"
     assert sign_in_number("204 518") == "204518"
 
 
-def test_a_tidied_phone_stays_as_it_is() -> None:
+def test_phone_normalisation_is_idempotent() -> None:
     for phone in ("0912345678", "+491512345678", "02438234567"):
         assert normalise_phone(phone) == phone
 
@@ -71,16 +71,16 @@ def test_a_tidied_phone_stays_as_it_is() -> None:
         "Khải",
     ],
 )
-def test_names_of_many_peoples_are_names(name: str) -> None:
+def test_ethnic_minority_names_are_valid(name: str) -> None:
     assert normalise_name(f"  {name.replace(' ', '   ')} ") == name
 
 
 @pytest.mark.parametrize("text", ["", "A", "=1+2", "Lò Văn 3", "Lò\x00Văn", "<b>Lò</b>", "a" * 81])
-def test_other_text_is_no_name(text: str) -> None:
+def test_invalid_names_are_rejected(text: str) -> None:
     assert normalise_name(text) is None
 
 
-def test_decomposed_letters_are_the_same_name() -> None:
+def test_decomposed_unicode_name_matches_composed_name() -> None:
     assert normalise_name("Lo\u0300 Va\u0306n E\u0301n") == "Lò Văn Én"
     assert same_name("LÒ VĂN ÉN", "Lo\u0300 Va\u0306n  E\u0301n")
 
@@ -95,7 +95,7 @@ def test_decomposed_letters_are_the_same_name() -> None:
         ("Lường Văn Hòa", "Hòa Lường Văn"),
     ],
 )
-def test_two_offices_spell_one_person(one: str, other: str) -> None:
+def test_spelling_variants_match_same_name(one: str, other: str) -> None:
     assert same_name(one, other)
     assert same_name(other, one)
 
@@ -104,16 +104,16 @@ def test_two_offices_spell_one_person(one: str, other: str) -> None:
     ("one", "other"),
     [("Lò Văn Hòa", "Lò Văn Hoa"), ("Lò Văn Hóa", "Lò Văn Hòa"), ("Lò Thị Ân", "Lò Thị Ăn")],
 )
-def test_other_tones_and_letters_are_another_person(one: str, other: str) -> None:
+def test_names_with_different_diacritics_do_not_match(one: str, other: str) -> None:
     assert not same_name(one, other)
 
 
-def test_a_letter_that_looks_like_one_of_ours_is_kept_as_ours() -> None:
+def test_icelandic_eth_is_normalised_to_vietnamese_d() -> None:
     assert normalise_name("Ðinh Văn Thử") == "Đinh Văn Thử"
     assert name_order("Lò Ðạo") == name_order("Lò Đạo")
 
 
-def test_members_are_listed_by_given_name_in_the_vietnamese_alphabet() -> None:
+def test_members_sort_by_given_name_in_vietnamese_order() -> None:
     names = ["Vi Đạo", "Lò Ân", "Hà An", "Vi Dũng", "Lò Ăm", "Bùi Ánh", "Lò Ấm", "Ao Anh"]
     assert sorted(names, key=name_order) == [
         "Hà An",
@@ -127,7 +127,7 @@ def test_members_are_listed_by_given_name_in_the_vietnamese_alphabet() -> None:
     ]
 
 
-def test_a_namesakes_letter_is_not_sorted_as_a_given_name() -> None:
+def test_namesake_suffix_letter_is_not_sorted_as_given_name() -> None:
     names = [
         "Vàng Thị A",
         "Lò Văn An",
@@ -144,7 +144,7 @@ def test_a_namesakes_letter_is_not_sorted_as_a_given_name() -> None:
     assert sorted(backwards, key=name_order) == names
 
 
-def test_headers_are_recognised_without_marks() -> None:
+def test_column_headers_match_without_diacritics() -> None:
     assert fold_for_matching("  Họ_và  TÊN: ") == "ho va ten"
     assert fold_for_matching("Đình chỉ") == "dinh chi"
 
@@ -152,16 +152,16 @@ def test_headers_are_recognised_without_marks() -> None:
 @pytest.mark.parametrize(
     "read", [normalise_phone, normalise_name, fold_for_matching, one_line, paragraphs]
 )
-def test_marks_heaped_on_a_letter_cost_no_more_than_other_letters(
+def test_many_combining_marks_normalise_quickly(
     read: Callable[[str], object],
 ) -> None:
-    """Signing in takes 64 kB from anybody, and an upload's fields a megabyte, on the one loop."""
+    """Slow normalisation would block the event loop: sign-in takes 64 kB, uploads 1 MB."""
     heaped = "a" + "\u0300" * 20_000 + "\u0323" * 20_000
     began = time.thread_time()
     read(heaped)
     assert time.thread_time() - began < 0.5  # it was three seconds
 
 
-def test_a_letter_keeps_the_marks_that_any_language_has() -> None:
+def test_normalisation_keeps_ordinary_diacritics() -> None:
     assert normalise_name("Lo\u0300 Va\u0306n Thi\u0323nh") == "Lò Văn Thịnh"
     assert one_line("Te\u0302\u0301t") == "Tết"

@@ -1,4 +1,4 @@
-"""The reader of a whole organisation's list: every usual layout gives the same people."""
+"""Parsing a whole organisation's member list in each common layout."""
 
 import io
 from collections.abc import Sequence
@@ -75,9 +75,9 @@ def read(source: str | bytes, *, officers: bool = False) -> Organisation:
     return read_organisation(data, TODAY, officers=officers)
 
 
-def errors(found: Organisation) -> list[tuple[str, int, str]]:
-    wrong = (one for one in found.findings if one.severity == "error")
-    return [(one.source.sheet, one.source.line, one.text) for one in wrong]
+def errors(parsed: Organisation) -> list[tuple[str, int, str]]:
+    wrong = (finding for finding in parsed.findings if finding.severity == "error")
+    return [(error.source.sheet, error.source.line, error.text) for error in wrong]
 
 
 def without_commune(rows: Sequence[str]) -> str:
@@ -99,46 +99,46 @@ BY_SHEET = workbook(
     [EVERY_ROW, FILLED_DOWN, HEADINGS, MERGED, BY_SHEET],
     ids=["every row", "filled down", "headings", "merged", "a sheet for each commune"],
 )
-def test_every_layout_puts_everybody_in_their_own_cell(source: str | bytes) -> None:
-    found = read(source)
-    assert errors(found) == []
-    for one, (name, commune, base, cell, office) in zip(found.people, EXPECTED, strict=True):
-        assert (one.name, one.office) == (name, office)
-        assert one.place.commune.name.casefold().endswith(commune.casefold())
-        assert (one.place.base.name[-7:] if one.place.base else "") == base
-        assert one.place.cell.name == f"Chi bộ {cell}"
-    assert sum(place.cell is not None for place in found.places) == 4
+def test_every_list_layout_assigns_members_to_right_cell(source: str | bytes) -> None:
+    parsed = read(source)
+    assert errors(parsed) == []
+    for person, (name, commune, base, cell, office) in zip(parsed.people, EXPECTED, strict=True):
+        assert (person.name, person.office) == (name, office)
+        assert person.place.commune.name.casefold().endswith(commune.casefold())
+        assert (person.place.base.name[-7:] if person.place.base else "") == base
+        assert person.place.cell.name == f"Chi bộ {cell}"
+    assert sum(place.cell is not None for place in parsed.places) == 4
 
 
 @pytest.mark.parametrize("office", ["Bí thư chi đoàn", "Nguyên bí thư", "Bí thư Đảng ủy xã"])
-def test_another_secretary_is_not_the_cells(office: str) -> None:
+def test_other_secretary_titles_do_not_make_cell_secretary(office: str) -> None:
     (person,) = read(f"{HEAD}\n{THA};;Chi bộ 1;{AN.replace('Bí thư', office)}").people
     assert person.office == ""
 
 
-def test_a_committee_takes_the_officers_and_the_cells_installation_the_members() -> None:
+def test_import_reads_either_officers_or_members() -> None:
     text = f"{EVERY_ROW}\n{TAU};;;Mùa A Phong;0912000009;Cán bộ theo dõi;"
     (officer,) = read(text, officers=True).people
     assert (officer.name, str(officer.place)) == ("Mùa A Phong", TAU)
-    assert [one.name for one in read(text).people] == [one[0] for one in EXPECTED]
+    assert [person.name for person in read(text).people] == [row[0] for row in EXPECTED]
 
 
 @pytest.mark.parametrize("written", ["04.001.002.000.012", "4001002000012", "04 001 002 000 012"])
-def test_a_code_is_the_same_however_it_is_written(written: str) -> None:
+def test_organisation_code_spellings_normalise_to_one_form(written: str) -> None:
     assert normalise_code(written) == "04.001.002.000.012"
 
 
-def test_each_error_names_its_sheet_and_line() -> None:
+def test_import_error_names_sheet_and_line() -> None:
     head = f"Chi bộ;Mã chi bộ;{PERSON}"
     first = f"{head}\nChi bộ thôn 1;14.001.000.000.001;{AN}\nChi bộ xóm 1;;{BINH}"
     second = f"{head}\nChi bộ 1;14001000000001;{CUC}\nChi bộ 2;1,4E+13;{DUNG.replace('0912', 'x')}"
-    found = errors(read(workbook({THA: first, TAU: second})))
+    reported = errors(read(workbook({THA: first, TAU: second})))
     causes = ["Không phân biệt", "đã ghi cho Chi bộ thôn 1", "rút gọn mã", "Số điện thoại"]
-    assert [one[:2] for one in found] == [(THA, 3), (TAU, 2), (TAU, 3), (TAU, 3)]
-    assert all(cause in one[2] for cause, one in zip(causes, found, strict=True))
+    assert [error[:2] for error in reported] == [(THA, 3), (TAU, 2), (TAU, 3), (TAU, 3)]
+    assert all(cause in error[2] for cause, error in zip(causes, reported, strict=True))
 
 
-def test_rows_past_the_limit_refuse_the_file_and_are_not_cut_off(monkeypatch: pytest.MonkeyPatch):
+def test_file_over_row_limit_is_refused_not_truncated(monkeypatch: pytest.MonkeyPatch):
     monkeypatch.setattr(organisation, "MAX_ROWS", 4)
     monkeypatch.setattr(organisation, "LIMITS", replace(organisation.LIMITS, rows=5))
     for source in (EVERY_ROW, BY_SHEET):
@@ -146,28 +146,28 @@ def test_rows_past_the_limit_refuse_the_file_and_are_not_cut_off(monkeypatch: py
         assert sentence.startswith("Tệp quá lớn")
 
 
-def test_the_template_has_a_header_and_nobody_in_it() -> None:
+def test_import_template_has_header_and_no_members() -> None:
     assert errors(read(template())) == [("", 0, "Danh sách không có dòng nào để nhập.")]
 
 
 @pytest.mark.parametrize("column", range(3))
-def test_sums_and_signatures_in_a_column_of_places_name_no_place(column: int) -> None:
+def test_total_and_signature_rows_are_not_parsed_as_organisations(column: int) -> None:
     listed = f"{EVERY_ROW}\nCộng Hòa"
     ends = ["Tổng cộng: 5 đồng chí", "Cộng xã Nà Tấu", "TỔNG", "Người lập biểu", "Ghi chú: họp bù"]
     ends += ["T/M BAN TỔ CHỨC", "Nà Tấu, ngày 02 tháng 11 năm 2026"]
-    ended = "\n".join([listed, *(";" * column + one for one in ends)])
+    ended = "\n".join([listed, *(";" * column + footer for footer in ends)])
     places = read_organisation(ended.encode(), TODAY).places
     assert places == read_organisation(listed.encode(), TODAY).places
     assert "Cộng Hòa" in map(str, places)
 
 
 @pytest.mark.parametrize("row", [HEAD, "Toàn tỉnh", ";;Toàn xã: 5 đồng chí"])
-def test_a_repeated_header_or_a_total_names_no_place(row: str) -> None:
+def test_repeated_header_or_total_is_not_parsed_as_organisation(row: str) -> None:
     assert read(f"{EVERY_ROW}\n{row}").places == read(EVERY_ROW).places
 
 
 @pytest.mark.parametrize("place", ["#N/A;;Chi bộ 1", f"{THA};#REF!;Chi bộ 1", f"{THA};;#NAME?"])
-def test_the_error_of_a_formula_is_refused_as_a_place(place: str) -> None:
+def test_formula_error_as_organisation_name_is_refused(place: str) -> None:
     ((_, line, sentence),) = errors(read(f"{HEAD}\n{THA};;Chi bộ 1;{AN}\n{place};{BINH}"))
     assert line == 3
     assert "công thức" in sentence
