@@ -21,7 +21,7 @@ FIRST_LINK_LASTS = timedelta(days=2)
 
 
 def register_installation(conn: Connection, config: Config, keys: Keyring, now: datetime) -> None:
-    """Writes the entry at the first start. Raises KeysUnusable when the keys are another's."""
+    """Creates the installation's row at first start. Raises KeysUnusable for foreign keys."""
     row = accounts.installation_row(conn)
     if row is None:
         values = {"id": keys.installation_id, "kind": config.installation_kind, "created_at": now}
@@ -41,7 +41,7 @@ def register_installation(conn: Connection, config: Config, keys: Keyring, now: 
 def first_administrator_link(
     conn: Connection, config: Config, keys: Keyring, now: datetime
 ) -> str | None:
-    """A new one-time link while nobody can administer this installation; else None."""
+    """Returns a new one-time setup link if there is no administrator yet, else None."""
     if accounts.count_administrators(conn):
         return None
     token = keys.token()
@@ -58,13 +58,13 @@ def first_administrator_link(
 
 
 def one_time_link_url(config: Config, token: str, query: str = "") -> str:
-    """The token stands after #, so that no server on the way and no log gets to see it."""
+    """Builds a one-time link. The token is in the fragment, hidden from proxies and logs."""
     return f"{config.public_url}/mot-lan{query}#{token}"
 
 
 @dataclass(frozen=True, slots=True)
 class Witness:
-    """The committee that countersigns for the caller, and what a device needs of the others."""
+    """The key of the committee that countersigns for the caller, and other committees' key ids."""
 
     key: models.SigningKey | None = None
     name: str = ""
@@ -73,7 +73,7 @@ class Witness:
 
 
 def witness_of(conn: Connection, today: date, cell_id: str | None, session_id: str = "") -> Witness:
-    """The session's committee, or else the cell's, or else the first."""
+    """Returns the countersigning committee of the session, else of the cell, else the first."""
     paired = peers.committees(conn)
     known_session = bool(session_id) and sessions.stage(conn, session_id) is not None
     if not paired:
@@ -95,18 +95,18 @@ def _key_of(conn: Connection, committee: PeerRow) -> models.SigningKey:
     return models.SigningKey(
         key_id=committee.key_id,
         spki=committee.spki,
-        rotations=[models.KeyRotation.model_validate_json(one) for one in changes],
-        acceptances=[models.KeyAcceptance.model_validate_json(one) for one in accepted],
+        rotations=[models.KeyRotation.model_validate_json(text) for text in changes],
+        acceptances=[models.KeyAcceptance.model_validate_json(text) for text in accepted],
     )
 
 
-def describe_installation(services: Services, witness: Witness) -> models.Installation:
-    """The installation as clients see it."""
+def describe_installation(services: Services, committee: Witness) -> models.Installation:
+    """Returns the installation's public description and signing keys."""
     config, keys = services.config, services.keys
     signing_key = models.SigningKey(
         key_id=keys.seal.key_id,
         spki=to_base64url(keys.seal.public.spki),
-        rotations=[models.KeyRotation(**asdict(one)) for one in keys.rotations],
+        rotations=[models.KeyRotation(**asdict(rotation)) for rotation in keys.rotations],
     )
     return models.Installation(
         id=keys.installation_id,
@@ -121,8 +121,8 @@ def describe_installation(services: Services, witness: Witness) -> models.Instal
         compact_audio=config.own_engine,
         web_bundle=services.web_bundle,
         seal=signing_key,
-        witness=witness.key,
-        witness_name=witness.name,
-        witness_count=witness.count,
-        other_witnesses=list(witness.others),
+        witness=committee.key,
+        witness_name=committee.name,
+        witness_count=committee.count,
+        other_witnesses=list(committee.others),
     )

@@ -76,10 +76,10 @@ def _staff_roles(conn: Connection, principal: Principal, now: datetime) -> list[
 
 
 async def build_me(services: Services, principal: Principal, now: datetime) -> models.Me:
-    found = await services.database.read(load_account_facts, principal, now)
-    held: list[models.RoleHeld] = [
+    facts = await services.database.read(load_account_facts, principal, now)
+    cell_roles: list[models.RoleHeld] = [
         models.RoleHeld.model_validate(
-            {"role": role, "cell_id": cell_id, "cell_name": found.cells.get(cell_id or "")}
+            {"role": role, "cell_id": cell_id, "cell_name": facts.cells.get(cell_id or "")}
         )
         for role, cell_id in sorted(principal.roles, key=str)
         if cell_id
@@ -88,23 +88,23 @@ async def build_me(services: Services, principal: Principal, now: datetime) -> m
     return models.Me(
         account_id=principal.account_id or "",
         member_id=principal.member_id,
-        name=found.name,
-        phone=found.phone,
+        name=facts.name,
+        phone=facts.phone,
         cell_id=principal.cell_id,
-        cell_name=found.cell_name,
-        roles=sorted(held + found.staff_roles, key=lambda one: one.role),
-        has_bodies=found.has_bodies,
+        cell_name=facts.cell_name,
+        roles=sorted(cell_roles + facts.staff_roles, key=lambda entry: entry.role),
+        has_bodies=facts.has_bodies,
         factor_at=proven,
-        factor_fresh_until=proven + found.factor_lasts if proven else None,
-        stepped_up_until=stepped_up + found.step_up_lasts if stepped_up else None,
-        factors=found.factors,
+        factor_fresh_until=proven + facts.factor_lasts if proven else None,
+        stepped_up_until=stepped_up + facts.step_up_lasts if stepped_up else None,
+        factors=facts.factors,
         csrf=csrf_token(services.keys, principal.sign_in_id or ""),
-        installation=describe_installation(services, found.witness),
+        installation=describe_installation(services, facts.witness),
     )
 
 
 def with_cookie(call: Call, answer: Model, token: str) -> Response:
-    """The answer, setting the sign-in's new bearer token."""
+    """Returns `answer` as a JSON response that sets the sign-in cookie to `token`."""
     response = Response(answer.model_dump_json(by_alias=True), media_type="application/json")
     config = call.services.config
     response.set_cookie(
@@ -127,7 +127,7 @@ def without_cookie(call: Call, answer: Model) -> Response:
 
 
 def describe_device(request: HTTPConnection) -> str:
-    """A few words to recognise one's own browser by in the list of sign-ins."""
+    """Returns the browser and operating system from the user agent, for the sign-in list."""
     agent = request.headers.get("user-agent", "")
     systems = {
         "Android": "Android",

@@ -26,16 +26,16 @@ async def rename_factor(call: Call[models.FactorLabel]) -> Done:
     label = one_line(call.body.label)
     if not 1 <= len(label) <= LONGEST_LABEL:
         raise BadInput("label_length", most=LONGEST_LABEL)
-    named = await call.services.database.write(
+    renamed = await call.services.database.write(
         factors.rename, account_of(call), call.path["factor_id"], label
     )
-    if not named:
+    if not renamed:
         raise NotFound
     return Done()
 
 
 async def remove_factor(call: Call) -> Done:
-    """Another way in must be left: recovery codes alone are for the day when it is lost."""
+    """Removes a second factor, unless that would leave only recovery codes."""
     await require_may_add_factor(call)
     await call.services.database.write(_remove, call)
     return Done()
@@ -43,11 +43,11 @@ async def remove_factor(call: Call) -> Done:
 
 def _remove(conn: Connection, call: Call) -> None:
     account_id, factor_id = account_of(call), call.path["factor_id"]
-    held = factors.confirmed(conn, account_id)
-    row = next((one for one in held if one.id == factor_id), None)
+    confirmed = factors.confirmed(conn, account_id)
+    row = next((factor for factor in confirmed if factor.id == factor_id), None)
     if row is None:
         raise NotFound
-    usable = {one.id for one in sign_in.usable_factors(conn, account_id) if one.kind != "recovery"}
+    usable = {row.id for row in sign_in.usable_factors(conn, account_id) if row.kind != "recovery"}
     if row.kind != "recovery" and not usable - {factor_id}:
         raise Conflict("last_way_in")
     factors.revoke_one(conn, factor_id, call.now)

@@ -33,11 +33,11 @@ MAX_PASSKEYS = 10  # of one account
 
 
 async def registration_options(call: Call) -> models.PasskeyQuestion:
-    """What the browser needs to make a passkey on this phone."""
+    """Returns the WebAuthn options with which the browser creates a passkey."""
     await require_may_add_factor(call)
     account_id, challenge = account_of(call), await _challenge(call)
     account = await call.services.database.read(accounts.by_id, account_id)
-    held = await call.services.database.read(factors.passkeys, account_id)
+    passkeys = await call.services.database.read(factors.passkeys, account_id)
     assert account is not None
     options = passkey_checks.creation_options(
         page_origin(call),
@@ -46,29 +46,29 @@ async def registration_options(call: Call) -> models.PasskeyQuestion:
         user_id=account_id,
         user_name=account.phone,
         display_name=account.name,
-        held=[row.credential_id for row in held],
+        held=[row.credential_id for row in passkeys],
     )
     return models.PasskeyQuestion(options=options)
 
 
 async def register_passkey(call: Call[models.PasskeyAnswer]) -> Response:
-    """The new passkey counts as the second factor of this sign-in as well."""
+    """Stores a new passkey, which also completes this sign-in."""
     await require_may_add_factor(call)
     database, account_id = call.services.database, account_of(call)
     challenge = await _consume_challenge(call)
-    made = passkey_checks.check_creation(call.body.credential, challenge, page_origin(call))
-    if made is None:
+    credential = passkey_checks.check_creation(call.body.credential, challenge, page_origin(call))
+    if credential is None:
         raise BadInput("passkey_unusable")
     factor = {
         "id": new_id(),
         "account_id": account_id,
         "kind": "passkey",
-        "secret": b"",  # the phone has it, and nobody else
+        "secret": b"",  # the private key stays on the phone
         "label": describe_device(call.request),
         "created_at": call.now,
         "confirmed_at": call.now,
     }
-    passkey = {"factor_id": factor["id"], **asdict(made)}
+    passkey = {"factor_id": factor["id"], **asdict(credential)}
     await database.write(_store_passkey, factor, passkey)
     return await complete_sign_in(call)
 
@@ -86,13 +86,13 @@ def _store_passkey(conn: Connection, factor: dict[str, Any], passkey: dict[str, 
 
 
 async def authentication_options(call: Call) -> models.PasskeyQuestion:
-    """What the browser needs to have one of this person's passkeys unlocked."""
-    held = await call.services.database.read(factors.passkeys, account_of(call))
+    """Returns the WebAuthn options with which the browser signs with the caller's passkey."""
+    passkeys = await call.services.database.read(factors.passkeys, account_of(call))
     origin = page_origin(call)
-    here = [row.credential_id for row in held if row.host == passkey_checks.host_of(origin)]
-    if not here:
-        raise Conflict("passkey_elsewhere" if held else "passkey_none")
-    options = passkey_checks.request_options(origin, await _challenge(call), here)
+    usable = [row.credential_id for row in passkeys if row.host == passkey_checks.host_of(origin)]
+    if not usable:
+        raise Conflict("passkey_elsewhere" if passkeys else "passkey_none")
+    options = passkey_checks.request_options(origin, await _challenge(call), usable)
     return models.PasskeyQuestion(options=options)
 
 
@@ -102,32 +102,32 @@ async def sign_in(call: Call[models.PasskeyAnswer]) -> Response:
 
 
 async def prove(call: Call[models.PasskeyAnswer]) -> models.Me:
-    """Instead of a code: for the roll call, or to step up."""
+    """Verifies a passkey instead of a code, for the roll call or a step-up."""
     await _check(call)
     return await complete_step_up(call)
 
 
 async def _check(call: Call[models.PasskeyAnswer]) -> None:
-    """Raises as for a wrong code, and counts alike."""
+    """Verifies a passkey assertion. Failures are refused and throttled like wrong codes."""
     database, tries = call.services.database, throttle_keys(call)
-    challenge, given = await _consume_challenge(call), call.body.credential
+    challenge, assertion = await _consume_challenge(call), call.body.credential
     await database.write(slow.count_attempt, tries, call.now)
-    held = await database.read(factors.passkeys, account_of(call))
-    row = next((one for one in held if one.credential_id == given.get("id")), None)
+    passkeys = await database.read(factors.passkeys, account_of(call))
+    row = next((key for key in passkeys if key.credential_id == assertion.get("id")), None)
     refused = Forbidden if call.principal.complete else NotSignedIn
     if row is None:
         raise refused("passkey_wrong")
     origin = page_origin(call)
-    counter = passkey_checks.check_assertion(given, challenge, origin, row.host, row.public_key)
+    counter = passkey_checks.check_assertion(assertion, challenge, origin, row.host, row.public_key)
     if counter is None:
         raise refused("passkey_wrong")
-    if not await database.write(_count, row, counter, call.now):
+    if not await database.write(_advance_counter, row, counter, call.now):
         raise refused("passkey_copied")
     await database.write(slow.record_success, tries, call.now)
 
 
-def _count(conn: Connection, row: AccountPasskey, counter: int, now: datetime) -> bool:
-    """False, and the owner is notified, when the key seems to have been used elsewhere too."""
+def _advance_counter(conn: Connection, row: AccountPasskey, counter: int, now: datetime) -> bool:
+    """Advances the passkey's counter. If it seems cloned, warns the owner and returns False."""
     if factors.advance_passkey_counter(conn, row.id, counter):
         return True
     _notify_and_audit(conn, row.account_id, "passkey_copied", row.label, now)

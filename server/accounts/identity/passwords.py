@@ -22,7 +22,7 @@ _hasher = PasswordHasher()
 _hashing_pool = ThreadPoolExecutor(AT_ONCE, "password")
 # The hash of a password that was thrown away: what an unknown phone number is checked against,
 # so that it takes as long as a known one.
-_NOBODY = (
+_DUMMY_HASH = (
     "$argon2id$v=19$m=65536,t=3,p=4"
     "$h0a3d7H9eAsP2jOsrd/Z8A$pkdRiivd1tJ6OfUt3N9j1qcXg77BKSUelMga0rVOZA4"
 )
@@ -36,7 +36,7 @@ _TONE_PLACES = {
 
 
 def normalise_password(password: str) -> str:
-    """The same for every keyboard on which this password can be typed.
+    """Normalises a password so that every keyboard produces the same string.
 
     Spaces around it do not count: a phone's keyboard adds one after a suggested word.
     """
@@ -52,9 +52,11 @@ def _keyboard_neutral(password: str) -> str:
 
 
 def _forms(password: str) -> list[str]:
-    """As it is hashed, then as keyboards sent it to hashes that were made of what came: with the
-    spaces around it, composed, with the tones apart (Windows' own Vietnamese keyboard), and with
-    every mark apart."""
+    """Returns the normalised password, then the forms from which older hashes were made.
+
+    These are: with surrounding spaces, composed, with separate tone marks (Windows' Vietnamese
+    keyboard), and fully decomposed.
+    """
     composed = normalized("NFC", password)
     toneless = [
         normalized("NFC", "".join(mark for mark in normalized("NFD", char) if mark not in _TONES))
@@ -96,12 +98,14 @@ def hash_blocking(password: str) -> str:
 
 
 async def verify_password(password_hash: str | None, password: str) -> bool:
-    """Takes the same time whether there is a hash or not."""
+    """Checks a password against its hash, taking equally long if there is no hash."""
     if len(normalized("NFC", password)) > LONGEST:
         return False
     loop = asyncio.get_running_loop()
-    right = await loop.run_in_executor(_hashing_pool, _verify, password_hash or _NOBODY, password)
-    return right and password_hash is not None
+    valid = await loop.run_in_executor(
+        _hashing_pool, _verify, password_hash or _DUMMY_HASH, password
+    )
+    return valid and password_hash is not None
 
 
 def _verify(password_hash: str, password: str) -> bool:

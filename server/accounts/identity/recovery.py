@@ -74,7 +74,7 @@ def _use_link(
     elif account := accounts.by_id(conn, account_id):
         passwords.check_password_policy(
             body.new_password, account.phone
-        )  # refused, the link stays good
+        )  # if this raises, the link stays valid
     accounts.set_password(conn, account_id, hashed)
     sign_ins.revoke_all(conn, account_id, now)
     if issuer_id:
@@ -94,8 +94,7 @@ def _administrator(conn: Connection, name: str, phone: str, now: datetime) -> st
 
 
 async def invite(call: Call) -> models.Invitation:
-    """For a member who has never had a password; one who has, or whose was taken by a reset, needs
-    two people."""
+    """Creates a first-password link for a member. Any later link needs a two-person reset."""
     return await invite_account(call, await _account(call, "link"))
 
 
@@ -136,10 +135,10 @@ def _invite(
 
 
 async def issue_card(call: Call) -> models.Card:
-    """A new printed card; the member's older one stops working, and the member is notified.
+    """Issues a printed code card, revokes the previous one and notifies the member.
 
-    Who holds a role beyond the cell gets none from it: one leader alone would make a second factor
-    for more than the leader answers for.
+    A member with a role outside the cell gets none: one leader alone would create a second factor
+    for more than that leader is responsible for.
     """
     account, secret = await _account(call, "card"), codes.new_secret()
     keys, actor = call.services.keys, call.actor
@@ -165,7 +164,7 @@ async def _account(call: Call, power: Power) -> AccountRow:
 
 
 async def request_reset(call: Call[models.ResetBody]) -> models.Reset:
-    """A leader says that the member lost password or phone; an administrator must agree."""
+    """Records a leader's request to reset a member's account, for an administrator to approve."""
     database, actor = call.services.database, call.actor
     reason, account = valid_reason(call.body.reason), await _account(call, "vouch")
 
@@ -187,7 +186,7 @@ def valid_reason(typed: str) -> str:
 
 
 def vouch_for_reset(conn: Connection, actor: Actor, account_id: str, reason: str) -> str:
-    """Records the first of the two people of a reset, and returns its id."""
+    """Records the first of the two approvals of an account reset. Returns the reset's id."""
     ids = {"id": new_id(), "account_id": account_id, "secretary_id": actor.account_id}
     accounts.request_reset(conn, {**ids, "reason": reason, "requested_at": actor.now})
     actor.audit(conn, "reset.request", accounts.name_of(conn, account_id))
@@ -208,20 +207,20 @@ def _resets_managed(conn: Connection, actor: Actor, only: str | None = None) -> 
 
 
 def _is_outdated(conn: Connection, row: NamedReset, actor: Actor) -> bool:
-    """Whether the person who asked for a waiting reset no longer answers for the account."""
+    """Returns whether a pending reset's requester may no longer vouch for the account."""
     return row.approved_at is None and not control.allows(
         conn, row.secretary_id, "vouch", row.account_id, actor.today
     )
 
 
 async def approve_reset(call: Call) -> models.Reset:
-    """Password, factors and sign-ins end; the link to begin anew is shown once."""
+    """Approves a reset: revokes password, factors and sign-ins, and returns a one-time link."""
     services, reset_id = call.services, call.path["reset_id"]
     token = services.keys.token()
     account_id = await services.database.write(_approve, call, reset_id, token)
     await revoke_device_keys(services, account_id, "reset", call.now)
-    found = await _reset(services, reset_id)
-    return found.model_copy(update={"link": one_time_link_url(services.config, token)})
+    reset = await _reset(services, reset_id)
+    return reset.model_copy(update={"link": one_time_link_url(services.config, token)})
 
 
 def _approve(conn: Connection, call: Call, reset_id: str, token: str) -> str:

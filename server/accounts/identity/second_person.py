@@ -1,9 +1,9 @@
-"""Nobody gives themselves a role or access alone.
+"""Two-person approval, so that nobody grants themselves a role or access.
 
-An administrator may be behind their own account, and behind any account whose password link they
-have held. What would go to such an account waits until somebody else approves it. Two cases need
-nobody, so that one person can set an installation up: no other person can sign in yet, or the
-account is not the administrator's own and there are no sessions or members' records to read.
+An administrator may control their own account, and any account whose password link they have held.
+A grant to such an account waits until somebody else approves it. Two cases need no approval, so
+that one person can set an installation up: no other person can sign in yet, or the account is not
+the administrator's own and there are no sessions or members' records to read.
 """
 
 from collections.abc import Iterable
@@ -25,7 +25,7 @@ WAITS = timedelta(days=7)
 
 
 def deciders(conn: Connection, cell_id: str, *concerned: str | None, body_id: str = "") -> set[str]:
-    """The cell's leaders or else its members.
+    """Returns who may approve a request: the cell's leaders, or else its members.
 
     Without a cell, the officers and administrators of the body (by default the root) and of those
     above it, or else those of any body.
@@ -39,7 +39,7 @@ def deciders(conn: Connection, cell_id: str, *concerned: str | None, body_id: st
 
 
 def role_needs_approval(conn: Connection, actor: Actor, account_id: str, cell_id: str) -> bool:
-    """`cell_id` is empty for a role in a body or of the installation."""
+    """Returns whether granting a role needs a second person. Staff roles have no `cell_id`."""
     acting = people_behind(conn, actor.account_id or "", cell_id)
     if account_id in acting:
         return bool(deciders(conn, cell_id, actor.account_id, account_id))
@@ -56,31 +56,34 @@ def _password_came_from_cell(conn: Connection, account_id: str) -> bool:
 
 
 def return_needs_approval(conn: Connection, actor: Actor, account_id: str, cell_id: str) -> bool:
-    """Whether a former member's account is, or may have been reset, outside the cell."""
-    elsewhere = any(one != cell_id for _, one in permissions.memberships(conn, account_id))
+    """Returns whether readmitting a former member needs a second person's approval.
+
+    It may if the account is in another cell or may have been reset there.
+    """
+    elsewhere = any(other != cell_id for _, other in permissions.memberships(conn, account_id))
     exposed = elsewhere or store.reset_was_requested(conn, account_id)
     returns = exposed and store.was_member(conn, account_id, cell_id)
     return returns and _opens_content(conn, actor, account_id, cell_id)
 
 
 def people_behind(conn: Connection, account_id: str, cell_id: str = "") -> set[str]:
-    """The account, and the administrators who could have set its password.
+    """Returns the account and the administrators who could have set its password.
 
     They may have done so through other accounts, such as an invented secretary's. The leaders of
-    `cell_id` are not followed: who is behind one of them reads that cell already.
+    `cell_id` are not followed: anybody who controls one of them can read that cell already.
     """
-    found = {account_id: True}
+    reached = {account_id: True}
     while more := {
         issuer: administers
-        for issuer, administers in store.link_issuers(conn, list(found), cell_id).items()
-        if issuer not in found
+        for issuer, administers in store.link_issuers(conn, list(reached), cell_id).items()
+        if issuer not in reached
     }:
-        found |= more
-    return {one for one, counts in found.items() if counts}
+        reached |= more
+    return {person for person, counts in reached.items() if counts}
 
 
 def _opens_content(conn: Connection, actor: Actor, account_id: str, cell_id: str) -> bool:
-    """Whether a role there reaches content beyond the actor's own, and somebody could be asked."""
+    """Returns whether a role would expose content the actor lacks, and an approver exists."""
     if cell_id:
         leads = actor.account_id in accounts.leaders_of(conn, cell_id)
         gains = not leads and store.has_content(conn, cell_id)
@@ -100,7 +103,7 @@ def ask(
     body_id: str = "",
     to: Iterable[str] = (),
 ) -> None:
-    """Records the request in place of an equal one, and notifies those who may decide."""
+    """Records an approval request, replacing an identical one, and notifies the approvers."""
     for earlier in store.find(conn, kind=kind, account_id=account_id, state="waiting"):
         if earlier.change == change:
             store.settle(conn, earlier.id, "replaced", None, actor.now)
@@ -118,22 +121,22 @@ def ask(
 def withdraw(
     conn: Connection, account_id: str, kind: store.ApprovalKind, now: datetime, **about: str
 ) -> None:
-    """Ends the waiting requests whose change has these values."""
+    """Cancels the account's pending approval requests whose change matches `about`."""
     for row in store.find(conn, kind=kind, account_id=account_id, state="waiting"):
         if about.items() <= row.change.items():
             store.settle(conn, row.id, "replaced", None, now)
 
 
 def ask_about_invitation(conn: Connection, actor: Actor, account_id: str, link_id: str) -> bool:
-    """Whether the link must wait, because it opens a role or a record that the inviter lacks."""
+    """Requests approval if an invitation opens content the inviter lacks. Returns True if so."""
     withdraw(conn, account_id, "invitation", actor.now)  # the earlier links have ended
-    held = sorted(permissions.roles_held(conn, account_id), key=str)
-    opened = [(held_in, "", say(f"role.{role}")) for role, held_in in held if held_in]
+    roles = sorted(permissions.roles_held(conn, account_id), key=str)
+    opened = [(held_in, "", say(f"role.{role}")) for role, held_in in roles if held_in]
     opened += [
         ("", body_id, say(f"role.{role}")) for role, body_id in staff_roles(conn, account_id)
     ]
     recorded = store.cells_with_private_entries(conn, account_id=account_id)
-    for cell_id in sorted(recorded - {held_in for _, held_in in held}):
+    for cell_id in sorted(recorded - {held_in for _, held_in in roles}):
         opened.append((cell_id, "", say("approval.has_record")))
     waits = False
     for cell_id, body_id, role in opened:
@@ -147,7 +150,7 @@ def ask_about_invitation(conn: Connection, actor: Actor, account_id: str, link_i
 
 
 def ask_about_reset(conn: Connection, actor: Actor, account_id: str, link_id: str) -> None:
-    """The link waits for each cell, but the managing one, in which the account holds an office."""
+    """Requests approval of a reset link from each non-managing cell where it opens an office."""
     withdraw(conn, account_id, "invitation", actor.now)
     account, name = control.load(conn, account_id), accounts.name_of(conn, account_id)
     for role, cell_id in sorted(account.offices):
@@ -160,12 +163,12 @@ def ask_about_reset(conn: Connection, actor: Actor, account_id: str, link_id: st
 
 def require_link_approved(conn: Connection, account_id: str, link_id: str) -> set[str]:
     """Returns the cells that agreed to the link. Raises Conflict if one has not, or has refused."""
-    asked = store.find(conn, kind="invitation", account_id=account_id)
-    asked = [row for row in asked if row.change["link_id"] == link_id]
-    for row in asked:
+    requests = store.find(conn, kind="invitation", account_id=account_id)
+    requests = [row for row in requests if row.change["link_id"] == link_id]
+    for row in requests:
         if row.state in ("waiting", "refused"):
             raise Conflict(f"link_{row.state}")
-    return {row.cell_id for row in asked if row.state == "approved"}
+    return {row.cell_id for row in requests if row.state == "approved"}
 
 
 def tell_leaders(

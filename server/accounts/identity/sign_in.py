@@ -18,7 +18,7 @@ PENDING_SIGN_IN_LASTS = timedelta(minutes=10)  # to give the second factor after
 
 @dataclass(frozen=True, slots=True)
 class NewSignIn:
-    """What one password or factor step writes."""
+    """The stored values of a new sign-in."""
 
     id: str
     account_id: str
@@ -28,7 +28,7 @@ class NewSignIn:
 
 
 def begin(conn: Connection, new: NewSignIn, replaces: str | None, now: datetime) -> None:
-    """The password was right, or single sign-on succeeded. The browser's earlier sign-in ends."""
+    """Creates a sign-in that awaits its second factor, and ends the browser's previous one."""
     restore_waits.require_sign_in_allowed(conn, now)
     if replaces:
         sign_ins.supersede(conn, replaces, new.account_id, now)
@@ -54,16 +54,16 @@ EASIEST_FIRST = ("passkey", "card", "totp", "recovery")
 
 
 def factor_choices(conn: Connection, account_id: str) -> list[FactorChoice]:
-    """What can be used, each kind once, the easiest first.
+    """Returns the account's usable kinds of second factor, easiest first.
 
-    A phone finds out itself which of its passkeys fits.
+    Each kind appears once; a phone picks the matching passkey itself.
     """
-    found: dict[str, FactorChoice] = {}
+    choices: dict[str, FactorChoice] = {}
     for row in usable_factors(conn, account_id):
         number = row.counter + 1 if row.kind == "card" else None
-        one = FactorChoice(kind=row.kind, label=row.label, next_number=number)
-        found.setdefault(row.kind, one)
-    return [found[kind] for kind in EASIEST_FIRST if kind in found]
+        choice = FactorChoice(kind=row.kind, label=row.label, next_number=number)
+        choices.setdefault(row.kind, choice)
+    return [choices[kind] for kind in EASIEST_FIRST if kind in choices]
 
 
 def usable_factors(conn: Connection, account_id: str) -> list[FactorRow]:
@@ -80,7 +80,7 @@ def _has_more(conn: Connection, row: FactorRow) -> bool:
 def use_code(
     conn: Connection, keys: Keyring, account_id: str, kind: str, code: str, now: datetime
 ) -> bool:
-    """Whether the code is right and was not used before; it is used from now on."""
+    """Consumes a one-time code. Returns False if it is wrong or was already used."""
     return any(
         _use(conn, keys, row, code, now)
         for row in factors.confirmed(conn, account_id)
@@ -143,7 +143,7 @@ def add_recovery(
     texts: Sequence[tuple[str, str]],
     now: datetime,
 ) -> None:
-    """`texts`: (id, code) pairs. Only hashes under a key outside the database are stored."""
+    """Stores recovery codes, given as (id, code), hashed with a key outside the database."""
     add_factor(conn, keys, account_id, factor_id, "recovery", "", now, confirmed=True)
     hashed = [(i, recovery_hash(keys, factor_id, code)) for i, code in texts]
     factors.add_recovery_codes(conn, factor_id, hashed)
@@ -174,7 +174,7 @@ def add_factor(
 
 
 def secret_of(keys: Keyring, row: FactorRow) -> str:
-    """Raises KeysUnusable when the key folder is not the one that wrote this database."""
+    """Decrypts a factor's secret. Raises KeysUnusable if the keys do not match the database."""
     return keys.decrypt(row.secret, f"factor/{row.id}").decode()
 
 

@@ -76,7 +76,7 @@ async def begin_sign_in(call: Call[SsoBeginBody]) -> Response:
 
 
 async def finish_sign_in(call: Call[SsoCallbackBody]) -> Response:
-    """Stands in for the password. A disabled account gets the answer of an unknown one."""
+    """Completes single sign-on in place of the password. Disabled accounts appear unknown."""
     attempt, identity = await _identify(call, link_to="")
     settings, token = _provider(call).settings, call.services.keys.token()
     factor_at = flow.factor_given_at(settings, attempt, identity)
@@ -98,7 +98,7 @@ async def finish_sign_in(call: Call[SsoCallbackBody]) -> Response:
     answer = SsoSignedIn(
         step=await call.services.database.write(enter), return_to=attempt.return_to
     )
-    return _keep_attempt(call, with_cookie(call, answer, token), None)
+    return _set_attempt_cookie(call, with_cookie(call, answer, token), None)
 
 
 async def show_link(call: Call) -> SsoLink:
@@ -113,7 +113,7 @@ async def begin_link(call: Call) -> Response:
 
 
 async def finish_link(call: Call[SsoCallbackBody]) -> Response:
-    """A step-up that has run out is asked for before the code is used up."""
+    """Links the provider's identity to the account. Checks the step-up before using the code."""
     await require_step_up(call.services, call.principal, call.now)
     attempt, identity = await _identify(call, link_to=call.principal.sign_in_id or "")
     settings, account_id = _provider(call).settings, account_of(call)
@@ -132,11 +132,11 @@ async def finish_link(call: Call[SsoCallbackBody]) -> Response:
         people.write_audit(conn, call.now, account_id, "sso.link", settings.label)
 
     await call.services.database.write(link)
-    return _keep_attempt(call, _json(Done()), None)
+    return _set_attempt_cookie(call, _json(Done()), None)
 
 
 async def remove_link(call: Call) -> Done:
-    """The other sign-ins that began at the provider end, with their device keys."""
+    """Unlinks the provider's identity and revokes its other sign-ins and their device keys."""
     account_id = account_of(call)
 
     def unlink(conn: Connection) -> list[str]:
@@ -147,7 +147,7 @@ async def remove_link(call: Call) -> Done:
         people.write_audit(conn, call.now, account_id, "sso.unlink", "")
         others = set(outside_identities.sign_ins_through(conn, account_id))
         others.discard(call.principal.sign_in_id or "")
-        return [one for one in others if sign_ins.revoke(conn, account_id, one, call.now)]
+        return [other for other in others if sign_ins.revoke(conn, account_id, other, call.now)]
 
     for ended in await call.services.database.write(unlink):
         await revoke_device_keys(call.services, account_id, "member", call.now, sign_in_id=ended)
@@ -165,16 +165,16 @@ async def _begin(call: Call, *, return_to: str = "", link_to: str = "") -> Respo
         link_to=link_to,
         begun_at=call.now,
     )
-    with _explained(provider):
+    with _provider_errors(provider):
         url = await provider.authorization_url(attempt)
-    return _keep_attempt(call, _json(SsoRedirect(url=url)), attempt)
+    return _set_attempt_cookie(call, _json(SsoRedirect(url=url)), attempt)
 
 
 async def _identify(
     call: Call[SsoCallbackBody], link_to: str
 ) -> tuple[flow.Attempt, flow.Identity]:
-    """The attempt that this browser began for this purpose, and whom the provider names."""
-    provider, attempt = _provider(call), _kept_attempt(call)
+    """Validates the callback and returns this browser's attempt and the provider's identity."""
+    provider, attempt = _provider(call), _read_attempt_cookie(call)
     if (
         attempt is None
         or not hmac.compare_digest(attempt.state.encode(), call.body.state.encode())
@@ -182,15 +182,15 @@ async def _identify(
         or call.now - attempt.begun_at > flow.ATTEMPT_LASTS
     ):
         raise Conflict("sso_late")
-    with _explained(provider):
+    with _provider_errors(provider):
         if call.body.iss not in (None, provider.settings.issuer):
             raise flow.ProviderError("issuer", "iss")
         return attempt, await provider.identify(attempt, call.body.code, call.now)
 
 
 @contextmanager
-def _explained(provider: "Provider") -> Iterator[None]:
-    """The person gets the next step, and the log the cause."""
+def _provider_errors(provider: "Provider") -> Iterator[None]:
+    """Logs a provider error and converts it into a refusal that the user can act on."""
     label = provider.settings.label
     try:
         yield
@@ -210,7 +210,7 @@ def _provider(call: Call) -> "Provider":
 
 
 def _subject_hash(call: Call, identity: flow.Identity) -> str:
-    """With the claim's name, so that a change of that setting gives nobody another's account."""
+    """Hashes the identity with the claim's name, so changing that setting swaps no accounts."""
     settings = _provider(call).settings
     parts = (settings.issuer, settings.subject_claim, identity.subject)
     return call.services.keys.mac("outside-identity", "\0".join(parts).encode())
@@ -220,7 +220,7 @@ def _json(answer: Model) -> Response:
     return Response(answer.model_dump_json(), media_type="application/json")
 
 
-def _keep_attempt(call: Call, response: Response, attempt: flow.Attempt | None) -> Response:
+def _set_attempt_cookie(call: Call, response: Response, attempt: flow.Attempt | None) -> Response:
     """Sets the attempt's cookie, or with None deletes it."""
     config, keys = call.services.config, call.services.keys
     response.set_cookie(
@@ -234,7 +234,7 @@ def _keep_attempt(call: Call, response: Response, attempt: flow.Attempt | None) 
     return response
 
 
-def _kept_attempt(call: Call) -> flow.Attempt | None:
+def _read_attempt_cookie(call: Call) -> flow.Attempt | None:
     sealed = cookie(call.request, f"{cookie_name(call.services.config)}-sso")
     try:
         plain = call.services.keys.decrypt(bytes.fromhex(sealed), "sso-attempt")

@@ -20,13 +20,13 @@ Kind = Literal["confirm", "write", "answered"]  # the last two lead to the page 
 
 
 def channels(config: Config) -> list[str]:
-    """Those that this installation can send on. The demo pretends to send text messages."""
+    """Returns the configured message channels. The demo simulates SMS."""
     usable = {"email": config.mail, "sms": config.sms or config.demo}
     return [way for way, settings in usable.items() if settings]
 
 
 def token_of(keys: Keyring, message_id: str) -> str:
-    """Derived, so that the database alone does not yield the link."""
+    """Derives a message's link token from the keys, so the database alone cannot yield it."""
     return keys.mac("message-link", message_id.encode())[:TOKEN_LENGTH]
 
 
@@ -44,10 +44,10 @@ def enqueue(
     now: datetime,
     kind: Kind = "confirm",
 ) -> None:
-    """Queues a link; by default to confirm the session that was held then."""
-    named = {"id": message_id, "kind": kind, "way": way, "recipient": to}
+    """Queues a message with a link, by default to confirm the session held at `held_at`."""
+    values = {"id": message_id, "kind": kind, "way": way, "recipient": to}
     times = {"starts_at": held_at, "due_at": now, "next_try_at": now}
-    store.put(conn, [{**named, **times, "state": "waiting"}])
+    store.put(conn, [{**values, **times, "state": "waiting"}])
 
 
 def skip_or_postpone(message: MessageRow, now: datetime) -> dict[str, object] | None:

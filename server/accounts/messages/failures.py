@@ -1,4 +1,4 @@
-"""The error for a message that was not sent, or may not have been."""
+"""Errors for messages that were not sent, and the record of repeated failures for the alarms."""
 
 from server.base.texts import catalogue, say
 
@@ -8,7 +8,7 @@ _NOT_A_FAULT = ("mail_address", "mail_later", "email_unset", "sms_unset", "push_
 
 
 class NotSent(Exception):
-    """Prints as the sentence `outgoing.error.<code>`.
+    """A message could not be sent. The error's text is `outgoing.error.<code>`.
 
     `personal`: other messages can still be sent. `final`: trying this one again is no use.
     """
@@ -24,7 +24,7 @@ class NotSent(Exception):
         return self.code not in _NOT_A_FAULT
 
     def with_remedy(self) -> str:
-        """The cause as the secretary reads it, and the step that only an administrator can take."""
+        """Returns the error text followed by what an administrator can do about it."""
         code = f"remedy.{self.code}"
         return f"{self} {say(code if code in catalogue() else 'remedy.other')}"
 

@@ -13,8 +13,8 @@ REMEMBERED = timedelta(days=1)  # after the last attempt, if nothing is sent any
 
 
 def note_failure(conn: Connection, way: str, error: NotSent, now: datetime) -> None:
-    known = key_values.get(conn, _key(way))
-    before = known[0]["failures"] if known and now - known[1] < REMEMBERED else 0
+    stored = key_values.get(conn, _key(way))
+    before = stored[0]["failures"] if stored and now - stored[1] < REMEMBERED else 0
     key_values.put(conn, _key(way), {"failures": before + 1, "problem": error.with_remedy()}, now)
 
 
@@ -23,13 +23,13 @@ def note_success(conn: Connection, way: str) -> None:
 
 
 def failing_channels(conn: Connection, now: datetime) -> dict[str, str]:
-    """The last failure and its remedy, by channel."""
-    found = {}
+    """Returns the last error and its remedy for each channel that keeps failing."""
+    problems = {}
     for way in (*CHANNELS, PUSH):
-        known = key_values.get(conn, _key(way))
-        if known and known[0]["failures"] >= FAILURES_FOR_ALARM and now - known[1] < REMEMBERED:
-            found[way] = known[0]["problem"]
-    return found
+        stored = key_values.get(conn, _key(way))
+        if stored and stored[0]["failures"] >= FAILURES_FOR_ALARM and now - stored[1] < REMEMBERED:
+            problems[way] = stored[0]["problem"]
+    return problems
 
 
 def _key(way: str) -> str:

@@ -31,7 +31,7 @@ class InvitationMessage(MessageRow):
 
 
 def token_of(keys: Keyring, link_id: str) -> str:
-    """Derived when it is needed, so that it is never stored."""
+    """Derives an invitation's token on demand, so that it is never stored."""
     return keys.mac("invitation-link", link_id.encode())[: direct.TOKEN_LENGTH]
 
 
@@ -46,7 +46,7 @@ async def release_next(services: CoreServices, way: str) -> None:
 
 
 def addressed(conn: Connection, message: MessageRow, now: datetime) -> InvitationMessage | None:
-    """None, and the message and its link are dropped, if the link would let nobody in."""
+    """Adds the invitee's name and phone. Drops the message and returns None for a dead link."""
     if (invited := store.invited_by_link(conn, message.id)) is None:
         messages.drop(conn, message.id)
         store.end_link(conn, message.id, now)
@@ -57,7 +57,7 @@ def addressed(conn: Connection, message: MessageRow, now: datetime) -> Invitatio
 def skip_or_postpone(
     conn: Connection, message: InvitationMessage, now: datetime
 ) -> dict[str, object] | None:
-    """If it is sent now, the days of its link count from now."""
+    """Returns updates that expire or defer the message. Otherwise restarts its link's lifetime."""
     if now >= message.due_at + TRIED_FOR:
         return {"state": "failed", "error": message.error or say("outgoing.error.expired")}
     if _is_night(now):

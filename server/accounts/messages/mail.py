@@ -49,10 +49,10 @@ class Calendar:
 
 @dataclass(frozen=True, slots=True)
 class Mail:
-    """To one person, at an address as `mail_address` gives it.
+    """An e-mail to one person, at an address normalised by `mail_address`.
 
-    `message_id` stays when a message is sent again, so that the reader's program shows it once;
-    without one it gets its own.
+    A resent message keeps its `message_id`, so that mail clients show it once. An empty id is
+    generated.
     """
 
     to: str
@@ -121,13 +121,13 @@ class SmtpConnection:
             self.smtp = None
 
     def send(self, mail: Mail) -> None:
-        """Raises NotSent; the next message then gets a new connection if it needs one."""
+        """Sends one e-mail, connecting or reconnecting if necessary. Raises NotSent."""
         message = compose_message(self.server, mail)
         if self.given >= EACH:
             self.close()
         try:
-            line = self.smtp or self._connect()
-            line.send_message(message, self.server.sender, [mail.to])
+            smtp = self.smtp or self._connect()
+            smtp.send_message(message, self.server.sender, [mail.to])
             self.given += 1
         except (smtplib.SMTPException, OSError) as error:
             if self.smtp is not None and self.smtp.last_status == START_INPUT:
@@ -149,13 +149,13 @@ class SmtpConnection:
     def _connect(self) -> _Smtp:
         server = self.server
         context = ssl.create_default_context()
-        named = server.domain  # in EHLO; asking the system for its name can take long
+        domain = server.domain  # in EHLO; asking the system for its name can take long
         if server.security == "tls":
             self.smtp = _SmtpOverTls(
-                server.host, server.port, named, timeout=ANSWER, context=context
+                server.host, server.port, domain, timeout=ANSWER, context=context
             )
         else:
-            self.smtp = _Smtp(server.host, server.port, named, timeout=ANSWER)
+            self.smtp = _Smtp(server.host, server.port, domain, timeout=ANSWER)
         self.given = 0
         if server.security == "starttls":
             self.smtp.starttls(context=context)
@@ -165,18 +165,18 @@ class SmtpConnection:
 
 
 def _log_in(smtp: smtplib.SMTP, user: str, password: str) -> None:
-    """In UTF-8 (RFC 4616) where there are accents: smtplib knows only ASCII."""
+    """Logs in, using UTF-8 (RFC 4616) for non-ASCII credentials, which smtplib cannot send."""
     if (user + password).isascii():
         smtp.login(user, password)
         return
     smtp.ehlo_or_helo_if_needed()
     offered = smtp.esmtp_features.get("auth", "").upper().split()
-    ways = {"PLAIN": [f"\0{user}\0{password}"], "LOGIN": [user, password]}
-    way = next((one for one in ways if one in offered), None)
-    if way is None:
+    mechanisms = {"PLAIN": [f"\0{user}\0{password}"], "LOGIN": [user, password]}
+    mechanism = next((name for name in mechanisms if name in offered), None)
+    if mechanism is None:
         raise smtplib.SMTPNotSupportedError("AUTH PLAIN, AUTH LOGIN")
-    status, words = smtp.docmd("AUTH", way)
-    for answer in ways[way]:
+    status, words = smtp.docmd("AUTH", mechanism)
+    for answer in mechanisms[mechanism]:
         if status == 334:  # it asks for more
             status, words = smtp.docmd(b64encode(answer.encode()).decode())
     if status != 235:
@@ -202,7 +202,7 @@ def compose_message(server: MailServer, mail: Mail) -> EmailMessage:
 
 
 def _classify_error(error: Exception, server: MailServer) -> NotSent:
-    """Only a refusal of this person or message is final: the rest can be fixed or is temporary."""
+    """Converts an SMTP error to NotSent. Only a refused recipient or message is final."""
     at = f"{server.host}:{server.port}"
     match error:
         case smtplib.SMTPRecipientsRefused():
@@ -229,7 +229,7 @@ def _classify_error(error: Exception, server: MailServer) -> NotSent:
 
 
 def _recipient_refusal(status: int, words: bytes) -> NotSent:
-    """The address is blamed only if the reply says so.
+    """Classifies a refused recipient, blaming the address only if the reply says so.
 
     The other messages are still tried: a server that does not relay takes those of its own domain.
     """
@@ -239,12 +239,12 @@ def _recipient_refusal(status: int, words: bytes) -> NotSent:
         return NotSent("mail_later", personal=status != 421, said=reply)
     if _NO_SUCH_ADDRESS.search(text) and not _ABOUT_SENDER.search(text):
         return NotSent("mail_address", personal=True, final=status >= 500, said=reply)
-    ours = status >= 500 or _ABOUT_SENDER.search(text) or _ABOUT_LOGIN.search(text)
-    return NotSent("mail_relay" if ours else "mail_later", personal=True, said=reply)
+    our_fault = status >= 500 or _ABOUT_SENDER.search(text) or _ABOUT_LOGIN.search(text)
+    return NotSent("mail_relay" if our_fault else "mail_later", personal=True, said=reply)
 
 
 def _message_refusal(status: int, words: bytes | str) -> NotSent:
-    """Some servers check the login and the sender only when they have the whole message."""
+    """Classifies a refusal after DATA, when some servers first check the login and sender."""
     reply = _format_reply(status, words)
     text = _ADDRESS.sub("", reply)
     if status < 500 or _USED_UP.search(text):

@@ -19,8 +19,8 @@ def publish(
 
 
 def remind(conn: Connection, row: CellNoticeRow, at: datetime, now: datetime) -> None:
-    """Tells those again who have not read it. `at` is when the sender asked for that."""
-    unread = [one.member_id for one in store.recipients(conn, [row.id]) if one.read_at is None]
+    """Reminds the recipients who have not read a notice. `at` is the time of the request."""
+    unread = [to.member_id for to in store.recipients(conn, [row.id]) if to.read_at is None]
     store.change(conn, row.id, {"reminded_at": at})
     enqueue_news(conn, "notice", unread, at, now)
 

@@ -12,7 +12,7 @@ from server.store.accounts.rows import NewsMessage
 
 
 def is_idle(message: NewsMessage, now: datetime) -> bool:
-    """Whether nobody needs it any more."""
+    """Returns whether the message is obsolete: already read, expired, or its recipient left."""
     read = message.kind == "notice" and not message.has_unread
     return read or message.left_at is not None or now >= message.due_at + NEWS_LIFETIME
 

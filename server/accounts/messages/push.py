@@ -33,14 +33,14 @@ _tokens: dict[tuple[str, str, str], tuple[int, dict[str, str]]] = {}
 
 
 def _private_key(keys: Keyring) -> ec.EllipticCurvePrivateKey:
-    """Derived from the master key, so that it is backed up and restored with it."""
+    """Derives the VAPID key from the master key, so that backups include it."""
     curve = ec.SECP256R1()
     number = int(keys.mac("vapid", b""), 16) % (curve.group_order - 1) + 1
     return ec.derive_private_key(number, curve)
 
 
 def public_key(keys: Keyring) -> str:
-    """What a browser subscribes with: its push service then accepts only our messages."""
+    """Returns the VAPID public key with which browsers subscribe to our push messages."""
     key = _private_key(keys).public_key()
     return to_base64url(key.public_bytes(Encoding.X962, PublicFormat.UncompressedPoint))
 
@@ -53,7 +53,7 @@ def payload(kind: str, page: str) -> bytes:
 
 
 class PushConnections:
-    """Sends a batch. A service that is down is tried once in it, and holds up no other."""
+    """Sends a batch of push messages. A service that is down is tried only once per batch."""
 
     def __init__(self, services: CoreServices) -> None:
         self._services = services
@@ -68,7 +68,7 @@ class PushConnections:
             await self._client.aclose()
 
     async def send(self, message: MessageRow, page: str) -> None:
-        """Raises NotSent. An unclear outcome is retried: a second push costs nothing."""
+        """Sends one push message. Raises NotSent; unclear outcomes are retried, as push is free."""
         services, settings = self._services, self._services.config.push
         device = await services.database.read(
             app_devices.by_id, message.recipient, services.clock()
@@ -89,7 +89,7 @@ class PushConnections:
             raise NotSent("push_refused", personal=True, final=True, at=service, said=str(status))
 
     async def _post(self, service: str, device: AppDevice, kind: str, page: str) -> int | None:
-        """The status, or None without an answer. A redirect is not followed."""
+        """Posts to the push service without following redirects. Returns the status or None."""
         import httpx  # both are slow to import, and most installations send no push
         from pywebpush import WebPusher
 

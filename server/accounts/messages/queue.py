@@ -61,7 +61,7 @@ def enqueue_news(
     at: datetime,
     now: datetime,
 ) -> None:
-    """Queues a message that something of time `at` waits to be read, in place of unsent ones.
+    """Queues alerts that a notice or answer dated `at` is unread, replacing unsent alerts.
 
     Nothing is queued for old news, such as what a restored cell fetches again.
     """
