@@ -50,23 +50,23 @@ def style_cells(root: Element) -> None:
 
 
 def shrink_numbers(root: Element) -> None:
-    """A number that is too wide for its column in our fonts gets smaller, instead of ###."""
+    """Makes numeric cells shrink to fit their column instead of showing ###."""
     styles, (automatic,) = Styles(root), find(root, "office:automatic-styles")
-    made: dict[str, str] = {}
+    renamed: dict[str, str] = {}
     values = "[@office:value or @office:date-value or @office:time-value]"
     for cell in find(root, f"office:body/office:spreadsheet//table:table-cell{values}"):
-        if (old := cell.get(_STYLE, "Default")) not in made:
-            made[old] = f"number{len(made)}"
+        if (old := cell.get(_STYLE, "Default")) not in renamed:
+            renamed[old] = f"number{len(renamed)}"
             style = styles.style("table-cell", old)
             if style is not None and style.getparent() is automatic:
-                style = _copy(style, made[old])
+                style = _copy(style, renamed[old])
             else:
-                about = {"name": made[old], "family": "table-cell", "parent-style-name": old}
+                about = {"name": renamed[old], "family": "table-cell", "parent-style-name": old}
                 style = _add(automatic, "style:style", about)
             for properties in find(style, _CELL_STYLE) or [_add(style, _CELL_STYLE, {})]:
                 properties.set(name("style:shrink-to-fit"), "true")
                 properties.set(name("fo:wrap-option"), "no-wrap")
-        cell.set(_STYLE, made[old])
+        cell.set(_STYLE, renamed[old])
 
 
 def _add(parent: Element, tag: str, about: dict[str, str]) -> Element:
@@ -105,19 +105,19 @@ def _tables(root: Element) -> list[Element]:
 
 
 def _own(table: Element, tag: str) -> Iterator[Element]:
-    """Without those of the tables inside charts."""
-    return (one for one in table.iter(tag) if next(one.iterancestors(table.tag)) is table)
+    """Yields the table's elements with this tag, excluding those of nested chart tables."""
+    return (node for node in table.iter(tag) if next(node.iterancestors(table.tag)) is table)
 
 
 def _columns(table: Element) -> list[Element]:
     return [column for span, column in _repeated(_own(table, _COLUMN), "columns") for _ in span]
 
 
-def _repeated(elements: Element, what: str) -> Iterator[tuple[range, Element]]:
-    """Each with the places that it stands for."""
+def _repeated(elements: Element, axis: str) -> Iterator[tuple[range, Element]]:
+    """Yields each row or column element with the range of indices that it repeats over."""
     start = 0
     for element in elements:
-        end = start + int(element.get(name(f"table:number-{what}-repeated"), 1))
+        end = start + int(element.get(name(f"table:number-{axis}-repeated"), 1))
         yield range(start, end), element
         start = end
 
@@ -129,7 +129,7 @@ def _is_visible(element: Element) -> bool:
 def _visible_cells(table: Element, styles: Styles, omitted: set[Omission]) -> Iterator[Cell]:
     rows = list(_repeated(_own(table, _ROW), "rows"))
     hidden_rows = {at for span, row in rows if not _is_visible(row) for at in span}
-    hidden_columns = {at for at, one in enumerate(_columns(table)) if not _is_visible(one)}
+    hidden_columns = {at for at, column in enumerate(_columns(table)) if not _is_visible(column)}
     areas = _print_areas(table)
     for count, (cell, element) in enumerate(_cells(rows, styles)):
         if count > MAX_CELLS:
@@ -170,7 +170,7 @@ def _cells(rows: list[tuple[range, Element]], styles: Styles) -> Iterator[tuple[
 
 def _print_areas(table: Element) -> list[tuple[range, range]]:
     def column(letters: str) -> int:
-        return sum(26**at * (ord(one) - 64) for at, one in enumerate(reversed(letters)))
+        return sum(26**at * (ord(letter) - 64) for at, letter in enumerate(reversed(letters)))
 
     return [
         (range(int(top) - 1, int(bottom or top)), range(column(left) - 1, column(right or left)))
@@ -181,8 +181,8 @@ def _print_areas(table: Element) -> list[tuple[range, range]]:
 def _fit_page(root: Element, table: Element, styles: Styles, new: str, width: float) -> None:
     """Gives the sheet a page style of its own, on which no row continues on another page."""
     style = styles.style("table", table.get(_STYLE))
-    masters = {one.get(name("style:name")): one for one in find(root, "*/style:master-page")}
-    layouts = {one.get(name("style:name")): one for one in find(root, "*/style:page-layout")}
+    masters = {node.get(name("style:name")): node for node in find(root, "*/style:master-page")}
+    layouts = {node.get(name("style:name")): node for node in find(root, "*/style:page-layout")}
     if style is None:
         return
     master = masters.get(style.get(name("style:master-page-name")), next(iter(masters.values())))

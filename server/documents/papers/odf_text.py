@@ -1,4 +1,4 @@
-"""The text view of sheets and slides."""
+"""Extracts text blocks from spreadsheets and slides."""
 
 from bisect import bisect_left
 from collections.abc import Iterator
@@ -21,7 +21,7 @@ _REPEATED_ON_SLIDES = ("page-number", "footer", "header", "date-time")
 
 
 def sheet_blocks(sheets: list[Sheet]) -> Iterator[TextBlock]:
-    """Rows of one cell above and below a sheet's table are its title and its notes."""
+    """Yields each sheet as a table, with its title and note rows as paragraphs."""
     filled = [sheet for sheet in sheets if sheet.cells]
     for sheet in filled:
         if len(filled) > 1:
@@ -45,7 +45,7 @@ def _paragraphs(rows: list[list[Cell]]) -> Iterator[TextBlock]:
 
 
 def _table(cells: list[Cell]) -> TextBlock:
-    """Without the rows and columns in which no text begins."""
+    """Builds a table block from the cells, dropping empty rows and columns."""
     tops = sorted({cell.rows.start for cell in cells})
     lefts = sorted({cell.columns.start for cell in cells})
     if len(tops) * len(lefts) > 2 * MAX_CELLS:
@@ -59,11 +59,13 @@ def _table(cells: list[Cell]) -> TextBlock:
         grid[top][left] = TextCell(
             text=cell.text, bold=cell.bold, rows=bottom - top, columns=right - left
         )
-    return TextBlock(kind="table", rows=[[one for one in row if one is not None] for row in grid])
+    return TextBlock(
+        kind="table", rows=[[cell for cell in row if cell is not None] for row in grid]
+    )
 
 
 def slide_blocks(root: Element) -> Iterator[TextBlock]:
-    """Each slide's title, then its other shapes from top to bottom."""
+    """Yields each slide's text: the title, then the other shapes from top to bottom."""
     styles = Styles(root)
     for page, slide in enumerate(find(root, "office:body/*/draw:page"), 1):
         shapes = find(slide, "draw:*[not(self::draw:g)] | .//draw:g/draw:*[not(self::draw:g)]")
@@ -86,7 +88,7 @@ def _shape_blocks(shape: Element, page: int, styles: Styles) -> Iterator[TextBlo
         return
     if rows := find(shape, "table:table//table:table-row"):
         cells = [
-            [_slide_cell(one, styles) for one in find(row, "table:table-cell")] for row in rows
+            [_slide_cell(cell, styles) for cell in find(row, "table:table-cell")] for row in rows
         ]
         if _lines(shape, styles):
             yield TextBlock(kind="table", rows=cells, page=page)

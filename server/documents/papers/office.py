@@ -51,7 +51,7 @@ class Converted:
 
 
 async def convert(data: bytes, data_dir: Path, pages: int) -> Converted:
-    """The PDF ends after that many pages. Raises Refused with the reason."""
+    """Converts an Office file to a cleaned PDF of at most `pages` pages. Raises Refused."""
     async with _cleaned(data, data_dir) as document:
         pdf = await document.export(libreoffice.pdf_target(document.kind, pages))
         docx = await document.export("docx") if document.kind == "text" else None
@@ -91,23 +91,23 @@ async def _cleaned(
         source = folder / "paper"
         await asyncio.to_thread(source.write_bytes, data)
         recognised = await _step("recognise", source)
-        if (found := FORMATS.get(recognised.format)) is None:
+        if (file_format := FORMATS.get(recognised.format)) is None:
             raise BadInput("office_broken")
-        if only and found.kind != only:
+        if only and file_format.kind != only:
             raise BadInput("office_not_text")
-        if (program := libreoffice.find_program(found.kind)) is None:
+        if (program := libreoffice.find_program(file_format.kind)) is None:
             raise CannotConvert("office_not_installed")
         source = source.rename(source.with_suffix(f".{recognised.format}"))
-        flat = await _convert(program, source, found.filter, _FLAT[found.kind][0])
+        flat = await _convert(program, source, file_format.filter, _FLAT[file_format.kind][0])
         source.unlink()
         cleaned = await _step("clean", flat)
         omitted = sorted({*recognised.omitted, *cleaned.omitted})
-        yield _Cleaned(program, found.kind, flat, cleaned.text, omitted)
+        yield _Cleaned(program, file_format.kind, flat, cleaned.text, omitted)
 
 
 @asynccontextmanager
 async def _workspace(data_dir: Path) -> AsyncIterator[Path]:
-    """Waits for its turn, and turns the runner's failures into refusals."""
+    """Yields a scratch folder to one conversion at a time; maps sandbox errors to refusals."""
     try:
         await asyncio.wait_for(_one_at_a_time.acquire(), MAX_WAIT)
     except TimeoutError:
@@ -141,14 +141,14 @@ async def _step(step: str, path: Path) -> Findings:
 
 
 async def _convert(program: Path, source: Path, reader: str, target: str) -> Path:
-    made = await libreoffice.convert_file(program, source, reader, target, LIMITS)
-    if made is None:
+    output = await libreoffice.convert_file(program, source, reader, target, LIMITS)
+    if output is None:
         raise _failure(reader, source.parent)
-    return made
+    return output
 
 
 def _failure(step: str, folder: Path) -> BadInput | Unavailable:
-    """An exit status does not tell a full disk from a damaged file."""
+    """Returns the error for a failed step: disk full if space is low, else damaged file."""
     log.warning("conversion_failed", step=step)
     is_full = shutil.disk_usage(folder).free < MAX_RESULT
     return Unavailable("disk_full") if is_full else BadInput("office_broken")

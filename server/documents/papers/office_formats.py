@@ -19,7 +19,7 @@ Kind = Literal["text", "sheets", "slides"]
 
 
 class RejectedOffice(Exception):
-    """Its argument is the code of the refusal."""
+    """Raised when an Office file is refused. Its argument is the error code."""
 
 
 @dataclass(frozen=True, slots=True)
@@ -50,7 +50,7 @@ _CELL_END = re.compile(rb"</(?:\w+:)?(?:v|is)>|</table:table-cell>")
 
 
 def is_office(data: bytes) -> bool:
-    """By the first bytes alone, so it is safe in the server's own process."""
+    """Whether the magic bytes are an Office file's. Safe outside the sandbox."""
     return data.startswith((_ZIP, _OLE, _RTF))
 
 
@@ -59,7 +59,7 @@ def may_be_docx(data: bytes) -> bool:
 
 
 def recognise(data: bytes) -> str:
-    """A key of FORMATS. Raises RejectedOffice."""
+    """Detects an Office file's format, as a key of FORMATS. Raises RejectedOffice."""
     if data.startswith(_RTF):
         if not data.rstrip(b"\0\r\n\t ").endswith(b"}"):
             raise RejectedOffice("office_broken")

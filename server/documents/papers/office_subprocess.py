@@ -30,7 +30,7 @@ class Findings(Model):
 
 
 def recognise_file(path: Path) -> Findings:
-    """Also removes what LibreOffice would fail on. Raises RejectedOffice."""
+    """Detects the file's format and strips media from slides. Raises RejectedOffice."""
     name = recognise(data := path.read_bytes())
     if name in ("pptx", "odp") and (stripped := without_media(data)):
         path.write_bytes(stripped)

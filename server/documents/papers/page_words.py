@@ -1,4 +1,4 @@
-"""A page as positioned words: what a PDF's text layer and character recognition both give."""
+"""A page as positioned words, from a PDF's text layer or from Tesseract's output."""
 
 from collections.abc import Iterable, Iterator
 from dataclasses import dataclass, field
@@ -6,7 +6,7 @@ from dataclasses import dataclass, field
 
 @dataclass(slots=True)
 class Word:
-    """Measured in points from the page's upper left corner."""
+    """A word and its position, in points from the page's upper left corner."""
 
     text: str
     left: float

@@ -32,7 +32,7 @@ class _Style:
 
 
 class _Space:
-    """From the PDF's coordinates to those of the page as it is seen."""
+    """Converts PDF coordinates to those of the displayed, possibly rotated page."""
 
     def __init__(self, page: pypdfium2.PdfPage) -> None:
         self._box, self._turns = page.get_bbox(), page.get_rotation() // 90
@@ -54,13 +54,13 @@ def read_page(pdf: pypdfium2.PdfDocument, number: int) -> Page:
     if all(word.paragraph is not None for word in page.words):
         page.words.sort(key=lambda word: word.paragraph or 0)
     pictured = drawn = 0.0
-    for thing in islice(source.get_objects(max_depth=1), MAX_OBJECTS):
-        left, top, right, bottom = space.box(*thing.get_bounds())
+    for shape in islice(source.get_objects(max_depth=1), MAX_OBJECTS):
+        left, top, right, bottom = space.box(*shape.get_bounds())
         drawn += 1
-        if thing.type in (raw.FPDF_PAGEOBJ_IMAGE, raw.FPDF_PAGEOBJ_FORM):
+        if shape.type in (raw.FPDF_PAGEOBJ_IMAGE, raw.FPDF_PAGEOBJ_FORM):
             pictured += (right - left) * (bottom - top)
-        elif thing.type == raw.FPDF_PAGEOBJ_PATH:
-            _add_rules(page, thing, space)
+        elif shape.type == raw.FPDF_PAGEOBJ_PATH:
+            _add_rules(page, shape, space)
     _convert_legacy_font(page.words)
     # A scan may bear a few words of real text, such as its digital signature.
     scanned = pictured > 0.7 * page.width * page.height and len(page.words) < 40
@@ -128,11 +128,11 @@ def _style(
 
 
 def _tags(page: pypdfium2.PdfPage) -> dict[int, tuple[int, int]]:
-    """The paragraph and heading level of each piece of marked content."""
+    """Maps each marked-content id of a tagged PDF page to its paragraph and heading level."""
     tree = raw.FPDF_StructTree_GetForPage(page)
     if not tree:
         return {}
-    found: dict[int, tuple[int, int]] = {}
+    tags: dict[int, tuple[int, int]] = {}
     numbers, name = count(), ctypes.create_string_buffer(128)
 
     def walk(element: Any, tag: tuple[int, int] | None, depth: int) -> None:
@@ -146,18 +146,18 @@ def _tags(page: pypdfium2.PdfPage) -> dict[int, tuple[int, int]]:
         for child in range(raw.FPDF_StructElement_CountChildren(element)):
             content = raw.FPDF_StructElement_GetChildMarkedContentID(element, child)
             if content >= 0 and tag:
-                found[content] = tag
+                tags[content] = tag
             elif content < 0:
                 walk(raw.FPDF_StructElement_GetChildAtIndex(element, child), tag, depth + 1)
 
     for child in range(raw.FPDF_StructTree_CountChildren(tree)):
         walk(raw.FPDF_StructTree_GetChildAtIndex(tree, child), None, 0)
     raw.FPDF_StructTree_Close(tree)
-    return found
+    return tags
 
 
 def _add_rules(page: Page, path: Any, space: _Space) -> None:
-    """Word draws a table's borders as thin filled boxes, others as strokes."""
+    """Adds a path's straight lines to the page as table borders: strokes or thin boxes."""
     fill, stroked = ctypes.c_int(), ctypes.c_int()
     raw.FPDFPath_GetDrawMode(path, fill, stroked)
     x, y, matrix = ctypes.c_float(), ctypes.c_float(), path.get_matrix()
@@ -188,7 +188,7 @@ def _convert_legacy_font(words: list[Word]) -> None:
 
 
 def _is_garbled(words: list[Word]) -> bool:
-    """Whether the font's codes are not the letters that it draws."""
+    """Whether the extracted text is gibberish, as from a font with a wrong encoding."""
     texts = [unicodedata.normalize("NFC", word.text) for word in words if len(word.text) > 1]
     unknown = sum(
         any(c == "\ufffd" or unicodedata.category(c) in ("Cc", "Co") for c in text[1:])

@@ -22,7 +22,7 @@ OPENING = 30  # letters by which a block is found on a page
 def pdf_text(
     data: bytes, docx: bytes = b"", recognised: Mapping[int, str] | None = None
 ) -> PaperText:
-    """`recognised` has Tesseract's table of words for pages that have no text of their own."""
+    """Extracts the text from the DOCX, else the PDF. `recognised` is OCR output by page."""
     pages = _read_pages(data)
     with suppress(UnreadableText):
         if docx and (text := docx_text(docx)).blocks:
@@ -36,7 +36,7 @@ def pdf_text(
 
 
 def located(text: str, data: bytes) -> PaperText:
-    """`text` is the JSON of a PaperText that the PDF shows."""
+    """Parses a PaperText from JSON and adds each block's page number in the PDF."""
     return _with_pages(PaperText.model_validate_json(text), _read_pages(data))
 
 
@@ -50,17 +50,17 @@ def _letters(text: str) -> str:
 
 
 def _with_pages(text: PaperText, pages: Sequence[Page]) -> PaperText:
-    """Each block on the page where its first letters next stand; else on that of the one before."""
+    """Sets each block's page by searching for its first letters; else the previous block's."""
     letters = [_letters(" ".join(word.text for word in page.words)) for page in pages]
     whole, ends = "".join(letters), list(accumulate(map(len, letters)))
     blocks, at, missed, page = [], 0, 0, 1
     for block in text.blocks:
         own = _letters(block.text)
-        found = whole.find(own[:OPENING], at, at + missed + 3000) if len(own) > 8 else -1
-        if found >= 0 and not block.aside:
-            page, at, missed = bisect(ends, found) + 1, found + len(own) * 3 // 4, 0
+        match = whole.find(own[:OPENING], at, at + missed + 3000) if len(own) > 8 else -1
+        if match >= 0 and not block.aside:
+            page, at, missed = bisect(ends, match) + 1, match + len(own) * 3 // 4, 0
         else:
             missed += len(own)
         blocks.append(block.model_copy(update={"page": page}))
-    unread = [one.number for one in pages if one.unread]
+    unread = [page.number for page in pages if page.unread]
     return text.model_copy(update={"blocks": blocks, "unread": unread})

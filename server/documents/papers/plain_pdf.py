@@ -12,7 +12,7 @@ from server.documents.render.pdf import HERE, typeset
 
 
 async def plain_pdf(text: PaperText) -> bytes:
-    """In the confined runner, because a table can cost any amount of time and memory."""
+    """Typesets the text as a PDF in the sandbox, as a table can exhaust time and memory."""
     pdf = await decode(Job([__name__], Limits(), text.model_dump_json().encode()))
     if not pdf:
         raise BadInput("office_broken")

@@ -10,19 +10,19 @@ SURE_LINE, SURE_PAGE = 45, 60  # mean confidence below which it is a stamp, a dr
 
 
 def recognised_page(number: int, table: str) -> Page:
-    """Unread if Tesseract found nothing that it was fairly sure of."""
+    """Parses Tesseract's TSV into a page, marked unread if the confidence is low."""
     rows = [row for line in table.splitlines()[1:] if len(row := line.split("\t")) == 12]
     if not rows:
         return Page(number, WIDTH, WIDTH, unread=True)
     scale = WIDTH / int(rows[0][8])
     page = Page(number, WIDTH, int(rows[0][9]) * scale)
-    found = [row for row in rows if row[0] == "5" and row[11].strip(" |_")]
-    if not found or mean(float(row[10]) for row in found) < SURE_PAGE:
+    words = [row for row in rows if row[0] == "5" and row[11].strip(" |_")]
+    if not words or mean(float(row[10]) for row in words) < SURE_PAGE:
         page.unread = True
         return page
     # Heights vary with the tone marks, so only a line that differs much has a size of its own.
-    usual = median(int(row[9]) for row in found)
-    for _, group in groupby(found, lambda row: row[2:5]):
+    usual = median(int(row[9]) for row in words)
+    for _, group in groupby(words, lambda row: row[2:5]):
         line = list(group)
         if mean(float(row[10]) for row in line) < SURE_LINE:
             continue

@@ -46,18 +46,18 @@ class Grid:
 
 
 def grids_of(page: Page) -> Iterator[Grid]:
-    """Those with at least two columns; a single box only frames a text."""
+    """Yields the page's bordered tables that have at least two columns."""
     horizontal, vertical = _joined(page.horizontal), _joined(page.vertical)
     if max(len(horizontal), len(vertical)) > MAX_RULES:
         return
     while vertical:
         down, across = [vertical.pop()], list[Rule]()
         for rule in down:  # which grows
-            for crossing in [one for one in horizontal if _cross(one, rule)]:
+            for crossing in [line for line in horizontal if _cross(line, rule)]:
                 horizontal.remove(crossing)
                 across.append(crossing)
-                down += [one for one in vertical if _cross(crossing, one)]
-                vertical = [one for one in vertical if not _cross(crossing, one)]
+                down += [line for line in vertical if _cross(crossing, line)]
+                vertical = [line for line in vertical if not _cross(crossing, line)]
         if len(across) >= 2:
             grid = Grid(across, down)
             if any(len(row) > 1 for row in grid.rows):
@@ -65,7 +65,7 @@ def grids_of(page: Page) -> Iterator[Grid]:
 
 
 def _joined(rules: list[Rule]) -> list[Rule]:
-    """The pieces of each line as one."""
+    """Merges touching segments of the same border line."""
     places, joined = _distinct(rule.at for rule in rules), list[Rule]()
     aligned = [Rule(places[bisect(places, r.at) - 1], r.start, r.end) for r in rules]
     for rule in sorted(aligned, key=lambda r: (r.at, r.start)):
@@ -88,10 +88,10 @@ def _ends(rules: list[Rule]) -> list[float]:
     return [min(rule.start for rule in rules), max(rule.end for rule in rules)]
 
 
-def _cross(one: Rule, other: Rule) -> bool:
+def _cross(rule: Rule, other: Rule) -> bool:
     return (
-        one.start - NEAR <= other.at <= one.end + NEAR
-        and other.start - NEAR <= one.at <= other.end + NEAR
+        rule.start - NEAR <= other.at <= rule.end + NEAR
+        and other.start - NEAR <= rule.at <= other.end + NEAR
     )
 
 

@@ -12,7 +12,7 @@ _MEDIA = re.compile(
 
 
 def without_media(data: bytes) -> bytes | None:
-    """A PPTX or ODP in which a film leaves its still picture, if it has one. None if unchanged."""
+    """Strips video and audio, which break LibreOffice, from slides; None if there are none."""
     with zipfile.ZipFile(io.BytesIO(data)) as old:
         xml = {name: old.read(name) for name in old.namelist() if name.endswith(".xml")}
         if not any(map(_MEDIA.search, xml.values())):

@@ -37,7 +37,7 @@ class Passage:
 
 
 def passages(blocks: Sequence[TextBlock]) -> list[Passage]:
-    """The paper's body in order, without letterhead and signatures."""
+    """Splits a paper into passages to read aloud, without letterhead and signatures."""
     return [
         Passage(index, words)
         for index, block in enumerate(blocks)
@@ -62,7 +62,7 @@ def spoken(text: str) -> str:
 def _spoken_label(label: str) -> str:
     if roman := _LABEL.fullmatch(label):
         return say("voice.section", number=_arabic(roman[1]))
-    return f"{label.rstrip('.)/-')}." if any(one.isalnum() for one in label) else ""
+    return f"{label.rstrip('.)/-')}." if any(char.isalnum() for char in label) else ""
 
 
 def _arabic(roman: str) -> int:
@@ -71,7 +71,7 @@ def _arabic(roman: str) -> int:
 
 
 def _cut(text: str) -> Iterator[str]:
-    """As many whole sentences as fit in a passage; a longer sentence is cut between words."""
+    """Splits text into passages of whole sentences; a long sentence is cut between words."""
     passage = ""
     for sentence in _BREAK.split(text):
         long = len(sentence) > MAX_PASSAGE

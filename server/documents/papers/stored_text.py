@@ -21,12 +21,12 @@ _extracting: WeakValueDictionary[str, asyncio.Lock] = WeakValueDictionary()
 
 
 async def store_text(services: CoreServices, document_id: str, text: PaperText) -> None:
-    """For an upload whose text is already read, before the attachment is listed."""
+    """Stores the extracted text of a new upload, before the attachment is listed."""
     await _put(services, document_id, _as_first_read(text))
 
 
 async def paper_text(services: CoreServices, document_id: str) -> PaperText:
-    """Extracts it now if the attachment has none yet. Raises NotFound if that is gone."""
+    """Returns an attachment's text, extracting it if needed. Raises NotFound."""
     async with _extracting.setdefault(document_id, asyncio.Lock()):
         text = await _stored(services, document_id)
         if text is None:
@@ -43,7 +43,7 @@ async def paper_file(services: CoreServices, document_id: str) -> bytes:
 
 
 async def keep_text(services: CoreServices, document_id: str, text: PaperText) -> None:
-    """For a listed attachment, which may have been withdrawn while its text was read."""
+    """Stores an attachment's text. Raises NotFound if it was withdrawn in the meantime."""
     await _put(services, document_id, text)
     listed = await services.database.read(paper_texts.is_listed, document_id)
     if not text.pending or not listed:

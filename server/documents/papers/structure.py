@@ -1,4 +1,4 @@
-"""Makes a heading, an item or a paragraph of a run of text.
+"""Classifies a run of text as a heading, a list item or a paragraph.
 
 Party documents seldom use styles or lists: a heading is a bold line, and its number is typed.
 """
@@ -40,13 +40,13 @@ def is_frame(cells: Iterable[str]) -> bool:
 def label_of(text: str) -> tuple[str, int]:
     """The list mark that the text begins with, and its usual level; empty if it has none."""
     for pattern, level in _LABELS:
-        if (found := pattern.match(text)) and text[found.end() :].strip():
-            return found[0], level
+        if (match := pattern.match(text)) and text[match.end() :].strip():
+            return match[0], level
     return "", 0
 
 
 def tidy(pieces: Iterable[Piece], font: Font | None = None) -> list[TextRun]:
-    """One run for each stretch of the same weight, in composed Unicode with single spaces."""
+    """Merges pieces of equal boldness into runs, normalising Unicode and spaces."""
     runs: list[TextRun] = []
     space = False
     for bold, group in groupby(_whole_letters(pieces), lambda piece: piece[1]):
@@ -63,7 +63,7 @@ def tidy(pieces: Iterable[Piece], font: Font | None = None) -> list[TextRun]:
 
 
 def _whole_letters(pieces: Iterable[Piece]) -> Iterable[Piece]:
-    """A tone mark in a run of its own takes the weight of its letter."""
+    """Gives a lone combining tone mark the boldness of the preceding letter."""
     last = False
     for text, bold in pieces:
         if text:
@@ -81,9 +81,9 @@ def text_block(
     aside: bool = False,
     page: int = 1,
 ) -> TextBlock | None:
-    """`label`, `depth` and `heading` are what the file states; the rest is read off the text.
+    """Builds a heading, list item or paragraph; None for an empty line or a divider.
 
-    None for an empty line or a rule.
+    `label`, `depth` and `heading` come from the file, and are otherwise inferred from the text.
     """
     text = "".join(run.text for run in runs)
     if not text.strip(" *_-–—.…=") and not any(map(str.isalnum, label)):

@@ -46,7 +46,7 @@ class TextBlock(Model):
 
     @property
     def text(self) -> str:
-        """Without the label. A table has one line per row."""
+        """The block's plain text without its list label. A table has one line per row."""
         if self.kind == "table":
             return "\n".join("; ".join(c.text for c in row if c.text) for row in self.rows)
         return "".join(run.text for run in self.runs)
@@ -67,7 +67,7 @@ class PaperText(Model):
 
 
 def within_limits(source: TextSource, blocks: Iterable[TextBlock]) -> PaperText:
-    """As many of the blocks as the limits allow."""
+    """Builds a PaperText from the blocks, truncated at the size limits."""
     kept: list[TextBlock] = []
     characters = 0
     for block in blocks:

@@ -17,7 +17,7 @@ log = structlog.get_logger()
 
 
 class PaperTextJob:
-    """Each run does one step, the newest attachment first, and none while a session runs."""
+    """Extracts attachments' text one step per run, newest first, while no session runs."""
 
     def __init__(self, services: CoreServices) -> None:
         self._services = services
@@ -30,9 +30,9 @@ class PaperTextJob:
             return None
         waiting = await read(paper_texts.without_text, find_tesseract() is not None)
         self._recognised = {
-            one: self._recognised[one] for one in waiting if one in self._recognised
+            paper: self._recognised[paper] for paper in waiting if paper in self._recognised
         }
-        document_id = next((one for one in waiting if one not in self._missing), None)
+        document_id = next((paper for paper in waiting if paper not in self._missing), None)
         if document_id is None:
             return None
         try:

@@ -12,17 +12,17 @@ LIMITS = Limits(seconds=600, waiting=90, memory=8192 * MB)
 
 
 class VoiceFailed(Exception):
-    """The message never contains the text."""
+    """Speech synthesis failed. The message never contains the text to be spoken."""
 
 
 def piper_program() -> str | None:
-    """Piper in our own environment, or on the search path."""
+    """Returns the path of the Piper executable in our environment or on PATH, or None."""
     path = f"{Path(sys.executable).parent}{os.pathsep}{os.environ.get('PATH', os.defpath)}"
     return shutil.which("piper", path=path)
 
 
 async def synthesise(program: str, model: Path, words: str, folder: Path) -> bytes:
-    """The words as MP3. `folder` is empty and the caller's to delete."""
+    """Speaks the words and returns MP3. The caller provides and deletes the empty `folder`."""
     program, model = os.path.abspath(program), model.absolute()  # noqa: ASYNC240
     readable = [model, model.with_suffix(".onnx.json")]
     command = [program, "--model", str(model), "--output_file", "speech.wav"]

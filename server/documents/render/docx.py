@@ -91,7 +91,7 @@ def render_docx(document: Document, at: datetime) -> bytes:
 
 
 def _text(words: str) -> str:
-    """The face has a glyph for NUL, and XML no way to write it."""
+    """Returns the printable text without NUL, which the font has but XML forbids."""
     return str(printable(words)).replace("\0", "")
 
 
@@ -138,9 +138,9 @@ def _block(file: Any, block: Block, heading: str) -> None:
         case Aside(words, paragraphs):
             table = _table(file, (1,))
             table.style = "Table Grid"
-            runs = tuple(run for one in paragraphs for run in one.runs)
+            runs = tuple(run for line in paragraphs for run in line.runs)
             _row(table, [[(words, "Later Head")]], "w:tblHeader")
-            _row(table, [[(one.text, "Later Label" if one.bold else "Later Text") for one in runs]])
+            _row(table, [[(run.text, "Later Label" if run.bold else "Later Text") for run in runs]])
         case Table(weights, head, rows):
             table = _table(file, weights)
             table.style = "Table Grid"

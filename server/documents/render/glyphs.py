@@ -29,14 +29,14 @@ _PASTED_BEFORE_WORDING_2 = str.maketrans(_BULLETS | {"\uf0e0": "→"})
 
 
 def printable(value: Any) -> Any:
-    """The same data, whose texts have a □ for each letter or picture that the fonts lack."""
+    """Replaces characters that the fonts lack with □ in all strings of a nested value."""
     match value:
         case str():
             return _text_before_wording_2(value) if wording_before(2) else _text(value)
         case dict():
-            return {key: printable(one) for key, one in value.items()}
+            return {key: printable(nested) for key, nested in value.items()}
         case list() | tuple():
-            return [printable(one) for one in value]
+            return [printable(nested) for nested in value]
         case _:
             return value
 
@@ -63,7 +63,7 @@ def is_mark(char: str) -> bool:
 
 
 def mark_offsets(face: str, letter: str) -> list[tuple[float, float]]:
-    """For each mark of a letter such as ô̆, its origin right of and above the letter's, in em.
+    """Returns the (x, y) offset in em of each combining mark of a letter such as ô̆.
 
     The marks are set one by one. If the typesetter placed them, the PDF would give the whole
     letter as the text of each of its glyphs, and the text could not be compared with the page.
@@ -91,7 +91,7 @@ def _font(face: str) -> Any:
 
 @cache
 def _bounds(face: str, char: str) -> tuple[float, float, float, float]:
-    """Left, bottom, right and top of the ink, in em."""
+    """Returns a glyph's bounding box in em: left, bottom, right, top."""
     glyphs, em = _outlines(face)
     glyph = glyphs[_font(face).getBestCmap()[ord(char)]]
     left, bottom, right, top = (
@@ -134,13 +134,13 @@ def _text(text: str) -> str:
 
 
 def _collide(before: str, mark: str) -> bool:
-    """Marks stack above and below a letter. Two strokes through it would stand in one place."""
+    """Whether two combining marks would overlap instead of stacking."""
     place = unicodedata.combining(mark)
     return place == unicodedata.combining(before) and place not in (220, 230)
 
 
 def _text_before_wording_2(text: str) -> str:
-    """Tinos alone, and marks that it lacks are left out."""
+    """Makes text printable as wordings before 2 did: Tinos only, unknown marks dropped."""
     known = _in_text_faces()
     if known.issuperset(text):
         return text

@@ -31,33 +31,33 @@ def _fonts() -> "typst.Fonts":
 
 
 def render_pdf(document: Document, at: datetime) -> bytes:
-    """The file, dated `at`; the same document and time always give the same bytes."""
+    """Renders a PDF dated `at`; the same document and time always give the same bytes."""
     data = printable(_data(document) | {"footer": footer_of(document)})
     return typeset((HERE / "page.typ").read_bytes(), data, at)
 
 
 def footer_of(document: Document) -> str:
-    """It says so where a character could not be printed."""
+    """Returns the footer, with a note if any character could not be printed."""
     lacking = UNKNOWN in canonical_bytes(printable(_data(document))).decode()
     return f"{document.footer} {say('reports.unprintable')}" if lacking else document.footer
 
 
 def typeset(source: bytes, data: object, at: datetime) -> bytes:
-    """`source` is ours and reads `data` as JSON: people's words are never markup."""
+    """Compiles a Typst template to PDF/A. `data` goes in as JSON, never as markup."""
     words = canonical_bytes(data).decode()
     compiler = typst.Compiler(input=source, root=HERE, font_paths=_fonts())
-    made = compiler.compile(
+    pdf = compiler.compile(
         format="pdf",
         sys_inputs={"document": words, "fitting": json.dumps(_fitting(words))},
         pdf_standards="a-2b",  # PDF/A-2b: what an archive can still open
         timestamp=int(at.timestamp()),
     )
-    assert isinstance(made, bytes)
-    return made
+    assert isinstance(pdf, bytes)
+    return pdf
 
 
 def _fitting(words: str) -> dict[str, object] | None:
-    """What fit.typ needs. Documents of earlier wordings keep their bytes, and are not fitted."""
+    """Returns the diacritic offsets for fit.typ; None for old wordings, whose bytes are fixed."""
     if wording_before(2):
         return None
     return {

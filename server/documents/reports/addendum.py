@@ -29,7 +29,7 @@ from server.session.minutes.titles import within_sentence
 
 @dataclass(frozen=True, slots=True)
 class CorrectionFacts:
-    """An addendum as the log has it; `seq` and `head` are its entry's."""
+    """One logged correction of a report; `seq` and `head` identify its log entry."""
 
     version: int
     corrects: str
@@ -54,9 +54,9 @@ def text(key: str, **params: object) -> str:
     return say(f"reports.addendum.{key}", **params)
 
 
-def addendum_document(facts: SessionFacts, made: Sequence[CorrectionFacts]) -> Document:
-    """All corrections so far, the oldest first. `made` must not be empty."""
-    last = made[-1]
+def addendum_document(facts: SessionFacts, corrections: Sequence[CorrectionFacts]) -> Document:
+    """Builds the addendum from all corrections so far (at least one), oldest first."""
+    last = corrections[-1]
     return Document(
         kind="addendum",
         superior=superior_of(facts.committee),
@@ -66,7 +66,7 @@ def addendum_document(facts: SessionFacts, made: Sequence[CorrectionFacts]) -> D
         title=text("title"),
         subject=text("subject", title=within_sentence(facts.title)),
         addressee=say("reports.report.to", committee=facts.committee),
-        blocks=tuple(_blocks(facts, made)),
+        blocks=tuple(_blocks(facts, corrections)),
         left=Signature((text("writer"),), last.by),
         recipients=(),
         right=Signature((say("reports.minutes.presiding"),), facts.chair),
@@ -74,25 +74,27 @@ def addendum_document(facts: SessionFacts, made: Sequence[CorrectionFacts]) -> D
     )
 
 
-def _blocks(facts: SessionFacts, made: Sequence[CorrectionFacts]) -> Iterable[Block]:
+def _blocks(facts: SessionFacts, corrections: Sequence[CorrectionFacts]) -> Iterable[Block]:
     yield paragraph(text("unchanged", seq=facts.head_seq, head=group_hex_digits(facts.head[:16])))
-    for one in made:
-        yield Heading(text("heading", number=one.version - 1, version=one.version))
-        reason, *more = [one.reason] if wording_before(1) else _lines(one.reason) or [""]
+    for correction in corrections:
+        yield Heading(text("heading", number=correction.version - 1, version=correction.version))
+        reason, *more = (
+            [correction.reason] if wording_before(1) else _lines(correction.reason) or [""]
+        )
         yield paragraph(
             text("returned", committee=facts.committee, reason=sentence(reason)), text("why")
         )
         yield from (paragraph(sentence(line)) for line in more)
-        for turn, line in enumerate(_lines(one.text)):
+        for turn, line in enumerate(_lines(correction.text)):
             yield paragraph(sentence(line), "" if turn or wording_before(1) else text("answer"))
         yield paragraph(
             text(
                 "by",
-                who=comrade(one.by),
-                time=time_vi(one.at),
-                date=date_vi(one.at),
-                line=one.seq,
-                sha256=group_hex_digits(one.corrects[:16]),
+                who=comrade(correction.by),
+                time=time_vi(correction.at),
+                date=date_vi(correction.at),
+                line=correction.seq,
+                sha256=group_hex_digits(correction.corrects[:16]),
             )
         )
 
