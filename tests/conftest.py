@@ -28,8 +28,8 @@ from tests.support.postgres import Cluster
 NUMBERS = count(1)
 gc.set_threshold(20_000)  # tests have memory to spare, and no time
 
-# # Set here, because a folder's own conftest is loaded too late for earlier modules.
-# # Every run draws the same inputs, so failures are reproducible; `make fuzz` draws others.
+# Set here, because a folder's own conftest is loaded too late for earlier modules.
+# Every run draws the same inputs, so failures are reproducible; `make fuzz` draws others.
 settings.register_profile(
     "steady",
     deadline=None,

@@ -121,7 +121,7 @@ async def firefox_page() -> AsyncIterator[Any]:
 
 @pytest.mark.usefixtures("loudspeaker")
 @pytest.mark.parametrize("opened", [chromium_page, firefox_page])
-async def test_flash_and_beep_come_together(
+async def test_playback_keeps_audio_and_video_in_sync(
     opened: Callable[[], AbstractAsyncContextManager[Any]], tmp_path: Path
 ) -> None:
     with played_at(*recording(tmp_path, MARKS, BORDERS)) as url:

@@ -1,4 +1,4 @@
-"""`--lan`: a phone on the network gets HTTPS from the demo's own authority, and so its camera."""
+"""Tests that `chibo demo --lan` serves HTTPS from its own CA, so phones can use cameras."""
 
 import asyncio
 import io
@@ -58,7 +58,7 @@ class Lan:
         return f"https://{self.network.host}:{port}"
 
     def trusting(self) -> ssl.SSLContext:
-        """Of somebody who installed the authority, and trusts nothing else."""
+        """Returns a TLS context that trusts only the demo's certificate authority."""
         return ssl.create_default_context(cafile=str(self.network.folder / "authority.pem"))
 
 
@@ -79,13 +79,13 @@ def shake_hands(host: str, port: int, context: ssl.SSLContext) -> Any:
         return secure.getpeercert()
 
 
-async def test_phones_reach_application_and_engine_by_the_demos_own_authority(
+async def test_lan_demo_serves_https_signed_by_its_own_ca(
     lan: Lan, capsys: pytest.CaptureFixture[str]
 ) -> None:
     for host in {lan.network.host, "localhost"}:
         for port in (lan.app, lan.committee, lan.media):
-            found = await asyncio.to_thread(shake_hands, host, port, lan.trusting())
-            assert ("IP Address", lan.network.host) in found["subjectAltName"]
+            certificate = await asyncio.to_thread(shake_hands, host, port, lan.trusting())
+            assert ("IP Address", lan.network.host) in certificate["subjectAltName"]
     with pytest.raises(ssl.SSLCertVerificationError):
         await asyncio.to_thread(
             shake_hands, lan.network.host, lan.app, ssl.create_default_context()

@@ -1,4 +1,4 @@
-"""A member speaks numbered sentences through outages, and the committee gets each of them once."""
+"""Tests that speech lost in an outage is uploaded later and recorded exactly once."""
 
 import asyncio
 import math
@@ -53,7 +53,7 @@ HEADSET = """{
 
 @dataclass(slots=True)
 class Turn:
-    """Sen's turn at the floor, and what must become of each of her sentences."""
+    """A member's speaking turn, with the expected outcome for each numbered test sentence."""
 
     sen: Screen
     chair: HeadlessMember
@@ -67,18 +67,18 @@ class Turn:
 
     @contextmanager
     def outage(self) -> Iterator[None]:
-        """Every packet is lost, and neither end is told."""
+        """Silently drops every packet in both directions during the block."""
         self.line.up.down = self.line.down.down = True
         yield
         self.line.up.down = self.line.down.down = False
 
     @asynccontextmanager
     async def noting(self, *sets: set[int]) -> AsyncIterator[None]:
-        """Adds the sentences that were said wholly within the block."""
+        """Adds to each set the numbers of the test sentences spoken wholly within the block."""
         first = math.ceil(time.time() - self.zero + 0.2)
         yield
-        for each in sets:
-            each.update(range(first, math.floor(time.time() - self.zero - 0.2)))
+        for numbers in sets:
+            numbers.update(range(first, math.floor(time.time() - self.zero - 0.2)))
 
     async def speak(self, seconds: float, *sets: set[int]) -> None:
         async with self.noting(*sets):
@@ -94,7 +94,7 @@ class Turn:
         await until(empty, 60, "the device's copy was not erased")
 
     async def send(self) -> None:
-        """A busy machine may lose more sound meanwhile, which needs a press of its own."""
+        """Uploads the buffered speech, pressing again if more audio was lost meanwhile."""
         sent = self.sen.page.get_by_text(SENT)
         while not await sent.is_visible():
             await self.sen.press(SEND)
@@ -143,7 +143,7 @@ async def turn(stack: Stack) -> AsyncIterator[Turn]:
 
 
 def row_of_sen(view: dict[str, Any]) -> dict[str, Any]:
-    return next(each for each in view["people"] if each["name"] == SEN)
+    return next(person for person in view["people"] if person["name"] == SEN)
 
 
 def began(recording: dict[str, Any]) -> float:
@@ -151,7 +151,7 @@ def began(recording: dict[str, Any]) -> float:
 
 
 async def check_committees_copy(turn: Turn, stack: Stack, folder: Path) -> dict[str, Any]:
-    """Returns the recording as the committee's player gets it."""
+    """Checks that the committee's recording has each sentence once and on time; returns it."""
     session = turn.chair.session_id
     await turn.chair.until(lambda view: view["delivery"]["state"] == "acknowledged", 120)
     verdict, export = await audited_at_committee(stack, folder, session)
@@ -169,14 +169,14 @@ async def check_committees_copy(turn: Turn, stack: Stack, folder: Path) -> dict[
     shift = began(recording) - turn.zero
     shares = {n: round(len(heard[n]) * WINDOW / 2 / LENGTH, 2) for n in turn.spoken}
     assert not {n: share for n, share in shares.items() if not 0.6 < share < 1.3}, "each once"
-    middles = {n: statistics.median(each.at for each in heard[n]) for n in turn.spoken}
+    middles = {n: statistics.median(hit.at for hit in heard[n]) for n in turn.spoken}
     errors = {n: round(at + shift - n - LENGTH / 2, 2) for n, at in middles.items()}
     assert not {n: error for n, error in errors.items() if abs(error) > 0.4}, "each at its time"
-    late = {n for n in turn.spoken if all(each.late for each in heard[n])}
+    late = {n for n in turn.spoken if all(hit.late for hit in heard[n])}
     assert set() < turn.late <= late < turn.spoken
-    marks = [each for each in recording["marks"] if each["kind"] == "late"]
+    marks = [mark for mark in recording["marks"] if mark["kind"] == "late"]
     for n in late:
-        assert any(each["at_ms"] <= 1000 * middles[n] <= each["end_ms"] for each in marks), n
+        assert any(mark["at_ms"] <= 1000 * middles[n] <= mark["end_ms"] for mark in marks), n
     assert turn.private
     assert not [n for n in turn.private if heard[n]], "muted or discarded"
     print(
@@ -187,7 +187,7 @@ async def check_committees_copy(turn: Turn, stack: Stack, folder: Path) -> dict[
     return dict(recording)
 
 
-async def test_speech_from_a_drop_is_sent_by_a_press_after_the_close(
+async def test_speech_buffered_in_outage_can_be_uploaded_after_close(
     turn: Turn, stack: Stack, tmp_path: Path
 ) -> None:
     sen = turn.sen
@@ -282,7 +282,7 @@ async def is_asked_to_repeat_a_drop_after_the_chairs_mute(turn: Turn, console: S
     await sen.picture("189-not-kept")
 
 
-async def test_every_sentence_arrives_once_through_outages_of_2_30_and_120_seconds(
+async def test_speech_is_recorded_once_across_short_and_long_outages(
     turn: Turn, stack: Stack, tmp_path: Path
 ) -> None:
     sen = turn.sen

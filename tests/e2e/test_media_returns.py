@@ -1,7 +1,4 @@
-"""Two people at real browsers. The first connection for media of one fails, and the network of the
-other blocks them for a while: both see and hear in the end, and the second is told what to do. Then
-the media engine is killed: each soon sees the other again, and hears who was speaking. Then the
-upper committee has lost its key, nobody else comes, and the chair ends the session."""
+"""Browser test of recovery from blocked connections, a killed engine and a lost key."""
 
 import json
 import re
@@ -42,7 +39,7 @@ STYLED = "() => [...document.querySelectorAll('link[rel=stylesheet]')].every(lin
 
 
 async def a_line_that_drops(screen: Screen) -> Counter[str]:
-    """What the room fetches of its code after it has been shown is lost twice. Returns what was."""
+    """Fails the first two requests for each lazily loaded room chunk. Returns request counts."""
     lost = Counter[str]()
     chunks = json.loads((ROOT / "web/dist/.vite/manifest.json").read_text()).values()
     later = [chunk for chunk in chunks if chunk.get("name") in LATER]
@@ -60,7 +57,7 @@ async def a_line_that_drops(screen: Screen) -> Counter[str]:
     return lost
 
 
-# The next so many connections for media find nothing where they knock.
+# Makes the next COUNT media connections fail.
 NETWORK = """(() => {
   window.refused = COUNT;
   window.WebSocket = new Proxy(WebSocket, {
@@ -78,7 +75,7 @@ async def refuses(screen: Screen, count: int) -> None:
 
 
 async def sees_another_picture(screen: Screen, known: list[str]) -> None:
-    """Waits for frames of a remote camera's track that is none of those."""
+    """Waits for video frames from a remote track whose id is not in `known`."""
     await screen.page.wait_for_function(
         f"known => ({REMOTE})().some(id => !known.includes(id))", arg=known, timeout=2 * PATIENCE
     )
@@ -114,7 +111,7 @@ async def all_pictures_are_back(silent: Screen, watching: Screen) -> None:
 async def the_committee_has_another_key(
     stack: Stack, chair: Screen, sen: Screen, thinh: Screen
 ) -> str:
-    """Each device has known the old one since its owner signed in. Two are told the truth."""
+    """Replaces the committee's key and checks each device's reaction. Returns the fingerprint."""
     assert chair.context.browser
     await chair.sign_in()
     new = await lost_and_replaced(stack, chair.context.browser)
@@ -131,7 +128,7 @@ async def the_committee_has_another_key(
 
 
 async def ended_without_a_resolution(chair: Screen, sen: Screen, thinh: Screen) -> None:
-    """Two of twenty are not a session: it stops for good, and the upper committee is told why."""
+    """Abandons the session and checks that the screens and the report give the reason."""
     await thinh.context.close()
     await other_act(chair, "Dừng hẳn buổi họp")
     await chair.page.get_by_label("Lý do").fill("Không còn ai dự họp")
@@ -148,7 +145,7 @@ async def ended_without_a_resolution(chair: Screen, sen: Screen, thinh: Screen) 
     await chair.look("123-after-abandoning")
 
 
-async def test_everybody_is_seen_and_heard_again_after_the_media_engine_was_killed(
+async def test_audio_and_video_recover_after_media_engine_is_killed(
     tmp_path: Path,
 ) -> None:
     assert (ROOT / "web/dist/index.html").exists(), "the web bundle is not built: make browser"

@@ -1,4 +1,4 @@
-"""One navigation: each role's places, a session's one address, and where old addresses lead."""
+"""Browser tests of each role's navigation, session URLs and redirects from old URLs."""
 
 from collections.abc import AsyncIterator
 
@@ -34,7 +34,7 @@ def places(page: Page) -> Locator:
     return page.get_by_role("navigation", name="Các mục chính").get_by_role("link")
 
 
-async def test_each_role_and_cell_has_its_places(page: Page) -> None:
+async def test_navigation_links_depend_on_selected_role_and_cell(page: Page) -> None:
     await with_roles(
         page,
         {"role": "deputy", "cell_id": "c2", "cell_name": "Chi bộ bản Pú Nhung"},
@@ -66,7 +66,7 @@ async def test_each_role_and_cell_has_its_places(page: Page) -> None:
     await expect(places(page).first).to_have_text("Các chi bộ")
 
 
-async def test_a_session_shows_its_present_stage_and_old_addresses_lead_on(page: Page) -> None:
+async def test_session_url_shows_current_stage_and_old_urls_redirect(page: Page) -> None:
     for old, new in OLD_ADDRESSES.items():
         await page.goto(old)
         await expect(page).to_have_url(new)
@@ -82,7 +82,7 @@ async def test_a_session_shows_its_present_stage_and_old_addresses_lead_on(page:
     await expect(places(page)).to_have_text(LEADER)
 
 
-async def test_the_members_guide_is_printed_on_one_sheet(page: Page) -> None:
+async def test_members_guide_prints_on_one_page(page: Page) -> None:
     await page.goto("/huong-dan/dang-vien")
     await expect(page.get_by_role("article").get_by_role("img")).to_have_count(3)
     await settled(page)
@@ -94,7 +94,7 @@ async def test_the_members_guide_is_printed_on_one_sheet(page: Page) -> None:
         assert needed in words
 
 
-async def test_large_text_on_a_small_phone_keeps_tabs_and_the_rooms_button_in_sight(
+async def test_tabs_and_room_button_fit_small_phone_with_large_text(
     page: Page,
 ) -> None:
     browser = await page.context.new_cdp_session(page)
@@ -109,12 +109,12 @@ async def test_large_text_on_a_small_phone_keeps_tabs_and_the_rooms_button_in_si
     await expect(page.locator(".foot").get_by_role("button").last).to_be_in_viewport(ratio=1)
 
 
-async def test_the_way_to_confirm_stays_after_the_reminder_is_gone(page: Page) -> None:
-    there = "https://cap-tren.example/xac-nhan"
-    asked = {"id": "s1", "title": "Tháng 11", "starts_at": "2026-11-03T12:30:00Z", "url": there}
+async def test_confirmation_link_remains_after_reminder_is_dismissed(page: Page) -> None:
+    url = "https://cap-tren.example/xac-nhan"
+    pending = {"id": "s1", "title": "Tháng 11", "starts_at": "2026-11-03T12:30:00Z", "url": url}
 
     async def answer(route: Route) -> None:
-        await route.fulfill(json=await (await route.fetch()).json() | {"confirmations": [asked]})
+        await route.fulfill(json=await (await route.fetch()).json() | {"confirmations": [pending]})
 
     await with_roles(page)
     await page.route("**/api/me/home", answer)
@@ -122,4 +122,4 @@ async def test_the_way_to_confirm_stays_after_the_reminder_is_gone(page: Page) -
     await page.goto("/")
     await page.get_by_role("button", name="Không nhắc nữa").click()
     link = page.get_by_role("link", name="Xác nhận với cấp trên")
-    await expect(link).to_have_attribute("href", there)
+    await expect(link).to_have_attribute("href", url)

@@ -1,4 +1,4 @@
-"""In browsers: notices go down and opinions go up, and what people type stays text."""
+"""Browser test of notices to members and their opinions, with typed HTML kept as text."""
 
 import pytest
 from playwright.async_api import expect
@@ -22,17 +22,17 @@ async def fill(screen: Screen, label: str, text: str) -> None:
     await screen.page.get_by_label(label, exact=True).fill(text)
 
 
-async def test_a_member_reads_both_senders_and_is_answered_by_both(pair: Pair) -> None:
+async def test_member_gets_notices_and_replies_from_secretary_and_committee(pair: Pair) -> None:
     below, above = pair
     await below.services.database.write(enter_cell)
     clients = await of_cell(below, "secretary"), await of_cell(below, "member")
-    named = member.update().filter_by(name="").values(name="Lò Văn Chung")
-    await below.services.database.write(Connection.execute, named)
+    rename = member.update().filter_by(name="").values(name="Lò Văn Chung")
+    await below.services.database.write(Connection.execute, rename)
     await below.services.database.write(Connection.execute, role.delete().filter_by(role="member"))
     await synchronise(below)
     await exchange(below)
     async with chromium() as browser, await above.officer() as client:
-        leader, reader = [await seated(browser, one, PHONE) for one in clients]
+        leader, reader = [await seated(browser, user, PHONE) for user in clients]
         officer = await seated(browser, client, DESKTOP)
 
         await leader.page.goto("/thong-bao/gui")

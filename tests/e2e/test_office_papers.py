@@ -1,4 +1,4 @@
-"""A secretary sends Office files, and sees each before the cell does."""
+"""Browser test of uploading Office files, which are previewed before publishing."""
 
 import re
 import shutil

@@ -1,4 +1,4 @@
-"""A phone with iOS 15.0: the functions that its browser lacks are taken away."""
+"""Simulates iOS 15.0 by removing the JavaScript functions that its browser lacks."""
 
 import pytest
 from playwright.async_api import expect
@@ -22,7 +22,7 @@ delete HTMLDialogElement.prototype.close;
 """
 
 
-async def test_an_older_phone_comes_in_and_chooses() -> None:
+async def test_pages_and_ballot_work_on_ios_15() -> None:
     troubles: list[str] = []
     with fictional_answers() as url:
         async with chromium() as browser, visitor(browser, url) as page:

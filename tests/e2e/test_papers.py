@@ -1,4 +1,4 @@
-"""A member reads a paper; the chair shows it, and she follows, browses and returns."""
+"""Browser test of reading a document alone and following the chair's presentation of it."""
 
 import asyncio
 import re
@@ -49,7 +49,7 @@ async def reads_alone(sen: Screen) -> None:
     await sen.sees("Đã đọc hết")
 
 
-async def test_members_follow_the_shown_paper_or_browse_and_return(stack: Stack) -> None:
+async def test_member_follows_presented_document_or_browses_and_returns(stack: Stack) -> None:
     async with AsyncExitStack() as leaving:
         names = (CHAIR, SECRETARY, DEPUTY, LOI, THINH, XUAN, *WITHOUT_SCREEN)
         members = await asyncio.gather(*(join_headless(stack, name, leaving) for name in names))

@@ -1,4 +1,4 @@
-"""Before a session, by the screens alone: people, accounts, installations, papers, summons."""
+"""Browser tests of session preparation: roster, accounts, pairing, documents, summons."""
 
 import re
 import shutil
@@ -61,11 +61,11 @@ async def signed_in(stack: Stack, browser: Browser, name: str, size: Any) -> Scr
 
 
 def no_complaints(*screens: Screen) -> None:
-    found = [each for screen in screens for each in screen.troubles + screen.complaints]
-    assert not found, "\n".join(found)
+    problems = [problem for screen in screens for problem in screen.troubles + screen.complaints]
+    assert not problems, "\n".join(problems)
 
 
-async def test_nothing_of_a_list_is_written_until_every_line_is_right(
+async def test_roster_import_saves_nothing_until_every_row_is_valid(
     stack: Stack, browser: Browser
 ) -> None:
     chung = await signed_in(stack, browser, SECRETARY, DESKTOP)
@@ -109,7 +109,7 @@ async def names(stack: Stack) -> list[str]:
 
 
 async def a_newcomer_gets_in(stack: Stack, browser: Browser, chung: Screen) -> None:
-    """Invited by a link handed over, with an authenticator of her own."""
+    """Invites a new member by link; she sets a password and an authenticator app."""
     await chung.go_to("Đảng viên")
     row = chung.page.get_by_role("listitem").filter(has_text="Mùa Thị Dợ")
     await row.get_by_role("button").click()
@@ -135,7 +135,7 @@ async def a_newcomer_gets_in(stack: Stack, browser: Browser, chung: Screen) -> N
 
 
 async def a_printed_card_is_enough(stack: Stack, browser: Browser, chung: Screen) -> None:
-    """Handed over on paper: each code opens the door once, and the next is asked for by number."""
+    """Issues a printed code card and checks that each code signs in only once."""
     await chung.press("Xong")
     await chung.page.get_by_role("listitem").filter(has_text=LOI).get_by_role("button").click()
     await chung.press("Cấp thẻ mã")
@@ -160,11 +160,11 @@ async def a_printed_card_is_enough(stack: Stack, browser: Browser, chung: Screen
     await loi.context.close()
 
 
-async def to_the_card(phone: Screen, asked: str) -> None:
+async def to_the_card(phone: Screen, prompt: str) -> None:
     await phone.page.get_by_label("Số điện thoại").fill(phone.person.phone)
     await phone.page.get_by_label("Mật khẩu", exact=True).fill(phone.person.password)
     await phone.press("Đăng nhập")
-    await phone.sees(asked)  # before the code of an app, which they have as well
+    await phone.sees(prompt)  # before the code of an app, which they have as well
 
 
 async def with_a_new_authenticator(phone: Screen) -> None:
@@ -185,9 +185,7 @@ async def with_a_new_authenticator(phone: Screen) -> None:
     await phone.is_at_home()
 
 
-async def test_a_bodys_decision_on_a_rule_is_written_down_and_taken_back(
-    stack: Stack, browser: Browser
-) -> None:
+async def test_administrator_records_and_withdraws_ruling(stack: Stack, browser: Browser) -> None:
     van = await signed_in(stack, browser, ADMINISTRATOR, DESKTOP)
     await van.go_to("Quy định")
     await van.page.get_by_label("Tìm quy định").fill("mỗi lượt phát biểu")
@@ -222,7 +220,7 @@ async def test_a_bodys_decision_on_a_rule_is_written_down_and_taken_back(
     no_complaints(van, men)
 
 
-async def test_a_lost_password_needs_two_people_and_ends_every_sign_in(
+async def test_password_reset_needs_two_people_and_ends_all_sign_ins(
     stack: Stack, browser: Browser
 ) -> None:
     sen = await signed_in(stack, browser, SEN, PHONE)
@@ -283,7 +281,7 @@ async def everything_an_administrator_sees(van: Screen) -> None:
     no_complaints(van)
 
 
-async def test_installations_are_enrolled_by_code_and_fingerprint(
+async def test_installations_are_paired_by_code_and_fingerprint(
     stack: Stack, browser: Browser
 ) -> None:
     van = await signed_in(stack, browser, ADMINISTRATOR, DESKTOP)
@@ -292,7 +290,7 @@ async def test_installations_are_enrolled_by_code_and_fingerprint(
         await screen.go_to("Kết nối")
         await screen.sees("Mã đối chiếu của máy chủ này")
     await van.look("40-installations")
-    theirs = await phong.page.locator("p.print").first.inner_text()
+    fingerprint = await phong.page.locator("p.print").first.inner_text()
     await van.page.get_by_label("Địa chỉ máy chủ bên kia").fill(stack.committee_url)
     await van.page.get_by_label("Mã ghép bên kia đọc cho").fill("AAAA-BBBB-CCCC-DDDD")
     await van.press("Ghép")
@@ -305,7 +303,7 @@ async def test_installations_are_enrolled_by_code_and_fingerprint(
     # The two know each other from the start, and the key is the same: nothing is to be read out.
     await expect(van.page.get_by_label("Mã ghép bên kia đọc cho")).to_have_value("")
     known = van.page.get_by_role("listitem").filter(has_text="Đảng ủy xã Mường Tha")
-    await expect(known).to_contain_text(theirs)
+    await expect(known).to_contain_text(fingerprint)
     await expect(known).to_contain_text("Đã xác nhận")
     await expect(van.page.get_by_role("dialog")).to_have_count(0)
     await van.look("41-known-installation")
@@ -317,7 +315,7 @@ async def test_installations_are_enrolled_by_code_and_fingerprint(
         await dialog.get_by_role("button", name="Đổi địa chỉ").click()
         await expect(dialog).to_have_count(0)
         await expect(known).to_contain_text(address)
-        await expect(known).to_contain_text(theirs)
+        await expect(known).to_contain_text(fingerprint)
     no_complaints(van, phong)
 
 
@@ -325,7 +323,7 @@ def other_url(stack: Stack) -> str:
     return stack.committee_url.replace("127.0.0.1", "localhost")
 
 
-async def test_a_session_from_nothing_to_summons(
+async def test_secretary_drafts_convenes_reschedules_and_cancels_session(
     stack: Stack, browser: Browser, tmp_path: Path
 ) -> None:
     chung = await signed_in(stack, browser, SECRETARY, DESKTOP)
@@ -363,7 +361,7 @@ async def test_a_session_from_nothing_to_summons(
 
 
 async def unconfirmed_messages_are_resent(stack: Stack, chung: Screen) -> None:
-    """The demo has no gateway, so the outcome is written into its database."""
+    """Marks three SMS as unconfirmed in the database and resends them from the page."""
     doubt = "Chưa rõ tin nhắn đã đi chưa: tổng đài sms.example.vn không trả lời."
     await chung.sees(re.compile(r"\d+/\d+ đã xem"))  # convened, so the messages are queued
     (file,) = stack.data.rglob("cell/chibo.db")
@@ -415,7 +413,7 @@ async def a_member_replies_and_reads(stack: Stack, browser: Browser, chung: Scre
 
 
 async def put_off_and_called_off(chung: Screen, thinh: Screen) -> None:
-    """Summoned members learn of the new hour and answer again; then it is not held at all."""
+    """Reschedules the session, then cancels it, and checks what a member sees each time."""
     await chung.press("Đổi giờ, địa điểm")
     dialog = chung.page.get_by_role("dialog")
     later = datetime.now() + timedelta(days=9)
@@ -439,7 +437,9 @@ async def put_off_and_called_off(chung: Screen, thinh: Screen) -> None:
     await thinh.look("58-called-off")
 
 
-async def test_two_leaders_edit_one_draft_and_delete_it(stack: Stack, browser: Browser) -> None:
+async def test_two_leaders_edit_session_draft_concurrently_and_delete_it(
+    stack: Stack, browser: Browser
+) -> None:
     chung = await signed_in(stack, browser, SECRETARY, DESKTOP)
     await chung.go_to("Buổi họp")
     await chung.press("Soạn buổi họp mới")
@@ -485,7 +485,9 @@ async def test_two_leaders_edit_one_draft_and_delete_it(stack: Stack, browser: B
     no_complaints(chung, men)
 
 
-async def test_a_stranger_finds_the_way(stack: Stack, browser: Browser) -> None:
+async def test_public_and_not_found_pages_work_without_sign_in(
+    stack: Stack, browser: Browser
+) -> None:
     page = await Screen.open(stack, browser, SEN, PHONE, "/khong-co-trang-nay")
     await page.sees("Không có trang này")
     await page.look("60-not-found")
@@ -500,8 +502,10 @@ async def test_a_stranger_finds_the_way(stack: Stack, browser: Browser) -> None:
     no_complaints(page)
 
 
-async def test_the_first_screen_comes_soon_on_a_slow_line(stack: Stack, browser: Browser) -> None:
-    """400 kbit/s, 100 ms. The target is 2 s on a machine that does nothing else."""
+async def test_sign_in_page_loads_quickly_on_slow_connection(
+    stack: Stack, browser: Browser
+) -> None:
+    """Throttles to 400 kbit/s and 100 ms of latency. The target is 2 s on an idle machine."""
     context = await browser.new_context(viewport=PHONE)
     page = await context.new_page()
     line = await context.new_cdp_session(page)

@@ -26,7 +26,7 @@ ASSESSMENT = "Chi bộ bản Thử họp đủ, bàn kỹ việc làm đường.
 
 @asynccontextmanager
 async def members_of(site: Installation) -> AsyncIterator[list[Account]]:
-    """A cell of three who are signed in; the first is its secretary."""
+    """Creates a cell and yields its three signed-in members, the secretary first."""
     now, write, accounts = datetime.now(UTC), site.services.database.write, []
     await write(
         lambda conn: conn.execute(t.cell.insert().values(id="c", name=CELL, created_at=now))
@@ -51,7 +51,7 @@ async def members_of(site: Installation) -> AsyncIterator[list[Account]]:
 
 
 async def hold_session(accounts: list[Account], starts_at: datetime) -> None:
-    """In one room, which needs no recording, with one petition."""
+    """Runs a whole in-room session with one petition. In-room sessions need no recording."""
     item = {"kind": "discussion", "title": "Làm đường vào bản", "minutes": 90}
     draft = await accounts[0].post(
         "/api/cells/c/sessions",
@@ -62,10 +62,10 @@ async def hold_session(accounts: list[Account], starts_at: datetime) -> None:
         items=[item],
     )
     await accounts[0].post(f"/api/sessions/{draft['id']}/convene")
-    chair, scribe = [await HeadlessMember(one, draft["id"]).join() for one in accounts[:2]]
+    chair, scribe = [await HeadlessMember(account, draft["id"]).join() for account in accounts[:2]]
     try:
         await start_roll_call(chair, scribe.view["me"])
-        for person in [one["id"] for one in chair.view["people"]]:
+        for person in [row["id"] for row in chair.view["people"]]:
             by = chair if person == scribe.view["me"] else scribe  # nobody enters themselves
             await give(by, "mark-in-room", person=person)
         await give(chair, "finish-roll-call")
@@ -78,7 +78,7 @@ async def hold_session(accounts: list[Account], starts_at: datetime) -> None:
             await member.leave()
 
 
-async def test_a_report_reaches_the_commune_and_its_summary_the_province(
+async def test_report_reaches_commune_and_monthly_summary_reaches_province(
     cell_side: Installation, committee: Installation, province: Installation
 ):
     await enrol(cell_side, committee)
@@ -119,7 +119,9 @@ async def test_a_report_reaches_the_commune_and_its_summary_the_province(
         async with above.page.expect_download() as download:
             await above.press("Tải PDF")
         words = text_of((await (await download.value).path()).read_bytes())
-        assert all(one in words for one in (ASSESSMENT, "3/3 lượt", "giao thông: 1", "Lò Thị Mai"))
+        assert all(
+            text in words for text in (ASSESSMENT, "3/3 lượt", "giao thông: 1", "Lò Thị Mai")
+        )
         assert not any(name in words for name in NAMES)
         await above.page.get_by_role("link", name="Kiến nghị 1").click()
         await above.sees("Kiến nghị: Giao thông")

@@ -1,5 +1,4 @@
-"""The manual's installation commands, as written: two people meet over TLS, and the report comes
-to the upper committee's installation."""
+"""Installs by the manual's commands, then holds a session over TLS and reports it."""
 
 import asyncio
 import os
@@ -25,7 +24,7 @@ KINDS = ("cell", "committee")
 
 
 def documented(step: str) -> list[str]:
-    """What stands after `chibo` in the line of this step; nothing for what the service does."""
+    """Returns the manual's arguments for `chibo <step>`; none for `serve`, run by the service."""
     for command in install_commands():
         if command.startswith(f"chibo {step}"):
             return shlex.split(command, comments=True)[1:]
@@ -34,7 +33,7 @@ def documented(step: str) -> list[str]:
 
 
 class Installed(Stack):
-    """The two installations, each by the manual's commands. In them are the demo's people."""
+    """A cell and a committee installed by the manual's commands, with the demo's people."""
 
     def __init__(self, data: Path) -> None:
         super().__init__(data)
@@ -88,14 +87,14 @@ class Installed(Stack):
         return 0.0
 
     async def settle(self) -> None:
-        """What administrators and secretary do in their first hour: people, enrolment, summons."""
+        """Seeds the demo's people, pairs the installations and convenes a session."""
         configs = [plan_from_environment(read(self.data / f"{kind}.env")).config for kind in KINDS]
         for config in configs:
             await asyncio.to_thread(seed_accounts, config)
         await seed_over_http(configs[0], configs[1])
 
 
-async def test_what_the_manual_says_leads_to_a_session_and_its_report(
+async def test_documented_install_commands_give_working_session_and_report(
     tmp_path: Path, monkeypatch: pytest.MonkeyPatch
 ) -> None:
     monkeypatch.setenv("SSL_CERT_FILE", str(tmp_path / "root.pem"))

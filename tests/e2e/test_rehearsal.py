@@ -12,11 +12,13 @@ from tests.support.stack import Stack
 pytestmark = [pytest.mark.browser]
 
 
-async def test_a_rehearsal_is_marked_on_every_screen_and_shows_what_worked(stack: Stack) -> None:
+async def test_rehearsal_is_labelled_on_every_screen_and_reports_device_checks(
+    stack: Stack,
+) -> None:
     account = await stack.account(CHAIR)
-    for one in (await account.get("/api/sessions"))["sessions"]:
-        if one["stage"] in ("convened", "waiting"):  # the demo's session, which has precedence
-            await account.post(f"/api/sessions/{one['id']}/cancel", reason="Để họp thử")
+    for session in (await account.get("/api/sessions"))["sessions"]:
+        if session["stage"] in ("convened", "waiting"):  # the demo's session, which has precedence
+            await account.post(f"/api/sessions/{session['id']}/cancel", reason="Để họp thử")
     await account.close()
     async with chromium(CALM) as browser:
         chair = await Screen.open(stack, browser, CHAIR, DESKTOP, "/hop-thu")

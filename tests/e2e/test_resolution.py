@@ -1,4 +1,4 @@
-"""One resolution from a Word file to its signature: what is signed is what was voted on."""
+"""Browser test of a resolution, from Word import through amendment and vote to signing."""
 
 import asyncio
 import io
@@ -66,8 +66,8 @@ async def go(screen: Screen, path: str) -> None:
 
 
 async def open_the_item(leader: HeadlessMember, sen: Screen) -> None:
-    """Everybody sits in one room; Sen also uses her phone."""
-    people = {one["name"]: one["id"] for one in leader.view["people"]}
+    """Opens an in-room session, checks everybody in and starts the first agenda item."""
+    people = {person["name"]: person["id"] for person in leader.view["people"]}
     await leader.command("open")
     await leader.command("name-secretary", person=people[SECRETARY])
     await leader.command("start-roll-call")
@@ -75,14 +75,14 @@ async def open_the_item(leader: HeadlessMember, sen: Screen) -> None:
     await leader.until(lambda view: bool(view["room_code"]), 60)
     await go(sen, f"/phien/{leader.view['id']}/phong?ma={leader.view['room_code']}")
     await sen.page.get_by_role("dialog").locator(".primary").click()
-    await leader.until(lambda view: all(one["checked_in"] for one in view["people"]), 60)
+    await leader.until(lambda view: all(person["checked_in"] for person in view["people"]), 60)
     await leader.command("finish-roll-call")
     await leader.command("approve-agenda")
     await leader.command("start-item", item=leader.view["items"][0]["item"]["id"])
 
 
 async def amend(chair: Screen, scribe: Screen, sen: Screen) -> None:
-    """Sen's amendment is taken in while the session secretary types at another point."""
+    """Accepts a member's amendment while the session secretary is editing another point."""
     await expect(draft(chair).locator("[data-part]", has_text=LEVY)).to_contain_text(COMMENT)
     await scribe.page.get_by_role("tab", name="Nghị quyết").click()
     await scribe.press("Sửa, thêm nội dung")
@@ -119,10 +119,14 @@ async def amend(chair: Screen, scribe: Screen, sen: Screen) -> None:
 
 
 async def count_hands(leader: HeadlessMember, choice: str) -> None:
-    """All but Sen raise their hands, and the result is announced."""
+    """Enters `choice` as every voter's raised hand except Sen's, and announces the result."""
     await leader.until(lambda view: view["motion"]["cast"] == 1, 60)
     motion = leader.view["motion"]["id"]
-    voters = [one["id"] for one in leader.view["people"] if one["votes"] and one["name"] != SEN]
+    voters = [
+        person["id"]
+        for person in leader.view["people"]
+        if person["votes"] and person["name"] != SEN
+    ]
     hands = [{"person": person, "choice": choice} for person in voters]
     await leader.command("enter-hands", motion=motion, hands=hands)
     await leader.command("close-vote", motion=motion)
@@ -130,7 +134,7 @@ async def count_hands(leader: HeadlessMember, choice: str) -> None:
 
 
 async def vote(chair: Screen, sen: Screen, leader: HeadlessMember) -> list[str]:
-    """A contested point fails, and the rest passes. Returns the lines that the ballot opened."""
+    """Votes down one point and adopts the rest. Returns the text shown on the ballot."""
     await draft(chair).get_by_text(TRIP).click()
     await chair.press("Biểu quyết riêng điểm này")
     ballot = sen.page.get_by_role("dialog")
@@ -164,7 +168,7 @@ STANDING = """text => {
 
 
 async def choose(sen: Screen, choice: str) -> None:
-    """A long matter is read first."""
+    """Votes `choice`, first passing the reading screen that a long motion has."""
     onward = sen.button("Chọn ý kiến")
     await onward.or_(sen.page.get_by_role("radio")).first.wait_for()
     if await onward.is_visible():
@@ -180,7 +184,7 @@ async def close(leader: HeadlessMember) -> None:
 
 
 async def sign(chair: Screen, account: Account, session: str) -> tuple[str, str]:
-    """Returns the words of the signed PDF and of its DOCX."""
+    """Signs the resolution and returns the text of its PDF and its DOCX."""
     await go(chair, f"/phien/{session}/van-ban/resolution")
     for button in ("Chốt nội dung để ký", "Chốt bản số 1", "Ký văn bản"):
         await chair.press(button)
@@ -190,7 +194,9 @@ async def sign(chair: Screen, account: Account, session: str) -> tuple[str, str]
     await chair.press("Ký")
     await expect(chair.page.get_by_role("dialog")).to_have_count(0)
     issued = (await account.get(f"/api/sessions/{session}/issued"))["documents"]
-    version = next(one for one in issued if one["name"] == "resolution")["versions"][0]
+    version = next(document for document in issued if document["name"] == "resolution")["versions"][
+        0
+    ]
     assert not version["waits_for"]
     pdf, word = [bytes(await chair.page.evaluate(BYTES, version["url"] + end)) for end in FORMS]
     assert b"/ByteRange" in pdf, "it carries no signature"
@@ -203,11 +209,11 @@ FORMS = (".pdf", ".docx")
 BYTES = "async url => [...new Uint8Array(await (await fetch(url)).arrayBuffer())]"
 
 
-async def test_the_signed_resolution_is_the_text_that_the_ballot_opened(stack: Stack) -> None:
+async def test_signed_resolution_matches_text_shown_on_ballot(stack: Stack) -> None:
     async with AsyncExitStack() as leaving:
         account = await stack.account(CHAIR)
         leaving.push_async_callback(account.close)
-        made = await account.post(
+        created = await account.post(
             f"/api/cells/{account.me['cell_id']}/sessions",
             title="Sinh hoạt thường kỳ",
             starts_at=(datetime.now(UTC) + timedelta(minutes=10)).isoformat(),
@@ -215,7 +221,7 @@ async def test_the_signed_resolution_is_the_text_that_the_ballot_opened(stack: S
             mode="in_room",
             items=[ITEM | {"decision": "resolution"}],
         )
-        session = made["id"]
+        session = created["id"]
         browser = await leaving.enter_async_context(chromium())
         screens = chair, scribe, sen = [
             await Screen.open(stack, browser, CHAIR, DESKTOP, f"/phien/{session}/chuan-bi"),
@@ -240,4 +246,4 @@ async def test_the_signed_resolution_is_the_text_that_the_ballot_opened(stack: S
             assert TASK in words
             assert "500.000" not in words
             assert TRIP not in words
-        assert [line for one in screens for line in (*one.troubles, *one.complaints)] == []
+        assert [line for screen in screens for line in (*screen.troubles, *screen.complaints)] == []

@@ -76,7 +76,7 @@ async def steady_words(page: Page) -> str:
     return words
 
 
-async def test_every_stage_of_a_session_keeps_its_own_words(visits: tuple[Browser, str]) -> None:
+async def test_session_pages_undo_browser_translation(visits: tuple[Browser, str]) -> None:
     browser, url = visits
     stages = [path for path, *presses in SCREENS.values() if "/phien/" in path and not presses]
     free = asyncio.Semaphore(AT_ONCE)
@@ -93,7 +93,9 @@ async def test_every_stage_of_a_session_keeps_its_own_words(visits: tuple[Browse
     await asyncio.gather(*map(visit, stages))
 
 
-async def test_the_ballot_is_the_one_that_the_button_names(visits: tuple[Browser, str]) -> None:
+async def test_ballot_is_not_sent_if_button_label_was_rewritten(
+    visits: tuple[Browser, str],
+) -> None:
     browser, url = visits
     async with visitor(browser, url) as page:
         sent: list[str] = []
@@ -112,10 +114,12 @@ async def test_the_ballot_is_the_one_that_the_button_names(visits: tuple[Browser
         await send.click()
         await expect(sheet.get_by_role("alert")).to_contain_text("chưa gửi gì")
         await expect(sheet.get_by_role("radio", checked=True)).to_have_count(0)
-        assert not any("cast-ballot" in each for each in sent)
+        assert not any("cast-ballot" in address for address in sent)
 
 
-async def test_the_chair_reads_the_count_of_the_server(visits: tuple[Browser, str]) -> None:
+async def test_vote_count_keeps_updating_after_browser_translation(
+    visits: tuple[Browser, str],
+) -> None:
     browser, url = visits
     async with visitor(browser, url) as page:
         lines: list[WebSocketRoute] = []
@@ -139,7 +143,7 @@ async def test_the_chair_reads_the_count_of_the_server(visits: tuple[Browser, st
         await expect(votes).not_to_contain_text("[")
 
 
-async def test_a_page_that_somebody_keeps_rewriting_is_covered(
+async def test_continually_rewritten_page_is_hidden_behind_warning(
     visits: tuple[Browser, str],
 ) -> None:
     browser, url = visits
