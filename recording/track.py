@@ -36,7 +36,7 @@ class Gap:
 
 @dataclass(frozen=True, slots=True)
 class Begin:
-    """`first` is the segment's first frame, on which a picture's others depend."""
+    """An effect that opens a segment; `first` is its first packet or keyframe."""
 
     head: SegmentHead
     first: bytes
@@ -44,7 +44,7 @@ class Begin:
 
 @dataclass(slots=True)
 class Append:
-    """Journal bytes of the open segment; on disk they make the track good until `until_ns`."""
+    """An effect that appends bytes to a segment's journal, covering media up to `until_ns`."""
 
     head: SegmentHead
     data: bytes
@@ -53,7 +53,7 @@ class Append:
 
 @dataclass(frozen=True, slots=True)
 class Close:
-    """`why` is cut, muted, ended, stalled, disconnected or stopped."""
+    """An effect that closes a segment: cut, muted, ended, stalled, disconnected or stopped."""
 
     head: SegmentHead
     start_ns: int
@@ -74,7 +74,7 @@ Effect = Begin | Append | Close | WantKeyframe | Gap
 
 def joined(effects: Iterable[Effect]) -> list[Effect]:
     """Merges all appends to a segment into one effect, at the position of the first."""
-    found: list[Effect] = []
+    merged: list[Effect] = []
     runs: dict[tuple[str, int], tuple[int, list[Append]]] = {}
     for effect in effects:
         if isinstance(effect, Append):
@@ -82,11 +82,13 @@ def joined(effects: Iterable[Effect]) -> list[Effect]:
             if segment in runs:
                 runs[segment][1].append(effect)
                 continue
-            runs[segment] = len(found), [effect]
-        found.append(effect)
-    for place, run in runs.values():
-        found[place] = Append(run[0].head, b"".join([one.data for one in run]), run[-1].until_ns)
-    return found
+            runs[segment] = len(merged), [effect]
+        merged.append(effect)
+    for index, run in runs.values():
+        merged[index] = Append(
+            run[0].head, b"".join([append.data for append in run]), run[-1].until_ns
+        )
+    return merged
 
 
 @dataclass(frozen=True, slots=True)
@@ -110,7 +112,7 @@ class _Open:
 
 
 class TrackRecorder:
-    """`index` is the number of the track's next segment."""
+    """Turns one track's RTP packets into disk effects, numbering segments from `index`."""
 
     def __init__(self, track: RemoteTrack, publisher: MinOffset, index: int, now_ns: int) -> None:
         self.track = track
@@ -134,8 +136,8 @@ class TrackRecorder:
         self._newest: Unit | None = None  # at `_covered_ns`
         self._stall: _Stall | None = None
         self._returned = False  # unmuted, and not heard since
-        self._reported_ns = now_ns  # when the sender was last known to live
-        self._reports = 0  # by then
+        self._reported_ns = now_ns  # when the last sender report was noticed
+        self._reports = 0  # sender reports counted at `_reported_ns`
         self._asked_ns = 0
         self._lost_in_segment = 0
         self._unheard = 0  # packets missing by number; they may have been padding
@@ -143,7 +145,7 @@ class TrackRecorder:
         self._loudest = rtp.SILENT
 
     def take_level(self) -> int:
-        """The loudest RFC 6464 level (-dBov) since the last call; 127 if none was sent."""
+        """Returns the loudest RFC 6464 level (-dBov) since the last call; 127 if none came."""
         level, self._loudest = self._loudest, rtp.SILENT
         return level
 
@@ -156,7 +158,7 @@ class TrackRecorder:
         return [] if parsed is None else self._push(parsed)
 
     def packets_at_once(self, batch: Iterable[tuple[bytes, int]]) -> list[Effect]:
-        """Records the same as `packet` for each, at a fraction of the cost."""
+        """Records a batch of packets; much cheaper than calling `packet` for each."""
         packets = [parsed for data, at_ns in batch if (parsed := self._parse(data, at_ns))]
         effects: list[Effect] = []
         at = 0
@@ -187,7 +189,7 @@ class TrackRecorder:
         return effects
 
     def _bounds(self) -> fast_path.Bounds | None:
-        """What a run must continue; None while anything about the track is unsettled."""
+        """Returns the fast path's limits, or None while the track needs per-packet handling."""
         segment, seq = self._open, self._reorder.expected
         unsettled = self._hole or self._stall or self._returned or self._unheard
         if segment is None or seq is None or unsettled or self.track.source == "screen_share":
@@ -238,7 +240,7 @@ class TrackRecorder:
             effects += self._extend_last_frame(now_ns)
             return effects
         if self.muted:
-            # What still comes is recorded: a track that says it is muted may not be.
+            # Packets are still recorded: a track that claims to be muted may not be.
             if now_ns - self._heard_ns > MUTED_QUIET_NS:
                 effects += self._close("muted")
             return effects
@@ -267,7 +269,7 @@ class TrackRecorder:
         return [Append(self._open.head, b"", now_ns)]
 
     def end(self, why: str) -> list[Effect]:
-        """The track is over, or the recorder stops following it."""
+        """Flushes buffered packets and closes the last segment when the track ends."""
         effects = self._drain()
         self._count_lost()
         effects += self._close(why)
@@ -344,7 +346,7 @@ class TrackRecorder:
             effects += self._begin(unit, size)
         utc = self._clock.utc_ns(unit.ticks)
         if self._hole or self._stall:
-            effects += self._gap(self._hole_until(unit, utc) or self._stood_still(unit, utc))
+            effects += self._gap(self._hole_until(unit, utc) or self._stopped_clock_gap(unit, utc))
         effects.append(self._append([unit], utc))
         return effects
 
@@ -365,7 +367,7 @@ class TrackRecorder:
         return Append(segment.head, data, utc)
 
     def _paused(self, unit: Unit) -> bool:
-        """Whether an open camera sent nothing before this, for too short a time to be a stall."""
+        """Returns whether an unmuted camera was silent for over JUMP_NS before this frame."""
         assert self._open is not None
         waited = unit.arrival_ns - self._open.last.arrival_ns
         return self.track.source == "camera" and not self.muted and waited > JUMP_NS
@@ -382,8 +384,10 @@ class TrackRecorder:
             self._stall = _Stall(self._newest, self._covered_ns, self._clock.reports)
 
     def _judge_loss(self, unit: Unit) -> None:
-        """Browsers give padding and audio the same sequence numbers. If one audio packet begins
-        where the one before it ends, nothing was lost, whatever the numbers say."""
+        """Counts skipped audio sequence numbers as lost, unless the audio is continuous.
+
+        Browsers also spend sequence numbers on padding.
+        """
         before = self._newest
         joins = before is not None and (
             0 < unit.ticks - before.ticks <= (opus.samples(before.data) or 0)
@@ -408,18 +412,20 @@ class TrackRecorder:
             since = self._clock.utc_ns(self._newest.ticks)  # a report may have moved the clock
         return Gap(since // MS, utc // MS, hole) if utc - since >= GAP_NS else None
 
-    def _stood_still(self, unit: Unit, utc: int) -> Gap | None:
-        """A device that stops may stop its RTP time too: then the audio after the stall joins the
-        audio before it, and only the next report shows the time between."""
+    def _stopped_clock_gap(self, unit: Unit, utc: int) -> Gap | None:
+        """Returns the gap of a stall during which the device's RTP clock stopped too, if any.
+
+        The audio then looks continuous, and only the next sender report shows the missing time.
+        """
         stall = self._stall
         if stall is None or self._clock.reports == stall.reports:
             return None
         self._stall = None
         played = (unit.ticks - stall.unit.ticks) * 1_000_000_000 // self._rate
-        stood = utc - stall.utc_ns - played
-        if stood < STILL_NS:
+        missing_ns = utc - stall.utc_ns - played
+        if missing_ns < STILL_NS:
             return None
-        return Gap(stall.utc_ns // MS, (stall.utc_ns + stood) // MS, "no-media")
+        return Gap(stall.utc_ns // MS, (stall.utc_ns + missing_ns) // MS, "no-media")
 
     def _gap(self, gap: Gap | None) -> list[Effect]:
         if gap is None:
@@ -497,5 +503,5 @@ class TrackRecorder:
     def _jumps(self, unit: Unit, ahead: int) -> bool:
         assert self._open is not None
         if self.track.source == "screen_share" and ahead > 0:
-            ahead -= unit.arrival_ns - self._open.last.arrival_ns  # for as long it did not move
+            ahead -= unit.arrival_ns - self._open.last.arrival_ns  # the time the screen was static
         return abs(ahead) > JUMP_NS

@@ -13,7 +13,7 @@ from recording.errors import BadManifest
 def first_fault(
     lines: Iterable[bytes], hash_of: Callable[[str], str | None], head: str = ""
 ) -> str | None:
-    """None if all is as recorded, else what is broken: a line of the manifest or a file.
+    """Describes the first broken manifest line or segment file; returns None if all are intact.
 
     `hash_of` gives a segment's SHA-256 by its name in the manifest, None if it is missing.
     `head`, if given, is a chain head that somebody else kept: it must occur in this chain."""
@@ -30,16 +30,16 @@ def first_fault(
     for number, record in enumerate(records, 1):
         if record.get("type") != "segment":
             continue
-        found = hash_of(record["file"])
-        if found is None:
+        digest = hash_of(record["file"])
+        if digest is None:
             return f"{record['file']} is missing ({manifest.NAME} line {number})"
-        if found != record["sha256"]:
+        if digest != record["sha256"]:
             return f"{record['file']} was altered ({manifest.NAME} line {number})"
     return None
 
 
 def verify(directory: Path, head: str = "") -> str | None:
-    """`first_fault` of a recording's directory."""
+    """Checks a recording's directory; returns its first fault, or None if it is intact."""
     path = directory / manifest.NAME
     if not path.exists():
         return f"{manifest.NAME} is missing"

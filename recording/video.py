@@ -12,17 +12,17 @@ WIDTH, HEIGHT, RATE = 64, 36, 10  # RATE: pictures a second
 
 
 def grey_pictures(file: bytes, seconds: int) -> NDArray[np.uint8]:
-    """What a segment shows at every tenth of its first `seconds`. Raises BadSegment."""
+    """Decodes a segment's first `seconds` to grey frames, ten a second. Raises BadSegment."""
     pictures = list[NDArray[np.uint8]]()
     try:
         with av.open(io.BytesIO(file), "r", format="webm") as container:
             container.streams.video[0].codec_context.thread_count = 1
             for frame in container.decode(video=0):
-                place = round((frame.time or 0) * RATE)
-                if place >= seconds * RATE:
+                index = round((frame.time or 0) * RATE)
+                if index >= seconds * RATE:
                     break
-                if place >= len(pictures):
-                    pictures += pictures[-1:] * (place - len(pictures))
+                if index >= len(pictures):
+                    pictures += pictures[-1:] * (index - len(pictures))
                     pictures.append(_small(frame))
     except (av.FFmpegError, IndexError, ValueError) as error:
         raise BadSegment(f"no picture: {error}") from error

@@ -13,7 +13,7 @@ LONGEST_FRAME = 4 << 20
 
 @dataclass(frozen=True, slots=True)
 class FrameHeader:
-    """`width` and `height` are 0 unless `key`."""
+    """A VP8 frame's header. Only keyframes have a size; for other frames it is 0."""
 
     key: bool
     width: int
@@ -25,8 +25,7 @@ FOLLOWING = FrameHeader(False, 0, 0)
 
 @dataclass(slots=True)
 class Picture:
-    """A whole frame whose references have all been handed over before it. `arrival_ns` is that of
-    its last packet."""
+    """A complete, decodable VP8 frame, with the arrival time of its last packet."""
 
     timestamp: int
     arrival_ns: int
@@ -35,7 +34,7 @@ class Picture:
 
 
 def descriptor(payload: bytes) -> tuple[int, bool] | None:
-    """Length of the payload descriptor, and whether a frame begins here. None if torn."""
+    """Returns a VP8 payload descriptor's length and start-of-frame flag; None if truncated."""
     if not payload:
         return None
     first = payload[0]
@@ -59,7 +58,7 @@ def descriptor(payload: bytes) -> tuple[int, bool] | None:
 
 
 def frame_header(frame: bytes) -> FrameHeader | None:
-    """None if these bytes cannot be a VP8 frame."""
+    """Parses a VP8 frame's header; returns None if it is invalid."""
     if len(frame) < 3:
         return None
     tag = int.from_bytes(frame[:3], "little")
@@ -77,8 +76,7 @@ def frame_header(frame: bytes) -> FrameHeader | None:
 
 
 class PictureAssembler:
-    """Joins packets in order to frames. After a loss it hands over nothing until the next
-    keyframe, since the frames between refer to what is missing; `broken` says so."""
+    """Assembles VP8 frames from packets; after a loss it is `broken` until the next keyframe."""
 
     def __init__(self) -> None:
         self.broken = True

@@ -16,8 +16,10 @@ RATES = {"audio": 48_000, "video": 90_000}
 
 
 def mux(head: SegmentHead, units: Sequence[Unit], last_ticks: int) -> bytes:
-    """The file's bytes; `last_ticks` is the length of the last unit. Times begin at 0.
-    Raises BadSegment if there is nothing to write or the muxer refuses."""
+    """Muxes frames into a WebM file that starts at 0; the last one lasts `last_ticks`.
+
+    Raises BadSegment if there are no frames or the muxer fails.
+    """
     if not units:
         raise BadSegment(f"{head.track}: no frames")
     sink = io.BytesIO()
@@ -36,7 +38,7 @@ def mux(head: SegmentHead, units: Sequence[Unit], last_ticks: int) -> bytes:
 
 
 def last_unit_ticks(head: SegmentHead, units: Sequence[Unit]) -> int:
-    """How long the last unit probably lasts, when its successor is not known."""
+    """Estimates the duration of a segment's last frame or packet, in RTP ticks."""
     if head.kind == "audio":
         return opus.samples(units[-1].data) or 960
     if len(units) > 1:
@@ -85,7 +87,7 @@ def _channels(units: Sequence[Unit]) -> int:
 
 @cache
 def _opus_template(channels: int) -> bytes:
-    """A tiny WebM whose Opus head promises no pre-skip, since a segment begins mid-stream."""
+    """Returns a tiny WebM whose Opus header has no pre-skip, as segments begin mid-stream."""
     layout = "mono" if channels == 1 else "stereo"
     sink = io.BytesIO()
     with av.open(sink, "w", format="webm") as out:
@@ -106,7 +108,7 @@ def _opus_template(channels: int) -> bytes:
 
 
 def decodes(head: SegmentHead, keyframe: bytes) -> bool:
-    """Whether a picture's keyframe really is a picture of the size it says."""
+    """Returns whether a keyframe decodes to the picture size in the segment's header."""
     context = av.CodecContext.create("vp8", "r")
     context.thread_count = 2  # not one for each core; with one, damage passes unnoticed
     context.options = {"skip_loop_filter": "all"}  # it only smooths

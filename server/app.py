@@ -1,4 +1,4 @@
-"""Composition root: builds the web application and its services from one Config."""
+"""Composition root: builds the web application and its services, and runs it under uvicorn."""
 
 from collections.abc import AsyncIterator, Callable
 from contextlib import asynccontextmanager
@@ -65,10 +65,10 @@ def build_services(
 
 
 def create_app(config: Config, clock: Callable[[], datetime] = utc_now) -> Starlette:
-    """The whole application. Its lifespan refuses to begin on an old schema or with wrong keys."""
+    """Builds the web application, which refuses to start on an old schema or wrong keys."""
     bundle = Bundle.load(config.web_dist)
     services = build_services(config, bundle.hash, clock)
-    watchman = Monitor(services, services.probes, speaks=True)
+    monitor = Monitor(services, services.probes, speaks=True)
 
     @asynccontextmanager
     async def lifespan(_app: Starlette) -> AsyncIterator[None]:
@@ -79,9 +79,9 @@ def create_app(config: Config, clock: Callable[[], datetime] = utc_now) -> Starl
             await services.database.write(downtime.note_start, clock())
             await session_service(services).start()
             services.revocations.start()
-            watchman.start()
+            monitor.start()
             yield
-            await watchman.stop()
+            await monitor.stop()
             await services.revocations.stop()
             await session_service(services).stop()
         finally:
@@ -90,9 +90,11 @@ def create_app(config: Config, clock: Callable[[], datetime] = utc_now) -> Starl
     async def page(request: Request) -> Response:
         host = request.url.hostname or ""
         if config.demo and (
-            there := other_installation_url(host, config.installation_kind, config.demo_other_url)
+            other_url := other_installation_url(
+                host, config.installation_kind, config.demo_other_url
+            )
         ):
-            return RedirectResponse(there, 307)
+            return RedirectResponse(other_url, 307)
         return await bundle.respond(request)
 
     app = Starlette(

@@ -23,9 +23,9 @@ from signaling.tls_reload import ReloadingServer
 
 MAX_FRAME = 64 * 1024  # bytes; nothing a member's client sends on the live socket is larger
 STOP_SECONDS = 2  # for requests under way; live sockets reconnect by themselves
-# A phone asks seldom, and a new connection costs it three times there and back. Under TLS, what it
-# has not fetched half a minute after the end of this is cut off. Load balancers keep theirs for 60
-# seconds: were ours the shorter, they would now and then ask on one that we have just closed.
+# Phones send few requests, and a new connection costs three round trips. Under TLS, data still
+# unread 30 seconds after this timeout is cut off. Load balancers keep connections for 60
+# seconds; with a shorter timeout they would sometimes reuse one that we have just closed.
 KEEP_ALIVE_SECONDS = 75
 PING_SECONDS = 10.0  # a connection that is silent this long twice is dead
 
@@ -67,11 +67,11 @@ def uvicorn_config(app: ASGIApp, config: Config) -> uvicorn.Config:
 
 
 def run_app(config: Config) -> None:
-    """Serves until SIGTERM or SIGINT. A lifespan that refuses to begin ends the process."""
+    """Serves the application until SIGTERM or SIGINT; exits with status 3 if startup fails."""
     raise_file_limit()
     app = create_app(config)
     server = AppServer(uvicorn_config(app, config), app.state.services)
-    # uvicorn, having stopped, raises the signal again; what our caller does at its end comes then.
+    # uvicorn re-raises the signal after stopping; exit normally so that the caller's cleanup runs.
     signal.signal(signal.SIGTERM, lambda *_: sys.exit(0))
     gc.freeze()  # scanning all imported objects would stall every session for a while
     with redirect_temporary_files(config.data_dir):

@@ -19,7 +19,7 @@ _ONE_BODY = Placements("", {}, {})
 
 @dataclass(frozen=True, slots=True)
 class Stay:
-    """A past period of a cell in a body that the officer oversees."""
+    """A period during which a cell formerly belonged to a body that the officer oversees."""
 
     since: datetime
     until: datetime
@@ -61,13 +61,16 @@ class AccessScope:
         return self.placements.body_of(cell) in self.below
 
     def body_at(self, cell: Cell, at: datetime) -> str:
-        """The cell's body at that time if the officer oversees it, or else its present one."""
+        """Returns the cell's body at `at` if the officer oversees it, else its current body."""
         stay = self._stay(cell, at)
         return stay.body_id if stay else self.placements.body_of(cell)
 
     def bodies_of(self, cell: Cell) -> set[str]:
-        """All that `body_at` can name."""
-        return {self.placements.body_of(cell), *(one.body_id for one in self.former.get(cell, ()))}
+        """Returns the cell's current body and the former ones that the officer oversees."""
+        return {
+            self.placements.body_of(cell),
+            *(stay.body_id for stay in self.former.get(cell, ())),
+        }
 
     def knows_cell(self, cell: Cell) -> bool:
         return self.oversees(cell) or cell in self.former
@@ -76,7 +79,7 @@ class AccessScope:
         return self.oversees(cell) or self._stay(cell, starts_at) is not None
 
     def sees_cell_figures(self, cell: Cell) -> bool:
-        """Of all its sessions."""
+        """Returns whether the officer may see the statistics of all the cell's sessions."""
         return self.is_below(cell) or self.covers_cell(cell)
 
     def sees_any_figures(self, cell: Cell) -> bool:
@@ -99,17 +102,19 @@ class AccessScope:
     def covers_session(
         self, cell: Cell, session_id: str, starts_at: datetime | None = None
     ) -> bool:
-        """Without `starts_at`, the sessions of a cell that has left are not covered."""
+        """Returns whether the officer may read a session. Former cells need `starts_at`."""
         stay = self._stay(cell, starts_at) if starts_at else None
         whole = self.covers_cell(cell) or session_id in self.sessions
         return whole or (stay is not None and stay.readable)
 
     def _stay(self, cell: Cell, at: datetime) -> Stay | None:
-        return next((one for one in self.former.get(cell, ()) if one.since <= at < one.until), None)
+        return next(
+            (stay for stay in self.former.get(cell, ()) if stay.since <= at < stay.until), None
+        )
 
 
 def state_of_grant(decided: bool, until: date | None, today: date) -> State:
-    """The state of a grant. It expires by itself at the end of its last day."""
+    """Returns a temporary access grant's state; it expires at the end of its last day."""
     if not decided:
         return "asked"
     if until is None:

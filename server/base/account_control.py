@@ -7,7 +7,7 @@ access to the account. What they give opens no other cell until that cell has ag
 from dataclasses import dataclass
 from typing import Literal
 
-# What a roster entry has of its account. `asked` has nothing yet, and waits for consent.
+# A roster entry's control over its account. `asked` has none yet, and waits for consent.
 Control = Literal["manages", "shares", "asked"]
 Power = Literal[
     "own",  # add a factor or an identity for single sign-on
@@ -41,18 +41,20 @@ class Account:
 
     @property
     def home(self) -> Entry | None:
-        """The managing entry. It stays so after a departure, until another cell takes over."""
+        """The roster entry that manages the account, even after leaving, until another does."""
         managing = [entry for entry in self.entries if entry.control == "manages"]
         return managing[0] if len(managing) == 1 else None
 
     @property
     def managing_cell(self) -> str | None:
-        """None after a departure."""
+        """The id of the cell that manages the account; None if the member has left it."""
         return self.home.cell_id if self.home and not self.home.left else None
 
     @property
     def cells(self) -> set[str]:
-        return {e.cell_id for e in self.entries if not e.left and e.control != "asked"}
+        return {
+            entry.cell_id for entry in self.entries if not entry.left and entry.control != "asked"
+        }
 
     @property
     def is_released(self) -> bool:
@@ -63,7 +65,7 @@ class Account:
 
 @dataclass(frozen=True, slots=True)
 class Giver:
-    """Who wants to act on an account. `cells` and `bodies` are those that they administer."""
+    """A person acting on an account, with the `cells` and `bodies` that they administer."""
 
     id: str
     offices: Roles = frozenset()
@@ -74,7 +76,7 @@ class Giver:
 
 
 def may(giver: Giver, power: Power, account: Account) -> bool:
-    """Whether the giver has this power over the account."""
+    """Returns whether the acting person (`giver`) has this power over the account."""
     own, administers = giver.id == account.id, _administers(giver, account)
     home, stays = account.home.cell_id if account.home else "", bool(account.managing_cell)
     secretary, deputy = ("secretary", home), ("deputy", home)
@@ -100,7 +102,7 @@ def may(giver: Giver, power: Power, account: Account) -> bool:
 
 
 def _administers(giver: Giver, account: Account) -> bool:
-    """The managing cell and all of the account's roles must lie in the giver's part of the tree."""
+    """Returns whether `giver` administers the account's managing cell and all of its roles."""
     if giver.administers_all:
         return True
     if any(role == "administrator" for role, _ in account.staff_roles):

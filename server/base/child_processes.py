@@ -12,17 +12,17 @@ PR_SET_PDEATHSIG = 1  # prctl(2)
 
 
 def die_with_parent(parent: int) -> Callable[[], None]:
-    """Linux only: SIGTERM when the parent dies, also if it died before we asked."""
+    """Returns a `preexec_fn` that makes a child get SIGTERM once its parent is dead (Linux)."""
     if not sys.platform.startswith("linux"):
         return lambda: None
     prctl = ctypes.CDLL(None, use_errno=True).prctl
 
-    def ask() -> None:
+    def set_death_signal() -> None:
         prctl(PR_SET_PDEATHSIG, signal.SIGTERM)
         if os.getppid() != parent:
             os.kill(os.getpid(), signal.SIGTERM)
 
-    return ask
+    return set_death_signal
 
 
 def background_child() -> Callable[[], None]:

@@ -12,7 +12,7 @@ DISK_FULL_ERRNOS = (errno.ENOSPC, errno.EDQUOT)
 
 
 def explain_error(error: BaseException) -> str:
-    """A message for the error. Empty for an unexpected one, which may be a bug."""
+    """Returns a command-line message for an expected error, or "" for a possible bug."""
     match error:
         case _ if is_disk_full(error):
             return say("serve.disk_full")

@@ -12,7 +12,7 @@ CERTIFICATE_FAILURES = ("unknown_issuer", *_CERTIFICATE_FAULTS.values())
 
 
 def causes(error: BaseException | None) -> Iterator[BaseException]:
-    """The chain of an exception's causes, the deepest first."""
+    """Yields an exception's chain of causes, the deepest first."""
     chain: list[BaseException] = []
     while error is not None and error not in chain:
         chain.append(error)
@@ -24,13 +24,12 @@ def causes(error: BaseException | None) -> Iterator[BaseException]:
 
 
 def certificate_error(error: BaseException) -> ssl.SSLCertVerificationError | None:
-    """The refusal of the other server's certificate, if that caused the error."""
+    """Returns the certificate verification error among the error's causes, if any."""
     return next((c for c in causes(error) if isinstance(c, ssl.SSLCertVerificationError)), None)
 
 
 def connection_failure(error: BaseException) -> str:
-    """`no_name`, `closed`, `silent`, `no_tls`, `unknown_issuer`, `other_name`, `expired` or
-    `not_yet`. Empty if the cause is not in the network or in TLS."""
+    """Classifies a network or TLS error by a short code; returns "" for any other error."""
     for cause in causes(error):
         match cause:
             case ssl.SSLWantReadError() | ssl.SSLWantWriteError():
@@ -47,5 +46,5 @@ def connection_failure(error: BaseException) -> str:
 
 
 def _is_refused(error: OSError) -> bool:
-    """asyncio makes one error of those of several addresses, and keeps the numbers in its text."""
+    """Detects a refused connection, also in the text of asyncio's multi-address error."""
     return error.errno == errno.ECONNREFUSED or f"[Errno {errno.ECONNREFUSED}]" in str(error)

@@ -1,13 +1,13 @@
 """The exceptions that refuse a request. `problem_response` makes their responses.
 
 Refused
-├── BadInput (400)      the body or path is not what the route takes
+├── BadInput (400)      the request body or path is invalid
 ├── NotSignedIn (401)   not authenticated, or no longer
 ├── Forbidden (403)     authenticated, but not allowed
 ├── NotFound (404)      missing, or hidden from this caller
 ├── Conflict (409)      not possible in the present state
 ├── Unlawful (409, 403) against the session law, and defined with it
-├── TooSlow (408)       the body did not arrive in time
+├── TooSlow (408)       the request body did not arrive in time
 ├── TooLarge (413)
 ├── TooMany (429)       rate limited; `retry_after` in seconds
 └── Unavailable (503)   a dependency is unreachable; try again

@@ -4,11 +4,11 @@ import hashlib
 
 
 def fingerprint(spki: bytes) -> str:
-    """A key to be read aloud: 32 hex digits of its SHA-256, in groups of four."""
+    """Returns 32 hex digits of a key's SHA-256, in groups of four for reading aloud."""
     digits = hashlib.sha256(spki).hexdigest()[:32].upper()
     return " ".join(digits[i : i + 4] for i in range(0, len(digits), 4))
 
 
 def normalise_typed_code(text: str) -> str:
-    """Normalise a typed fingerprint or code: ignore case, spaces and hyphens."""
+    """Normalises a typed fingerprint or code, ignoring case, spaces and hyphens."""
     return "".join(c for c in text.upper() if c.isalnum())

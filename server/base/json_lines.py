@@ -1,4 +1,4 @@
-"""JSON Lines in canonical form, as exports hold a log and the recorder's statements."""
+"""Canonical JSON Lines, the export format of session logs and recorder statements."""
 
 from collections.abc import Iterable, Mapping
 from typing import Any

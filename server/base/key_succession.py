@@ -35,47 +35,50 @@ class KeyChain:
 
 
 def follow_key_changes(
-    key: PublicKey, told: KeyDescription, seals: Sequence[PublicKey]
+    key: PublicKey, announced: KeyDescription, seals: Sequence[PublicKey]
 ) -> KeyChain:
-    """The key chain from `key`. `seals` are our installation's public keys.
-
-    A change without a valid signature is not followed.
-    """
-    changes = [Rotation(**one) for one in told["rotations"]]
-    before, signed = _before(key, changes), _after(key, changes)
-    accepted, acceptance, at = list[PublicKey](), None, (key, *signed)[-1]
-    while _text(at) != told["spki"]:
-        vouched = _find_acceptance(at, told.get("acceptances", ()), seals)
-        step = (PublicKey.from_text(vouched["spki"]),) if vouched else _after(at, changes)[:1]
+    """Follows validly signed key changes from `key`. `seals` are our installation's keys."""
+    changes = [Rotation(**fields) for fields in announced["rotations"]]
+    before, signed = _predecessors(key, changes), _successors(key, changes)
+    accepted, acceptance, current = list[PublicKey](), None, (key, *signed)[-1]
+    while _text(current) != announced["spki"]:
+        vouched = _find_acceptance(current, announced.get("acceptances", ()), seals)
+        step = (
+            (PublicKey.from_text(vouched["spki"]),)
+            if vouched
+            else _successors(current, changes)[:1]
+        )
         if not step or step[0] in (key, *signed, *accepted):
             return KeyChain(before, signed)  # it does not lead to the announced key
-        acceptance, at = vouched or acceptance, step[0]
-        accepted.append(at)
+        acceptance, current = vouched or acceptance, step[0]
+        accepted.append(current)
     return KeyChain(before, signed, tuple(accepted), acceptance)
 
 
-def _after(key: PublicKey, changes: Sequence[Rotation]) -> tuple[PublicKey, ...]:
-    way = [key]
+def _successors(key: PublicKey, changes: Sequence[Rotation]) -> tuple[PublicKey, ...]:
+    chain = [key]
     while True:
-        steps = (_step(one, way[-1]) for one in changes if one.former == _text(way[-1]))
-        new = next((step for step in steps if step and step not in way), None)
+        steps = (
+            _step(change, chain[-1]) for change in changes if change.former == _text(chain[-1])
+        )
+        new = next((step for step in steps if step and step not in chain), None)
         if new is None:
-            return tuple(way[1:])
-        way.append(new)
+            return tuple(chain[1:])
+        chain.append(new)
 
 
-def _before(key: PublicKey, changes: Sequence[Rotation]) -> tuple[PublicKey, ...]:
-    way = [key]
-    for one in reversed(changes):
-        if one.spki == _text(way[-1]):
+def _predecessors(key: PublicKey, changes: Sequence[Rotation]) -> tuple[PublicKey, ...]:
+    chain = [key]
+    for change in reversed(changes):
+        if change.spki == _text(chain[-1]):
             try:
-                old = PublicKey.from_text(one.former)
+                old = PublicKey.from_text(change.former)
             except VotingError:
                 break
-            if _step(one, old) != way[-1]:
+            if _step(change, old) != chain[-1]:
                 break
-            way.append(old)
-    return tuple(way[1:])
+            chain.append(old)
+    return tuple(chain[1:])
 
 
 def _step(change: Rotation, key: PublicKey) -> PublicKey | None:
@@ -88,14 +91,14 @@ def _step(change: Rotation, key: PublicKey) -> PublicKey | None:
 def _find_acceptance(
     key: PublicKey, acceptances: Sequence[KeyDescription], seals: Sequence[PublicKey]
 ) -> KeyDescription | None:
-    """The acceptance, signed by one of `seals`, of a key that replaced this one."""
-    for one in acceptances:
-        statement = {"purpose": "key-acceptance"} | {name: one[name] for name in FIELDS}
-        signers = [public_key for public_key in seals if public_key.key_id == one["key_id"]]
-        if one["former"] == _text(key) and any(
-            s.verify(statement, one["signature"]) for s in signers
+    """Returns the acceptance of `key`'s replacement that one of `seals` has signed, if any."""
+    for acceptance in acceptances:
+        statement = {"purpose": "key-acceptance"} | {name: acceptance[name] for name in FIELDS}
+        signers = [public_key for public_key in seals if public_key.key_id == acceptance["key_id"]]
+        if acceptance["former"] == _text(key) and any(
+            signer.verify(statement, acceptance["signature"]) for signer in signers
         ):
-            return one
+            return acceptance
     return None
 
 

@@ -1,4 +1,4 @@
-"""The installation's signing key and master key, stored in files.
+"""The installation's signing key and master key, stored in files, and key fingerprints.
 
 The files lie beside the database. The keys are never stored in it.
 """
@@ -43,7 +43,7 @@ class Keyring:
     @property
     def public_keys(self) -> list[PublicKey]:
         """The current public signing key, then the former ones, newest first."""
-        former = [PublicKey.from_text(one.former) for one in self.rotations]
+        former = [PublicKey.from_text(rotation.former) for rotation in self.rotations]
         return [self.seal.public, *reversed(former)]
 
     @property
@@ -58,11 +58,11 @@ class Keyring:
         Raises KeysUnusable when only some exist: a new key would silently lose access to what
         the old one protected.
         """
-        there = [name for name in FILES if (folder / name).exists()]
-        if not there:
+        existing = [name for name in FILES if (folder / name).exists()]
+        if not existing:
             create_key_files(folder, new_id())
-        elif len(there) < len(FILES):
-            missing = ", ".join(sorted(set(FILES) - set(there)))
+        elif len(existing) < len(FILES):
+            missing = ", ".join(sorted(set(FILES) - set(existing)))
             raise KeysUnusable(say("keys.some", folder=folder, missing=missing))
         master, signing_key = (
             read_master(folder / "master.key"),
@@ -75,7 +75,7 @@ class Keyring:
         return cls(signing_key, installation, master, rotations)
 
     def encrypt(self, plain: bytes, context: str) -> bytes:
-        """AES-256-GCM, nonce first; `context` (e.g. "factor/<id>") must be given again to open."""
+        """Encrypts with AES-256-GCM, nonce first. Decryption needs the same `context`."""
         nonce = secrets.token_bytes(NONCE)
         return nonce + AESGCM(self._derive("encrypt")).encrypt(nonce, plain, context.encode())
 
@@ -87,7 +87,7 @@ class Keyring:
             raise KeysUnusable(say("keys.cannot_open", what=context)) from None
 
     def mac(self, purpose: str, data: bytes) -> str:
-        """HMAC-SHA-256 in hex, under a key of its own for each purpose."""
+        """Returns a hex HMAC-SHA-256 under a key derived for `purpose`."""
         return hmac.new(self._derive(f"mac/{purpose}"), data, hashlib.sha256).hexdigest()
 
     @property
@@ -96,7 +96,7 @@ class Keyring:
         return self.mac("service", b"worker")
 
     def token(self) -> str:
-        """A new bearer token: 256 random bits, 43 characters. Store only its hash."""
+        """Returns a new bearer token: 256 random bits, 43 characters. Store only its hash."""
         return secrets.token_urlsafe(32)
 
     def _derive(self, purpose: str) -> bytes:
@@ -105,7 +105,7 @@ class Keyring:
 
 
 def create_key_files(folder: Path, installation: str) -> None:
-    """New key files. Raises FileExistsError when one is there."""
+    """Generates an installation's key files. Raises FileExistsError if one exists."""
     folder.mkdir(parents=True, exist_ok=True, mode=0o700)
     write_secret(folder / "master.key", base64.b64encode(secrets.token_bytes(MASTER)))
     write_secret(folder / "installation.id", installation.encode())
@@ -127,7 +127,9 @@ def rotate(folder: Path, time: str) -> Rotation:
         rotations = (*rotations, Rotation.make(installation, former, new, time))
         written = folder / f"{ROTATIONS}.new"
         written.unlink(missing_ok=True)
-        write_secret(written, json.dumps([asdict(one) for one in rotations], indent=1).encode())
+        write_secret(
+            written, json.dumps([asdict(change) for change in rotations], indent=1).encode()
+        )
         os.replace(written, folder / ROTATIONS)
     os.replace(folder / NEXT_SIGNING_KEY_FILE, folder / SIGNING_KEY_FILE)
     return rotations[-1]
@@ -161,12 +163,12 @@ def _rotations(folder: Path) -> tuple[Rotation, ...]:
 
 
 def new_id() -> str:
-    """20 characters of base32 in lower case: 100 random bits."""
+    """Returns a random id of 100 bits, as 20 characters of lower-case base32."""
     return base64.b32encode(secrets.token_bytes(13)).decode("ascii")[:20].lower()
 
 
 def token_hash(token: str) -> str:
-    """What the database keeps of a random token; no salt is needed for 256 random bits."""
+    """Hashes a token for storage; 256 random bits need no salt."""
     return hashlib.sha256(token.encode()).hexdigest()
 
 
@@ -180,7 +182,7 @@ def write_secret(path: Path, data: bytes) -> None:
 
 
 def ensure_secret(path: Path) -> str:
-    """The text of a secret file, made from 256 random bits at the first call."""
+    """Reads a secret from a file, generating 256 random bits if the file is missing."""
     if not path.exists():
         path.parent.mkdir(parents=True, exist_ok=True, mode=0o700)
         write_secret(path, secrets.token_urlsafe(32).encode())

@@ -18,7 +18,7 @@ MAIL = re.compile(r"(?<![\w.+-])[\w.+-]{1,64}@[\w-]+(?:\.[\w-]+)+")
 CODE = re.compile(r"(?<![\w.:-])\d{6,8}(?![\w.:-])")
 QUOTED = re.compile(
     r"input_value=.*?(?=, input_type=|\]|$)", re.DOTALL
-)  # as pydantic quotes a body
+)  # as pydantic quotes a request body
 # Not `reason`: the operator reads the log to learn why something failed.
 PRIVATE = frozenset(
     (

@@ -12,13 +12,13 @@ from pathlib import Path
 
 from signaling.client.localhost import is_local
 
-SERVICE = "chibo"  # a packaged installation's, and the user that it runs as
+SERVICE = "chibo"  # the name of the packaged systemd service and of its user
 UNITS = Path("/etc/systemd/system"), Path("/usr/lib/systemd/system"), Path("/lib/systemd/system")
 UNSYNCHRONISED = 5  # TIME_ERROR of adjtimex(2)
 
 
 def service_user(data: Path) -> str:
-    """Who runs the server: the service's user, else whoever owns its data."""
+    """Returns the server's user: the current one or, for root, the service's or data's owner."""
     me = pwd.getpwuid(os.geteuid()).pw_name
     if os.geteuid() != 0:
         return me
@@ -31,7 +31,7 @@ def service_user(data: Path) -> str:
 
 
 def has_service() -> bool:
-    """Whether systemd starts the server here, with rights that who types a command may lack."""
+    """Returns whether the server's systemd unit is installed on this host."""
     return any((folder / f"{SERVICE}.service").exists() for folder in UNITS)
 
 
@@ -40,10 +40,10 @@ def start_command() -> str:
 
 
 def is_serving(recordings: Path, user: str) -> bool:
-    """Whether `chibo serve` runs processes of one installation here, answering or not.
+    """Returns whether `chibo serve` has processes running for this installation.
 
-    It is known by its folder of recordings, which each receives and no change of port alters. The
-    service's processes have a right that hides this even from their `user`, who then stands for it.
+    They are recognised by the recording folder in their environment, which no change of port
+    alters. The service's capability hides its environment, so its owner `user` is matched instead.
     """
     variable = b"CHIBO_RECORDING_DIR=" + os.fsencode(recordings)
     for process in Path("/proc").glob("[0-9]*"):
@@ -64,25 +64,25 @@ def has_permission(user: str, right: str, path: Path) -> bool:
 
     Only root can ask for somebody else.
     """
-    who = pwd.getpwnam(user)
-    if who.pw_uid == os.geteuid():
+    account = pwd.getpwnam(user)
+    if account.pw_uid == os.geteuid():
         return os.access(path, {"r": os.R_OK, "w": os.W_OK, "x": os.X_OK}[right])
     return not subprocess.run(
         ["test", f"-{right}", path.absolute()],
         cwd="/",
-        user=who.pw_uid,
-        group=who.pw_gid,
-        extra_groups=os.getgrouplist(user, who.pw_gid),
+        user=account.pw_uid,
+        group=account.pw_gid,
+        extra_groups=os.getgrouplist(user, account.pw_gid),
     ).returncode
 
 
 def resolve_host(host: str) -> list[str]:
-    """The addresses of a name; none if it has none."""
+    """Returns a host name's IP addresses, or an empty list if it does not resolve."""
     try:
-        found = socket.getaddrinfo(host, None, type=socket.SOCK_STREAM)
+        addresses = socket.getaddrinfo(host, None, type=socket.SOCK_STREAM)
     except OSError:
         return []
-    return list(dict.fromkeys(str(info[4][0]) for info in found))
+    return list(dict.fromkeys(str(info[4][0]) for info in addresses))
 
 
 def has_local_address(addresses: list[str]) -> bool:
@@ -98,18 +98,18 @@ def is_clock_synchronised() -> bool:
 
 
 def media_buffer() -> int:
-    """Bytes that the kernel may buffer while the media engine waits for a processor."""
+    """Returns the kernel's limit on socket receive buffers (rmem_max), in bytes."""
     with suppress(OSError, ValueError):
         return int(Path("/proc/sys/net/core/rmem_max").read_text())
     return sys.maxsize
 
 
 def free_bytes(folder: Path) -> int:
-    """Where the folder is, or will be."""
-    there = next(each for each in (folder, *folder.parents) if each.exists())
-    return shutil.disk_usage(there).free
+    """Returns the free disk space at a folder, which need not exist yet."""
+    existing = next(path for path in (folder, *folder.parents) if path.exists())
+    return shutil.disk_usage(existing).free
 
 
 def format_size(count: int) -> str:
-    """Formats a number of bytes."""
+    """Formats a byte count as gigabytes with a decimal comma."""
     return f"{count / 1024**3:.1f} GB".replace(".", ",")

@@ -14,9 +14,9 @@ class Model(BaseModel):
 
     @classmethod
     def from_row(cls, row: object, /, **others: object) -> Self:
-        """Takes each field from `others`, or else from the row's attribute of that name."""
-        found = {name: getattr(row, name) for name in cls.model_fields if hasattr(row, name)}
-        return cls.model_validate(found | others)
+        """Builds the model from a row's attributes; `others` add or override fields."""
+        values = {name: getattr(row, name) for name in cls.model_fields if hasattr(row, name)}
+        return cls.model_validate(values | others)
 
 
 class Done(Model):

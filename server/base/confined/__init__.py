@@ -1,1 +1,1 @@
-"""The confined runner, in which files from outside are decoded."""
+"""A sandbox in which untrusted files are decoded."""

@@ -84,7 +84,7 @@ def main(parent: int) -> None:
 
 
 def _read(size: int) -> bytes:
-    """Without a buffer, because the rest of standard input is the decoder's."""
+    """Reads `size` bytes from stdin unbuffered, leaving the rest for the decoder."""
     data = b""
     while len(data) < size and (chunk := os.read(0, size - len(data))):
         data += chunk
@@ -92,7 +92,7 @@ def _read(size: int) -> bytes:
 
 
 def _find_code(request: Request) -> None:
-    """Our packages are named one by one, because the folder above them cannot be listed."""
+    """Makes libraries and our packages importable without listing the packages' parent folder."""
     sys.path += [folder for folder in request["libraries"] if folder not in sys.path]
     for name, folder in request["packages"].items():
         sys.modules.setdefault(name, ModuleType(name)).__path__ = [folder]
@@ -107,7 +107,7 @@ def _follow_parent(parent: int) -> None:
 
 
 def _confine(request: Request) -> str:
-    """Enforces what this system can, and returns why it cannot enforce the rest."""
+    """Applies Landlock and seccomp where possible; returns the first failure, or ""."""
     fault = ""
     with suppress(Exception):
         importlib.import_module("pyseccomp")  # it runs ldconfig, which Landlock would forbid
@@ -143,7 +143,7 @@ def _restrict_calls() -> None:
     calls = pyseccomp.SyscallFilter(pyseccomp.ERRNO(errno.EPERM))
 
     def allow(name: str, *conditions: tuple[int, ...]) -> None:
-        calls.add_rule(pyseccomp.ALLOW, name, *(pyseccomp.Arg(*one) for one in conditions))
+        calls.add_rule(pyseccomp.ALLOW, name, *(pyseccomp.Arg(*test) for test in conditions))
 
     equal, masked = pyseccomp.EQ, pyseccomp.MASKED_EQ
     for name in _ALLOWED.split():

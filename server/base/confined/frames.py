@@ -14,7 +14,7 @@ def pack(parts: Iterable[bytes]) -> bytes:
 
 
 def unpack(data: bytes) -> list[bytes]:
-    """No parts if the data is cut short or has too many."""
+    """Splits length-prefixed data into parts; returns none if it is truncated or has too many."""
     parts, at = list[bytes](), 0
     while at < len(data) and len(parts) < MAX_PARTS:
         end = at + 4 + int.from_bytes(data[at : at + 4], "big")
@@ -24,19 +24,19 @@ def unpack(data: bytes) -> list[bytes]:
 
 
 def receive() -> bytes:
-    """In a decoder: the server's next frame."""
+    """Reads the server's next frame from the decoder's standard input."""
     return sys.stdin.buffer.read(int.from_bytes(sys.stdin.buffer.read(4), "big"))
 
 
 def ask(*question: bytes) -> list[bytes]:
-    """In a decoder: the reply of a server that is `answering`."""
+    """Sends a request from the decoder to the server and returns the reply."""
     sys.stdout.buffer.write(pack([pack(question)]))
     sys.stdout.buffer.flush()
     return unpack(receive())
 
 
 def answering(reply: Callable[[list[bytes]], list[bytes]]) -> Callable[[bytearray], bytes]:
-    """A job's `watch` that replies to each `ask`. An empty frame ends the questions."""
+    """Returns a `Job.watch` callback that answers a decoder's requests until an empty frame."""
 
     def watch(output: bytearray) -> bytes:
         end = 4 + int.from_bytes(output[:4], "big")

@@ -26,12 +26,12 @@ _private: set[str] = set()
 
 
 def keep_private(*paths: Path | str | None) -> None:
-    """Keeps these from every confined process, even if they lie among programs or libraries."""
+    """Hides paths from all confined processes, even within program or library folders."""
     _private.update(os.path.realpath(path) for path in paths if path)
 
 
 def installed_with(program: str) -> list[Path]:
-    """What a program needs if it has its own prefix or Python environment."""
+    """Returns the paths that a program with its own prefix or Python environment must read."""
     folder = Path(program).resolve().parent
     python = (folder / "python").resolve()
     prefixes = (folder.parent, python.parent.parent)
@@ -39,14 +39,14 @@ def installed_with(program: str) -> list[Path]:
 
 
 def read_rules(wanted: Iterable[Path | str]) -> dict[str, bool]:
-    """For each path, whether the files beneath it may be read. Otherwise it may only be listed."""
+    """Maps allowed paths to True (readable) or False (only listable), omitting private ones."""
     roots = tuple({os.path.realpath(path) for path in wanted})
     private = [Path(path) for path in _private.copy() if path.startswith(roots)]
     return dict(rule for root in roots for rule in _rules_around(Path(root), private))
 
 
 def _rules_around(path: Path, private: list[Path]) -> Iterator[tuple[str, bool]]:
-    """Landlock can only allow, so a folder with something private is allowed entry by entry."""
+    """Yields rules that allow `path` except for private entries; Landlock has no deny rule."""
     if not any(hidden.is_relative_to(path) for hidden in private):
         yield str(path), True
     elif path not in private:

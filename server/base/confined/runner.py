@@ -82,7 +82,7 @@ class NoIsolation(Exception):
 
 
 class LimitExceeded(Exception):
-    """The process was stopped. One that runs out of memory fails by itself instead."""
+    """The process was stopped at a time or output limit. Lack of memory makes it fail instead."""
 
     def __init__(self, limit: Literal["time", "waiting", "output"]) -> None:
         super().__init__(limit)
@@ -90,7 +90,7 @@ class LimitExceeded(Exception):
 
 
 def run_blocking(job: Job, cancelled: threading.Event | None = None) -> Finished:
-    """Raises NoIsolation, LimitExceeded, and OSError if the process cannot be started."""
+    """Runs a job in a confined process. Raises NoIsolation, LimitExceeded or OSError."""
     home = str(job.folder.absolute()) if job.folder else "/nonexistent"
     with _start(job, {**_ENVIRONMENT, "HOME": home, "TMPDIR": home, **job.env}) as child:
         try:
@@ -111,7 +111,7 @@ def run_blocking(job: Job, cancelled: threading.Event | None = None) -> Finished
 
 
 async def run(job: Job) -> Finished:
-    """As `run_blocking`. A cancellation waits until the process has ended."""
+    """Runs a confined job asynchronously. Cancellation waits until the process has ended."""
     cancelled, thread = threading.Event(), ThreadPoolExecutor(1, "confined")
     running = asyncio.wrap_future(thread.submit(run_blocking, job, cancelled))
     thread.shutdown(wait=False)
@@ -124,9 +124,9 @@ async def run(job: Job) -> Finished:
 
 
 def decode_blocking(job: Job) -> bytes:
-    """The job's output; empty if it failed or used up a limit, which is the file's fault.
+    """Runs a confined decoder; returns its output, empty if it failed or exceeded a limit.
 
-    Raises Unavailable if it cannot be started, or gets no turn on a busy machine.
+    Raises Unavailable if it cannot be started, or times out on a busy machine.
     """
     try:
         return _output(job, run_blocking(job))
@@ -135,7 +135,7 @@ def decode_blocking(job: Job) -> bytes:
 
 
 async def decode(job: Job) -> bytes:
-    """As `decode_blocking`."""
+    """Runs a confined decoder asynchronously; the result is that of `decode_blocking`."""
     try:
         return _output(job, await run(job))
     except (OSError, LimitExceeded) as error:
@@ -143,7 +143,7 @@ async def decode(job: Job) -> bytes:
 
 
 def isolation_fault() -> str | None:
-    """Why this system cannot confine a process; None if it can."""
+    """Returns why this system cannot confine a process, or None if it can."""
     trial = Job([sys.executable, "-I", "-S", "-c", ""], Limits(), isolation="required")
     try:
         run_blocking(trial)
@@ -233,7 +233,7 @@ def _exchange(
 
 
 def _write(pipe: int, data: memoryview) -> memoryview:
-    """What is left to write."""
+    """Writes to a non-blocking pipe and returns the unwritten rest."""
     try:
         return data[os.write(pipe, data[:_CHUNK]) :]
     except BlockingIOError:
