@@ -78,112 +78,114 @@ class HealthStatus:
 
 @dataclass(frozen=True, slots=True)
 class Alarm:
-    """`urgent`: no session can be held now. Its words are `alarm.<code>` in the texts."""
+    """An operational problem, worded by `alarm.<code>`. `urgent` means no session can be held."""
 
     code: str
     urgent: bool = False
     params: dict[str, Any] = field(default_factory=dict)
 
 
-def evaluate_alarms(seen: HealthStatus, now: datetime) -> list[Alarm]:
-    """Everything that somebody should do something about, the urgent first."""
-    found = [*_urgent_alarms(seen, now), *_non_urgent_alarms(seen, now)]
-    if any(alarm.code == "disk_full" for alarm in found):
-        found = [alarm for alarm in found if alarm.code not in OF_FULL_DISK]
-    return sorted(found, key=lambda alarm: not alarm.urgent)
+def evaluate_alarms(health: HealthStatus, now: datetime) -> list[Alarm]:
+    """Returns the active alarms for a health status, urgent ones first."""
+    alarms = [*_urgent_alarms(health, now), *_non_urgent_alarms(health, now)]
+    if any(alarm.code == "disk_full" for alarm in alarms):
+        alarms = [alarm for alarm in alarms if alarm.code not in OF_FULL_DISK]
+    return sorted(alarms, key=lambda alarm: not alarm.urgent)
 
 
-def _urgent_alarms(seen: HealthStatus, now: datetime) -> list[Alarm]:
-    """Why no session can be held."""
-    found = []
-    full = [place for place, free in seen.disks.items() if free < MIN_DISK_FREE]
-    if seen.app != "ok":
-        found.append("app_away")
-    if full or seen.database == "full":
-        found.append("disk_full")
-    if seen.database == "away":
-        found.append("database_away")
-    if seen.database == "old schema":
-        found.append("schema_old")
-    if seen.media != "ok":
-        found.append("media_away")
-    if seen.recorder == "refused":
-        found.append("recorder_refused")
-    elif seen.recorder != "ok" and seen.recorder_silent > RESTARTING:
-        found.append("recorder_away")
-    alarms = [Alarm(code, urgent=True) for code in found]
-    if EXPIRED in seen.certificate_faults:
-        problem = seen.certificate_faults[EXPIRED]
+def _urgent_alarms(health: HealthStatus, now: datetime) -> list[Alarm]:
+    """Returns the alarms that prevent sessions from being held."""
+    codes = []
+    full = [place for place, free in health.disks.items() if free < MIN_DISK_FREE]
+    if health.app != "ok":
+        codes.append("app_away")
+    if full or health.database == "full":
+        codes.append("disk_full")
+    if health.database == "away":
+        codes.append("database_away")
+    if health.database == "old schema":
+        codes.append("schema_old")
+    if health.media != "ok":
+        codes.append("media_away")
+    if health.recorder == "refused":
+        codes.append("recorder_refused")
+    elif health.recorder != "ok" and health.recorder_silent > RESTARTING:
+        codes.append("recorder_away")
+    alarms = [Alarm(code, urgent=True) for code in codes]
+    if EXPIRED in health.certificate_faults:
+        problem = health.certificate_faults[EXPIRED]
         alarms.append(Alarm(EXPIRED, urgent=True, params={"problem": problem}))
     return alarms
 
 
-def _non_urgent_alarms(seen: HealthStatus, now: datetime) -> list[Alarm]:
-    """The alarms that are not urgent: sessions can still be held."""
-    found = []
-    low = [free for free in seen.disks.values() if MIN_DISK_FREE <= free < DISK_LOW]
+def _non_urgent_alarms(health: HealthStatus, now: datetime) -> list[Alarm]:
+    """Returns the warnings, which do not prevent sessions from being held."""
+    alarms = []
+    low = [free for free in health.disks.values() if MIN_DISK_FREE <= free < DISK_LOW]
     if low:
-        found.append(Alarm("disk_low", params={"free": min(low)}))
-    elif DISK_LOW <= (free := seen.disks.get("recordings", 0)) < seen.disk_needed:
-        found.append(Alarm("disk_short", params={"free": free, "needed": seen.disk_needed}))
-    if seen.upload_waits and now - seen.upload_waits > UPLOAD_WAITS:
-        found.append(Alarm("upload_waits", params={"since": seen.upload_waits}))
-    if seen.storage != "ok":
-        found.append(Alarm("storage_away"))
-    if seen.worker in ("away", "idle"):
-        found.append(Alarm("worker_away"))
-    if seen.scribe_silent > SCRIBE_SILENT:
-        found.append(Alarm("scribe_away"))
-    elif seen.scribe_problem:
-        found.append(Alarm("scribe_fails", params={"problem": seen.scribe_problem}))
+        alarms.append(Alarm("disk_low", params={"free": min(low)}))
+    elif DISK_LOW <= (free := health.disks.get("recordings", 0)) < health.disk_needed:
+        alarms.append(Alarm("disk_short", params={"free": free, "needed": health.disk_needed}))
+    if health.upload_waits and now - health.upload_waits > UPLOAD_WAITS:
+        alarms.append(Alarm("upload_waits", params={"since": health.upload_waits}))
+    if health.storage != "ok":
+        alarms.append(Alarm("storage_away"))
+    if health.worker in ("away", "idle"):
+        alarms.append(Alarm("worker_away"))
+    if health.scribe_silent > SCRIBE_SILENT:
+        alarms.append(Alarm("scribe_away"))
+    elif health.scribe_problem:
+        alarms.append(Alarm("scribe_fails", params={"problem": health.scribe_problem}))
     # People may come through a proxy with a certificate of its own, and never meet this one.
-    others = {code: why for code, why in seen.certificate_faults.items() if code != EXPIRED}
-    found += [Alarm(code, params={"problem": problem}) for code, problem in others.items()]
-    ends = seen.certificate_ends
+    others = {code: text for code, text in health.certificate_faults.items() if code != EXPIRED}
+    alarms += [Alarm(code, params={"problem": problem}) for code, problem in others.items()]
+    ends = health.certificate_ends
     if ends and now < ends <= now + CERTIFICATE_SOON:
-        found.append(Alarm("certificate_soon", params={"ends": ends}))
-    if seen.bad_trust_files:
-        found.append(Alarm("trust_file_bad", params={"names": ", ".join(seen.bad_trust_files)}))
-    if seen.waiting_since and now - seen.waiting_since > WAITS_LONG:
-        found.append(Alarm("report_waiting", params={"since": seen.waiting_since}))
-    if seen.unsendable:
-        found.append(Alarm("outbox_fault"))
-    for way, problem in seen.failing_channels.items():
-        found.append(Alarm(f"{way}_failing", params={"problem": problem}))
-    if seen.committee_away and now - seen.committee_away > UNWITNESSED:
-        found.append(Alarm("committee_away", params={"since": seen.committee_away}))
-    if seen.history_differs:
-        found.append(Alarm("history_differs"))
-    if seen.ruling_missing:
-        found.append(Alarm("ruling_missing"))
-    if seen.unclear_cells:
-        found.append(Alarm("cells_unclear", params={"count": seen.unclear_cells}))
-    if seen.older_committees:
-        found.append(Alarm("committee_older", params={"names": ", ".join(seen.older_committees)}))
-    if seen.newer_cells:
-        found.append(Alarm("cell_newer", params={"names": ", ".join(seen.newer_cells)}))
-    if silent := seen.silent_peers:
+        alarms.append(Alarm("certificate_soon", params={"ends": ends}))
+    if health.bad_trust_files:
+        alarms.append(Alarm("trust_file_bad", params={"names": ", ".join(health.bad_trust_files)}))
+    if health.waiting_since and now - health.waiting_since > WAITS_LONG:
+        alarms.append(Alarm("report_waiting", params={"since": health.waiting_since}))
+    if health.unsendable:
+        alarms.append(Alarm("outbox_fault"))
+    for channel, problem in health.failing_channels.items():
+        alarms.append(Alarm(f"{channel}_failing", params={"problem": problem}))
+    if health.committee_away and now - health.committee_away > UNWITNESSED:
+        alarms.append(Alarm("committee_away", params={"since": health.committee_away}))
+    if health.history_differs:
+        alarms.append(Alarm("history_differs"))
+    if health.ruling_missing:
+        alarms.append(Alarm("ruling_missing"))
+    if health.unclear_cells:
+        alarms.append(Alarm("cells_unclear", params={"count": health.unclear_cells}))
+    if health.older_committees:
+        alarms.append(
+            Alarm("committee_older", params={"names": ", ".join(health.older_committees)})
+        )
+    if health.newer_cells:
+        alarms.append(Alarm("cell_newer", params={"names": ", ".join(health.newer_cells)}))
+    if silent := health.silent_peers:
         names = ", ".join(silent[:NAMED_PEERS]) + ("…" if silent[NAMED_PEERS:] else "")
-        found.append(Alarm("peers_silent", params={"count": len(silent), "names": names}))
-    if seen.clock_jumped and now - seen.clock_jumped[0] < CLOCK_REMEMBERED:
-        found.append(Alarm("clock_jumped", params={"seconds": round(seen.clock_jumped[1])}))
-    if seen.overloaded_at and now - seen.overloaded_at < OVERLOAD_REMEMBERED:
-        found.append(Alarm("overloaded", params={"at": seen.overloaded_at}))
-    if seen.damaged:
-        found.append(Alarm("archive_damaged"))
-    if seen.unsent:
-        params = {"receivers": ", ".join(seen.unsent), "since": min(seen.unsent.values())}
-        found.append(Alarm("alarm_unsent", params=params))
-    if seen.backups:
-        found += _backups(seen.backups, now)
-    return found
+        alarms.append(Alarm("peers_silent", params={"count": len(silent), "names": names}))
+    if health.clock_jumped and now - health.clock_jumped[0] < CLOCK_REMEMBERED:
+        alarms.append(Alarm("clock_jumped", params={"seconds": round(health.clock_jumped[1])}))
+    if health.overloaded_at and now - health.overloaded_at < OVERLOAD_REMEMBERED:
+        alarms.append(Alarm("overloaded", params={"at": health.overloaded_at}))
+    if health.damaged:
+        alarms.append(Alarm("archive_damaged"))
+    if health.unsent:
+        params = {"receivers": ", ".join(health.unsent), "since": min(health.unsent.values())}
+        alarms.append(Alarm("alarm_unsent", params=params))
+    if health.backups:
+        alarms += _backups(health.backups, now)
+    return alarms
 
 
-def _backups(seen: BackupStatus, now: datetime) -> list[Alarm]:
-    if seen.problem:
-        return [Alarm("backup_bad", params={"problem": seen.problem})]
-    if seen.good_at is None:
+def _backups(status: BackupStatus, now: datetime) -> list[Alarm]:
+    if status.problem:
+        return [Alarm("backup_bad", params={"problem": status.problem})]
+    if status.good_at is None:
         return [Alarm("backup_none")]
-    if abs(now - seen.good_at) > BACKUP_LATE:  # or dated by a clock that was ahead
-        return [Alarm("backup_late", params={"since": seen.good_at})]
+    if abs(now - status.good_at) > BACKUP_LATE:  # or dated by a clock that was ahead
+        return [Alarm("backup_late", params={"since": status.good_at})]
     return []

@@ -11,7 +11,7 @@ from server.store.blobs import PROBE, open_blobs
 
 
 class CopyFailed(Exception):
-    """The message says why, and what to do."""
+    """Copying the blob store failed. The message gives the cause and the remedy."""
 
 
 async def copy_blobs(config: Config, source_url: str) -> str:
@@ -41,7 +41,7 @@ async def copy_blobs(config: Config, source_url: str) -> str:
 
 @contextmanager
 def _using(url: str) -> Iterator[None]:
-    """A store's own error is worded for members, and does not say which store failed."""
+    """Converts a blob store's error into a CopyFailed that tells the operator which store."""
     try:
         yield
     except Unavailable as error:

@@ -1,4 +1,4 @@
-"""Rotation of the installation's signing key (`chibo rotate-key`)."""
+"""Rotates the signing key (`chibo rotate-key`) or replaces lost keys."""
 
 from contextlib import closing
 from datetime import datetime
@@ -19,7 +19,7 @@ class RotationRefused(Exception):
 
 
 def rotate_key(config: Config, now: datetime) -> str:
-    """What was done, as one sentence. Raises RotationRefused, KeysUnusable."""
+    """Rotates the signing key and returns a summary. Raises RotationRefused or KeysUnusable."""
     with closing(Database(config.database_url)) as database:
         database.write_blocking(_require_idle, now)
     change = rotate(config.keys_dir, to_text(now))

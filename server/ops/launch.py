@@ -76,7 +76,7 @@ class Plan:
 
 
 def with_secrets(env: Mapping[str, str]) -> dict[str, str]:
-    """The settings plus the secrets that were not given; they are made at the first start."""
+    """Returns the settings with missing secrets added. These are generated at the first start."""
     config = Config.load(env, at_work=False)
     keys = config.keys_dir
     full = {"CHIBO_KEYS": str(keys), **env}
@@ -105,7 +105,7 @@ def _recorder_key(private: Path, public: Path) -> None:
 
 
 def programs(plan: Plan) -> list[Program]:
-    """The processes of one installation."""
+    """Returns the processes to supervise for one installation."""
     config = plan.config
     kind = config.installation_kind
     local = f"{'https' if config.tls_cert else 'http'}://{reachable(config.host)}:{config.port}"
@@ -118,14 +118,14 @@ def programs(plan: Plan) -> list[Program]:
         "CHIBO_MEDIA_TLS_KEY": plan.env.get("CHIBO_MEDIA_TLS_KEY") or config.tls_key,
     }
     ready = readiness_probe(local, ("database",))
-    found = [Program(f"{kind}/app", ("app",), env, ready, hangs=unresponsive_probe(local))]
+    children = [Program(f"{kind}/app", ("app",), env, ready, hangs=unresponsive_probe(local))]
     if plan.media:
         ready = readiness_probe(local, ("media",))
         port = int(env.get("CHIBO_MEDIA_PORT") or 7880)
         host = env.get("CHIBO_MEDIA_HOST") or "127.0.0.1"
         url = f"{'https' if env['CHIBO_MEDIA_TLS_CERT'] else 'http'}://{reachable(host)}:{port}"
-        held, hangs = ((host, port), unresponsive_probe(url)) if port else (None, None)
-        found.append(Program(f"{kind}/media", ("media",), env, ready, held, hangs))
+        listen, hangs = ((host, port), unresponsive_probe(url)) if port else (None, None)
+        children.append(Program(f"{kind}/media", ("media",), env, ready, listen, hangs))
     if kind == "cell":
         # The recorder's links to the engine are inside this machine or network.
         internal = env | {"LIVEKIT_INTERNAL_URL": _socket_url(config.livekit_internal_url)}
@@ -133,12 +133,12 @@ def programs(plan: Plan) -> list[Program]:
             readiness_probe(local, ("recorder",)),
             missing_heartbeat_probe(local, "recorder"),
         )
-        found.append(Program(f"{kind}/recorder", ("recorder",), internal, ready, hangs=hangs))
+        children.append(Program(f"{kind}/recorder", ("recorder",), internal, ready, hangs=hangs))
     ready, hangs = readiness_probe(local, ("worker",)), missing_heartbeat_probe(local, "worker")
-    found.append(Program(f"{kind}/worker", ("worker",), env, ready, hangs=hangs))
+    children.append(Program(f"{kind}/worker", ("worker",), env, ready, hangs=hangs))
     if config.words.recognises:
-        found.append(Program(f"{kind}/scribe", ("scribe",), env, _always_ready))
-    return found
+        children.append(Program(f"{kind}/scribe", ("scribe",), env, _always_ready))
+    return children
 
 
 async def _always_ready() -> bool:
@@ -153,8 +153,8 @@ def _opener() -> urllib.request.OpenerDirector:
     return urllib.request.build_opener(direct, urllib.request.HTTPSHandler(context=context))
 
 
-def _body(url: str, timeout: float) -> bytes | None:
-    """The response body, whatever the status; None if there is no response."""
+def _fetch(url: str, timeout: float) -> bytes | None:
+    """Fetches a URL and returns the response body for any status, or None without a response."""
     try:
         try:
             answer = _opener().open(url, timeout=timeout)
@@ -168,7 +168,7 @@ def _body(url: str, timeout: float) -> bytes | None:
 
 def fetch_readiness(url: str, timeout: float, query: str = "") -> dict[str, Any] | None:
     """The application's /readyz response, or None if chibo does not answer there."""
-    body = _body(f"{url}/readyz{query}", timeout) or b""
+    body = _fetch(f"{url}/readyz{query}", timeout) or b""
     try:
         readiness = json.loads(body)
     except ValueError:
@@ -181,7 +181,7 @@ def fetch_readiness(url: str, timeout: float, query: str = "") -> dict[str, Any]
 
 
 def readiness_probe(url: str, checks: tuple[str, ...]) -> Probe:
-    """Ready when the application's /readyz says "ok" to each of the checks."""
+    """Returns a probe that passes when /readyz reports "ok" for all the given checks."""
 
     def ask() -> bool:
         readiness = fetch_readiness(url, PROBE_SECONDS)
@@ -199,13 +199,13 @@ def unresponsive_probe(url: str) -> Probe:
     """A probe that is true when the process does not answer /healthz at all."""
 
     async def hangs() -> bool:
-        return await asyncio.to_thread(_body, f"{url}/healthz", PROBE_SECONDS) is None
+        return await asyncio.to_thread(_fetch, f"{url}/healthz", PROBE_SECONDS) is None
 
     return hangs
 
 
 def missing_heartbeat_probe(url: str, check: str) -> Probe:
-    """A probe that is true when /readyz has the database up but this process away."""
+    """Returns a probe that is true when /readyz shows the database up but this process down."""
 
     async def hangs() -> bool:
         readiness = await asyncio.to_thread(fetch_readiness, url, PROBE_SECONDS, "?processes=1")
@@ -216,7 +216,7 @@ def missing_heartbeat_probe(url: str, check: str) -> Probe:
 
 
 def prepare_database(config: Config) -> str | None:
-    """Brings the database up to date; the first administrator's link if there is none yet."""
+    """Migrates the database. Returns a set-up link if there is no administrator yet."""
     config.data_dir.mkdir(parents=True, exist_ok=True)
     database, now = Database(config.database_url), _now()
     try:
@@ -234,7 +234,7 @@ def prepare_database(config: Config) -> str | None:
 
 
 def _query_database(ask: Callable[[], T], database: Database) -> T:
-    """The result of `ask`. Raises CannotStart if the database cannot be queried."""
+    """Runs the query `ask`. Raises CannotStart if the database is unavailable."""
     try:
         return ask()
     except Unavailable as refusal:
@@ -247,19 +247,19 @@ def _query_database(ask: Callable[[], T], database: Database) -> T:
 
 def check_ports(plans: list[Plan]) -> None:
     """Raises CannotStart naming every port that cannot be opened, and why."""
-    if found := port_problems(plans):
-        raise CannotStart(" ".join(found.values()))
+    if problems := port_problems(plans):
+        raise CannotStart(" ".join(problems.values()))
 
 
 def port_problems(plans: list[Plan]) -> dict[int, str]:
-    """One message for each errno that binding the ports of these plans gives."""
-    found = unavailable_ports(plans)
-    return {why: _port_error_text(why, ", ".join(ports)) for why, ports in found.items()}
+    """Returns an error message, by errno, for the ports that cannot be bound."""
+    by_errno = unavailable_ports(plans)
+    return {code: _port_error_text(code, ", ".join(ports)) for code, ports in by_errno.items()}
 
 
 def unavailable_ports(plans: list[Plan]) -> dict[int, list[str]]:
     """By errno, the ports that cannot be bound, each with the name of its setting."""
-    found: dict[int, list[str]] = {}
+    by_errno: dict[int, list[str]] = {}
     for plan in plans:
         config = plan.config
         wanted = [(config.host, config.port, socket.SOCK_STREAM, "CHIBO_PORT")]
@@ -275,16 +275,16 @@ def unavailable_ports(plans: list[Plan]) -> dict[int, list[str]]:
                 for port in range(first, first + count) if first else ():
                     wanted.append((host, port, kind, name))
         for host, port, kind, name in wanted:
-            if why := bind_errno(host, port, kind):
-                found.setdefault(why, []).append(f"{port} ({name})")
-    return found
+            if code := bind_errno(host, port, kind):
+                by_errno.setdefault(code, []).append(f"{port} ({name})")
+    return by_errno
 
 
-def _port_error_text(why: int, ports: str) -> str:
-    if why in FORBIDDEN:
+def _port_error_text(code: int, ports: str) -> str:
+    if code in FORBIDDEN:
         by_service = "_but_service" if machine.has_service() else ""
         return say(f"serve.port_forbidden{by_service}", ports=ports, user=getuser())
-    if why == errno.EADDRNOTAVAIL:
+    if code == errno.EADDRNOTAVAIL:
         return say("serve.port_elsewhere", ports=ports)
     return say("serve.port_taken", ports=ports)
 
@@ -292,10 +292,10 @@ def _port_error_text(why: int, ports: str) -> str:
 async def run_until_stopped(
     plans: list[Plan], output: BinaryIO | None, after: Callable[[], Awaitable[None]] | None = None
 ) -> int:
-    """Starts everything, says so, and stays until SIGINT or SIGTERM. The exit status.
+    """Starts all processes, supervises them until SIGINT or SIGTERM and returns the status.
 
-    It waits for the processes as long as they live, then runs `after`. Raises CannotStart when a
-    process keeps exiting at its start, and whatever `after` raises; everything is stopped first.
+    Runs `after` once they are ready. Raises CannotStart if a process keeps exiting at start-up, and
+    whatever `after` raises; everything is stopped first.
     """
     check_ports(plans)
     stop = stop_event()
@@ -338,7 +338,7 @@ async def _report_awaited(supervisor: Supervisor) -> None:
 
 
 def serve() -> tuple[list[Plan], str | None]:
-    """The plan of `chibo serve`: one installation, from the environment.
+    """Prepares `chibo serve`. Returns its plan and the first administrator's link, if any.
 
     Raises CannotStart, or OSError with a file, for errors that a retry cannot fix.
     """
@@ -351,10 +351,10 @@ def serve() -> tuple[list[Plan], str | None]:
 
 
 def plan_from_environment(environ: Mapping[str, str], *, at_work: bool = True) -> Plan:
-    """The plan for these settings. With `at_work`, missing keys are created."""
-    given = {k: v for k, v in environ.items() if _is_own_setting(k)}
-    own = runs_engine(given)
-    env = with_public_media(given) if own else given
+    """Builds the launch plan from environment variables. With `at_work`, creates missing keys."""
+    settings = {k: v for k, v in environ.items() if _is_own_setting(k)}
+    own = runs_engine(settings)
+    env = with_public_media(settings) if own else settings
     return Plan(with_secrets(env) if at_work else env, own, at_work)
 
 
@@ -368,10 +368,12 @@ def with_public_media(env: Mapping[str, str]) -> dict[str, str]:
     public = urlsplit(env.get("CHIBO_PUBLIC_URL", "")).hostname
     if public and not is_here(public):
         full["CHIBO_MEDIA_HOST"] = env.get("CHIBO_MEDIA_HOST") or "0.0.0.0"
-    seen = [word.strip() for word in env.get("CHIBO_MEDIA_NODE_IP", "").split(",") if word.strip()]
+    addresses = [
+        word.strip() for word in env.get("CHIBO_MEDIA_NODE_IP", "").split(",") if word.strip()
+    ]
     everywhere = full.get("CHIBO_MEDIA_HOST") in ("0.0.0.0", "::")
-    if seen and everywhere and not any(is_local(address) for address in seen):
-        full["CHIBO_MEDIA_NODE_IP"] = ",".join([*seen, local_address()])
+    if addresses and everywhere and not any(is_local(address) for address in addresses):
+        full["CHIBO_MEDIA_NODE_IP"] = ",".join([*addresses, local_address()])
     return full
 
 
@@ -406,7 +408,7 @@ async def announce(env: Mapping[str, str], link: str | None) -> None:
 
 
 async def check_storage(config: Config) -> None:
-    """Raises CannotStart if the blob store denies access: wrong keys do not heal.
+    """Raises CannotStart if the blob store denies access, which no retry can fix.
 
     A store that is unreachable or full is only logged. Requests that need it fail until it
     is back.

@@ -1,10 +1,4 @@
-"""Recovery from the permanent loss of the key files (`chibo replace-lost-keys`).
-
-The installation keeps its id, its people and its records. Whatever only the old keys
-could decrypt is lost, which includes every second factor, and a password alone must not
-be enough to enrol a new one. So everybody enrols again: the administrator by the
-one-time link that `chibo serve` then prints, the others by invitation.
-"""
+"""Recovery from the permanent loss of the key files (`chibo replace-lost-keys`)."""
 
 from datetime import datetime
 
@@ -20,7 +14,12 @@ from server.store.meeting import sessions
 
 
 def replace_lost_keys(config: Config, now: datetime) -> str:
-    """What was done, and what is left to people. Raises RotationRefused."""
+    """Creates new keys and returns the operator's next steps. Raises RotationRefused.
+
+    The installation keeps its id, people and records. Whatever only the old keys could decrypt is
+    lost, including every second factor, and a password alone must not be enough to set a new one.
+    So the administrator starts again from the link that `chibo serve` prints, and invites the rest.
+    """
     database = Database(config.database_url)
     try:
         installation, unfinished = database.write_blocking(_forget, config, now)
@@ -44,7 +43,7 @@ def replace_lost_keys(config: Config, now: datetime) -> str:
 
 
 def _forget(conn: Connection, config: Config, now: datetime) -> tuple[str, list[str]]:
-    """The installation's id, and the sessions whose logs name the key that is gone."""
+    """Erases account secrets. Returns the installation id and the unfinished sessions' titles."""
     require_stopped(conn, now)
     row = accounts.installation_row(conn)
     if row is None:
@@ -57,7 +56,7 @@ def _forget(conn: Connection, config: Config, now: datetime) -> tuple[str, list[
 
 
 def _key_owner(config: Config) -> str:
-    """The installation that the keys on disk belong to, if they are usable."""
+    """Returns the installation id of the keys on disk, or '' if they are missing or unusable."""
     if not any((config.keys_dir / name).exists() for name in FILES):
         return ""
     try:

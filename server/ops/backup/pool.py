@@ -13,7 +13,7 @@ from server.ops.backup.hashing import CHUNK, HashingReader
 
 
 class BackupPool:
-    """The pool in one folder. `known` maps the last backup's file names to digests."""
+    """A folder of backed-up files named by SHA-256. `known` has the last backup's digests."""
 
     def __init__(self, folder: Path, known: Mapping[str, str] | None = None) -> None:
         self.folder, self._known = folder, known or {}
@@ -22,7 +22,7 @@ class BackupPool:
         return self.folder / digest[:2] / digest
 
     def unchanged_digest(self, name: str, path: Path) -> str:
-        """The digest if the last backup had this file as it is now, by size and time; else ''."""
+        """Returns the file's digest in the last backup if size and mtime still match, else ''."""
         if digest := self._known.get(name, ""):
             try:
                 pooled, now = self.path(digest).stat(), path.stat()
@@ -33,11 +33,11 @@ class BackupPool:
         return ""
 
     def store(self, name: str, path: Path) -> str:
-        """Makes sure that the file is here; its digest. Raises FileNotFoundError if it is gone."""
+        """Adds a file to the pool if new and returns its digest. Raises FileNotFoundError."""
         if digest := self.unchanged_digest(name, path):
             return digest
         with path.open("rb") as source:
-            seen = os.fstat(source.fileno())
+            stat = os.fstat(source.fileno())
             self.folder.mkdir(parents=True, exist_ok=True, mode=0o700)
             part = self.folder / f"{secrets.token_hex(8)}.part"
             try:
@@ -47,7 +47,7 @@ class BackupPool:
                         copy.write(data)
                     copy.flush()
                     os.fsync(copy.fileno())
-                os.utime(part, ns=(seen.st_atime_ns, seen.st_mtime_ns))
+                os.utime(part, ns=(stat.st_atime_ns, stat.st_mtime_ns))
                 digest = reader.hash.hexdigest()
                 self.path(digest).parent.mkdir(exist_ok=True, mode=0o700)
                 part.replace(self.path(digest))
@@ -56,7 +56,7 @@ class BackupPool:
         return digest
 
     def prune(self, used: Collection[str]) -> None:
-        """Removes what no backup names any more, and what an interrupted one left."""
+        """Deletes pool files that no backup uses, including those of interrupted backups."""
         for path in self.folder.rglob("*"):
             if path.is_file() and path.name not in used:
                 path.unlink()

@@ -1,4 +1,4 @@
-"""Reads a backup archive: its listing, and each file from the tar or the pool."""
+"""Reads a backup archive and its pool, and writes the restored files."""
 
 import json
 import os
@@ -29,7 +29,7 @@ class BackupFailed(Exception):
 
 
 class BackupUnreadable(BackupFailed):
-    """The file was read, and is cut short or no backup at all."""
+    """The file is a truncated backup, or not a backup at all."""
 
 
 class BackupArchive:
@@ -76,7 +76,7 @@ def open_archive(source: Path) -> Iterator[BackupArchive]:
 
 
 def read_listing(source: Path) -> dict[str, str]:
-    """The file names and digests in a backup. Raises BackupUnreadable or OSError.
+    """Returns the file names and digests in a backup. Raises BackupUnreadable or OSError.
 
     It also reads backups of a later version, which exist after an upgrade was rolled back.
     """
@@ -87,8 +87,8 @@ def read_listing(source: Path) -> dict[str, str]:
         raise BackupUnreadable(f"{source}: {error}") from error
 
 
-def require_digest(name: str, found: str, digest: str) -> None:
-    if found != digest:
+def require_digest(name: str, actual: str, digest: str) -> None:
+    if actual != digest:
         raise BackupFailed(f"{name} trong bản sao lưu đã bị thay đổi.")
 
 
@@ -103,7 +103,7 @@ def member(archive: tarfile.TarFile, name: str) -> IO[bytes]:
 
 
 def write_file(path: Path, data: IO[bytes]) -> str:
-    """Writes a new file, durably; its SHA-256."""
+    """Writes a new file, syncs it to disk and returns its SHA-256."""
     path.parent.mkdir(parents=True, exist_ok=True, mode=0o700)
     reader = HashingReader(data)
     with os.fdopen(os.open(path, os.O_WRONLY | os.O_CREAT | os.O_EXCL, 0o600), "wb") as file:

@@ -29,7 +29,7 @@ from server.store.schema import require_current
 
 
 class StillACopy(Exception):
-    """The copy has not taken over. The message says what to check and what to run."""
+    """A restored copy was started before taking over. The message tells the operator how to."""
 
 
 def mark_copy(conn: Connection, made_at: datetime) -> None:
@@ -39,15 +39,18 @@ def mark_copy(conn: Connection, made_at: datetime) -> None:
 
 def require_original(conn: Connection, config: Config) -> None:
     """Raises StillACopy for a restored copy that has not taken over, except in a demo."""
-    found = None if config.demo else key_values.get(conn, "copy")
-    if found:
-        raise StillACopy(say("copy.asks", made=hour_vi(found[1])))
+    marker = None if config.demo else key_values.get(conn, "copy")
+    if marker:
+        raise StillACopy(say("copy.asks", made=hour_vi(marker[1])))
 
 
 def take_over(
     config: Config, now: datetime, skip_numbers: int | None = None, allow_sign_in: bool = False
 ) -> str:
-    """Whoever skips numbers goes on without the committee, and so allows sign-in too."""
+    """Makes a restored copy the live installation and returns a report for the operator.
+
+    Skipping document numbers means continuing without the committee, so it allows sign-in too.
+    """
     with closing(Database(config.database_url)) as database:
         lines = [database.write_blocking(_take_over, config, now)]
         if skip_numbers is not None:
@@ -67,10 +70,10 @@ def _allow_sign_in(conn: Connection, now: datetime) -> str:
 
 
 def _skip_numbers(conn: Connection, count: int, now: datetime) -> str:
-    """Lets a cell go on without its committee, beyond the numbers that it may have used."""
+    """Skips document numbers possibly used since the backup, instead of asking the committee."""
     if not restores.numbers_wait(conn):
         return say("recovery.not_waiting")
-    waiting = [one for one in register.cell_ids(conn) if restores.numbers_wait(conn, one)]
+    waiting = [cell for cell in register.cell_ids(conn) if restores.numbers_wait(conn, cell)]
     restores.release_numbers(conn)
     book, today = RuleBook(conn), now.astimezone(VIETNAM).date()
     for cell_id, kind, _ in product(waiting, SYMBOLS, range(count)):

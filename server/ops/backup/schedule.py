@@ -39,10 +39,10 @@ log = structlog.get_logger()
 
 
 def due(now: datetime, at: time, last: BackupStatus | None) -> bool:
-    """Once a day at that hour in Vietnam, and as soon as possible when that hour was missed."""
+    """Checks if the daily backup is due: at `at` in Vietnam, or after a missed or failed run."""
     if last is None or last.tried_at is None:
         return True
-    if last.tried_at > now + RETRY_AFTER:  # by a clock that was ahead: that day may be years away
+    if last.tried_at > now + RETRY_AFTER:  # recorded while the clock was ahead, perhaps by years
         return True
     planned = now.astimezone(VIETNAM).replace(
         hour=at.hour, minute=at.minute, second=0, microsecond=0
@@ -55,24 +55,27 @@ def due(now: datetime, at: time, last: BackupStatus | None) -> bool:
 def interim_due(
     now: datetime, last: datetime, changed_at: datetime | None, closed_at: datetime | None
 ) -> bool:
-    """Hourly after a change, and sooner after a close. `last` is when the last backup began."""
+    """Checks if an interim backup is due: hourly after changes, sooner after a session closes.
+
+    `last` is when the last backup began.
+    """
     if closed_at and last < closed_at + AFTER_CLOSE <= now and now - last >= INTERIM_GAP:
         return True
     return changed_at is not None and changed_at > last and now - last >= INTERIM_EVERY
 
 
-def backups_to_keep(made: Iterable[datetime], days: int) -> set[datetime]:
+def backups_to_keep(backup_times: Iterable[datetime], days: int) -> set[datetime]:
     """The backups to keep: the last of each of `days` days, 5 weeks and 12 months.
 
     Periods without a backup do not count, so a server that was off for a year loses
     nothing.
     """
-    times = sorted(made)
-    found: set[datetime] = set()
+    times = sorted(backup_times)
+    keep: set[datetime] = set()
     for count, period in ((days, "%Y-%j"), (WEEKS, "%G-%V"), (MONTHS, "%Y-%m")):
         last = {time.astimezone(VIETNAM).strftime(period): time for time in times}
-        found |= set(sorted(last.values())[-count:])
-    return found
+        keep |= set(sorted(last.values())[-count:])
+    return keep
 
 
 def backup_status(conn: Connection) -> BackupStatus:
@@ -87,7 +90,7 @@ def backup_status(conn: Connection) -> BackupStatus:
 
 
 def record_outcome(conn: Connection, problem: str, now: datetime) -> None:
-    """Stores the outcome of the attempt that began at `now`."""
+    """Stores the outcome of the backup attempt that began at `now`."""
     good_at = backup_status(conn).good_at if problem else now
     fields = {
         "good_at": good_at.isoformat() if good_at else None,
@@ -98,14 +101,14 @@ def record_outcome(conn: Connection, problem: str, now: datetime) -> None:
 
 
 def record_interim(conn: Connection, problem: str, now: datetime) -> None:
-    """A failure raises the alarm, which only the full backup that is then due can end."""
+    """Records an interim backup. Its failure raises an alarm that only a full backup clears."""
     key_values.put(conn, INTERIM, {}, now)
     if problem:
         record_outcome(conn, problem, backup_status(conn).tried_at or now)
 
 
 async def note_change(services: CoreServices) -> None:
-    """The job that `CONTENT_TABLES` wake. It also runs at each start of the worker."""
+    """Records that data changed, so an interim backup becomes due. Also runs at worker start."""
     if services.config.upkeep.backup_dir is not None:
         await services.database.write(key_values.put, CHANGED, {}, services.clock())
 
@@ -120,10 +123,10 @@ def _last_attempts(conn: Connection) -> list[datetime]:
 
 
 def due_backup(conn: Connection, now: datetime, at: time) -> Literal["scheduled", "interim", ""]:
-    """While any session runs, the close of another adds no backup to the hourly one."""
+    """Returns which backup is due, if any. While a session runs, closing another triggers none."""
     status, running = backup_status(conn), sessions.running(conn)
     waited = now - BACKUP_TIMEOUT
-    # `due` would take an attempt after `waited` for one by a clock that was ahead.
+    # `due` would mistake an attempt after `waited` for a sign that the clock was ahead.
     tried_lately = status.tried_at is not None and waited < status.tried_at <= now
     overdue = due(waited, at, status) and not tried_lately
     if due(now, at, status) and (overdue or not running):
@@ -161,7 +164,7 @@ async def back_up_when_due(services: CoreServices) -> None:
     if process.returncode:
         log.error("backup_failed", reason=output)
         if await services.database.read(_last_attempts) == attempts:
-            problem = output or f"exit status {process.returncode}"  # it could not say so itself
+            problem = output or f"exit status {process.returncode}"  # the child recorded nothing
             record = record_interim if kind == "interim" else record_outcome
             await services.database.write(record, problem[-300:], now)
     else:

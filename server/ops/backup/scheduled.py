@@ -32,7 +32,7 @@ SPARE = 1024**3  # bytes that a backup leaves free on its disk
 
 
 def back_up(config: Config, now: datetime, interim: bool = False) -> str:
-    """What was done, as a sentence. Raises BackupFailed, which the alarms then report."""
+    """Makes a scheduled backup and returns a summary. BackupFailed also raises an alarm."""
     if config.upkeep.backup_dir is None:
         raise BackupFailed(say("backup.no_folder"))
     with closing(Database(config.database_url)) as database, _backup_lock(config):
@@ -44,9 +44,9 @@ def back_up(config: Config, now: datetime, interim: bool = False) -> str:
         try:
             message = series.add_interim(now) if interim else series.add(now)
         except (BackupFailed, OSError, tarfile.TarError) as error:
-            why = explain_error(error) or str(error)
-            database.write_blocking(record, why, now)
-            raise BackupFailed(why) from error
+            reason = explain_error(error) or str(error)
+            database.write_blocking(record, reason, now)
+            raise BackupFailed(reason) from error
         database.write_blocking(record, "", now)
         return message
 
@@ -94,15 +94,15 @@ class _Series:
             raise BackupFailed(say("backup.folder_away", folder=min(lost.values())))
         for path in interim:
             path.unlink()
-        return f"{message} {say('backup.checked', left=self._thin(pool, now))}"
+        return f"{message} {say('backup.checked', left=self._prune(pool, now))}"
 
     def add_interim(self, now: datetime) -> str:
-        """Leaves the pool and the nightly backups for the night to prune."""
+        """Makes an interim backup and deletes old ones. Only the nightly run prunes the pool."""
         earlier, known = self.made(self.interim_name), self._newest_listing()
         target, message = self._write(self.interim_name, now, self._pool(known), known)
         last_night = sorted(self.made().values())[-1:]
         lost = self._lost_folders(target, [*last_night, *earlier.values()])
-        # One that is dated ahead would be taken for the newest at a restore.
+        # Drop backups dated in the future: a restore would mistake them for the newest.
         recent = sorted(time for time in earlier if time <= now)[1 - INTERIM_KEPT :]
         for time, path in earlier.items():
             if time not in recent and path not in (target, *lost):
@@ -127,10 +127,10 @@ class _Series:
         self, name: str, now: datetime, pool: BackupPool, checked: dict[str, str] | None = None
     ) -> tuple[Path, str]:
         config, passphrase = self.config, self.config.upkeep.backup_passphrase_file
-        for left in self.folder.glob(f".{self.name}-*.part"):
-            left.unlink()
+        for partial in self.folder.glob(f".{self.name}-*.part"):
+            partial.unlink()
         self._require_room(pool)
-        first, second = (f"{name}-{now.astimezone(VIETNAM):{one}}.tar" for one in STAMPS)
+        first, second = (f"{name}-{now.astimezone(VIETNAM):{stamp}}.tar" for stamp in STAMPS)
         target = self.folder / (second if (self.folder / first).exists() else first)
         message = make_backup(config, target, passphrase, pool)
         try:
@@ -141,19 +141,21 @@ class _Series:
         return target, message
 
     def made(self, name: str = "") -> dict[datetime, Path]:
-        """By default the nightly ones. Under a name that we did not give, it is the operator's."""
-        found, name = {}, name or self.name
+        """Returns this series' archives by time, nightly ones by default. Ignores other names."""
+        archives, name = {}, name or self.name
         for path in self.folder.glob(f"{name}-*-*.tar"):
             stamp = path.stem.removeprefix(f"{name}-")
             form = STAMPS[len(stamp) > len("20261203-0230")]
             with suppress(ValueError):
-                found[datetime.strptime(stamp, form).replace(tzinfo=VIETNAM)] = path
-        return found
+                archives[datetime.strptime(stamp, form).replace(tzinfo=VIETNAM)] = path
+        return archives
 
     def _earlier(self) -> tuple[list[Path], list[Path]]:
-        """The whole ones, oldest first, and the damaged ones. One that we may not read, or not
-        now, stops the thinning, and not the backup."""
-        whole, unreadable = [], []
+        """Returns the intact nightly backups, oldest first, and the damaged ones.
+
+        Skips a file that cannot be opened: that stops the pruning, but not the backup.
+        """
+        intact, unreadable = [], []
         for _, path in sorted(self.made().items()):
             try:
                 read_listing(path)
@@ -162,11 +164,11 @@ class _Series:
             except OSError:
                 continue
             else:
-                whole.append(path)
-        return whole, unreadable
+                intact.append(path)
+        return intact, unreadable
 
     def _lost_folders(self, new: Path, earlier: list[Path]) -> dict[Path, Path]:
-        """By earlier backup, a folder that now has none of the lasting files in that backup.
+        """Maps each earlier backup to a folder that has since lost all its permanent files.
 
         Its disk is lost or not mounted, so the backup may hold the only copies.
         """
@@ -188,13 +190,13 @@ class _Series:
         return lost
 
     def _drop_repeat(self, new: Path, last: Path) -> None:
-        """It is tried again every hour: of one day, what the next holds too need not stay."""
+        """Deletes the same day's previous backup if this hourly retry contains all its files."""
         days = {time.date() for time, path in self.made().items() if path in (new, last)}
         if len(days) == 1 and read_listing(last).keys() <= read_listing(new).keys():
             last.unlink()
 
     def _require_room(self, pool: BackupPool) -> None:
-        """On a full disk it first removes the files of backups that the operator has deleted."""
+        """Raises BackupFailed if the disk is too full, even after pruning unused pool files."""
         needed = SPARE
         for name, path in files(self.config):
             with suppress(FileNotFoundError):  # a running recorder renames its parts
@@ -208,19 +210,19 @@ class _Series:
                 say("backup.no_room", needed=format_size(needed), free=format_size(free))
             )
 
-    def _thin(self, pool: BackupPool, now: datetime) -> int:
-        """How many are left. Nothing that one of them names is removed.
+    def _prune(self, pool: BackupPool, now: datetime) -> int:
+        """Deletes expired backups and unused pool files, and returns how many backups remain.
 
-        Those of a clock that was ahead stay, and take the place of no day that has been.
+        Backups dated in the future are kept, and do not count towards the retention limits.
         """
-        made = self.made()
-        ahead = {time for time in made if time > now}
-        stay = backups_to_keep(made.keys() - ahead, self.config.upkeep.backup_keep) | ahead
-        used = {digest for time in stay for digest in read_listing(made[time]).values()}
-        for path in set(self.folder.glob("*.tar")) - set(made.values()):
-            with suppress(BackupUnreadable, PermissionError):  # else one that the operator keeps
+        backups = self.made()
+        ahead = {time for time in backups if time > now}
+        keep = backups_to_keep(backups.keys() - ahead, self.config.upkeep.backup_keep) | ahead
+        used = {digest for time in keep for digest in read_listing(backups[time]).values()}
+        for path in set(self.folder.glob("*.tar")) - set(backups.values()):
+            with suppress(BackupUnreadable, PermissionError):  # archives that the operator added
                 used.update(read_listing(path).values())
-        for time in made.keys() - stay:
-            made[time].unlink()
+        for time in backups.keys() - keep:
+            backups[time].unlink()
         pool.prune(used)
-        return len(stay)
+        return len(keep)

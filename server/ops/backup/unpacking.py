@@ -12,10 +12,11 @@ OF_THE_DISK = "lost+found"  # at the top of every ext4 file system, and root's a
 
 
 def is_empty(folder: Path) -> bool:
-    """Whether no file is there, except downloaded models. Disks may be mounted at or below it."""
+    """Checks that a folder tree has no files, ignoring downloaded models and `lost+found`."""
     return not folder.exists() or all(
-        one.name in (OF_THE_DISK, MODELS_FOLDER, VOICES_FOLDER) or (one.is_dir() and is_empty(one))
-        for one in folder.iterdir()
+        path.name in (OF_THE_DISK, MODELS_FOLDER, VOICES_FOLDER)
+        or (path.is_dir() and is_empty(path))
+        for path in folder.iterdir()
     )
 
 
@@ -47,9 +48,9 @@ class RestoreWriter:
                 folder.rmdir()
 
     def write_file(self, path: Path, data: IO[bytes]) -> str:
-        """Writes a new file; its SHA-256."""
+        """Writes a new file, remembers it for rollback and returns its SHA-256."""
         self._make(path.parent)
-        if not path.exists():  # else it is refused, and stays
+        if not path.exists():  # an existing file is refused, and must not be rolled back
             self._files.append(path)
         return write_file(path, data)
 

@@ -1,4 +1,4 @@
-"""`chibo pair`: what the administrator's page for peers does, for scripts."""
+"""`chibo pair`: pairs installations and shows their health from the command line."""
 
 import asyncio
 import json
@@ -39,7 +39,7 @@ Row = dict[str, Any]
 
 
 class _Operator(Actor):
-    """Whoever runs the command. They have no account, so the audit log says how they came."""
+    """The command-line user, who has no account. Audit entries name the command instead."""
 
     def audit(self, conn: Connection, action: str, subject: str) -> None:
         super().audit(conn, action, say("pair.audited", subject=subject).strip())
@@ -56,20 +56,20 @@ def run(config: Config, options: Namespace) -> int:
 async def run_action(services: CoreServices, options: Namespace) -> int:
     database, actor = services.database, _Operator(None, services.clock(), services.new_id)
     await database.write(register_installation, services.config, services.keys, actor.now)
-    ours = {"fingerprint": fingerprint(services.keys.seal.public.spki)}
+    own_key = {"fingerprint": fingerprint(services.keys.seal.public.spki)}
     match options.action:
         case "health":
             return await _show_health(services, options.json)
         case "fingerprint":
-            rows = [ours]
+            rows = [own_key]
         case "code":
             codes = await database.write(_issue_codes, actor, options)
-            rows = [{**one, "url": services.config.public_url, **ours} for one in codes]
+            rows = [{**code, "url": services.config.public_url, **own_key} for code in codes]
         case "join":
             rows = await _join(services, actor, options)
         case "confirm":
-            given = [*options.fingerprints, *_lines(options)]
-            ids = await database.write(_confirm, actor, given, options)
+            fingerprints = [*options.fingerprints, *_lines(options)]
+            ids = await database.write(_confirm, actor, fingerprints, options)
             rows = await database.read(_peer_rows, actor, ids)
         case _:
             rows = await database.read(_peer_rows, actor, None)
@@ -78,7 +78,7 @@ async def run_action(services: CoreServices, options: Namespace) -> int:
 
 
 def _print(rows: Sequence[Row], as_json: bool) -> None:
-    """A line for each row, with tabs between its fields. A peer chooses its own name."""
+    """Prints rows as JSON or tab-separated lines, sanitised because peers name themselves."""
     if as_json:
         print(json.dumps(rows, ensure_ascii=False, indent=1))
         return
@@ -86,41 +86,41 @@ def _print(rows: Sequence[Row], as_json: bool) -> None:
         print("\t".join(one_line(str(value)) or "-" for value in row.values()))
 
 
-def _find_body(tree: Tree, named: str) -> str:
-    """The existing body with this id, code or name. Raises BadInput."""
-    existing = [tree.bodies[one] for one in (tree.root, *tree.parents)]
-    wanted = one_line(named)
-    for found in (
-        [one.id for one in existing if one.id == wanted],
-        [one.id for one in existing if one.code == wanted != ""],
-        [one.id for one in existing if one.name == wanted],
-        [one.id for one in existing if body_key(one.name) == body_key(wanted)],
+def _find_body(tree: Tree, query: str) -> str:
+    """Returns the id of the Party body with this id, code or name. Raises BadInput."""
+    existing = [tree.bodies[body_id] for body_id in (tree.root, *tree.parents)]
+    wanted = one_line(query)
+    for matches in (
+        [body.id for body in existing if body.id == wanted],
+        [body.id for body in existing if body.code == wanted != ""],
+        [body.id for body in existing if body.name == wanted],
+        [body.id for body in existing if body_key(body.name) == body_key(wanted)],
     ):
-        if len(found) > 1:
-            raise BadInput("pair_body_ambiguous", name=named)
-        if found:
-            return found[0]
-    raise BadInput("pair_body_unknown", name=named)
+        if len(matches) > 1:
+            raise BadInput("pair_body_ambiguous", name=query)
+        if matches:
+            return matches[0]
+    raise BadInput("pair_body_unknown", name=query)
 
 
 def _issue_codes(conn: Connection, actor: Actor, options: Namespace) -> list[Row]:
     tree = tree_on(conn, actor.today)
-    chosen = [_find_body(tree, one) for one in options.body] if options.body else [""]
+    chosen = [_find_body(tree, name) for name in options.body] if options.body else [""]
     if options.all:
         paired = {row.body_id for row in peers.peers(conn) if row.confirmed_at}
-        chosen = [one for one in tree.children(tree.root) if one not in paired]
-        chosen.sort(key=lambda one: title_order(tree.bodies[one].name))
+        chosen = [child for child in tree.children(tree.root) if child not in paired]
+        chosen.sort(key=lambda body_id: title_order(tree.bodies[body_id].name))
         if not chosen:
             raise BadInput("pair_no_bodies")
     expires_at = actor.now + (timedelta(hours=options.hours or 0) or enrolment.CODE_TTL)
     return [
         {
-            "code": enrolment.issue_code(conn, actor, one, expires_at),
+            "code": enrolment.issue_code(conn, actor, body_id, expires_at),
             "expires_at": to_text(expires_at),
-            "body_code": tree.bodies[one].code if one else "",
-            "body": tree.bodies[one].name if one else "",
+            "body_code": tree.bodies[body_id].code if body_id else "",
+            "body": tree.bodies[body_id].name if body_id else "",
         }
-        for one in dict.fromkeys(chosen)
+        for body_id in dict.fromkeys(chosen)
     ]
 
 
@@ -132,8 +132,8 @@ async def _join(services: CoreServices, actor: Actor, options: Namespace) -> lis
     peer_id = await enrolment.join(services, actor, options.url, options.code)
     if options.fingerprint is not None:
         await services.database.write(_confirm, actor, [options.fingerprint], options, peer_id)
-    ours = fingerprint(services.keys.seal.public.spki)
-    print(say("pair.joined", fingerprint=ours), file=sys.stderr)
+    own_fingerprint = fingerprint(services.keys.seal.public.spki)
+    print(say("pair.joined", fingerprint=own_fingerprint), file=sys.stderr)
     return await services.database.read(_peer_rows, actor, [peer_id])
 
 
@@ -145,7 +145,7 @@ def _lines(options: Namespace) -> list[str]:
 def _confirm(
     conn: Connection,
     actor: Actor,
-    given: Sequence[str],
+    fingerprints: Sequence[str],
     options: Namespace,
     among: str = "",
 ) -> list[str]:
@@ -153,31 +153,31 @@ def _confirm(
 
     A removed peer is admitted again only on the page, so that an old list cannot bring it back.
     """
-    if not given:
+    if not fingerprints:
         raise BadInput("pair_no_fingerprint")
     tree = tree_on(conn, actor.today)
-    named = tree.root if options.all else options.body
-    body_id = _find_body(tree, named) if named else None
+    body_name = tree.root if options.all else options.body
+    body_id = _find_body(tree, body_name) if body_name else None
     known = [row for row in peers.peers(conn) if among in ("", row.id)]
     keys = [(normalise_typed_code(_fingerprint(row)), row) for row in known]
     confirmed = []
-    for one in given:
-        typed = normalise_typed_code(one)
-        found = [row for key, row in keys if key == typed]
-        if len(found) != 1:
-            raise BadInput("pair_fingerprint", fingerprint=one_line(one)[:80])
-        if found[0].removed_at:
-            raise BadInput("pair_removed", name=one_line(found[0].name))
-        seen = SeenKeyBody(fingerprint=typed, body_id=body_id, level=options.level)
-        enrolment.confirm(conn, actor, found[0].id, seen)
+    for entered in fingerprints:
+        typed = normalise_typed_code(entered)
+        matches = [row for key, row in keys if key == typed]
+        if len(matches) != 1:
+            raise BadInput("pair_fingerprint", fingerprint=one_line(entered)[:80])
+        if matches[0].removed_at:
+            raise BadInput("pair_removed", name=one_line(matches[0].name))
+        request = SeenKeyBody(fingerprint=typed, body_id=body_id, level=options.level)
+        enrolment.confirm(conn, actor, matches[0].id, request)
         if body_id:
-            _require_body(conn, actor, found[0].id, body_id, tree.root)
-        confirmed.append(found[0].id)
+            _require_body(conn, actor, matches[0].id, body_id, tree.root)
+        confirmed.append(matches[0].id)
     return confirmed
 
 
 def _require_body(conn: Connection, actor: Actor, peer_id: str, body_id: str, root: str) -> None:
-    """Makes the body's cells report to a witness. Any other peer must be paired for the body."""
+    """Routes the Party body's cells to a countersigning peer, or checks the peer's pairing."""
     row = peers.peer_by_id(conn, peer_id)
     assert row is not None
     if row.kind == "committee" and row.witness:
@@ -211,22 +211,24 @@ def _peer_rows(conn: Connection, actor: Actor, only: Sequence[str] | None) -> li
 
 
 async def _show_health(services: CoreServices, as_json: bool) -> int:
-    found = (await services.database.read(fleet_health, services.clock(), {})).installations
-    _print([one.model_dump(mode="json") if as_json else _in_words(one) for one in found], as_json)
-    return 0 if all(one.state == "good" for one in found) else NEEDS_ATTENTION
+    fleet = (await services.database.read(fleet_health, services.clock(), {})).installations
+    _print(
+        [peer.model_dump(mode="json") if as_json else _in_words(peer) for peer in fleet], as_json
+    )
+    return 0 if all(peer.state == "good" for peer in fleet) else NEEDS_ATTENTION
 
 
-def _in_words(one: PeerHealth) -> Row:
-    told = {
-        "seen": one.seen_at and hour_vi(one.seen_at),
-        "backup": one.backup_at and hour_vi(one.backup_at),
-        "certificate": one.certificate_ends and date_vi(one.certificate_ends),
-        "disk": one.disk_free is not None and format_size(one.disk_free),
+def _in_words(peer: PeerHealth) -> Row:
+    facts = {
+        "seen": peer.seen_at and hour_vi(peer.seen_at),
+        "backup": peer.backup_at and hour_vi(peer.backup_at),
+        "certificate": peer.certificate_ends and date_vi(peer.certificate_ends),
+        "disk": peer.disk_free is not None and format_size(peer.disk_free),
     }
     return {
-        "state": one.state,
-        "name": one.name,
-        "release": one.release,
-        **{key: say(f"pair.{key}", value=value) if value else "" for key, value in told.items()},
-        "alarms": ",".join(alarm.code for alarm in one.alarms),
+        "state": peer.state,
+        "name": peer.name,
+        "release": peer.release,
+        **{key: say(f"pair.{key}", value=value) if value else "" for key, value in facts.items()},
+        "alarms": ",".join(alarm.code for alarm in peer.alarms),
     }

@@ -45,22 +45,22 @@ class FleetHealth(Model):
 
 
 def fleet_health(conn: Connection, now: datetime, unsaved: Mapping[str, datetime]) -> FleetHealth:
-    """`unsaved` has the contacts that this process has not written to the database yet."""
-    found = []
+    """Lists the health of reporting peers, worst first. `unsaved` has unstored contact times."""
+    fleet = []
     for row in store.contacts(conn):
         seen_at = max(filter(None, (row.seen_at, unsaved.get(row.id))), default=None)
         formats = None if row.report else announced_formats(conn, row.id)
-        found.append(peer_health(row, seen_at, formats.release if formats else "", now))
-    found.sort(key=lambda one: (get_args(State).index(one.state), title_order(one.name)))
-    return FleetHealth(installations=found)
+        fleet.append(peer_health(row, seen_at, formats.release if formats else "", now))
+    fleet.sort(key=lambda peer: (get_args(State).index(peer.state), title_order(peer.name)))
+    return FleetHealth(installations=fleet)
 
 
 def peer_health(
     row: PeerContact, seen_at: datetime | None, release: str, now: datetime
 ) -> PeerHealth:
-    """`release` is used if the peer has sent no report."""
+    """Derives a peer's health from its last report and contact. `release` is a fallback."""
     report = HealthReport.model_validate(row.report) if row.report else None
-    told = report.model_dump(exclude={"urgent", "warnings"}) if report else {"release": release}
+    facts = report.model_dump(exclude={"urgent", "warnings"}) if report else {"release": release}
     codes = [*report.urgent, *report.warnings] if report else []
     alarms = [_alarm(code, bool(report and code in report.urgent)) for code in dict.fromkeys(codes)]
     outdated = row.reported_at is None or abs(now - row.reported_at) > REPORT_LASTS
@@ -72,7 +72,7 @@ def peer_health(
     elif outdated:
         state = "unreported"
     return PeerHealth.from_row(
-        row, state=state, seen_at=seen_at, alarms=alarms, outdated=outdated, **told
+        row, state=state, seen_at=seen_at, alarms=alarms, outdated=outdated, **facts
     )
 
 

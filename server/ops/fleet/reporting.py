@@ -1,4 +1,4 @@
-"""The outbox kind that tells the committee above how this installation is."""
+"""The outbox message kind that reports this installation's health to its committee."""
 
 from collections.abc import Sequence
 from dataclasses import replace
@@ -23,16 +23,16 @@ PATH = "/api/peer/health"
 INTERVAL = timedelta(minutes=2)
 
 
-def build_report(seen: HealthStatus, now: datetime) -> HealthReport:
-    """Only the alarms' codes leave, because their texts name cells, people and files."""
-    alarms = evaluate_alarms(seen, now)
+def build_report(health: HealthStatus, now: datetime) -> HealthReport:
+    """Builds a health report with alarm codes only, as their texts name cells and people."""
+    alarms = evaluate_alarms(health, now)
     return HealthReport(
         release=VERSION,
-        backup_at=seen.backups.good_at if seen.backups else None,
-        certificate_ends=seen.certificate_ends,
-        disk_free=min(seen.disks.values(), default=None),
-        urgent=[one.code for one in alarms if one.urgent],
-        warnings=[one.code for one in alarms if not one.urgent],
+        backup_at=health.backups.good_at if health.backups else None,
+        certificate_ends=health.certificate_ends,
+        disk_free=min(health.disks.values(), default=None),
+        urgent=[alarm.code for alarm in alarms if alarm.urgent],
+        warnings=[alarm.code for alarm in alarms if not alarm.urgent],
     )
 
 
@@ -43,9 +43,9 @@ def health_kind(services: CoreServices, client: PeerClient, app: AppClient) -> K
         return [Message("", None)] if has_announced(conn, to.id, HEALTH) else []
 
     async def send(to: Peer, _: None) -> None:
-        seen = await check_health(services, probes, services.clock())
+        health = await check_health(services, probes, services.clock())
         if not await app.is_healthy():
-            seen = replace(seen, app="away")
-        await client.post_model(address(to), PATH, build_report(seen, services.clock()), Done)
+            health = replace(health, app="away")
+        await client.post_model(address(to), PATH, build_report(health, services.clock()), Done)
 
     return Kind("health", pending, send, receivers=peers.committees_above, every=INTERVAL)

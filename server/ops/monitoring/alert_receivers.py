@@ -31,37 +31,39 @@ class AlertReceiver(Protocol):
     kind: str
 
     async def send(
-        self, found: Sequence[AlertNotification], standing: Sequence[Alarm] = ()
+        self, alerts: Sequence[AlertNotification], standing: Sequence[Alarm] = ()
     ) -> None:
-        """Returns once the receiver has accepted it; raises the error otherwise."""
+        """Sends the alerts, and raises if the receiver does not accept them."""
         ...
 
 
 def receivers(config: Config) -> list[AlertReceiver]:
-    found: list[AlertReceiver] = []
+    configured: list[AlertReceiver] = []
     if config.upkeep.webhook:
-        found.append(WebhookReceiver(config))
+        configured.append(WebhookReceiver(config))
     if config.mail:
-        found += [EmailReceiver(config, config.mail, address) for address in config.upkeep.mail_to]
-    return found
+        configured += [
+            EmailReceiver(config, config.mail, address) for address in config.upkeep.mail_to
+        ]
+    return configured
 
 
 def format_alert(
-    config: Config, found: Sequence[AlertNotification], standing: Sequence[Alarm]
+    config: Config, alerts: Sequence[AlertNotification], standing: Sequence[Alarm]
 ) -> tuple[str, str]:
     """The subject and text of an alert. `standing` is every active alarm, new or not."""
-    kinds = {one.what for one in found} | ({"stands"} if standing else set())
+    kinds = {alert.what for alert in alerts} | ({"stands"} if standing else set())
     kind = next(kind for kind in ("began", "stands", "over") if kind in kinds)
     parts = []
-    for one in found:
-        if one.alarm is None:
-            parts.append(say("alarm_mail.over_line", title=title_of(one)))
+    for alert in alerts:
+        if alert.alarm is None:
+            parts.append(say("alarm_mail.over_line", title=title_of(alert)))
             continue
-        words = describe_alarm(one.alarm)
-        dated = any(isinstance(value, datetime) for value in one.alarm.params.values())
-        line = say("alarm_mail.line", title=words.title, since=hour_vi(one.since))
+        words = describe_alarm(alert.alarm)
+        dated = any(isinstance(value, datetime) for value in alert.alarm.params.values())
+        line = say("alarm_mail.line", title=words.title, since=hour_vi(alert.since))
         parts.append(f"{f'{words.title}.' if dated else line}\n{words.todo}")
-    notified_codes = {one.code for one in found}
+    notified_codes = {alert.code for alert in alerts}
     if others := [
         describe_alarm(alarm).title for alarm in standing if alarm.code not in notified_codes
     ]:
@@ -70,12 +72,12 @@ def format_alert(
     return say(f"alarm_mail.{kind}", name=config.name), "\n\n".join(parts)
 
 
-def title_of(one: AlertNotification) -> str:
-    return describe_alarm(one.alarm).title if one.alarm else say(f"alarm.{one.code}.name")
+def title_of(alert: AlertNotification) -> str:
+    return describe_alarm(alert.alarm).title if alert.alarm else say(f"alarm.{alert.code}.name")
 
 
 class WebhookReceiver:
-    """POST of JSON; `text` is what chat programs show."""
+    """Sends alerts as a JSON POST, with a `text` field for chat programs."""
 
     name = kind = "webhook"
 
@@ -83,25 +85,25 @@ class WebhookReceiver:
         self._config = config
 
     async def send(
-        self, found: Sequence[AlertNotification], standing: Sequence[Alarm] = ()
+        self, alerts: Sequence[AlertNotification], standing: Sequence[Alarm] = ()
     ) -> None:
-        subject, text = format_alert(self._config, found, standing)
+        subject, text = format_alert(self._config, alerts, standing)
         body: dict[str, Any] = {
             "text": f"{subject}\n\n{text}",
             "installation": self._config.name,
             "url": self._config.public_url,
-            "alarms": [_alert_payload(one) for one in found],
+            "alarms": [_alert_payload(alert) for alert in alerts],
         }
         trusted = httpx.create_ssl_context(trust_env=False)  # the public authorities
         trusted.load_default_certs()  # and those of this machine, SSL_CERT_FILE among them
         async with httpx.AsyncClient(timeout=TIMEOUT, trust_env=False, verify=trusted) as client:
             answer = await client.post(self._config.upkeep.webhook, json=body)
-            if not answer.is_success:  # a redirection too: it was set to go there and no further
+            if not answer.is_success:  # redirects too: alerts go only to the configured URL
                 raise WebhookRefused(f"status {answer.status_code}")
 
 
 class EmailReceiver:
-    """E-mail to one address."""
+    """Sends alerts by e-mail to one address."""
 
     kind = "mail"
 
@@ -110,22 +112,25 @@ class EmailReceiver:
         self._config, self._server = config, server
 
     async def send(
-        self, found: Sequence[AlertNotification], standing: Sequence[Alarm] = ()
+        self, alerts: Sequence[AlertNotification], standing: Sequence[Alarm] = ()
     ) -> None:
         from server.accounts.messages.mail import send  # most processes never need it
 
-        subject, text = format_alert(self._config, found, standing)
+        subject, text = format_alert(self._config, alerts, standing)
         missed = await asyncio.to_thread(send, self._server, [self.name], subject, text)
         for error in missed.values():
             raise error
 
 
 class WebhookRefused(Exception):
-    """The address answered, and did not take the alarm."""
+    """The webhook answered an alert with a status other than 2xx."""
 
 
-def _alert_payload(one: AlertNotification) -> dict[str, Any]:
-    words = {"title": title_of(one), "todo": describe_alarm(one.alarm).todo if one.alarm else ""}
-    urgent = one.alarm.urgent if one.alarm else False
-    since = one.since.isoformat()
-    return {"code": one.code, "state": one.what, "urgent": urgent, "since": since, **words}
+def _alert_payload(alert: AlertNotification) -> dict[str, Any]:
+    words = {
+        "title": title_of(alert),
+        "todo": describe_alarm(alert.alarm).todo if alert.alarm else "",
+    }
+    urgent = alert.alarm.urgent if alert.alarm else False
+    since = alert.since.isoformat()
+    return {"code": alert.code, "state": alert.what, "urgent": urgent, "since": since, **words}

@@ -51,41 +51,41 @@ class AlertNotification:
 
 
 def due_notifications(
-    told: Mapping[str, AlertState], alarms: Iterable[Alarm], now: datetime
+    before: Mapping[str, AlertState], alarms: Iterable[Alarm], now: datetime
 ) -> tuple[list[AlertNotification], dict[str, AlertState]]:
     """The notifications that are due, and the state to store once they are sent.
 
     Time differences are absolute, so a timestamp from a clock that was ahead suppresses
     nothing.
     """
-    found: list[AlertNotification] = []
+    due: list[AlertNotification] = []
     after: dict[str, AlertState] = {}
-    standing = {alarm.code: alarm for alarm in alarms}
-    for code, alarm in standing.items():
-        one = told.get(code) or AlertState(now)
-        notified_at = one.told_at
-        if notified_at is None and abs(now - one.since) >= PENDING_FOR:
-            found.append(AlertNotification(code, "began", one.since, alarm))
+    active = {alarm.code: alarm for alarm in alarms}
+    for code, alarm in active.items():
+        state = before.get(code) or AlertState(now)
+        notified_at = state.told_at
+        if notified_at is None and abs(now - state.since) >= PENDING_FOR:
+            due.append(AlertNotification(code, "began", state.since, alarm))
             notified_at = now
         elif notified_at is not None and abs(now - notified_at) >= REPEAT_INTERVAL:
-            found.append(AlertNotification(code, "stands", one.since, alarm))
+            due.append(AlertNotification(code, "stands", state.since, alarm))
             notified_at = now
-        after[code] = AlertState(one.since, notified_at)
-    hidden = {other for code in standing for other in HIDES.get(code, ())}
-    for code, one in told.items():
-        if code in standing or one.told_at is None:
+        after[code] = AlertState(state.since, notified_at)
+    hidden = {other for code in active for other in HIDES.get(code, ())}
+    for code, state in before.items():
+        if code in active or state.told_at is None:
             continue  # its start was never notified
-        gone_at = None if code in hidden else one.gone_at or now
+        gone_at = None if code in hidden else state.gone_at or now
         if gone_at and abs(now - gone_at) >= PENDING_FOR:
-            found.append(AlertNotification(code, "over", one.since))
+            due.append(AlertNotification(code, "over", state.since))
         else:
-            after[code] = AlertState(one.since, one.told_at, gone_at)
-    return found, after
+            after[code] = AlertState(state.since, state.told_at, gone_at)
+    return due, after
 
 
 def state_after_failed_send(
     before: Mapping[str, AlertState], after: Mapping[str, AlertState]
 ) -> dict[str, AlertState]:
     """The state after a failed send: as before, plus the start times of new alarms."""
-    new = {code: AlertState(one.since) for code, one in after.items() if code not in before}
+    new = {code: AlertState(state.since) for code, state in after.items() if code not in before}
     return {**before, **new}

@@ -48,7 +48,7 @@ _tls = cache(tls_context)
 
 
 async def check_health(services: CoreServices, probes: ProbeState, now: datetime) -> HealthStatus:
-    """The health status as this process sees it. Never raises; takes seconds at most."""
+    """Runs all health checks from this process. Never raises, and takes seconds at most."""
     config = services.config
     cell = config.installation_kind == "cell"
     probes.listening_since = probes.listening_since or now
@@ -83,9 +83,9 @@ async def check_health(services: CoreServices, probes: ProbeState, now: datetime
         disk_needed=stored.disk_needed,
         upload_waits=stored.upload_waits,
         certificate_ends=min(
-            (one.expires_at for one in certificates if one.expires_at), default=None
+            (cert.expires_at for cert in certificates if cert.expires_at), default=None
         ),
-        certificate_faults=dict(fault for one in certificates for fault in one.faults(now)),
+        certificate_faults=dict(fault for cert in certificates for fault in cert.faults(now)),
         bad_trust_files=bad_trust_files,
         backups=None if config.demo else stored.backups,
         damaged=stored.damaged,
@@ -106,7 +106,7 @@ async def check_health(services: CoreServices, probes: ProbeState, now: datetime
 
 
 async def are_processes_well(services: CoreServices, probes: ProbeState, now: datetime) -> bool:
-    """Whether worker and recorder are certainly at work: a fraction of `check_health`'s cost."""
+    """Checks that the worker and recorder are running, far more cheaply than `check_health`."""
     probes.listening_since = probes.listening_since or now
     probes.detect_clock_step(services.clock(), time.monotonic())
     if (
@@ -173,7 +173,7 @@ def _read_stored_health(conn: Connection, config: Config, now: datetime) -> _Sto
 
 
 def _worker(conn: Connection, now: datetime) -> str:
-    """Idle means that some worker is alive, but none has the lease."""
+    """Returns the worker's status: `idle` if a worker is alive but none holds the lease."""
     if leases.is_held(conn, "worker"):
         return "ok"
     return "idle" if heartbeats.any_alive(conn, "worker", now) else "away"
@@ -209,22 +209,24 @@ async def _storage(services: CoreServices, probes: ProbeState, now: datetime) ->
     return status
 
 
-def _recorder(probes: ProbeState, kept: _StoredHealth, now: datetime) -> str:
-    """The recorder's last report to this process, or a recent one to another."""
+def _recorder(probes: ProbeState, stored: _StoredHealth, now: datetime) -> str:
+    """Returns the recorder's status from its last heartbeat to this or another process."""
     if probes.recorder_seen and now - probes.recorder_seen < RECORDER_SILENCE:
         return "refused" if probes.recorder_problem() else "ok"
     if (
         probes.recorder_seen is None
-        and kept.recorder_at
-        and now - kept.recorder_at < RECORDER_STATUS_LASTS
+        and stored.recorder_at
+        and now - stored.recorder_at < RECORDER_STATUS_LASTS
     ):
-        return "refused" if kept.recorder_problem else "ok"
+        return "refused" if stored.recorder_problem else "ok"
     return "away"
 
 
 async def _media(config: Config, probes: ProbeState, now: datetime) -> str:
-    """A cell's installation needs the media server; whether it answers. That its port takes
-    connections says nothing: `chibo serve` holds it open for an engine that is dead."""
+    """Returns the media server's status from an HTTP health check. Only a cell needs one.
+
+    A TCP check is not enough, because `chibo serve` holds a dead engine's port open.
+    """
     if config.installation_kind != "cell":
         return "ok"
     url = config.livekit_internal_url
@@ -249,36 +251,36 @@ def _free(config: Config) -> dict[str, int]:
     places = {"data": config.data_dir}
     if config.installation_kind == "cell":
         places["recordings"] = config.recording_dir
-    found = {}
+    free = {}
     for name, folder in places.items():
         with suppress(OSError):
-            found[name] = free_bytes(folder)
-    return found
+            free[name] = free_bytes(folder)
+    return free
 
 
 async def _certificates(
     config: Config, probes: ProbeState, now: datetime
 ) -> list[CertificateReport]:
-    """Examined anew when a file has changed."""
-    all_met = served_certificates(config)
-    times = [_modified_ns(file) for one in all_met for file in (one.cert, one.key) if file]
-    known = probes.certificates
-    if known and known[1] == times and now - known[0] < CERTIFICATES_EVERY:
-        return known[2]
-    found = await asyncio.to_thread(lambda: [inspect_certificate(one) for one in all_met])
-    probes.certificates = now, times, found
-    return found
+    """Inspects the served TLS certificates. Cached for a minute, or until a file changes."""
+    served = served_certificates(config)
+    times = [_modified_ns(file) for entry in served for file in (entry.cert, entry.key) if file]
+    cached = probes.certificates
+    if cached and cached[1] == times and now - cached[0] < CERTIFICATES_EVERY:
+        return cached[2]
+    reports = await asyncio.to_thread(lambda: [inspect_certificate(entry) for entry in served])
+    probes.certificates = now, times, reports
+    return reports
 
 
 async def _bad_trust_files(folder: Path, probes: ProbeState) -> tuple[str, ...]:
-    """The folder is read again only when a file or its permissions have changed."""
+    """Returns the unusable files in the trust folder. Cached until a file or its mode changes."""
     times = await asyncio.to_thread(_change_times, folder)
     if times != probes.trust_files[0]:
         # Imported late: most installations have no trust folder.
         from server.documents.signatures.trust_files import read_trust_folder
 
-        found = await asyncio.to_thread(read_trust_folder, folder)
-        probes.trust_files = times, tuple(found.bad_files)
+        contents = await asyncio.to_thread(read_trust_folder, folder)
+        probes.trust_files = times, tuple(contents.bad_files)
     return probes.trust_files[1]
 
 
