@@ -38,10 +38,12 @@ from tests.support.stack import ROOT
 pytestmark = [pytest.mark.browser, pytest.mark.timeout(900)]
 
 AT_SCREENS = (CHAIR, SEN, LOI)
-OTHERS = [one.name for one in PEOPLE[:16] if one.name not in AT_SCREENS]  # of twenty; 11 decide
+OTHERS = [
+    person.name for person in PEOPLE[:16] if person.name not in AT_SCREENS
+]  # of twenty; 11 decide
 BOARD = (SEN, LOI, "Cà Văn Bình")
 CANDIDATES = (CHAIR, "Hà Thị Mến", "Bạc Cầm Minh", "Trần Thị Bích Ngọc")
-TWELVE = [one.name for one in PEOPLE[:12]]
+TWELVE = [person.name for person in PEOPLE[:12]]
 CLASSES = ("Xuất sắc", "Tốt", "Hoàn thành", "Không hoàn thành")
 QUESTION = "Góp quỹ làm đường"
 ROUNDS = ("cert", "polynomial", "verification_key", "signature")
@@ -79,7 +81,9 @@ class Sitting:
         return dict(self.desk.view["motion"])
 
     def id_of(self, name: str) -> str:
-        return str(next(one["id"] for one in self.desk.view["people"] if one["name"] == name))
+        return str(
+            next(person["id"] for person in self.desk.view["people"] if person["name"] == name)
+        )
 
     async def step(self, label: str) -> None:
         await expect(self.chair.step_bar().locator(".step")).to_have_text(re.compile(label))
@@ -125,7 +129,7 @@ class Sitting:
             await phone.vote(own)
 
     async def count(self, reloading: bool = False) -> None:
-        """The two browsers open the box, and the third member of the board is not needed."""
+        """Closes the vote, has two of three board members decrypt it, and announces the result."""
         await self.step("Kết thúc bỏ phiếu")
         if reloading:
             await self.reload_board()
@@ -203,7 +207,7 @@ async def election_with_a_tie(s: Sitting) -> None:
 
 
 def striking(row: int, rows: int) -> Marks:
-    return [None if one == row else 0 for one in range(rows)]
+    return [None if index == row else 0 for index in range(rows)]
 
 
 async def election_without_surplus(s: Sitting) -> None:
@@ -308,7 +312,9 @@ def chibo(*arguments: object) -> str:
 
 
 @pytest.mark.parametrize("agenda", [AGENDA[:1], AGENDA], ids=["an election", "all four slips"])
-async def test_secret_votes_from_afar(tmp_path: Path, agenda: Sequence[Item]) -> None:
+async def test_online_secret_ballots_tally_correctly_in_belenios_tool(
+    tmp_path: Path, agenda: Sequence[Item]
+) -> None:
     async with months_from(tmp_path, "2026-12-03T19:27") as months:
         await convene(months, agenda)
         for name in AT_SCREENS:
@@ -329,12 +335,14 @@ async def test_secret_votes_from_afar(tmp_path: Path, agenda: Sequence[Item]) ->
                 raise
             boxes = [motion["box"]["id"] for motion in desk.view["motions"] if motion["box"]]
             await desk.until(lambda view: view["delivery"]["state"] == "acknowledged", PATIENCE)
-        assert [one for screen in s.screens for one in screen.troubles + screen.complaints] == []
+        assert [
+            problem for screen in s.screens for problem in screen.troubles + screen.complaints
+        ] == []
         _, export = await audited_at_committee(months.stack, tmp_path, desk.session_id)
 
     chibo("verify", export)
     chibo("recount", export)
     chibo("export-election", export, tmp_path / "elections")
     archives = [tmp_path / "elections" / box / f"{box}.bel" for box in boxes]
-    counted = [belenios_tool.check(one.read_bytes()) for one in archives]
+    counted = [belenios_tool.check(archive.read_bytes()) for archive in archives]
     assert counted == [sums for item in agenda for sums in item.sums]

@@ -1,4 +1,4 @@
-"""The offline page checks a secret vote's ballots as the command does, with another library."""
+"""Tests that the offline verifier page checks secret ballots as the verify command does."""
 
 import asyncio
 from pathlib import Path
@@ -18,15 +18,15 @@ from tests.support.voting_cell import voting_cell
 pytestmark = pytest.mark.browser
 
 
-async def test_the_page_adds_the_ballots_up_and_names_a_changed_one(tmp_path: Path) -> None:
-    async with voting_cell(tmp_path) as held:
-        await secret_vote_reported(held)
-        http = held.chair.account.http
+async def test_offline_page_checks_secret_ballots_and_names_altered_one(tmp_path: Path) -> None:
+    async with voting_cell(tmp_path) as cell:
+        await secret_vote_reported(cell)
+        http = cell.chair.account.http
         dossier = (await http.get(f"/api/sessions/{SESSION}/dossier")).content
         (tmp_path / "page.html").write_bytes((await http.get("/api/verifier")).content)
-        hashes = dict((await held.state()).motions[held.motion["id"]].box.counted)
+        hashes = dict((await cell.state()).motions[cell.motion["id"]].box.counted)
     files = files_in(dossier)
-    first, second = (next(n for n in files if hashes[one] in n) for one in ("p01", "p02"))
+    first, second = (next(n for n in files if hashes[voter] in n) for voter in ("p01", "p02"))
     cases = (
         ("whole.zip", dossier, "cả 4 phiếu đều đúng mẫu"),
         ("changed.zip", zipped(files | {second: files[first]}), "Đảng viên 02 khác với phiếu"),
@@ -42,6 +42,8 @@ async def test_the_page_adds_the_ballots_up_and_names_a_changed_one(tmp_path: Pa
             assert says in await card.text_content(timeout=200_000)
             means = Means(replay_findings)
             verdict = await asyncio.to_thread(verify_dossier, tmp_path / name, means)
-            checks = [f"{MARK[one.level]}: {one.sentence}" for one in verdict.findings.found]
+            checks = [
+                f"{MARK[finding.level]}: {finding.sentence}" for finding in verdict.findings.found
+            ]
             assert await card.locator("> details li").all_text_contents() == checks
         await browser.close()

@@ -1,4 +1,4 @@
-"""What a secretary reaches from the month's page, a record and the yearly review."""
+"""Browser test of the secretary's home page, member records and the yearly review."""
 
 import re
 
@@ -11,7 +11,7 @@ from tests.e2e.screens import DESKTOP, PHONE, chromium
 pytestmark = pytest.mark.browser
 
 
-async def test_the_secretarys_pages_lead_on() -> None:
+async def test_secretary_reaches_notices_record_editing_and_yearly_summary() -> None:
     with fictional_answers() as url:
         async with chromium() as browser, visitor(browser, url) as page:
             await notices_are_on_the_first_screen(page)
@@ -40,9 +40,9 @@ async def the_summary_replaces_the_one_attached_before(page: Page) -> None:
     stage, sent = "draft", list[tuple[str, bytes]]()
 
     async def session(route: Route) -> None:
-        found = await (await route.fetch()).json()
-        earlier = found["documents"][0] | {"id": "earlier", "name": "Báo cáo tổng kết năm 2026"}
-        await route.fulfill(json=found | {"stage": stage, "documents": [earlier]})
+        detail = await (await route.fetch()).json()
+        earlier = detail["documents"][0] | {"id": "earlier", "name": "Báo cáo tổng kết năm 2026"}
+        await route.fulfill(json=detail | {"stage": stage, "documents": [earlier]})
 
     async def change(route: Route) -> None:
         sent.append((route.request.method, route.request.post_data_buffer or b""))

@@ -1,4 +1,4 @@
-"""Secretary and chair write and sign on their phones; the officer returns a part, and reads."""
+"""Browser tests of writing, signing, returning and correcting a session's documents."""
 
 import re
 from datetime import UTC, datetime, timedelta
@@ -43,7 +43,7 @@ async def opened(browser, site, cookie: str, path: str, size=PHONE) -> Page:
     return page
 
 
-async def test_written_signed_returned_by_part_and_answered(pair, authorities):
+async def test_documents_are_signed_then_returned_section_is_answered(pair, authorities):
     cell, above = pair
     for site in pair:
         authorities.trusted(site.config.signing.trust_dir)
@@ -100,7 +100,7 @@ async def test_written_signed_returned_by_part_and_answered(pair, authorities):
         assert answer.event.text == "[Điểm danh] Không có ai."
 
 
-async def test_one_signer_transfers_and_still_signs_and_a_leader_signs_for_the_other(pair):
+async def test_transferred_signer_still_signs_and_deputy_signs_for_deceased(pair):
     cell = pair[0]
     chair, _, scribe, _ = await reported(cell)
     await leaves(scribe)
@@ -130,7 +130,7 @@ async def test_one_signer_transfers_and_still_signs_and_a_leader_signs_for_the_o
         await sees(deputy, "Đã ký đủ", "passed")
 
 
-async def test_the_voted_text_is_signed_corrected_and_read_content_first(pair):
+async def test_adopted_resolution_is_corrected_signed_and_shown_with_changes(pair):
     cell, above = pair
     await reported(cell, adopted(meeting_of(cell)))
 
@@ -191,7 +191,7 @@ async def test_the_voted_text_is_signed_corrected_and_read_content_first(pair):
         await expect(chair.get_by_role("link", name=re.compile("và ký"))).to_have_count(0)
 
 
-async def test_from_the_close_to_everything_signed_takes_at_most_six_presses(pair):
+async def test_signing_all_documents_takes_at_most_six_presses(pair):
     cell = pair[0]
     scribe = (await reported(cell, adopted(meeting_of(cell))))[2]
     secret, earlier = pyotp.random_base32(), datetime.now(UTC) - timedelta(minutes=30)
@@ -223,7 +223,7 @@ async def test_from_the_close_to_everything_signed_takes_at_most_six_presses(pai
     assert ok(await scribe("GET", ISSUED))["due_at"] is None
 
 
-async def test_a_document_that_changes_is_shown_again_before_it_is_signed(pair):
+async def test_changed_document_is_shown_again_before_signing(pair):
     chair, _, scribe, _ = await reported(pair[0])
     ok(await chair.sign("report"))
     async with chromium() as browser:

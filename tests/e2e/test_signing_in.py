@@ -1,4 +1,4 @@
-"""Signing in as people's phones let them: by their own lock, and from inside another app."""
+"""Browser tests of signing in with a passkey and from Zalo's in-app browser."""
 
 import asyncio
 from collections.abc import AsyncIterator
@@ -21,7 +21,7 @@ from tests.support.stack import ROOT
 
 
 def invite(config: Config) -> None:
-    """As the one-time link leaves them: a password, and nothing else yet."""
+    """Creates an account with a password and no second factor, as an invitation link does."""
 
     def write(conn: Connection) -> None:
         people.create_account(conn, "sen", PHONE, NAME, datetime.now(UTC))
@@ -35,27 +35,27 @@ def invite(config: Config) -> None:
 
 @pytest.fixture
 async def origin(tmp_path: Path) -> AsyncIterator[str]:
-    """Where the application alone serves the real pages."""
+    """The URL of a running application that serves the built pages."""
     config = Config.load(settings(tmp_path, CHIBO_WEB_DIST=str(ROOT / "web/dist")))
     await asyncio.to_thread(invite, config)
     async with application(config) as address:
         yield f"http://localhost:{address.rsplit(':', 1)[1]}"
 
 
-async def test_a_phone_is_unlocked_instead_of_a_code(origin: str) -> None:
+async def test_passkey_replaces_sign_in_code(origin: str) -> None:
     async with chromium() as browser:
         page = await browser.new_page(viewport={"width": 390, "height": 844})
         await add_lock(page)
         title = page.get_by_role("heading", level=1)
-        for asked in ("Lần sau chỉ cần mở khóa máy", "Mở khóa để đăng nhập"):
+        for heading in ("Lần sau chỉ cần mở khóa máy", "Mở khóa để đăng nhập"):
             await page.context.clear_cookies()
             await give_password(page, f"{origin}/dang-nhap")
-            await expect(title).to_have_text(asked, timeout=PATIENCE)
+            await expect(title).to_have_text(heading, timeout=PATIENCE)
             await page.get_by_role("button", name=UNLOCK).click()
             await page.wait_for_url(f"{origin}/")
 
 
-async def test_three_presses_lead_from_the_summons_link_to_the_room(tmp_path: Path) -> None:
+async def test_summons_link_reaches_room_within_three_presses(tmp_path: Path) -> None:
     config = Config.load(settings(tmp_path, CHIBO_WEB_DIST=str(ROOT / "web/dist")))
     await settle(config)
     database, phone = Database(config.database_url), "0900000004"
@@ -89,7 +89,7 @@ async def test_three_presses_lead_from_the_summons_link_to_the_room(tmp_path: Pa
         assert await presses_to_the_room() == 3
 
 
-async def test_inside_zalo_the_way_out_stands_before_the_password(origin: str) -> None:
+async def test_sign_in_page_inside_zalo_offers_url_for_external_browser(origin: str) -> None:
     async with chromium() as browser:
         page = await browser.new_page(user_agent="Mozilla/5.0 (iPhone) AppleWebKit/605 Zalo iOS/5")
         refused = "{ writeText: () => Promise.reject(new Error('not here')) }"

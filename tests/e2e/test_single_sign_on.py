@@ -45,7 +45,7 @@ async def give_code(page: Page, code: str) -> None:
     await page.get_by_role("button", name="Đăng nhập", exact=True).click()
 
 
-async def test_a_member_links_signs_on_and_checks_in_and_faults_lock_nobody_out(
+async def test_single_sign_on_works_and_password_survives_provider_failure(
     tmp_path: Path,
 ) -> None:
     port = free_port()
@@ -100,9 +100,9 @@ async def test_a_member_links_signs_on_and_checks_in_and_faults_lock_nobody_out(
                     await page.get_by_role("button", name="Có mặt", exact=True).click()
                     await page.get_by_text("Đã ghi nhận: đồng chí có mặt").wait_for()
             logged = await services.database.read(events.entries_after, live_session.SESSION, 0)
-            ways = [(one.type, json.loads(one.body)["data"].get("sso")) for one in logged]
+            ways = [(entry.type, json.loads(entry.body)["data"].get("sso")) for entry in logged]
             way = {"issuer": provider.issuer, "factor": "provider"}
-            assert [one for one in ways if one[1]] == [
+            assert [pair for pair in ways if pair[1]] == [
                 ("device-certified", way),
                 ("checked-in", way),
             ]

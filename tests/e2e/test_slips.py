@@ -1,4 +1,4 @@
-"""What people press by mistake, lose by going back, or cannot reach on the smallest phones."""
+"""Browser tests of mistaken presses, unsaved input and controls on the smallest phones."""
 
 import asyncio
 import json
@@ -36,12 +36,12 @@ async def page(url: str) -> AsyncIterator[Page]:
 
 
 async def in_sight(*parts: Locator) -> None:
-    """Without scrolling, and covered by nothing."""
+    """Asserts that each element is visible without scrolling and is not covered."""
     for part in parts:
         size = part.page.viewport_size
         assert size
-        found = await part.evaluate(SHOWN, [size["width"], size["height"]])
-        assert found, f"out of sight: {await part.inner_text()}"
+        visible = await part.evaluate(SHOWN, [size["width"], size["height"]])
+        assert visible, f"out of sight: {await part.inner_text()}"
 
 
 def button(page: Page, name: str) -> Locator:
@@ -49,18 +49,18 @@ def button(page: Page, name: str) -> Locator:
 
 
 async def changed(page: Page, path: str, change: Any) -> None:
-    """The fictional answer at `path`, changed."""
+    """Applies `change` to the mock API's JSON response at `path`."""
 
     async def answer(route: Route) -> None:
-        told = await (await route.fetch()).json()
-        change(told)
-        await route.fulfill(json=told)
+        payload = await (await route.fetch()).json()
+        change(payload)
+        await route.fulfill(json=payload)
 
     await page.route(path, answer)
 
 
 @pytest.mark.parametrize("size", [SMALLEST, SIDEWAYS])
-async def test_question_and_clock_stay_in_sight_while_one_chooses(
+async def test_ballot_question_and_timer_stay_visible_while_choosing(
     page: Page, size: ViewportSize
 ) -> None:
     await page.set_viewport_size(size)
@@ -77,7 +77,7 @@ async def test_question_and_clock_stay_in_sight_while_one_chooses(
         await in_sight(question, sheet.locator(".time"), button(page, f"Gửi: {choice}"))
 
 
-async def test_a_change_of_mind_pressed_by_mistake_can_be_left(page: Page) -> None:
+async def test_changing_vote_can_be_cancelled(page: Page) -> None:
     await page.set_viewport_size(SMALLEST)
     await page.goto("/phien/dang-vien-da-bieu-quyet/phong")
     await button(page, "Xem phiếu của tôi").click()
@@ -88,7 +88,7 @@ async def test_a_change_of_mind_pressed_by_mistake_can_be_left(page: Page) -> No
 
 
 @pytest.mark.parametrize("size", [SMALLEST, SIDEWAYS])
-async def test_whoever_reads_the_ballots_can_object_without_scrolling(
+async def test_ballot_list_shows_objection_button_without_scrolling(
     page: Page, size: ViewportSize
 ) -> None:
     await page.set_viewport_size(size)
@@ -100,7 +100,7 @@ async def test_whoever_reads_the_ballots_can_object_without_scrolling(
     await in_sight(page.get_by_role("textbox"), button(page, "Gửi đề nghị"))
 
 
-async def test_the_ballots_of_a_vote_that_was_voided_do_not_stay_open(page: Page) -> None:
+async def test_ballot_list_closes_when_vote_is_voided(page: Page) -> None:
     sockets = []
 
     def meet(socket: Any) -> None:
@@ -120,16 +120,16 @@ async def test_the_ballots_of_a_vote_that_was_voided_do_not_stay_open(page: Page
     await expect(page.get_by_role("dialog")).to_have_count(0)
 
 
-async def test_whoever_comes_late_reads_that_the_session_is_going_on(page: Page) -> None:
+async def test_latecomer_sees_session_is_in_progress(page: Page) -> None:
     await page.goto("/phien/dang-vien-vao-muon/vao")
     await expect(page.get_by_text("Đang họp từ 19:30")).to_be_visible()
     await expect(page.get_by_text("Bắt đầu")).to_have_count(0)
 
 
-async def test_a_member_who_was_put_out_is_offered_no_door(page: Page) -> None:
-    def put_out(told: dict[str, Any]) -> None:
-        running = next(one for one in told["sessions"] if one["stage"] == "items")
-        told["sessions"] = [running | {"removed": True}]
+async def test_removed_member_gets_no_join_link(page: Page) -> None:
+    def put_out(payload: dict[str, Any]) -> None:
+        running = next(session for session in payload["sessions"] if session["stage"] == "items")
+        payload["sessions"] = [running | {"removed": True}]
 
     await with_roles(page)
     await changed(page, "**/api/sessions", put_out)
@@ -138,7 +138,7 @@ async def test_a_member_who_was_put_out_is_offered_no_door(page: Page) -> None:
     await expect(page.get_by_role("link", name=re.compile("^Vào (họp|chủ trì)"))).to_have_count(0)
 
 
-async def test_a_session_written_and_not_saved_is_not_lost_by_going_back(page: Page) -> None:
+async def test_leaving_unsaved_session_draft_asks_for_confirmation(page: Page) -> None:
     await page.goto("/buoi-hop")
     await page.get_by_role("link", name="Soạn buổi họp mới").click()
     place = page.get_by_label("Địa điểm")
@@ -152,7 +152,7 @@ async def test_a_session_written_and_not_saved_is_not_lost_by_going_back(page: P
     await expect(page).to_have_url(re.compile("/buoi-hop$"))
 
 
-async def test_a_card_is_made_for_the_member_as_corrected_in_the_dialog(page: Page) -> None:
+async def test_member_edits_are_saved_before_code_card_is_issued(page: Page) -> None:
     sent = []
 
     async def take(route: Route) -> None:
@@ -171,12 +171,12 @@ async def test_a_card_is_made_for_the_member_as_corrected_in_the_dialog(page: Pa
     await expect(page.get_by_role("dialog", name="Đồng chí chưa lưu")).to_be_visible()
 
 
-async def test_a_leader_reads_at_the_list_that_a_summoned_session_cannot_be_opened(
+async def test_roster_warns_when_change_blocks_convened_session(
     page: Page,
 ) -> None:
     touched = {"id": "da-trieu-tap", "title": "Họp tháng 12", "names": ["Vi Văn Mới"]}
     touched["starts_at"] = "2026-12-20T12:30:00Z"
-    await changed(page, "**/members", lambda told: told.update(sessions_touched=[touched]))
+    await changed(page, "**/members", lambda payload: payload.update(sessions_touched=[touched]))
     await page.goto("/dang-vien")
     warning = page.get_by_role("alert").filter(has_text="Vi Văn Mới")
     await expect(warning).to_contain_text("chưa khai mạc được")
@@ -187,16 +187,14 @@ async def test_a_leader_reads_at_the_list_that_a_summoned_session_cannot_be_open
     await expect(page.get_by_text("Không tìm thấy đồng chí nào")).to_be_visible()
 
 
-async def test_the_page_of_the_meeting_room_is_named_by_its_address(page: Page, url: str) -> None:
+async def test_console_shows_url_of_meeting_room_device_page(page: Page, url: str) -> None:
     await page.goto("/phien/cho-khai-mac/chu-tri")
     address = page.get_by_role("link", name=f"{url.removeprefix('http://')}/phong-hop")
     await expect(address).to_have_attribute("href", "/phong-hop")
 
 
 @pytest.mark.parametrize("path", ["dang-vien-hop/phong", "thao-luan/chu-tri"])
-async def test_the_chat_shows_the_newest_message_and_keeps_what_is_typed(
-    page: Page, path: str
-) -> None:
+async def test_chat_scrolls_to_newest_message_and_keeps_typed_text(page: Page, path: str) -> None:
     sockets: list[Any] = []
 
     def meet(socket: Any) -> None:
@@ -204,8 +202,8 @@ async def test_the_chat_shows_the_newest_message_and_keeps_what_is_typed(
         sockets.append(socket)
 
     def receive(count: int) -> None:
-        said = {"person": view["me"], "at": view["starts_at"]}
-        chat = [said | {"text": f"Tin số {n + 1}."} for n in range(count)]
+        message = {"person": view["me"], "at": view["starts_at"]}
+        chat = [message | {"text": f"Tin số {n + 1}."} for n in range(count)]
         shown = view | {"chat_allowed": True, "chat": chat, "may": [*view["may"], "say"]}
         sockets[-1].send(json.dumps({"kind": "snapshot", "view": shown, "headers": []}))
 
@@ -240,7 +238,7 @@ async def test_the_chat_shows_the_newest_message_and_keeps_what_is_typed(
     await expect(field).to_have_value("Tin sau")
 
 
-async def test_a_members_change_is_never_saved_past_its_warning(page: Page) -> None:
+async def test_member_edit_affecting_summons_needs_reason_before_saving(page: Page) -> None:
     sent: list[str] = []
     member = (await (await page.request.get("/api/cells/c1/members")).json())["members"][0]
     session = {"id": "s1", "title": "Họp tháng", "starts_at": "2026-12-03T12:30:00Z"}

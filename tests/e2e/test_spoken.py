@@ -1,4 +1,4 @@
-"""Somebody speaks: a phone shows captions, and afterwards a word of it is found and played."""
+"""Browser test of live captions, and of searching and playing the transcript afterwards."""
 
 import asyncio
 import re
@@ -23,7 +23,7 @@ pytestmark = [pytest.mark.browser, pytest.mark.timeout(400)]
 LOOPBACK = "--allow-loopback-in-peer-connection"
 
 
-async def test_captions_appear_and_a_word_is_found_and_played(tmp_path: Path) -> None:
+async def test_captions_appear_and_transcript_search_plays_recording(tmp_path: Path) -> None:
     stack = Stack(tmp_path / "data", CHIBO_SCRIBE="on")
     async with AsyncExitStack() as leaving:
         leaving.callback(stack.stop)
@@ -74,9 +74,11 @@ async def test_captions_appear_and_a_word_is_found_and_played(tmp_path: Path) ->
         await expect(sheet.get_by_role("group", name="Phụ đề")).to_contain_text(CHAIR)
         await phone.look("170-read-back")
         await page.keyboard.press("Escape")
-        async with page.expect_response(re.compile(r"/missed\?down=")) as asked:
+        async with page.expect_response(re.compile(r"/missed\?down=")) as response:
             await page.evaluate(DROP)
-        assert (await (await asked.value).json())["dropped"]  # the words wait for a free processor
+        assert (await (await response.value).json())[
+            "dropped"
+        ]  # the words wait for a free processor
         await chair.command("abandon", reason="Chỉ thử phụ đề")
         await speaker.stop()
 
@@ -88,10 +90,10 @@ async def test_captions_appear_and_a_word_is_found_and_played(tmp_path: Path) ->
         await page.goto(f"{home}/tim-kiem")
         await page.get_by_role("searchbox").fill("vao nguoi")
         await page.keyboard.press("Enter")
-        found = page.get_by_role("link").filter(has=page.locator("mark", has_text=SAID)).first
-        await found.wait_for()
+        hit = page.get_by_role("link").filter(has=page.locator("mark", has_text=SAID)).first
+        await hit.wait_for()
         await phone.look("171-found")
-        await found.click()
+        await hit.click()
         line = page.get_by_role("region", name="do máy chép").locator("li.current")
         await expect(line).to_contain_text(SAID)
         async with page.expect_response(re.compile(r"/words/lines/")):

@@ -1,4 +1,4 @@
-"""The stage of the member's room with fictional answers: its space, its switch and its keys."""
+"""Browser tests of the room's main video area: layout, view switch and shortcuts."""
 
 import json
 import re
@@ -50,7 +50,7 @@ async def page(url: str) -> AsyncIterator[Page]:
 
 
 class Session:
-    """The live connection, over which the test moves the session from scene to scene."""
+    """Intercepts the page's live WebSocket, so a test can switch between mock scenes."""
 
     def __init__(self, page: Page) -> None:
         self.page = page
@@ -74,7 +74,7 @@ class Session:
         self.socket.send(json.dumps({"kind": "snapshot", "view": view, "headers": []}))
 
 
-async def test_the_speaker_keeps_two_fifths_of_a_phone_whatever_else_is_shown(page: Page) -> None:
+async def test_speaker_video_keeps_two_fifths_of_phone_screen(page: Page) -> None:
     await page.goto("/phien/dang-vien-thao-luan-tiep/phong")
     await settled(page)
     await expect(page.get_by_text("ghi hình đang dừng")).to_be_in_viewport(ratio=1)
@@ -92,7 +92,7 @@ async def test_the_speaker_keeps_two_fifths_of_a_phone_whatever_else_is_shown(pa
         assert await page.get_by_role("group", name="Điều khiển").evaluate(ROWS) == 1, size
 
 
-async def test_the_step_chooses_the_stage_and_the_switch_holds_until_the_next(page: Page) -> None:
+async def test_manual_view_choice_lasts_until_next_session_step(page: Page) -> None:
     await page.set_viewport_size(DESKTOP)
     session = Session(page)
     await session.enter("dang-vien-hop")
@@ -114,7 +114,7 @@ async def test_the_step_chooses_the_stage_and_the_switch_holds_until_the_next(pa
     await expect(result).to_be_hidden()
 
 
-async def test_keys_work_the_stage_but_not_while_somebody_writes(page: Page) -> None:
+async def test_keyboard_shortcuts_work_except_while_typing(page: Page) -> None:
     await page.set_viewport_size(DESKTOP)
     await page.goto("/phien/dang-vien-thao-luan-tiep/phong")
     await settled(page)
@@ -141,7 +141,7 @@ async def test_keys_work_the_stage_but_not_while_somebody_writes(page: Page) -> 
     await page.wait_for_function("!document.fullscreenElement")
 
 
-async def test_the_floating_window_calls_for_the_roll_and_for_a_vote(page: Page) -> None:
+async def test_picture_in_picture_turns_red_for_roll_call_and_vote(page: Page) -> None:
     await page.set_viewport_size(DESKTOP)
     session = Session(page)
     await session.enter("dang-vien-hop")
@@ -156,7 +156,7 @@ async def test_the_floating_window_calls_for_the_roll_and_for_a_vote(page: Page)
         await page.wait_for_function(f"({FLOATING})() === '{colour}'")
 
 
-async def test_a_browser_without_floating_windows_is_offered_none(page: Page) -> None:
+async def test_picture_in_picture_button_is_hidden_when_unsupported(page: Page) -> None:
     await page.add_init_script("delete Document.prototype.pictureInPictureEnabled")
     await page.goto("/phien/dang-vien-hop/phong")
     await page.get_by_role("button", name="Thêm").click()

@@ -1,4 +1,4 @@
-"""A member saves data, and takes part over 48 kbit/s with a round trip of 1 s and 5 % loss."""
+"""Browser tests of data-saving modes, also at 48 kbit/s with 1 s round trip and 5 % loss."""
 
 import re
 import time
@@ -49,7 +49,7 @@ async def shows(screen: Screen, fits: Callable[[list[int]], bool]) -> None:
     await until(check, 60, "the videos did not take the mode's sizes")
 
 
-async def test_the_data_mode_changes_in_the_room_and_outlasts_a_reload(stack: Stack) -> None:
+async def test_data_saving_mode_switches_in_room_and_survives_reload(stack: Stack) -> None:
     ports = stack.media_port, int(stack.env["CHIBO_MEDIA_UDP_PORT"])
     async with behind_relay(stack, *ports) as session:
         sen, device_check = session.member, session.member.page.url
@@ -73,7 +73,7 @@ async def test_the_data_mode_changes_in_the_room_and_outlasts_a_reload(stack: St
         assert sen.troubles + sen.complaints == []
 
 
-async def test_a_chair_who_sees_only_the_speaker_is_heard(stack: Stack) -> None:
+async def test_chair_in_speaker_only_mode_has_microphone_on(stack: Stack) -> None:
     async with chromium(CALM) as browser:
         chair = await Screen.open(stack, browser, CHAIR, PHONE)
         await chair.sign_in()
@@ -86,7 +86,7 @@ async def test_a_chair_who_sees_only_the_speaker_is_heard(stack: Stack) -> None:
         await expect(chair.button(re.compile("^Tiếng"))).to_contain_text("đang bật")
 
 
-async def test_a_member_hears_follows_the_paper_and_votes(stack: Stack) -> None:
+async def test_member_hears_reads_and_votes_on_slow_lossy_connection(stack: Stack) -> None:
     ports = stack.media_port, int(stack.env["CHIBO_MEDIA_UDP_PORT"])
     async with behind_relay(stack, *ports) as session:
         sen, leader = session.member, session.members[0]

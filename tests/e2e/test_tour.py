@@ -1,4 +1,4 @@
-"""A visitor of `make run` presses only what the tour strip names, in each role."""
+"""Browser tests that follow the demo's guided tour in each role."""
 
 import asyncio
 import io
@@ -51,7 +51,7 @@ class Visitor:
         await self.strip.wait_for(timeout=5 * PATIENCE)
 
     async def follow_to(self, goal: str) -> None:
-        """Presses each button that the strip names and rings, once, until the step is `goal`."""
+        """Presses each button that the tour highlights until the tour reaches step `goal`."""
         try:
             async with asyncio.timeout(180):
                 while (shown := await self.page.evaluate(STRIP))[0] != goal:
@@ -76,7 +76,9 @@ async def visitor(demo: Stack) -> AsyncIterator[Visitor]:
         assert errors == []
 
 
-async def test_the_officer_hears_a_vote_within_three_presses(visitor: Visitor, demo: Stack) -> None:
+async def test_officer_tour_plays_recorded_vote_within_three_presses(
+    visitor: Visitor, demo: Stack
+) -> None:
     page = visitor.page
     await visitor.start("officer")
     await visitor.follow_to("verdict")
@@ -103,7 +105,7 @@ async def test_the_officer_hears_a_vote_within_three_presses(visitor: Visitor, d
     await until(only_the_sample_waits, 60)
 
 
-async def test_the_member_votes_within_six_presses_on_a_phone(visitor: Visitor) -> None:
+async def test_member_tour_votes_within_six_presses_on_phone(visitor: Visitor) -> None:
     await visitor.page.set_viewport_size(PHONE)
     await visitor.start("member")
     await visitor.follow_to("receipt")
@@ -121,7 +123,7 @@ async def test_the_member_votes_within_six_presses_on_a_phone(visitor: Visitor) 
     # The tour is left unfinished here. The next one must start all the same.
 
 
-async def test_the_chair_has_a_result_within_twelve_presses_and_signs(visitor: Visitor) -> None:
+async def test_chair_tour_reaches_result_in_twelve_presses_and_signs(visitor: Visitor) -> None:
     page = visitor.page
     await visitor.start("chair")
     await visitor.follow_to("adopted")

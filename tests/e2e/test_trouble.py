@@ -1,4 +1,4 @@
-"""One hybrid session in which much goes otherwise, all of it by what people press and see.
+"""Browser test of one hybrid session with many disruptions.
 
 The meeting room's own device, a check-in by its code, a member with a keyboard only, another on a
 line of 64 kbit/s, a late comer who is removed, a vote objected to, voided and repeated, a history
@@ -72,7 +72,7 @@ def stack(tmp_path_factory: pytest.TempPathFactory) -> Iterator[Stack]:
     running.stop()
 
 
-async def test_a_session_full_of_trouble(stack: Stack) -> None:
+async def test_hybrid_session_survives_disruptions_and_is_reported(stack: Stack) -> None:
     async with gathered(stack) as meeting:
         await the_room_is_paired(meeting)
         await a_keyboard_is_enough_to_come(meeting)
@@ -98,7 +98,7 @@ async def test_a_session_full_of_trouble(stack: Stack) -> None:
 
 
 async def the_room_is_paired(meeting: Meeting) -> None:
-    """The chair reads out a code; whoever sits at the room's device types it, and is nobody."""
+    """Pairs the meeting room's shared device by the code from the chair's console."""
     chair = meeting[CHAIR]
     await chair.enter_as_chair()
     await chair.press("Lấy mã cho máy chung")
@@ -193,7 +193,7 @@ async def roll_call(meeting: Meeting) -> None:
 
 
 async def vouched_for(meeting: Meeting) -> None:
-    """One whose device proves nothing is seen and heard by the chair and by the secretary."""
+    """Checks that a remote member counts as present once chair and secretary both vouch."""
     chair, secretary = meeting[CHAIR], meeting[SECRETARY]
 
     async def vouch(leader: Screen) -> None:
@@ -211,7 +211,7 @@ async def vouched_for(meeting: Meeting) -> None:
 
 
 async def a_narrow_line(screen: Screen) -> None:
-    """From the device check on: 64 kbit/s both ways, one second for the round trip."""
+    """Enters in listen-only mode and throttles to 64 kbit/s with a 1 s round trip."""
     await screen.press(re.compile("^Chỉ nghe"))
     screen.line = await screen.context.new_cdp_session(screen.page)
     await screen.line.send("Network.enable")
@@ -219,7 +219,7 @@ async def a_narrow_line(screen: Screen) -> None:
 
 
 async def scanned(meeting: Meeting) -> None:
-    """Sen scans the code on the room's screen: one tap later she is present there."""
+    """Checks the member Sen in by the QR code on the meeting room's screen."""
     sen = meeting[SEN]
     await sen.page.route_web_socket(re.compile("/live"), lambda route: between(meeting, route))
     button = sen.page.get_by_role("dialog").get_by_role("button", name="Có mặt tại phòng họp")
@@ -235,7 +235,7 @@ async def scanned(meeting: Meeting) -> None:
 
 
 async def shown_in_the_hall(meeting: Meeting) -> str:
-    """Where the picture on the room's screen leads, for Sen."""
+    """Returns the check-in URL of the QR code on the room's screen, on Sen's host name."""
     async with asyncio.timeout(60):
         # Its answer may still be on its way to us.
         while not meeting.told.get("code"):  # noqa: ASYNC110
@@ -249,15 +249,15 @@ async def shown_in_the_hall(meeting: Meeting) -> str:
 
 
 def between(meeting: Meeting, route: WebSocketRoute) -> None:
-    """Passes everything on; once lying, the lines of the log are no longer what they were."""
+    """Proxies the live WebSocket, corrupting log hashes once `meeting.lying` is set."""
     server = route.connect_to_server()
 
     def from_server(text: str | bytes) -> None:
-        said = json.loads(text)
-        if meeting.lying and said.get("headers"):
-            for header in said["headers"]:
+        message = json.loads(text)
+        if meeting.lying and message.get("headers"):
+            for header in message["headers"]:
                 header["payload_hash"] = "0" * 64
-            text = json.dumps(said)
+            text = json.dumps(message)
         route.send(text)
 
     server.on_message(from_server)
@@ -273,20 +273,22 @@ async def chat_while_the_chair_allows_it(meeting: Meeting) -> None:
     await deputy.press(re.compile("^Nhắn tin"))  # in the rail, once it is allowed
     await deputy.page.get_by_label("Viết cho cả phòng họp").fill("Tôi nghe rõ")
     await deputy.press("Gửi")
-    await meeting.until(lambda view: [each["text"] for each in view["chat"]] == ["Tôi nghe rõ"])
+    await meeting.until(
+        lambda view: [message["text"] for message in view["chat"]] == ["Tôi nghe rõ"]
+    )
     await deputy.look("81-chat")
     await deputy.press("Đóng")
     await expect(await panel(chair, "Nhắn tin")).to_contain_text("Tôi nghe rõ")
 
 
 async def the_system_takes_the_camera(meeting: Meeting) -> None:
-    """Another program has it: the deputy is told, and it counts as off, so that votes can open."""
+    """Checks that a warning shows only while the operating system has muted the camera."""
     deputy = meeting[DEPUTY]
-    told = deputy.page.get_by_text("Máy ảnh chưa chạy")
+    warning = deputy.page.get_by_text("Máy ảnh chưa chạy")
     await deputy.page.evaluate(f"{OWN_CAMERA}.dispatchEvent(new Event('mute'))")
-    await expect(told).to_be_visible()
+    await expect(warning).to_be_visible()
     await deputy.page.evaluate(f"{OWN_CAMERA}.dispatchEvent(new Event('unmute'))")
-    await expect(told).to_have_count(0)
+    await expect(warning).to_have_count(0)
 
 
 async def mute_and_share(meeting: Meeting) -> None:
@@ -314,13 +316,13 @@ async def mute_and_share(meeting: Meeting) -> None:
 
 
 async def spoken_for(meeting: Meeting, seconds: float) -> None:
-    """However quick the machine is: a turn that is played back later has to be of some length."""
+    """Waits until the current speaker has had the floor for `seconds`."""
     began = datetime.fromisoformat(meeting.view["floor"]["since"])
     await asyncio.sleep(max(seconds - (datetime.now(UTC) - began).total_seconds(), 0))
 
 
 async def late_away_and_removed(meeting: Meeting) -> None:
-    """Comes late, leaves early, comes back, is asked to go, and stays out."""
+    """Has a member arrive late, leave, return and be removed, and checks that he stays out."""
     chair, thinh = meeting[CHAIR], await meeting.sit(THINH, PHONE)
     await thinh.sign_in()
     await thinh.enter_as_member()
@@ -348,7 +350,7 @@ async def late_away_and_removed(meeting: Meeting) -> None:
 
 
 async def a_key_is_ended(thinh: Screen) -> None:
-    """What signed for him so far is ended by himself; the same phone then gets another key."""
+    """Has the member revoke his own device's voting key."""
     await thinh.sees("Các máy tôi dùng để biểu quyết")
     await thinh.sees("máy này")
     await thinh.look("83-device-keys")
@@ -409,7 +411,7 @@ async def vote_objected_and_repeated(meeting: Meeting) -> None:
 
 
 async def everybody_votes(meeting: Meeting) -> None:
-    """All vote but those without a device: with a keyboard, on a narrow line, on the console."""
+    """Casts an approving ballot for every participant who has a device."""
     chair, secretary, deputy = meeting[CHAIR], meeting[SECRETARY], meeting[DEPUTY]
     await everyone(list(meeting.quiet.values()), "cast_ballot")
     keys = Keys(deputy.page)
@@ -436,7 +438,7 @@ async def everybody_votes(meeting: Meeting) -> None:
 
 
 async def gone_home_from_the_room(meeting: Meeting) -> None:
-    """No device tells that she went: the secretary sees it."""
+    """Has the secretary record that a member without a device left the meeting room."""
     await act_on(meeting[SECRETARY], XUAN, "Đã về")
     await meeting.until_person(XUAN, attendance="left")
 
@@ -452,7 +454,7 @@ async def recess(meeting: Meeting) -> None:
 
 
 async def history_changes(meeting: Meeting) -> None:
-    """Sen's phone says so at once, in words, while the others see nothing wrong."""
+    """Corrupts the log sent to one phone and checks that only that phone shows a warning."""
     meeting.lying = True
     await meeting.watcher.command("ask-floor")
     await meeting[SEN].sees("Nhật ký buổi họp không khớp")
@@ -461,7 +463,7 @@ async def history_changes(meeting: Meeting) -> None:
 
 
 async def the_chair_goes_round(meeting: Meeting) -> None:
-    """Handed to the deputy, who finds the console from the room, and hands it back."""
+    """Hands the chair's role to the deputy and back."""
     chair, deputy = meeting[CHAIR], meeting[DEPUTY]
     await act_on(chair, DEPUTY, "Giao quyền chủ trì")
     await deputy.sees("Đồng chí đang chủ trì buổi họp này.")
@@ -474,7 +476,7 @@ async def the_chair_goes_round(meeting: Meeting) -> None:
 
 
 async def the_chair_is_gone(meeting: Meeting) -> None:
-    """The chair's machine dies. After a minute, not before, the deputy may take the chair."""
+    """Disconnects the chair and checks that the deputy can take over only after a minute."""
     deputy, secretary = meeting[DEPUTY], meeting[SECRETARY]
     gone = time.monotonic()
     await meeting.at.pop(CHAIR).context.close()
@@ -493,7 +495,7 @@ async def the_chair_is_gone(meeting: Meeting) -> None:
 
 
 async def while_waiting(meeting: Meeting) -> None:
-    """What else there is to see: the roster, documents, a note by the secretary."""
+    """Checks the roster, documents and the secretary's notes while the chair is away."""
     deputy, secretary = meeting[DEPUTY], meeting[SECRETARY]
     await deputy.press_control("Danh sách")
     await deputy.sees("Vắng")
