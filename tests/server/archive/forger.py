@@ -1,4 +1,4 @@
-"""Every row of the table in docs/specifications/dossier-format.md, done to a true dossier."""
+"""Applies each forgery listed in docs/reference/dossier-format.md to a genuine dossier."""
 
 import hashlib
 import io
@@ -31,7 +31,7 @@ STRANGERS = {"spki": to_base64url(STRANGER.public.spki)}
 
 @dataclass(frozen=True)
 class Truth:
-    """Dossiers and keys by keeper; the key of the last who voted, and the recorder's."""
+    """Genuine dossiers and keys by installation, and the last voter's and recorder's keys."""
 
     dossiers: dict[str, bytes]
     keys: dict[str, PrivateKey]
@@ -65,12 +65,12 @@ def sha256(data: bytes) -> str:
 
 
 class Forger:
-    """With that keeper's dossier and key. Paths are those under `data/`."""
+    """Tampers with an installation's dossier, using its key. Paths are relative to `data/`."""
 
     def __init__(self, truth: Truth, keeper: str) -> None:
         self.truth, self.key, self.whole = truth, truth.keys[keeper], truth.dossiers[keeper]
         self.bag = files_in(self.whole)
-        self.data = {name[5:]: one for name, one in self.bag.items() if name.startswith("data/")}
+        self.data = {name[5:]: raw for name, raw in self.bag.items() if name.startswith("data/")}
         self.rows = [json.loads(line) for line in self.data[LOG].splitlines()]
         self.seal = json.loads(self.bag["seal.json"])
 
@@ -102,7 +102,7 @@ class Forger:
         return self.put(name, canonical_bytes(self.json(name) | fields))
 
     def at(self, kind: str) -> int:
-        """The place of the last such line."""
+        """Returns the index of the last log entry of this type."""
         return max(n for n, row in enumerate(self.rows) if row["type"] == kind)
 
     def said(self, kind: str) -> Data:
@@ -145,7 +145,7 @@ class Forger:
         )
 
     def record(self, stem: str, **fields: Any) -> Self:
-        """Sealed anew, for the PDF as it now is."""
+        """Updates a document's record with the current PDF's hashes and signs it again."""
         record, pdf = self.json(f"{stem}.json")["record"] | fields, self.data[f"{stem}.pdf"]
         record |= {"sha256": sha256(pdf), "unsigned_sha256": sha256(pdf[: record["unsigned_size"]])}
         return self.edit(f"{stem}.json", record=record, signature=self.key.sign(record))
@@ -160,7 +160,7 @@ def repacked(f: Forger) -> bytes:
 
 
 def check_in(f: Forger, key: PrivateKey, **fields: Any) -> Forger:
-    """Of the member whose key is known; the log ends there."""
+    """Cuts the log after member p04's check-in, and re-signs that check-in with changes."""
     while f.said("checked-in")["person"] != "p04":
         f.cut("checked-in")
     new = f.said("checked-in")["statement"] | fields
@@ -168,10 +168,12 @@ def check_in(f: Forger, key: PrivateKey, **fields: Any) -> Forger:
 
 
 def of_other_session(f: Forger, kind: str, purpose: str) -> Forger:
-    """What the committee truly signed, for another session."""
-    told = {name: one for name, one in f.said(kind).items() if name not in ("key_id", "signature")}
-    theirs = told | {"purpose": purpose, "session": "s2"}
-    return f.line(kind, signature=f.truth.keys["committee"].sign(theirs))
+    """Replaces an entry's signature with the committee's signature for another session."""
+    fields = {
+        name: value for name, value in f.said(kind).items() if name not in ("key_id", "signature")
+    }
+    statement = fields | {"purpose": purpose, "session": "s2"}
+    return f.line(kind, signature=f.truth.keys["committee"].sign(statement))
 
 
 def header(f: Forger, **fields: str) -> Forger:
@@ -180,7 +182,7 @@ def header(f: Forger, **fields: str) -> Forger:
 
 
 def unlawful(f: Forger) -> Forger:
-    """Before any witness: only the law knows what the minutes had to say."""
+    """Forges the minutes before any countersignature, so only a replay can detect it."""
     f.drop(REPORT, *(name for name in f.data if name.startswith(("report/", "documents/"))))
     return f.cut("minutes-agreed").line("minutes-read", text="Khác.", hash=sha256("Khác.".encode()))
 
@@ -257,8 +259,10 @@ def destroyed(f: Forger, part: str, until: str | None = None, **record: str) -> 
 
 def own_acceptance(f: Forger, key: PrivateKey = STRANGER) -> Forger:
     listed = [*f.json("evidence/keys.json")["committees"], {"spki": to_base64url(key.public.spki)}]
-    told = Forger(f.truth, "committee").json("receipts.json")[-1]["record"] | {"note": "Xuất sắc"}
-    f.put("receipts.json", canonical_bytes([{"record": told, "signature": key.sign(told)}]))
+    receipt = Forger(f.truth, "committee").json("receipts.json")[-1]["record"] | {
+        "note": "Xuất sắc"
+    }
+    f.put("receipts.json", canonical_bytes([{"record": receipt, "signature": key.sign(receipt)}]))
     return f.edit("evidence/keys.json", committees=listed)
 
 
@@ -268,8 +272,8 @@ def joined_acceptance(f: Forger) -> Forger:
 
 
 def correction_redacted(f: Forger) -> bytes:
-    told = {"part": f"line/{f.at('report-corrected') + 1}", "reason": "destroyed", "rule": "7-QĐ"}
-    return f.emptied("report-corrected").drop(RETURNED).sealed(absent=[told])
+    gone = {"part": f"line/{f.at('report-corrected') + 1}", "reason": "destroyed", "rule": "7-QĐ"}
+    return f.emptied("report-corrected").drop(RETURNED).sealed(absent=[gone])
 
 
 def renumbered(f: Forger, stem: str, version: int, **fields: Any) -> Forger:
@@ -279,7 +283,7 @@ def renumbered(f: Forger, stem: str, version: int, **fields: Any) -> Forger:
     return f.record(new, version=version, **fields)
 
 
-# What gives the forger back is then sealed with the keeper's key.
+# A returned Forger is then sealed with its installation's key.
 DEEDS: dict[str, Callable[[Forger], Forger | bytes]] = {
     "untouched": lambda f: f.whole,
     "of-committee": lambda f: f.truth.dossiers["committee"],

@@ -1,4 +1,4 @@
-"""A session with a paper and a recording, reported between two real installations."""
+"""Holds and reports a session with an attachment and a recording, on real servers."""
 
 import hashlib
 import json
@@ -36,7 +36,7 @@ def recorder_of(cell: Installation) -> Signer:
 
 
 async def acknowledged(cell: Installation, reports: int) -> bool:
-    """So many receipts are in the log, and the worker has noted that."""
+    """Returns whether the log has `reports` receipts and the report is marked acknowledged."""
     if len(await cell.events("report-received")) < reports:
         return False
     message = await cell.services.database.read(peers.report_message, SESSION)
@@ -64,10 +64,10 @@ async def held(
     disk = SessionDisk(cell.config.recording_dir, SESSION, SESSION)
     disk.open()
     for n in (1, 4):
-        made = Recorded(disk, m.now, {"audio": b"voice %d" % n})
-        made.segment(f"TR_mic{n}", 0, f"p0{n}", "microphone", 0)
-    said = {"session_id": SESSION, "seq": disk.seq, "head": disk.head}
-    body = json.dumps(said)
+        recorded = Recorded(disk, m.now, {"audio": b"voice %d" % n})
+        recorded.segment(f"TR_mic{n}", 0, f"p0{n}", "microphone", 0)
+    statement = {"session_id": SESSION, "seq": disk.seq, "head": disk.head}
+    body = json.dumps(statement)
     signed = recorder_of(cell).headers(body.encode())
     by = {"key_id": signed["X-Key-Id"]}
     point = {"manifest_seq": disk.seq, "manifest_head": disk.head, "nonce": "", "tracks": 2}
@@ -84,7 +84,7 @@ async def held(
     listed = asdict(paper) | {"session_id": SESSION, "uploaded_at": m.now, "uploaded_by": "p01"}
     await services.database.write(convening.create_document, DocumentRow(**listed, stays=False))
     posted = {"received_at": m.now, "body": body, "signature": signed["X-Signature"]}
-    await services.database.write(sessions.add_checkpoint, said | by | posted)
+    await services.database.write(sessions.add_checkpoint, statement | by | posted)
     await services.database.write(status_store.finish, SESSION, end, m.now)
 
     async def handed_over() -> bool:
@@ -99,12 +99,12 @@ async def held(
 
 
 async def destroy_recording(cell: Installation, committee: Installation, chair: Person) -> None:
-    """At the cell, as the rules let it once the report is accepted."""
+    """Lawfully destroys the cell's copy of the recording after the report is accepted."""
     for side in (cell, committee):
         await without_term(side)
     async with peer_client(cell) as client:
         await send_once(cell.services, "review")
-        asked = {"act": "ask", "reason": "Theo 12-QĐ/ĐU"}
-        ok(await chair("POST", f"/api/sessions/{SESSION}/keeping", json=asked))
+        request = {"act": "ask", "reason": "Theo 12-QĐ/ĐU"}
+        ok(await chair("POST", f"/api/sessions/{SESSION}/keeping", json=request))
         await seconded(cell)
         await RecordingDestroyer(cell.services, client).step()

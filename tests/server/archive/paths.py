@@ -11,5 +11,5 @@ async def faults(site: Installation) -> str:
     async with await site.officer("administrator") as administrator:
         assert ok(await administrator.post(CHECKS))["waiting"] == 1
         await run_due_fixity_checks(site.services)
-        found = ok(await administrator.get(CHECKS))
-    return " ".join(fault for one in (found, *found["damaged"]) for fault in one["faults"])
+        status = ok(await administrator.get(CHECKS))
+    return " ".join(fault for check in (status, *status["damaged"]) for fault in check["faults"])

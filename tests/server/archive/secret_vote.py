@@ -6,7 +6,7 @@ from tests.support.waiting import until
 
 
 async def secret_vote_reported(held: VotingCell) -> None:
-    """Four members classify p01, and the committee receives the report."""
+    """Holds a secret vote on rating p01, and waits until the committee has the report."""
     await held.propose("classify", "p01")
     await held.make_key()
     await held.on_motion("open-vote")

@@ -1,4 +1,4 @@
-"""The rows of docs/specifications/dossier-format.md that render, sign or stamp a PDF again."""
+"""The forgeries of docs/reference/dossier-format.md that re-typeset or re-sign a PDF."""
 
 import asyncio
 from collections.abc import Callable
@@ -34,7 +34,7 @@ def unsigned(f: Forger) -> bytes:
 
 
 def signed(f: Forger, pdf: bytes, at: datetime | None = None, name: str = "") -> Forger:
-    """As the resolution, by the cell's own authority, which signs for any name at any date."""
+    """Replaces the resolution with `pdf`, signed via the cell's CA under any name and date."""
     at, own, record = at or datetime.now(UTC), f.truth.authority, record_of(f)
     who = replace(record.signers[0], name=name or record.signers[0].name)
     expected = replace(
@@ -58,7 +58,7 @@ def reworded(f: Forger) -> Forger:
 
 
 def corrected(f: Forger, before: str, after: str) -> Forger:
-    """As version 2, which declares a correction of the third point."""
+    """Adds version 2 of the resolution, which declares a correction of its third point."""
     first = {name: f.data[name] for name in (PDF, f"{RESOLUTION}.json")}
     texts = {"decided.m1.part.canal": CANAL.replace(before, after)}
     reset(f.record(RESOLUTION, version=2, reason="Sai tên", texts=texts), "")
@@ -93,7 +93,7 @@ def unstamped(f: Forger) -> Forger:
 def outside(
     f: Forger, label: str = "chair", at: datetime | None = None, edit=bytes, **how
 ) -> Forger:
-    """With an RSA key and a stamp of the independent authority, on a server that takes anything."""
+    """Signs the resolution with an external CA's RSA key and timestamp, without validation."""
     others, at = f.truth.others, at or datetime.now(UTC)
     trust = others.trusted_with_sha1(others.folder / "forger", at)
     expected = record_of(f).signature_expectations(at, trust, others.folder / "cache")
@@ -106,9 +106,9 @@ def outside(
 
 
 def without_the_key(pdf: bytes) -> bytes:
-    """Every hash is right; only the arithmetic of RSA tells."""
+    """Corrupts a PDF's RSA signature value while leaving every hash correct."""
     value = PdfFileReader(BytesIO(pdf)).embedded_signatures[0].signer_info["signature"].native
-    return pdf.replace(*(one.hex().upper().encode() for one in (value, flipped(value))))
+    return pdf.replace(*(raw.hex().upper().encode() for raw in (value, flipped(value))))
 
 
 SIGNED: dict[str, Callable[[Forger], Forger | bytes]] = {

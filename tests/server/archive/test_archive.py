@@ -1,4 +1,4 @@
-"""What is carried elsewhere, how long things are kept, and damage that is found in time."""
+"""Transfer to an outside archive, retention periods and scheduled integrity checks."""
 
 import io
 import zipfile
@@ -33,7 +33,7 @@ def rows_of(sheet: bytes) -> list[list]:
     return CalamineWorkbook.from_filelike(io.BytesIO(sheet)).get_sheet_by_index(0).to_python()
 
 
-def test_all_is_kept_for_ever_until_a_body_gives_a_term():
+def test_retention_is_permanent_unless_ruling_sets_period():
     ruled = {"archive.papers_permanent": False, "archive.papers_years": 5}
     rules = rules_at(date(2026, 12, 1)).adjusted(ruled, "7-QĐ/ĐU")
     record, _, papers, _ = retention_schedule(rules, datetime(2026, 12, 31, 18, tzinfo=UTC))
@@ -41,7 +41,7 @@ def test_all_is_kept_for_ever_until_a_body_gives_a_term():
     assert (papers.until, papers.source) == (date(2032, 12, 31), "7-QĐ/ĐU")  # 2027 in Vietnam
 
 
-async def test_documents_are_carried_elsewhere_and_that_is_written_down(pair):
+async def test_document_transfer_to_outside_archive_is_packaged_and_recorded(pair):
     _, (chair, *_) = await held(pair[0])
     package = zipfile.ZipFile(io.BytesIO((await chair("GET", f"{OURS}/package")).content))
     minutes = await chair("GET", f"{OURS}/reports/minutes.pdf")
@@ -53,40 +53,46 @@ async def test_documents_are_carried_elsewhere_and_that_is_written_down(pair):
     empty = await chair("POST", f"{OURS}/filings", json={"place": "archive", "reference": " "})
     assert empty.json()["code"] == "filing_without_reference"
     for _ in range(2):
-        told = {"place": "archive", "reference": "Hộp 3"}
-        kept = ok(await chair("POST", f"{OURS}/filings", json=told))
-    assert [one["by"] for one in kept["filings"]] == ["Đảng viên 01"]
-    _, listed = rows_of((await chair("GET", kept["transfer_list"])).content)
+        request = {"place": "archive", "reference": "Hộp 3"}
+        archive = ok(await chair("POST", f"{OURS}/filings", json=request))
+    assert [filing["by"] for filing in archive["filings"]] == ["Đảng viên 01"]
+    _, listed = rows_of((await chair("GET", archive["transfer_list"])).content)
     assert (listed[3], listed[5]) == ("=Sinh hoạt tháng 12", "Vĩnh viễn")
     assert listed[-1].endswith("Đảng viên 01: Hộp 3")
 
     async with await pair[1].officer() as officer, await pair[1].officer() as other:
         url = ok(await officer.get(f"/api/officer/sessions/{SESSION}/archive"))["transfer_list"]
         assert len(rows_of((await other.get(url)).content)) == 2
-        of = {"peer_id": "installation1", "cell_id": "cell1", "assigned_at": datetime.now(UTC)}
-        of["account_id"] = ok(await officer.get("/api/me"))["account_id"]
-        await pair[1].services.database.write(lambda conn: conn.execute(cell_officer.insert(), of))
-        assert [len(rows_of((await one.get(url)).content)) for one in (officer, other)] == [2, 1]
+        assignment = {
+            "peer_id": "installation1",
+            "cell_id": "cell1",
+            "assigned_at": datetime.now(UTC),
+        }
+        assignment["account_id"] = ok(await officer.get("/api/me"))["account_id"]
+        await pair[1].services.database.write(
+            lambda conn: conn.execute(cell_officer.insert(), assignment)
+        )
+        assert [len(rows_of((await user.get(url)).content)) for user in (officer, other)] == [2, 1]
 
 
 async def alarmed(site: Installation) -> bool:
     now = site.services.clock()
     alarms = evaluate_alarms(await check_health(site.services, ProbeState(), now), now)
-    return "archive_damaged" in [one.code for one in alarms]
+    return "archive_damaged" in [alarm.code for alarm in alarms]
 
 
-async def test_damage_is_found_on_schedule_and_the_alarm_ends_with_it(pair, tmp_path):
+async def test_scheduled_integrity_check_finds_damage_and_raises_alarm(pair, tmp_path):
     cell, committee = pair
     _, (chair, *_) = await held(cell)
-    blobs, theirs = (site.config.data_dir / "blobs" for site in pair)
-    ours = [*(blobs / "report").rglob("*.*"), *cell.config.recording_dir.rglob("*.webm")]
-    copies, inbox = [*(theirs / "recording").glob("*/*")], [*(theirs / "inbox").iterdir()]
-    assert (len(ours), len(copies), len(inbox)) == (9, 2, 1)
-    for site, files in ((cell, ours), (committee, copies), (committee, inbox)):
+    blobs, upper_blobs = (site.config.data_dir / "blobs" for site in pair)
+    originals = [*(blobs / "report").rglob("*.*"), *cell.config.recording_dir.rglob("*.webm")]
+    copies, inbox = [*(upper_blobs / "recording").glob("*/*")], [*(upper_blobs / "inbox").iterdir()]
+    assert (len(originals), len(copies), len(inbox)) == (9, 2, 1)
+    for site, files in ((cell, originals), (committee, copies), (committee, inbox)):
         for file in files:
             file.write_bytes(flipped(file.read_bytes()))
-        found = await faults(site)
-        assert [file.name for file in files if file.name not in found] == []
+        reported = await faults(site)
+        assert [file.name for file in files if file.name not in reported] == []
         assert await alarmed(site)
         for file in files:
             file.write_bytes(flipped(file.read_bytes()))
@@ -124,5 +130,7 @@ async def test_damage_is_found_on_schedule_and_the_alarm_ends_with_it(pair, tmp_
         conn.execute(dispatch.insert(), row)
 
     await committee.services.database.write(rot)
-    found = await faults(committee)
-    assert [one for one in ("máy chép", "trong lúc họp", "trao đổi") if one not in found] == []
+    reported = await faults(committee)
+    assert [
+        part for part in ("máy chép", "trong lúc họp", "trao đổi") if part not in reported
+    ] == []

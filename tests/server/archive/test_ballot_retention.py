@@ -1,4 +1,4 @@
-"""Encrypted ballots go after their term unless held, and leftovers of unfinished votes sooner."""
+"""Retention of encrypted ballots, legal holds, and cleanup after unfinished votes."""
 
 from contextlib import AsyncExitStack
 from dataclasses import replace
@@ -30,7 +30,7 @@ async def stocked(site: Installation) -> None:
 
 
 async def left(site: Installation, days: int) -> set[str]:
-    """What the job leaves so many days after the vote."""
+    """Runs the ballot cleanup `days` after the vote; returns the boxes and secrets left."""
     services = replace(site.services, clock=lambda: CAST + timedelta(days=days))
     async with PeerClient(services.keys, site.services.clock) as client:
         await destroy_old_ballots(services, client)
@@ -42,7 +42,7 @@ async def left(site: Installation, days: int) -> set[str]:
     return await services.database.read(read)
 
 
-async def test_each_server_keeps_counted_ballots_for_their_term_and_while_held(
+async def test_counted_ballots_are_kept_for_retention_period_and_legal_hold(
     tmp_path: Path,
 ) -> None:
     cell = Installation.prepare(tmp_path / "cell", "cell", "Chi bộ bản Thử", "installation1")

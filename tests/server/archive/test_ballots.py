@@ -1,4 +1,4 @@
-"""A secret vote's verdicts and dossiers on both real servers, within its term and after."""
+"""A secret vote's verdicts and dossiers on both servers, before and after retention ends."""
 
 import asyncio
 import zipfile
@@ -22,9 +22,13 @@ ADDED_UP = "cộng lại thì khớp"
 
 
 def of_box(verdict: DossierVerdict) -> list[str]:
-    """The levels of the findings about the vote, and about any file of a ballot."""
-    found = verdict.findings.found
-    return [one.level for one in found if one.code.startswith("box:") or "ballots/" in one.sentence]
+    """Returns the levels of the verdict's findings about the ballot box and ballot files."""
+    findings = verdict.findings.found
+    return [
+        finding.level
+        for finding in findings
+        if finding.code.startswith("box:") or "ballots/" in finding.sentence
+    ]
 
 
 def names_in(path: Path) -> list[str]:
@@ -32,13 +36,15 @@ def names_in(path: Path) -> list[str]:
         return file.namelist()
 
 
-async def test_both_sides_can_recount_until_the_term_ends(tmp_path: Path, monkeypatch) -> None:
+async def test_cell_and_committee_can_recount_until_ballots_are_destroyed(
+    tmp_path: Path, monkeypatch
+) -> None:
     later, path = datetime.now(UTC) + timedelta(days=400), tmp_path / "ho-so.zip"
-    async with voting_cell(tmp_path) as held, await held.committee.officer() as officer:
-        await secret_vote_reported(held)
+    async with voting_cell(tmp_path) as voting, await voting.committee.officer() as officer:
+        await secret_vote_reported(voting)
         sides = (
-            (held.cell, held.chair.account.http, f"/api/sessions/{SESSION}"),
-            (held.committee, officer, f"/api/officer/sessions/{SESSION}"),
+            (voting.cell, voting.chair.account.http, f"/api/sessions/{SESSION}"),
+            (voting.committee, officer, f"/api/officer/sessions/{SESSION}"),
         )
         for _, http, base in sides:
             with monkeypatch.context() as patch:
@@ -46,7 +52,7 @@ async def test_both_sides_can_recount_until_the_term_ends(tmp_path: Path, monkey
                 shown = ok(await http.get(f"{base}/verdict"))
             box = shown["answers"]["votes"][-1]["box"]
             assert (box["voted"], box["rows"][0]["figures"][:17]) == (4, "1 xuất sắc, 3 tốt")
-            assert any(one["ok"] and ADDED_UP in one["sentence"] for one in shown["checks"])
+            assert any(check["ok"] and ADDED_UP in check["sentence"] for check in shown["checks"])
 
             path.write_bytes((await http.get(f"{base}/dossier")).content)
             assert sum("/evidence/ballots/" in name for name in names_in(path)) == 4

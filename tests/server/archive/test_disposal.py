@@ -1,4 +1,4 @@
-"""Papers and lesser documents at the end of their term, at the cell and at the committee."""
+"""Destroying attachments and minor documents after their retention period, on both sides."""
 
 import json
 from dataclasses import replace
@@ -33,9 +33,9 @@ def made_at(dossier: bytes, at: datetime, key) -> bytes:
 
 
 async def left(site) -> list[int]:
-    """Attachments of which any file is left, and files of documents, after the worker's next step.
+    """Runs the disposal job; returns the numbers of attachments and document files left.
 
-    A running worker may or may not have stored an attachment's text beside it yet.
+    An attachment counts once, since a worker may or may not have stored its text yet.
     """
     async with PeerClient(site.services.keys, site.services.clock) as client:
         await dispose_due(site.services, client)
@@ -44,7 +44,7 @@ async def left(site) -> list[int]:
     return [len(attachments) + len(await under("paper")), len(await under("issued"))]
 
 
-async def test_two_people_destroy_a_kind_after_its_term_and_nothing_else(pair, tmp_path):
+async def test_disposal_needs_expired_retention_and_two_people(pair, tmp_path):
     cell, committee = pair
     meeting, (chair, deputy, scribe, _) = await held(cell)
     ok(await scribe.issue("resolution"))
@@ -90,10 +90,10 @@ async def test_two_people_destroy_a_kind_after_its_term_and_nothing_else(pair, t
         assert await do(officer.request, THEIRS, "release") == "due"
         for kind in KINDS:
             await do(officer.request, THEIRS, "ask", kind)
-        for one in ok(await admin.get(CHECKS))["disposals"]:
+        for disposal in ok(await admin.get(CHECKS))["disposals"]:
             ok(
                 await admin.post(
-                    f"{CHECKS}/{SESSION}", json={"act": "approve", "kind": one["kind"]}
+                    f"{CHECKS}/{SESSION}", json={"act": "approve", "kind": disposal["kind"]}
                 )
             )
         assert await left(committee) == [0, 0]
@@ -115,8 +115,8 @@ async def test_two_people_destroy_a_kind_after_its_term_and_nothing_else(pair, t
             assert (early.word, "phải lưu đến hết" in early.reasons[0]) == ("unknown", True)
             path.write_bytes(made_at(path.read_bytes(), later, key))
             verdict = verify_dossier(path, means)
-            named = [one for one in verdict.reasons if "12-QĐ/ĐU" in one]
-            assert (verdict.word, len(named), await faults(site)) == ("destroyed", 2, ""), (
+            citing = [reason for reason in verdict.reasons if "12-QĐ/ĐU" in reason]
+            assert (verdict.word, len(citing), await faults(site)) == ("destroyed", 2, ""), (
                 verdict.reasons
             )
     assert ok(await chair("POST", "/api/search", json={"text": "quét đường"}))["hits"] == []

@@ -10,7 +10,7 @@ from tests.support.installations import SESSION
 from tests.support.retention import leader
 
 
-async def test_they_need_no_temporary_folder_and_do_not_fill_the_disk(pair, tmp_path, monkeypatch):
+async def test_downloads_need_no_temp_folder_and_respect_disk_reserve(pair, tmp_path, monkeypatch):
     cell, committee = pair
     await held(cell)
     monkeypatch.setattr(tempfile, "tempdir", str(tmp_path / "missing"))

@@ -1,4 +1,4 @@
-"""Honest dossiers from across a change or a loss of either side's key."""
+"""Verifying genuine dossiers after either installation's key is rotated or lost."""
 
 from datetime import UTC, datetime
 
@@ -17,9 +17,9 @@ from tests.support.installations import SESSION, Installation, ok
 
 async def verdict_of(side: Installation, *known: Installation) -> DossierVerdict:
     row = await side.services.database.read(peers.received, SESSION)
-    held = await load_dossier_source(side.services, SESSION, row, datetime.now(UTC))
+    source = await load_dossier_source(side.services, SESSION, row, datetime.now(UTC))
     path = side.config.data_dir / "dossier.zip"
-    with await write_dossier(held, with_recording=False) as file:
+    with await write_dossier(source, with_recording=False) as file:
         file.seek(0)
         path.write_bytes(file.read())
     try:
@@ -28,7 +28,7 @@ async def verdict_of(side: Installation, *known: Installation) -> DossierVerdict
         path.unlink()
 
 
-async def test_a_changed_key_is_followed_and_a_lost_one_is_no_alteration(pair):
+async def test_rotated_or_lost_key_does_not_make_dossier_look_altered(pair):
     cell, _ = pair
     chair, *_ = await reported(cell)
     for side, other in (pair, pair[::-1]):

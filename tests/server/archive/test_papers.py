@@ -1,4 +1,4 @@
-"""A session's papers on their way to the committee."""
+"""Sending a session's attachments to the committee."""
 
 from server.store.tables import main as t
 from server.store.tables.archive import received_paper
@@ -8,7 +8,7 @@ from tests.server.archive.paths import THEIRS, faults
 from tests.support.installations import SESSION, ok, outbox_of, send_once, signed_post
 
 
-async def test_papers_follow_the_report_and_come_again_but_not_those_about_people(pair):
+async def test_attachments_reach_committee_unless_about_personnel(pair):
     cell, committee = pair
     await held(cell)
     for session, code in ((SESSION, "paper_unknown"), ("s2", "issued_before_report")):
@@ -51,7 +51,7 @@ async def test_papers_follow_the_report_and_come_again_but_not_those_about_peopl
             assert ok(await officer.get(f"{THEIRS}/papers"))["papers"][0]["state"] == state
 
 
-async def test_a_waiting_paper_stays_once_it_is_declared_to_be_about_people(pair):
+async def test_queued_attachment_marked_as_personnel_matter_is_not_sent(pair):
     cell, committee = pair
     await held(cell)
     await committee.services.database.write(lambda conn: conn.execute(received_paper.delete()))

@@ -1,4 +1,4 @@
-"""What is due to be read again, and what was asked twice, on both databases."""
+"""Scheduling of archive integrity checks, and repeated requests, on both databases."""
 
 from datetime import UTC, datetime, timedelta
 from types import SimpleNamespace
@@ -23,12 +23,12 @@ NOW = datetime(2027, 1, 5, tzinfo=UTC)
 LATER = NOW + timedelta(days=1)
 
 
-async def test_what_is_damaged_is_due_sooner_and_twice_is_once(database: Database):
+async def test_damaged_archive_is_rechecked_sooner_and_requests_are_idempotent(database: Database):
     def work(conn: Connection) -> None:
         conn.execute(t.cell.insert(), {"id": "c", "name": "Chi bộ", "created_at": NOW})
-        held = dict.fromkeys(("starts_at", "created_at", "closed_at"), NOW)
-        held |= {"id": "s", "cell_id": "c", "mode": "online", "stage": "closed"}
-        conn.execute(t.session.insert(), held)
+        session = dict.fromkeys(("starts_at", "created_at", "closed_at"), NOW)
+        session |= {"id": "s", "cell_id": "c", "mode": "online", "stage": "closed"}
+        conn.execute(t.session.insert(), session)
         assert sessions_store.due_for_fixity_check(conn, NOW, LATER, LATER) == []
         assert sessions_store.due_for_fixity_check(conn, LATER, NOW, NOW) == ["s"]
         sessions_store.record_fixity_check(conn, "s", 3, [], NOW)
@@ -62,7 +62,7 @@ async def test_what_is_damaged_is_due_sooner_and_twice_is_once(database: Databas
     await database.write(work)
 
 
-def test_no_table_with_sealed_or_signed_rows_goes_unread():
+def test_integrity_check_covers_every_signed_or_encrypted_table():
     def sealed(column) -> bool:
         named = column.name in ("hash", "signature", "sealed", "certificate")
         return named or isinstance(column.type, LargeBinary)
@@ -74,16 +74,16 @@ def test_no_table_with_sealed_or_signed_rows_goes_unread():
     otherwise |= {"peer_destruction"}  # only the peer that wrote it can decrypt it
     passing = {"box_secret", "caption", "list_import", "parcel_piece"}
     replaceable = {"factor", "member_device", "passkey", "signing_key"}  # owners make new ones
-    found = {name for name, table in t.metadata.tables.items() if any(map(sealed, table.c))}
-    assert found == {*TABLE_CHECKS, *otherwise, *passing, *replaceable}
+    protected = {name for name, table in t.metadata.tables.items() if any(map(sealed, table.c))}
+    assert protected == {*TABLE_CHECKS, *otherwise, *passing, *replaceable}
     assert all(say(f"archive.part.{name}") for name in TABLE_CHECKS)
 
 
-async def test_a_file_of_any_kind_is_read_again_until_it_is_deleted(database: Database, tmp_path):
+async def test_integrity_check_covers_every_blob_until_deleted(database: Database, tmp_path):
     disk = LocalBlobs(tmp_path / "blobs")
     blobs = InventoriedBlobs(disk, database)
 
-    async def found(days: int) -> list[str]:
+    async def faults_after(days: int) -> list[str]:
         now = NOW + timedelta(days=days)
         await run_due_fixity_checks(
             SimpleNamespace(database=database, blobs=blobs, clock=lambda: now)
@@ -95,7 +95,7 @@ async def test_a_file_of_any_kind_is_read_again_until_it_is_deleted(database: Da
     for name in ("novel/a/1", "novel/A/1", "novel/replaced", "novel/deleted"):
         await blobs.put(name, b"first")
     await blobs.put_if_absent("novel/once", b"first")
-    assert await found(0) == []
+    assert await faults_after(0) == []
 
     await blobs.put("novel/replaced", b"second")
     await blobs.delete("novel/deleted")
@@ -104,9 +104,9 @@ async def test_a_file_of_any_kind_is_read_again_until_it_is_deleted(database: Da
     for name in ("document/d1/1.webp", "others/file", "novel/once"):
         await disk.put(name, b"rot")
     await blobs.put_if_absent("novel/once", b"second")
-    assert await found(29) == []
-    named = [fault.split()[-1] for fault in await found(31)]
+    assert await faults_after(29) == []
+    named = [fault.split()[-1] for fault in await faults_after(31)]
     assert named == ["document/d1/1.webp.", "novel/A/1.", "novel/once."]
     assert await database.read(sessions_store.count_damaged) == 1
     await disk.put("novel/A/1", b"first")
-    assert len(await found(33)) == 2
+    assert len(await faults_after(33)) == 2

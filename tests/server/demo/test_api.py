@@ -1,4 +1,4 @@
-"""One-press sign-in and tour requests work in the demo, and nowhere else."""
+"""One-click sign-in and tour requests work only in the demo."""
 
 from pathlib import Path
 
@@ -10,7 +10,7 @@ from tests.support.site import Site
 BODIES = {"/api/demo/sign-in": {"phone": CHAIR.phone}, "/api/demo/tour": {"role": "chair"}}
 
 
-async def test_a_real_installation_refuses_every_demo_route(tmp_path: Path) -> None:
+async def test_real_installation_refuses_demo_routes(tmp_path: Path) -> None:
     async with Site(tmp_path).running() as site:
         await site.person(CHAIR.phone, CHAIR.name, "administrator")
         browser = site.browser()
@@ -22,7 +22,7 @@ async def test_a_real_installation_refuses_every_demo_route(tmp_path: Path) -> N
         assert (await browser("GET", "/api/me")).status_code == 401
 
 
-async def test_the_demo_signs_in_only_its_fictional_people(tmp_path: Path) -> None:
+async def test_demo_sign_in_accepts_only_fictional_people(tmp_path: Path) -> None:
     async with Site(tmp_path, CHIBO_DEMO="1").running() as site:
         await site.person(CHAIR.phone, CHAIR.name, "administrator")
         await site.person("0912345678", "Quản trị viên", "administrator")
@@ -33,7 +33,7 @@ async def test_the_demo_signs_in_only_its_fictional_people(tmp_path: Path) -> No
         assert (await browser.ok("GET", "/api/me"))["name"] == CHAIR.name
 
 
-async def test_the_result_of_a_replaced_tour_does_not_answer_the_new_one(tmp_path: Path) -> None:
+async def test_replaced_demo_tour_does_not_affect_new_tour(tmp_path: Path) -> None:
     async with Site(tmp_path, CHIBO_DEMO="1").running() as site:
         browser = site.browser()
         old = await browser.ok("POST", "/api/demo/tour", {"role": "chair"})

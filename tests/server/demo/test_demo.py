@@ -24,7 +24,7 @@ PORTS = {"CHIBO_PORT": "0", "CHIBO_COMMITTEE_PORT": "0", "CHIBO_MEDIA_PORT": "0"
 PORTS |= {"CHIBO_MEDIA_UDP_PORT": "0", "CHIBO_MEDIA_TCP_PORT": "0"}
 
 
-def test_the_people_are_fictional_and_may_meet_online() -> None:
+def test_demo_members_are_fictional_and_eligible_to_meet_online() -> None:
     members = [person for person in PEOPLE if person.kind != "outside"]
     assert [person.kind for person in members].count("official") == 20
     assert [person.kind for person in members].count("probationary") == 2
@@ -35,7 +35,7 @@ def test_the_people_are_fictional_and_may_meet_online() -> None:
     assert all(phone.startswith("09000001") for phone in phones)
 
 
-def test_the_officer_is_sent_to_the_committees_installation() -> None:
+def test_demo_officer_is_redirected_to_committee_installation() -> None:
     other = "http://localhost:8001"
     assert (
         other_installation_url("quyet.localhost", "cell", other) == "http://quyet.localhost:8001/"
@@ -45,7 +45,7 @@ def test_the_officer_is_sent_to_the_committees_installation() -> None:
     assert other_installation_url("quyet.localhost", "committee", other) is None
 
 
-def test_the_two_installations_share_neither_keys_nor_data(tmp_path: Path) -> None:
+def test_demo_installations_share_no_keys_or_data(tmp_path: Path) -> None:
     cell, committee = (plan.config for plan in make_plans(tmp_path, PORTS, None))
     assert cell.demo
     assert committee.demo
@@ -58,7 +58,7 @@ def test_the_two_installations_share_neither_keys_nor_data(tmp_path: Path) -> No
     assert not committee.livekit_api_key  # it holds no sessions
 
 
-def test_secrets_are_made_once_and_for_the_owner_only(tmp_path: Path) -> None:
+def test_secrets_are_generated_once_with_owner_only_permissions(tmp_path: Path) -> None:
     env = {"CHIBO_DATA": str(tmp_path)}
     first, second = with_secrets(env), with_secrets(env)
     assert first == second
@@ -69,7 +69,7 @@ def test_secrets_are_made_once_and_for_the_owner_only(tmp_path: Path) -> None:
             assert file.stat().st_mode & 0o077 == 0, file.name
 
 
-def test_a_first_start_gives_one_link_and_a_demo_none(tmp_path: Path) -> None:
+def test_first_start_gives_administrator_link_except_in_demo(tmp_path: Path) -> None:
     config = Config.load(with_secrets({"CHIBO_DATA": str(tmp_path / "real")}))
     link = prepare_database(config)
     assert link is not None
@@ -77,7 +77,7 @@ def test_a_first_start_gives_one_link_and_a_demo_none(tmp_path: Path) -> None:
     assert prepare_database(make_plans(tmp_path / "demo", PORTS, None)[0].config) is None
 
 
-def test_a_taken_port_is_named_with_the_setting_that_changes_it(tmp_path: Path) -> None:
+def test_port_in_use_error_names_port_and_setting(tmp_path: Path) -> None:
     with socket.socket() as other:
         other.bind(("127.0.0.1", 0))
         other.listen()
@@ -91,7 +91,7 @@ def test_a_taken_port_is_named_with_the_setting_that_changes_it(tmp_path: Path) 
             require_free_ports(plans)
 
 
-def test_on_a_network_everything_is_under_the_demos_own_certificate(tmp_path: Path) -> None:
+def test_lan_demo_serves_tls_with_own_certificate_authority(tmp_path: Path) -> None:
     network = prepare_lan(tmp_path)
     plans = make_plans(tmp_path, PORTS, network)
     assert [plan.media for plan in plans] == [True, False]  # its own engine, under that name
@@ -107,7 +107,7 @@ def test_on_a_network_everything_is_under_the_demos_own_certificate(tmp_path: Pa
     assert (tmp_path / "lan" / "authority.key").stat().st_mode & 0o077 == 0
 
 
-async def test_the_demo_starts_after_its_secretary_has_left(
+async def test_demo_starts_after_secretary_has_left_cell(
     tmp_path: Path, monkeypatch: pytest.MonkeyPatch
 ) -> None:
     config = make_plans(tmp_path, PORTS, None)[0].config
@@ -122,7 +122,7 @@ async def test_the_demo_starts_after_its_secretary_has_left(
 
 
 @pytest.mark.parametrize("command", ["demo", "serve"])
-def test_another_system_is_refused_in_one_sentence(command, monkeypatch, capsys) -> None:
+def test_non_linux_system_is_refused_with_one_line_error(command, monkeypatch, capsys) -> None:
     monkeypatch.setattr("platform.system", lambda: "Darwin")
     assert main([command]) == 1
     (line,) = capsys.readouterr().err.splitlines()
@@ -147,14 +147,14 @@ def own(url: str, other: str) -> dict[str, str]:
         (own("postgresql://x/a", "postgresql://x/b"), True, "--fresh"),
     ],
 )
-def test_an_invalid_or_shared_setting_is_refused(
+def test_invalid_or_shared_demo_setting_is_refused(
     env: dict[str, str], fresh: bool, named: str
 ) -> None:
     with pytest.raises(CannotStart, match=named):
         check_settings(env, fresh)
 
 
-def test_each_installation_of_the_demo_takes_its_own_database(
+def test_each_demo_installation_uses_own_database(
     tmp_path: Path, postgres_url: str, monkeypatch: pytest.MonkeyPatch
 ) -> None:
     env = PORTS | own(postgres_url, f"sqlite:///{tmp_path}/other.db")
@@ -176,6 +176,6 @@ def test_each_installation_of_the_demo_takes_its_own_database(
     assert not (tmp_path / "cell" / "chibo.db").exists()
 
 
-def test_the_session_passes_a_resolution_to_write_and_sign():
+def test_demo_agenda_has_ordinary_vote_and_resolution():
     votes = [item for item in seed.items(date(2026, 12, 1)) if item["kind"] == "vote"]
     assert [item["decision"] for item in votes] == ["ordinary", "resolution"]

@@ -9,16 +9,16 @@ from server.ops.launch import CannotStart
 
 
 def start(root: Path, *, finish: bool = True, fresh: bool = False, here: bool = True) -> bool:
-    """One start of the demo. Returns whether it found the data of the start before."""
+    """Simulates a start of the demo; returns whether the previous start's data survived."""
     with folder.claimed(root, fresh=fresh, stored_here=here):
-        found = (root / "cell").exists()
+        survived = (root / "cell").exists()
         (root / "cell").mkdir(exist_ok=True)
         if finish:
             folder.mark_seeded(root)
-    return found
+    return survived
 
 
-def test_only_an_interrupted_first_start_is_redone(tmp_path: Path) -> None:
+def test_demo_data_is_wiped_after_interrupted_seeding_or_on_request(tmp_path: Path) -> None:
     start(tmp_path, finish=False)
     assert not start(tmp_path)
     assert start(tmp_path, finish=False)
@@ -26,19 +26,19 @@ def test_only_an_interrupted_first_start_is_redone(tmp_path: Path) -> None:
     assert not start(tmp_path, fresh=True)
 
 
-def test_the_keys_of_an_external_database_survive_an_interrupted_start(tmp_path: Path) -> None:
+def test_keys_for_external_database_survive_interrupted_start(tmp_path: Path) -> None:
     start(tmp_path, finish=False, here=False)
     assert start(tmp_path, here=False)
 
 
-def test_a_folder_that_is_not_the_demos_is_never_wiped(tmp_path: Path) -> None:
+def test_non_demo_folder_is_never_wiped(tmp_path: Path) -> None:
     (tmp_path / "cell").mkdir()
     with pytest.raises(CannotStart, match="not a demo's folder"):
         start(tmp_path, fresh=True)
     assert [path.name for path in tmp_path.iterdir()] == ["cell"]
 
 
-def test_a_second_demo_leaves_the_running_one_alone(tmp_path: Path) -> None:
+def test_second_demo_in_same_folder_is_refused(tmp_path: Path) -> None:
     with folder.claimed(tmp_path, fresh=False, stored_here=True):
         (tmp_path / "cell").mkdir()
         with pytest.raises(CannotStart, match="already running"):

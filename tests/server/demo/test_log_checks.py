@@ -1,4 +1,4 @@
-"""What a headless device checks, held against what a real application sends it."""
+"""A simulated device's log verification, tested on messages from a real server."""
 
 import copy
 from collections.abc import AsyncIterator, Callable
@@ -21,7 +21,7 @@ COMMAND = "command0001"
 
 @dataclass
 class Heard:
-    """What one device was sent while the chair opened the session."""
+    """The messages that one device received while the chair opened the session."""
 
     told: Message
     before: list[Message] = field(default_factory=list)
@@ -29,7 +29,7 @@ class Heard:
     ack: Message = field(default_factory=dict)
 
     def watch(self) -> LogVerifier:
-        """Of a device that has taken all but the last update."""
+        """Returns a log verifier that has processed every update but the last."""
         watch = LogVerifier.for_session(SESSION, self.told)
         for message in self.before:
             watch.verify_update(message["headers"], message["head"], None)
@@ -45,40 +45,40 @@ async def chair(tmp_path: Path) -> AsyncIterator[Person]:
 
 async def listen(chair: Person) -> Heard:
     address = f"http://{chair.address}/api/installation"
-    found = Heard((await chair.http.get(address)).json())
+    received = Heard((await chair.http.get(address)).json())
     async with chair.live() as socket:
         message = await heard(socket, "snapshot")
         view = message["view"]
 
         async def update() -> Message:
-            """With the head that stands in the view after it."""
+            """Returns the next update message, with the log head that results from it."""
             nonlocal view
-            told = await heard(socket, "update")
-            view = apply_patch(view, told["patch"])
-            return told | {"head": view["head"]}
+            incoming = await heard(socket, "update")
+            view = apply_patch(view, incoming["patch"])
+            return incoming | {"head": view["head"]}
 
-        found.before.append(message | {"head": view["head"]})
+        received.before.append(message | {"head": view["head"]})
         while "open" not in view["may"]:
-            found.before.append(await update())
-        found.ack = await chair.give("open", command_id=COMMAND)
-        found.update = await update()
-        while found.update["head"]["seq"] < found.ack["seq"]:  # other lines may come first
-            found.before.append(found.update)
-            found.update = await update()
-    return found
+            received.before.append(await update())
+        received.ack = await chair.give("open", command_id=COMMAND)
+        received.update = await update()
+        while received.update["head"]["seq"] < received.ack["seq"]:  # other lines may come first
+            received.before.append(received.update)
+            received.update = await update()
+    return received
 
 
-async def test_a_real_session_passes_and_every_forgery_of_it_is_noticed(chair: Person):
-    found = await listen(chair)
-    watch = found.watch()
-    watch.verify_ack(found.ack, COMMAND)
-    watch.verify_update(found.update["headers"], found.update["head"], None)
-    assert watch.headers[-1]["hash"] == found.update["head"]["hash"]
+async def test_log_verifier_accepts_real_updates_and_rejects_forged_ones(chair: Person):
+    received = await listen(chair)
+    watch = received.watch()
+    watch.verify_ack(received.ack, COMMAND)
+    watch.verify_update(received.update["headers"], received.update["head"], None)
+    assert watch.headers[-1]["hash"] == received.update["head"]["hash"]
     stranger = PrivateKey.generate()
     for forge in forgeries(stranger):
-        update = copy.deepcopy(found.update)
+        update = copy.deepcopy(received.update)
         forge(update)
-        watch = found.watch()
+        watch = received.watch()
         with pytest.raises(HistoryChanged):  # the traceback names the forgery
             watch.verify_update(update["headers"], update["head"], None)
 
@@ -86,11 +86,11 @@ async def test_a_real_session_passes_and_every_forgery_of_it_is_noticed(chair: P
 def forgeries(stranger: PrivateKey) -> tuple[Callable[[Message], None], ...]:
     def resign(update: Message) -> None:
         head = update["head"]
-        said = {"session": SESSION} | {name: head[name] for name in ("seq", "hash", "time")}
-        head["signature"] = stranger.sign(said)
+        statement = {"session": SESSION} | {name: head[name] for name in ("seq", "hash", "time")}
+        head["signature"] = stranger.sign(statement)
 
     def rewrite(update: Message) -> None:
-        """Another actor, with the line's hash computed anew: well linked, but not signed."""
+        """Changes the last entry's actor and recomputes its hash, but not the signature."""
         line = update["headers"][-1]
         line["actor"] = "p09"
         covered = {k: v for k, v in line.items() if k != "hash"}
@@ -111,9 +111,9 @@ def forgeries(stranger: PrivateKey) -> tuple[Callable[[Message], None], ...]:
     return resign, rewrite, alter, withhold, relink, rename
 
 
-async def test_an_answer_is_believed_only_signed_and_about_this_act_and_this_log(chair: Person):
-    found = await listen(chair)
-    before = found.ack["seq"] - 1
+async def test_acknowledgement_must_be_signed_and_match_command_and_log(chair: Person):
+    received = await listen(chair)
+    before = received.ack["seq"] - 1
     for change in (
         {"subject": "other"},
         {"hash": "0" * 64},
@@ -121,28 +121,28 @@ async def test_an_answer_is_believed_only_signed_and_about_this_act_and_this_log
         {"seq": before},
     ):
         with pytest.raises(HistoryChanged):
-            found.watch().verify_ack(found.ack | change, COMMAND)
+            received.watch().verify_ack(received.ack | change, COMMAND)
     with pytest.raises(HistoryChanged):
-        found.watch().verify_ack(found.ack, "command0002")
-    promised = found.watch()
-    promised.verify_ack(found.ack, COMMAND)
-    promised.answers[found.ack["seq"]] = "0" * 64
+        received.watch().verify_ack(received.ack, "command0002")
+    promised = received.watch()
+    promised.verify_ack(received.ack, COMMAND)
+    promised.answers[received.ack["seq"]] = "0" * 64
     with pytest.raises(HistoryChanged, match="acknowledged"):
-        promised.verify_update(found.update["headers"], found.update["head"], None)
+        promised.verify_update(received.update["headers"], received.update["head"], None)
 
 
-async def test_a_countersignature_is_the_committees_over_this_very_log(chair: Person):
-    found = await listen(chair)
+async def test_altered_committee_countersignature_is_rejected(chair: Person):
+    received = await listen(chair)
     committee = PrivateKey.generate()
-    watch = found.watch()
+    watch = received.watch()
     watch.witness = committee.public
     last = watch.headers[-1]
-    told = {"seq": last["seq"], "head": last["hash"], "received_at": "2026-12-03T12:30:00.000Z"}
-    said = {"purpose": "countersignature", "session": SESSION} | told
-    good = told | {"key_id": committee.key_id, "signature": committee.sign(said)}
-    watch.verify_update(found.before[-1]["headers"], found.before[-1]["head"], good)
+    fields = {"seq": last["seq"], "head": last["hash"], "received_at": "2026-12-03T12:30:00.000Z"}
+    statement = {"purpose": "countersignature", "session": SESSION} | fields
+    good = fields | {"key_id": committee.key_id, "signature": committee.sign(statement)}
+    watch.verify_update(received.before[-1]["headers"], received.before[-1]["head"], good)
     for change in ({"head": "0" * 64}, {"received_at": "2026-12-03T12:31:00.000Z"}):
         with pytest.raises(HistoryChanged):
             watch.verify_update(
-                found.before[-1]["headers"], found.before[-1]["head"], good | change
+                received.before[-1]["headers"], received.before[-1]["head"], good | change
             )

@@ -17,7 +17,7 @@ raise SystemExit("chibo: no database")
 """
 
 
-def test_requests_go_to_the_file_and_problems_also_to_the_terminal(
+def test_requests_are_logged_to_file_and_problems_also_to_terminal(
     tmp_path: Path, capsys: pytest.CaptureFixture[str]
 ) -> None:
     with logging_to(tmp_path / "chibo.log") as pipe:
@@ -28,12 +28,12 @@ def test_requests_go_to_the_file_and_problems_also_to_the_terminal(
     assert capsys.readouterr().err.splitlines() == [warning, last_words]
 
 
-def test_the_log_never_outgrows_two_files_of_its_limit(tmp_path: Path) -> None:
+def test_log_rotates_within_two_size_limited_files(tmp_path: Path) -> None:
     with logging_to(tmp_path / "chibo.log", max_bytes=1000) as pipe:
         for number in range(200):
             print(json.dumps({"level": "info", "route": "100%s", "number": number}), file=pipe)
     older, newer = tmp_path / "chibo.log.1", tmp_path / "chibo.log"
     assert set(tmp_path.iterdir()) == {older, newer}
     assert max(older.stat().st_size, newer.stat().st_size) <= 1000
-    kept = (older.read_text() + newer.read_text()).splitlines()
-    assert [json.loads(line)["number"] for line in kept] == list(range(200 - len(kept), 200))
+    lines = (older.read_text() + newer.read_text()).splitlines()
+    assert [json.loads(line)["number"] for line in lines] == list(range(200 - len(lines), 200))

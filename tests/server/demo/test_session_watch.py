@@ -1,4 +1,4 @@
-"""Only a visitor keeps the simulated members, and so the recording, going."""
+"""The demo's simulated members, and so its recording, run only while a visitor is active."""
 
 from datetime import datetime
 
@@ -18,11 +18,11 @@ def attended_until(session: Meeting) -> datetime | None:
     return watch.attended_until
 
 
-def test_simulated_people_alone_leave_a_session_unattended() -> None:
+def test_session_with_only_simulated_members_counts_as_unattended() -> None:
     assert attended_until(meeting().gather("p02", "p03").open()) is None
 
 
-def test_only_the_visitors_own_acts_postpone_the_end() -> None:
+def test_only_visitor_activity_extends_demo_idle_timeout() -> None:
     session = meeting().gather("p02", "p03", VISITOR).open().roll_call().to_items()
     after_check_in = attended_until(session)
     session.wait(5).to_vote()

@@ -1,4 +1,4 @@
-"""The demo's past year is lawful, and is what the members' pages show."""
+"""The demo's seeded year of past sessions, tasks, dues and replies."""
 
 from collections import Counter
 from datetime import datetime
@@ -23,30 +23,30 @@ NOW = datetime(2027, 2, 10, tzinfo=VIETNAM)
 
 def enter_roster(conn: Connection) -> None:
     people.create_cell(conn, {**CELL, "id": "cell", "created_at": NOW})
-    for one in (one for one in PEOPLE if one.kind != "outside"):
-        people.create_account(conn, one.slug, one.phone, one.name, NOW)
-        row = {"id": one.slug, "name": one.name, "phone": one.phone, "kind": one.kind}
-        of_cell = {"account_id": one.slug, "cell_id": "cell"}
+    for person in (person for person in PEOPLE if person.kind != "outside"):
+        people.create_account(conn, person.slug, person.phone, person.name, NOW)
+        row = {"id": person.slug, "name": person.name, "phone": person.phone, "kind": person.kind}
+        of_cell = {"account_id": person.slug, "cell_id": "cell"}
         people.create_member(conn, {**row, **of_cell, "created_at": NOW})
-        for role in one.roles:
+        for role in person.roles:
             people.grant_role(conn, {"id": role, "role": role, **of_cell, "granted_at": NOW})
 
 
-def test_each_session_closes_and_only_the_last_ones_tasks_stay_open(tmp_path: Path) -> None:
+def test_seeded_sessions_are_closed_and_only_latest_tasks_open(tmp_path: Path) -> None:
     config = make_plans(tmp_path, {}, None)[0].config
     prepare_database(config)
     services = build_core(config)
     run = services.database.write_blocking
     try:
         run(enter_roster)
-        held = run(store_year, services.keys, "cell", NOW, "0" * 64, 2)
-        assert [run(sessions.stage, one) for one in held] == ["closed", "closed"]
+        past = run(store_year, services.keys, "cell", NOW, "0" * 64, 2)
+        assert [run(sessions.stage, id_) for id_ in past] == ["closed", "closed"]
         tasks = [task.line for task in run(open_tasks, "cell")]
         assert {task.given_on for task in tasks} == {"2027-01-03"}
         assert ELDEST in {task.name for task in tasks}
         assert {"2026-12", "2027-01"} <= set(run(dues.paid_months, "sen"))
-        run(store_replies, held[-1], NOW)
-        replies = {one.name: one.reply for one in run(convening.summonses, held[-1])}
+        run(store_replies, past[-1], NOW)
+        replies = {summons.name: summons.reply for summons in run(convening.summonses, past[-1])}
         assert Counter(replies.values()) == {"coming": 16, "absent": 1, "none": 5}
         assert (replies[ELDEST], replies["Lò Văn Chung"]) == ("none", "coming")
     finally:

@@ -1,4 +1,4 @@
-"""Writes the tables by which the pages tell a writer what will become of a character."""
+"""Generates characters.json, which tells the web client which characters PDFs can print."""
 
 import json
 from itertools import groupby

@@ -1,4 +1,4 @@
-"""What the page of rules says is Vietnamese: no word of the code's own enums reaches a reader."""
+"""The rules page is wholly in Vietnamese: no English enum value reaches a reader."""
 
 import ast
 import re
@@ -16,8 +16,8 @@ TODAY = date(2026, 11, 23)
 
 @cache
 def words_of_the_code() -> set[str]:
-    """Each English word that a value of an enum in `voting` or `server` is made of."""
-    found: set[str] = set()
+    """Returns the English words used in the enum values of `voting` and `server`."""
+    words: set[str] = set()
     for path in (*ROOT.glob("voting/*.py"), *ROOT.glob("server/**/*.py")):
         for node in ast.walk(ast.parse(path.read_text("utf-8"))):
             if not isinstance(node, ast.ClassDef):
@@ -26,20 +26,20 @@ def words_of_the_code() -> set[str]:
                 continue
             for line in node.body:
                 if isinstance(line, ast.Assign) and isinstance(line.value, ast.Constant):
-                    found |= set(re.split("[_-]", str(line.value.value)))
-    return {word for word in found if len(word) > 2}
+                    words |= set(re.split("[_-]", str(line.value.value)))
+    return {word for word in words if len(word) > 2}
 
 
 def english(text: str) -> set[str]:
     return set(re.findall(r"\w+", text.casefold().replace("_", " "))) & words_of_the_code()
 
 
-def test_the_words_of_the_code_are_known() -> None:
+def test_enum_scan_finds_known_english_words() -> None:
     assert {"suspended", "open", "official", "discipline", "present"} <= words_of_the_code()
     assert english("suspended, prosecuted") == {"suspended", "prosecuted"}
 
 
-def test_every_rule_value_of_any_day_reads_in_vietnamese() -> None:
+def test_all_rule_values_are_displayed_in_vietnamese() -> None:
     read = [(rule.key, f"{format_value(rule.key, rule.value)}. {rule.note_vi}") for rule in ENTRIES]
     assert len(read) > 60
     assert not [(key, words) for key, words in read if english(words) or "_" in words]
@@ -50,14 +50,14 @@ async def words_today(desk: Desk) -> dict[str, str]:
     return {rule.key: rule.words for rule in shown.rules}
 
 
-async def test_a_number_says_what_it_counts(desk: Desk) -> None:
+async def test_numeric_rule_values_are_displayed_with_units(desk: Desk) -> None:
     words = await words_today(desk)
     assert words["chair.takeover_seconds"] == "60 giây"
     assert words["session.regular_day"] == "ngày 3 hằng tháng"
     assert not [key for key, text in words.items() if text.isdecimal()]
 
 
-async def test_whom_a_rule_keeps_out_is_named(desk: Desk) -> None:
+async def test_attendance_rule_displays_barred_member_categories(desk: Desk) -> None:
     words = await words_today(desk)
     assert words["attendance.barred"] == (
         "bị đình chỉ sinh hoạt; bị khởi tố, truy tố hoặc tạm giam"

@@ -1,4 +1,4 @@
-"""A body decides on the rules: what it may, what is shown, who is told, and how it is undone."""
+"""Rulings, by which a Party body sets rules: validation, notices and withdrawal."""
 
 from collections.abc import Callable
 from datetime import timedelta
@@ -24,16 +24,16 @@ def ruling(key: str, value: str, since: str = "2026-11-02") -> dict[str, Any]:
 
 @pytest.fixture
 async def people(desk: Desk, cell_id: str, member: Callable[..., dict[str, Any]]) -> list[Any]:
-    """An administrator, who calls from now on; the cell's secretary; a member."""
-    made = []
+    """An administrator (who becomes the caller), the cell's secretary and a member."""
+    members = []
     for n, roles in enumerate((["administrator"], ["secretary"], [])):
         path = "/api/cells/{cell_id}/members"
         person = await desk("POST", path, member(n), cell_id=cell_id)
         body = {"roles": roles}
         await desk("PUT", "/api/members/{member_id}/roles", body, member_id=person.id)
-        made.append(person)
-    desk.principal = Principal("account", account_id=made[0].account_id)
-    return made
+        members.append(person)
+    desk.principal = Principal("account", account_id=members[0].account_id)
+    return members
 
 
 async def listed(desk: Desk, key: str) -> Any:
@@ -45,7 +45,9 @@ async def told(desk: Desk, person: Any) -> list[str]:
     return [row.code for row in rows if row.code.startswith("rule_")]
 
 
-async def test_an_unsure_rule_is_confirmed_by_a_document(desk: Desk, people: list[Any]) -> None:
+async def test_ruling_confirms_uncertain_rule_and_cites_document(
+    desk: Desk, people: list[Any]
+) -> None:
     before = await listed(desk, UNSURE)
     assert (before.confidence, before.open_to) == ("inference", "confirmation")
     await desk("POST", RULINGS, ruling(UNSURE, before.value))
@@ -54,12 +56,10 @@ async def test_an_unsure_rule_is_confirmed_by_a_document(desk: Desk, people: lis
     [line, *_] = (await desk("GET", "/api/admin/audit")).lines
     assert line.action == "rule.decide"
     assert CITED in line.subject
-    assert await told(desk, people[1]) == []  # nothing is otherwise for anybody
+    assert await told(desk, people[1]) == []  # the value has not changed
 
 
-async def test_who_leads_is_told_of_another_value_and_who_does_not_is_not(
-    desk: Desk, people: list[Any]
-) -> None:
+async def test_rule_change_notifies_only_cell_leaders(desk: Desk, people: list[Any]) -> None:
     await desk("POST", RULINGS, ruling(FLOOR, "600"))
     shown = await listed(desk, FLOOR)
     assert (shown.words, shown.unit, shown.source) == ("600 giây", "giây", CITED)
@@ -69,7 +69,7 @@ async def test_who_leads_is_told_of_another_value_and_who_does_not_is_not(
     assert "Trước là: 300 giây. Từ 02/11/2026 là: 600 giây, theo 12-QĐ/ĐU" in notice.text
 
 
-async def test_a_ruling_for_a_day_to_come_waits_for_it(desk: Desk, people: list[Any]) -> None:
+async def test_future_ruling_applies_from_its_effective_date(desk: Desk, people: list[Any]) -> None:
     await desk("POST", RULINGS, ruling(FLOOR, "600", "2026-12-01"))
     shown = await listed(desk, FLOOR)
     assert (shown.value, shown.confidence) == ("300", "default")
@@ -79,13 +79,13 @@ async def test_a_ruling_for_a_day_to_come_waits_for_it(desk: Desk, people: list[
     assert (await listed(desk, FLOOR)).value == "600"
 
 
-async def test_a_mistaken_ruling_is_taken_back_once_and_stays_in_the_trail(
+async def test_withdrawn_ruling_restores_value_and_stays_in_audit_log(
     desk: Desk, people: list[Any]
 ) -> None:
     await desk("POST", RULINGS, ruling(FLOOR, "600"))
-    [made] = (await listed(desk, FLOOR)).rulings
+    [mistaken] = (await listed(desk, FLOOR)).rulings
     path, body = RULINGS + "/{ruling_id}/withdraw", {"reason": "Ghi nhầm số"}
-    await desk("POST", path, body, ruling_id=made.id)
+    await desk("POST", path, body, ruling_id=mistaken.id)
     shown = await listed(desk, FLOOR)
     assert (shown.value, shown.confidence, shown.rulings) == ("300", "default", [])
     lines = (await desk("GET", "/api/admin/audit")).lines
@@ -93,12 +93,10 @@ async def test_a_mistaken_ruling_is_taken_back_once_and_stays_in_the_trail(
     assert "Ghi nhầm số" in lines[0].subject
     assert await told(desk, people[1]) == ["rule_changed", "rule_restored"]
     with pytest.raises(NotFound):
-        await desk("POST", path, body, ruling_id=made.id)
+        await desk("POST", path, body, ruling_id=mistaken.id)
 
 
-async def test_a_shorter_life_of_the_second_factor_is_felt_at_once(
-    desk: Desk, people: list[Any]
-) -> None:
+async def test_shorter_step_up_period_applies_immediately(desk: Desk, people: list[Any]) -> None:
     desk.principal = Principal(
         "account", account_id=people[0].account_id, factor_at=desk.now, stepped_up_at=desk.now
     )
@@ -125,7 +123,7 @@ async def test_a_shorter_life_of_the_second_factor_is_felt_at_once(
         (FLOOR, "600", {"effective_from": "2026-10-31"}, "ruling_backwards"),
     ],
 )
-async def test_what_cannot_be_decided_is_refused_in_words(
+async def test_invalid_ruling_is_refused_with_message(
     desk: Desk, people: list[Any], key: str, value: str, more: dict[str, str], code: str
 ) -> None:
     before = await desk("GET", "/api/rules")
@@ -136,7 +134,7 @@ async def test_what_cannot_be_decided_is_refused_in_words(
     assert await desk("GET", "/api/rules") == before
 
 
-async def test_of_a_document_with_one_impossible_decision_nothing_is_written(
+async def test_ruling_with_one_invalid_setting_writes_nothing(
     desk: Desk, people: list[Any]
 ) -> None:
     settings = [{"key": FLOOR, "value": "600"}, {"key": UNSURE, "value": "false"}]
@@ -145,10 +143,10 @@ async def test_of_a_document_with_one_impossible_decision_nothing_is_written(
     assert (await listed(desk, FLOOR)).rulings == []
 
 
-async def test_every_rule_that_is_open_takes_what_its_form_would_send(
+async def test_every_adjustable_rule_accepts_its_current_value(
     desk: Desk, people: list[Any]
 ) -> None:
-    """Each confirmed as it stands: then nothing is left for an officer to confirm."""
+    """Confirming all current values leaves no rule for an officer to confirm."""
     rules = (await desk("GET", "/api/rules")).rules
     settings = [{"key": r.key, "value": r.value} for r in rules if r.open_to is not None]
     await desk("POST", RULINGS, {**ruling(FLOOR, "300"), "settings": settings})

@@ -1,4 +1,4 @@
-"""An independent certificate authority by Certomancer, its time stamps, and people's programs."""
+"""A test certificate authority (Certomancer), its timestamps and an external PDF signer."""
 
 import socket
 import ssl
@@ -39,10 +39,10 @@ async def refusal(work) -> SignatureFault:
 
 
 class Authorities:
-    """Two generations: `root` and `ca`, and `old-root` with `old-ca`, which is signed with SHA-1.
+    """Test certificate authorities: `root` and `ca`, and SHA-1-signed `old-root` and `old-ca`.
 
-    `asked` are the paths that anybody has asked its server for. `answers` replaces what the
-    server says to `ocsp`, `crl` or a whole path, by status, headers and body.
+    `asked` lists the paths requested from their server. `answers` overrides the response (status,
+    headers, content) for `ocsp`, `crl` or a full path.
     """
 
     def __init__(self, folder: Path, url: str) -> None:
@@ -93,17 +93,17 @@ class Authorities:
     def trusted(
         self, folder: Path, lists_of: datetime | None = NOW, issuers=("root", "ca")
     ) -> Path:
-        """A trust folder as an administrator fills it."""
+        """Fills a trust folder with CA certificates and revocation lists, and returns it."""
         folder.mkdir(exist_ok=True)
         for name in issuers:
             (folder / f"{name}.cer").write_bytes(self.pki.get_cert(CertLabel(name)).dump())
             if lists_of:
-                found = self.pki.service_registry.get_crl(ServiceLabel(name), at_time=lists_of)
-                (folder / f"{name}.crl").write_bytes(found.dump())
+                crl = self.pki.service_registry.get_crl(ServiceLabel(name), at_time=lists_of)
+                (folder / f"{name}.crl").write_bytes(crl.dump())
         return folder
 
     def trusted_with_sha1(self, folder: Path, lists_of: datetime | None = NOW) -> Path:
-        """Both generations, the first without lists."""
+        """Fills a trust folder with the current CAs and, without CRLs, the old SHA-1 CAs."""
         self.trusted(self.trusted(folder, lists_of), None, ["old-root"])
         (folder / "allow-sha1-old-ca.cer").write_bytes(self.cert("old-ca").dump())
         return folder
@@ -126,7 +126,7 @@ class Authorities:
     async def signs(
         self, pdf: bytes, label: str, box=(100, 60, 250, 80), edit=None, pss=False, **how
     ) -> bytes:
-        """As a program on somebody's computer does: a plain signature in a field of its own."""
+        """Signs a PDF as a desktop program would: a plain signature in a new field."""
         writer, field = IncrementalPdfFileWriter(BytesIO(pdf)), f"ky{len(pdf)}"
         if edit:
             edit(writer)
@@ -140,7 +140,7 @@ class Authorities:
 
 
 def _certificates() -> dict:
-    def one(subject, until, usage="digital_signature", since=-2, revoked=None, issuer="ca"):
+    def spec(subject, until, usage="digital_signature", since=-2, revoked=None, issuer="ca"):
         uses = ["key_cert_sign", "crl_sign"] if subject in ISSUERS else [usage]
         responder = {"schema": "aia-urls", "params": {"ocsp-responder-names": [issuer]}}
         listed = {"schema": "crl-dist-url", "params": {"crl-repo-names": [issuer]}}
@@ -161,34 +161,34 @@ def _certificates() -> dict:
             ]
         life = {"valid-from": in_years(since).isoformat(), "valid-to": in_years(until).isoformat()}
         key = subject if subject in (*ISSUERS, "tsa", "ocsp") else "person"
-        made = {"subject": subject, "subject-key": key, "issuer": issuer, "validity": life}
+        settings = {"subject": subject, "subject-key": key, "issuer": issuer, "validity": life}
         if revoked is not None:
             since = in_years(revoked).isoformat()
-            made["revocation"] = {"revoked-since": since, "reason": "key_compromise"}
-        return made | {"extensions": extensions}
+            settings["revocation"] = {"revoked-since": since, "reason": "key_compromise"}
+        return settings | {"extensions": extensions}
 
     sha1 = {"digest-algo": "sha1"}
     return {
-        "root": one("root", 40, issuer="root"),
-        "ca": one("ca", 40, issuer="root"),
-        "ocsp": one("ocsp", 40),
-        "old-root": one("old-root", 40, issuer="old-root") | sha1,
-        "old-ca": one("old-ca", 40, issuer="old-root") | sha1,
-        "old-tsa": one("tsa", 10, issuer="old-root"),
-        "old-scribe": one("scribe", 2, issuer="old-ca"),
-        "old-chair": one("chair", 2, issuer="old-ca"),
-        "old-revoked": one("scribe", 2, revoked=-1, issuer="old-ca"),
-        "sha1-scribe": one("scribe", 2, issuer="old-root") | sha1,
-        "tsa": one("tsa", 10),
-        "next": one("tsa", 30),
-        "scribe": one("scribe", 2, revoked=1),
-        "chair": one("chair", 2),
-        "chair-revoked": one("chair", 2, revoked=-1),
-        "other": one("other", 2),
-        "expired": one("scribe", -1),
-        "early": one("scribe", 2, since=1),
-        "revoked": one("scribe", 2, revoked=-1),
-        "encrypts": one("scribe", 2, "key_encipherment"),
+        "root": spec("root", 40, issuer="root"),
+        "ca": spec("ca", 40, issuer="root"),
+        "ocsp": spec("ocsp", 40),
+        "old-root": spec("old-root", 40, issuer="old-root") | sha1,
+        "old-ca": spec("old-ca", 40, issuer="old-root") | sha1,
+        "old-tsa": spec("tsa", 10, issuer="old-root"),
+        "old-scribe": spec("scribe", 2, issuer="old-ca"),
+        "old-chair": spec("chair", 2, issuer="old-ca"),
+        "old-revoked": spec("scribe", 2, revoked=-1, issuer="old-ca"),
+        "sha1-scribe": spec("scribe", 2, issuer="old-root") | sha1,
+        "tsa": spec("tsa", 10),
+        "next": spec("tsa", 30),
+        "scribe": spec("scribe", 2, revoked=1),
+        "chair": spec("chair", 2),
+        "chair-revoked": spec("chair", 2, revoked=-1),
+        "other": spec("other", 2),
+        "expired": spec("scribe", -1),
+        "early": spec("scribe", 2, since=1),
+        "revoked": spec("scribe", 2, revoked=-1),
+        "encrypts": spec("scribe", 2, "key_encipherment"),
     }
 
 
@@ -197,8 +197,8 @@ def running(folder: Path) -> Iterator[Authorities]:
     class Handler(BaseHTTPRequestHandler):
         def do_POST(self) -> None:
             asked = self.rfile.read(int(self.headers["content-length"] or 0))
-            status, headers, body = found.answer(self.path, asked)
-            if found.tls and not isinstance(self.request, ssl.SSLSocket):
+            status, headers, body = authorities.answer(self.path, asked)
+            if authorities.tls and not isinstance(self.request, ssl.SSLSocket):
                 status, headers, body = 404, {}, b"<html>404</html>"
             self.send_response(status)
             for name, value in headers.items():
@@ -211,9 +211,9 @@ def running(folder: Path) -> Iterator[Authorities]:
             self.do_POST()
 
         def setup(self) -> None:
-            """With `tls`, the same port serves HTTPS, and HTTP has nothing any more."""
-            if found.tls and self.request.recv(1, socket.MSG_PEEK) == b"\x16":
-                self.request = found.tls.wrap_socket(self.request, server_side=True)
+            """Wraps the connection in TLS if `tls` is set and the client starts a handshake."""
+            if authorities.tls and self.request.recv(1, socket.MSG_PEEK) == b"\x16":
+                self.request = authorities.tls.wrap_socket(self.request, server_side=True)
             super().setup()
 
         def handle(self) -> None:
@@ -223,18 +223,18 @@ def running(folder: Path) -> Iterator[Authorities]:
                 self.wfile.flush()
 
         def log_message(self, *_) -> None:
-            found.asked.append(self.path)
+            authorities.asked.append(self.path)
 
     with ThreadingHTTPServer(("127.0.0.1", 0), Handler) as server:
-        found = Authorities(folder, f"http://127.0.0.1:{server.server_port}")
+        authorities = Authorities(folder, f"http://127.0.0.1:{server.server_port}")
         threading.Thread(target=server.serve_forever, args=(0.05,), daemon=True).start()
         try:
-            yield found
+            yield authorities
         finally:
             server.shutdown()
 
 
 @pytest.fixture(scope="module")
 def authorities(tmp_path_factory):
-    with running(tmp_path_factory.mktemp("authorities")) as found:
-        yield found
+    with running(tmp_path_factory.mktemp("authorities")) as started:
+        yield started

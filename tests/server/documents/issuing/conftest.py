@@ -1,4 +1,4 @@
-"""Two installations, and an authority that is neither's."""
+"""Fixtures: two installations and an independent certificate authority."""
 
 import pytest
 
@@ -22,7 +22,7 @@ def own(authorities) -> CertificateAuthority:
 
 @pytest.fixture(scope="module")
 def desk(authorities, own):
-    """Unsigned minutes, what they are held against, and independent time stamps."""
+    """An unsigned PDF of minutes, its signature expectations and a timestamp source."""
     course = fold_history(at_vote().voted(p01="approve").to_close().entries)
     unsigned = render_pdf(minutes_document(course.ended, course.read), NOW)
     trust = authorities.trusted(authorities.folder / "trust")
