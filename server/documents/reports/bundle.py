@@ -67,7 +67,10 @@ _ZIP_ERRORS = (
 
 
 class PackageUnusable(Exception):
-    """`reason` is a stable word: not_zip, names, too_large, manifest, seal, or file:<name>."""
+    """Raised for an invalid report package.
+
+    `reason` is a stable code: not_zip, names, too_large, manifest, seal, or file:<name>.
+    """
 
     def __init__(self, reason: str) -> None:
         super().__init__(reason)
@@ -88,7 +91,7 @@ class ReportPackage:
         return statement_hash(self.manifest)
 
     def number(self, kind: str) -> str:
-        """As the document bears it: Số 05-BB/CB; empty if it bears none. Written by its sender."""
+        """Returns a document's number from the untrusted manifest (Số 05-BB/CB), or ""."""
         numbers = self.manifest.get("numbers")
         number = numbers.get(kind) if isinstance(numbers, dict) else None
         return number[:40] if isinstance(number, str) else ""
@@ -112,20 +115,22 @@ def report_contents(
     written: Mapping[str, bytes] | None = None,
     course: FoldedLog | None = None,
 ) -> tuple[dict[str, Any], dict[str, bytes]]:
-    """Manifest and files as the log gives them. Raises NotEnded.
+    """Builds a report's manifest and files from the log. Raises NotEnded.
 
-    `written` are files of the version before: what was sealed once is not worded anew.
-    `course` is the fold of these same entries, if the caller has it.
+    `written` holds the previous version's files, which are reused because they were sealed.
+    `course` is the folded log, if the caller already has it.
     """
     course = course or fold_ended_log(session, [entry.logged() for entry in entries])
-    ended_state, whole, made = course.ended, course.whole, correction_facts(course.whole)
+    ended_state, whole, corrections = course.ended, course.whole, correction_facts(course.whole)
     head = whole.numbered or (ended_state.head_seq, ended_state.head)
-    if made:
-        head = (made[-1].seq, made[-1].head)
+    if corrections:
+        head = (corrections[-1].seq, corrections[-1].head)
     log = log_as_jsonl(entry for entry in entries if entry.seq <= head[0])
     with in_wording(whole.convened.wording):
         files = (
-            {LOG: log} | render_report_files(ended_state, course.read, made) | dict(written or {})
+            {LOG: log}
+            | render_report_files(ended_state, course.read, corrections)
+            | dict(written or {})
         )
         numbers = {
             kind: format_document_number(kind, ended_state.numbers)
@@ -133,29 +138,29 @@ def report_contents(
         }
     manifest = _manifest(ended_state, entries, files) | {"numbers": numbers}
     manifest["head"] = {"seq": head[0], "hash": head[1]}
-    if made:
-        manifest |= {"version": made[-1].version, "corrects": made[-1].corrects}
+    if corrections:
+        manifest |= {"version": corrections[-1].version, "corrects": corrections[-1].corrects}
     return manifest, files
 
 
 def render_report_files(
-    told: SessionFacts, read: SessionFacts | None, made: Sequence[CorrectionFacts] = ()
+    facts: SessionFacts, read: SessionFacts | None, corrections: Sequence[CorrectionFacts] = ()
 ) -> dict[str, bytes]:
-    """Each document in each form, by file name; minutes and report know of no correction."""
-    data = canonical_bytes(_facts.dump_python(told, mode="json"))
+    """Renders minutes, report and any addendum as JSON, HTML and PDF, by file name."""
+    data = canonical_bytes(_facts.dump_python(facts, mode="json"))
     files = {}
-    if made:
-        added, at = addendum_document(told, made), made[-1].at
+    if corrections:
+        added, at = addendum_document(facts, corrections), corrections[-1].at
         files["addendum.json"] = canonical_bytes(
-            _CORRECTIONS_ADAPTER.dump_python(tuple(made), mode="json")
+            _CORRECTIONS_ADAPTER.dump_python(tuple(corrections), mode="json")
         )
         files["addendum.html"], files["addendum.pdf"] = render_html(added), render_pdf(added, at)
-    for document in (minutes_document(told, read), report_document(told)):
+    for document in (minutes_document(facts, read), report_document(facts)):
         files[f"{document.kind}.json"] = data
         files[f"{document.kind}.html"] = render_html(document)
-        files[f"{document.kind}.pdf"] = render_pdf(document, told.ended_at)
-    if told.minutes_read:
-        files[READ] = told.minutes_read.encode()
+        files[f"{document.kind}.pdf"] = render_pdf(document, facts.ended_at)
+    if facts.minutes_read:
+        files[READ] = facts.minutes_read.encode()
     return files
 
 
@@ -169,34 +174,34 @@ def log_as_jsonl(entries: Iterable[Entry]) -> bytes:
 
 
 def _manifest(
-    told: SessionFacts, entries: Sequence[Entry], files: dict[str, bytes]
+    facts: SessionFacts, entries: Sequence[Entry], files: dict[str, bytes]
 ) -> dict[str, Any]:
     first = json.loads(entries[0].body)["data"]
     return {
         "purpose": PURPOSE,
         "installation": first["installation"],
-        "session": told.session,
+        "session": facts.session,
         "cell_id": first["cell_id"],
-        "cell_name": told.cell_name,
-        "committee": told.committee,
-        "title": told.title,
-        "starts_at": to_text(told.starts_at),
-        "opened_at": to_text(told.opened_at),
-        "ended_at": to_text(told.ended_at),
-        "stage": told.stage,
-        "head": {"seq": told.head_seq, "hash": told.head},
+        "cell_name": facts.cell_name,
+        "committee": facts.committee,
+        "title": facts.title,
+        "starts_at": to_text(facts.starts_at),
+        "opened_at": to_text(facts.opened_at),
+        "ended_at": to_text(facts.ended_at),
+        "stage": facts.stage,
+        "head": {"seq": facts.head_seq, "hash": facts.head},
         "counts": {
-            "members": told.members,
-            "official": told.official,
-            "attended": told.attended,
-            "absent_with_reason": len(told.absent_with_reason),
-            "absent": told.members - told.attended - len(told.absent_with_reason),
+            "members": facts.members,
+            "official": facts.official,
+            "attended": facts.attended,
+            "absent_with_reason": len(facts.absent_with_reason),
+            "absent": facts.members - facts.attended - len(facts.absent_with_reason),
         },
         "votes": [
             {"motion": vote.motion, "text": vote.text, "sentence": vote.sentence}
-            for vote in told.votes
+            for vote in facts.votes
         ],
-        "minutes_read": told.minutes_hash,
+        "minutes_read": facts.minutes_hash,
         "files": [
             {
                 "name": name,
@@ -210,15 +215,15 @@ def _manifest(
 
 
 def pack_report(package: ReportPackage, spki: bytes, rotations: Sequence[Rotation] = ()) -> bytes:
-    """The ZIP to send; nothing in it but the signature differs between two sealings.
+    """Packs a sealed report as a ZIP, reproducible except for the signature.
 
-    `rotations` led to the key that seals: the log may name one of those before it.
+    `rotations` link the signing key to earlier keys, one of which the log may name.
     """
     signature = {
         "key_id": package.key_id,
         "spki": to_base64url(spki),
         "signature": package.signature,
-        "rotations": [asdict(one) for one in rotations],
+        "rotations": [asdict(rotation) for rotation in rotations],
     }
     buffer = io.BytesIO()
     with zipfile.ZipFile(buffer, "w", zipfile.ZIP_DEFLATED, compresslevel=6) as file:
@@ -241,11 +246,11 @@ def unpack_report(data: bytes) -> ReportPackage:
             if len(set(names)) != len(names) or not set(names) <= NAMES | {MANIFEST, SIGNATURE}:
                 raise PackageUnusable("names")
             sizes = {info.filename: info.file_size for info in infos}
-            most = (
+            headroom = (
                 MAX_BYTES_BY_FILE.get(name, MAX_OTHER_FILE_BYTES) - size
                 for name, size in sizes.items()
             )
-            if sum(sizes.values()) > MAX_PACKAGE_BYTES or min(most, default=0) < 0:
+            if sum(sizes.values()) > MAX_PACKAGE_BYTES or min(headroom, default=0) < 0:
                 raise PackageUnusable("too_large")
             # zipfile stops at the declared sizes, so that they bound what is unpacked.
             files = {info.filename: file.read(info) for info in infos}
@@ -262,8 +267,9 @@ def unpack_report(data: bytes) -> ReportPackage:
 
 
 def _require_short_list(data: bytes) -> None:
-    """zipfile reads the whole list of files before it returns any: 64 MB of it would take a
-    gigabyte. What `packed` writes ends without a comment and is no ZIP64. Raises PackageUnusable.
+    """Raises PackageUnusable if the ZIP has a large directory, a comment or is ZIP64.
+
+    zipfile loads the whole directory first, and 64 MB of it would take a gigabyte of memory.
     """
     if len(data) < _END.size:
         raise PackageUnusable("not_zip")

@@ -138,7 +138,7 @@ def session_blocks(facts: SessionFacts) -> Iterable[Block]:
 
 
 def _procedure(facts: SessionFacts) -> Iterable[str]:
-    """What the committee needs to judge whether the session could be held and could decide."""
+    """Yields the sentences on authorisation, notice period, roll call and removals."""
     if facts.mode != ONE_ROOM:
         yield permit_sentence(facts)
     yield notice_sentence(facts)
@@ -219,32 +219,32 @@ def _not_voted(vote: VoteFacts) -> str:
 
 
 def _tasks(facts: SessionFacts) -> Iterable[Block]:
-    found = bool(facts.course.tasks or facts.course.reviewed)
+    has_content = bool(facts.course.tasks or facts.course.reviewed)
     for item in facts.items:
         notes = [s for s in item.said if s.kind in ("task", "conclusion")]
-        for one in notes:
-            who = f"{comrade(one.name)}: " if one.name else ""
-            yield paragraph(_capital(who + sentence(one.text)))
+        for remark in notes:
+            who = f"{comrade(remark.name)}: " if remark.name else ""
+            yield paragraph(_capital(who + sentence(remark.text)))
         if item.conclusion:
             yield paragraph(
                 sentence(item.conclusion),
                 say("reports.minutes.item", number=item.number, title=item.title.rstrip(".")),
             )
-        found = found or bool(notes) or bool(item.conclusion)
-    for one in facts.said:
-        if one.kind in ("task", "conclusion"):
-            who = f"{comrade(one.name)}: " if one.name else ""
-            yield paragraph(_capital(who + sentence(one.text)))
-            found = True
+        has_content = has_content or bool(notes) or bool(item.conclusion)
+    for remark in facts.said:
+        if remark.kind in ("task", "conclusion"):
+            who = f"{comrade(remark.name)}: " if remark.name else ""
+            yield paragraph(_capital(who + sentence(remark.text)))
+            has_content = True
     if facts.conclusion:
         yield paragraph(sentence(facts.conclusion))
-    elif not found:
+    elif not has_content:
         yield paragraph(text("no_tasks"))
 
 
 def _opinions(facts: SessionFacts) -> Iterable[Block]:
-    every = [*(s for item in facts.items for s in item.said), *facts.said]
-    lines = [remark_text(remark) for remark in every if remark.kind == "reserved"]
+    remarks = [*(s for item in facts.items for s in item.said), *facts.said]
+    lines = [remark_text(remark) for remark in remarks if remark.kind == "reserved"]
     lines += [
         say("reports.minutes.objection", name=name, text=sentence(words))
         for vote in facts.votes

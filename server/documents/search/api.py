@@ -26,10 +26,10 @@ async def search(call: Call[SearchBody], repair: Callable[[str], Awaitable[Sized
         raise BadInput("search_empty")
 
     def read(conn: Connection) -> list[SearchHit]:
-        reach = search_scope(conn, call)
+        scope = search_scope(conn, call)
         return [
-            SearchHit.from_row(row, pieces=excerpt(row.text, phrases), link=_link(row, reach))
-            for row in search_index.find(conn, phrases, reach, body.kind, body.skip, PAGE + 1)
+            SearchHit.from_row(row, pieces=excerpt(row.text, phrases), link=_link(row, scope))
+            for row in search_index.find(conn, phrases, scope, body.kind, body.skip, PAGE + 1)
         ]
 
     hits, checked = await call.services.database.read(read), set[str]()
@@ -51,19 +51,19 @@ def search_scope(conn: Connection, call: Call) -> search_index.SearchScope:
         leads={cell for role, cell in roles if role in permissions.LEADERS and cell},
         summoned=set(summoned),
         shut_out={
-            one
-            for one, person in summoned.items()
-            if permissions.exclusion_reason(conn, one, person)
+            session_id
+            for session_id, person in summoned.items()
+            if permissions.exclusion_reason(conn, session_id, person)
         },
     )
 
 
-def _link(row: FoundPassage, reach: search_index.SearchScope) -> str:
+def _link(row: FoundPassage, scope: search_index.SearchScope) -> str:
     session_id, moment = row.session_id, f"?luc={round(row.at.timestamp() * 1000)}"
     if row.kind == "document":
         return f"/ho-so/{session_id}" if row.peer_id else f"/phien/{session_id}/van-ban"
     if row.peer_id:
         return f"/ho-so/{session_id}{moment}"
-    if row.cell_id in reach.leads and row.figures and row.figures["recorded"]:
+    if row.cell_id in scope.leads and row.figures and row.figures["recorded"]:
         return f"/phien/{session_id}/ban-ghi{moment}"
     return f"/phien/{session_id}"

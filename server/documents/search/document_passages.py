@@ -6,25 +6,25 @@ from server.session.minutes.document import Aside, Document, Heading, Paragraph,
 
 
 def lines_of(document: Document) -> Iterator[str]:
-    """The head with the number first, then each paragraph and table row, then the signers."""
-    d = document
-    yield _joined((d.title, d.number, d.subject, d.place_date, d.issuer, d.superior))
-    yield d.addressee
-    for block in d.blocks:
+    """Yields a document's searchable lines: heading, paragraphs, table rows and signers."""
+    doc = document
+    yield _joined((doc.title, doc.number, doc.subject, doc.place_date, doc.issuer, doc.superior))
+    yield doc.addressee
+    for block in doc.blocks:
         match block:
             case Heading():
                 yield block.text
             case Paragraph():
                 yield plain(block)
             case Aside():
-                yield from (f"{block.heading}: {plain(one)}" for one in block.paragraphs)
+                yield from (f"{block.heading}: {plain(line)}" for line in block.paragraphs)
             case Table():
                 yield from map(_joined, (block.head, *block.rows))
-    signers = (" ".join((*one.lines, one.name)) for one in (d.left, d.right) if one)
-    yield _joined((*signers, *d.recipients))
-    yield d.footer
+    signers = (" ".join((*signer.lines, signer.name)) for signer in (doc.left, doc.right) if signer)
+    yield _joined((*signers, *doc.recipients))
+    yield doc.footer
 
 
 def _joined(parts: Iterable[str]) -> str:
-    """With a mark between the parts, so that neighbouring numbers are not read as one."""
+    """Joins the parts with a dot, so that adjacent numbers are not read as one."""
     return " · ".join(filter(None, parts))

@@ -12,18 +12,23 @@ from server.session.log.state import State
 from voting.decision import DecisionKind
 
 _NOTES: dict[str, Kind] = {"task": "task", "conclusion": "conclusion"}
-DISTINCT = 12  # characters, from which a text in the minutes is that passage and no chance
+DISTINCT = 12  # characters; a shorter text may occur in the minutes by chance
 
 
 def passages_of(state: State, log: Sequence[e.LoggedEvent]) -> list[Passage]:
-    """The minutes repeat the rest; what is found with its own moment is not found again there."""
-    found = [
-        one for one in (*_minutes_passages(state), *_drafts(state), *_work(state, log)) if one.text
+    """Returns a session's searchable passages, omitting minutes lines that repeat them."""
+    passages = [
+        passage
+        for passage in (*_minutes_passages(state), *_drafts(state), *_work(state, log))
+        if passage.text
     ]
-    texts = [*(one.text for one in found), *(task.text for task in state.work.tasks.values())]
+    texts = [
+        *(passage.text for passage in passages),
+        *(task.text for task in state.work.tasks.values()),
+    ]
     entered_lines = {line.rstrip(".") for text in texts for line in text.splitlines()}
     repeated = [line for line in entered_lines if len(line) >= DISTINCT]
-    return found + [
+    return passages + [
         Passage("minutes", line, state.opened_at or state.time)
         for line in state.minutes_text.splitlines()
         if line.strip() and not any(text in line for text in repeated)
@@ -53,18 +58,18 @@ def _minutes_passages(state: State) -> Iterator[Passage]:
 
 
 def _drafts(state: State) -> Iterator[Passage]:
-    """Each part of an adopted text, and the words of amendments; no other version."""
+    """Yields search passages for adopted resolution texts and proposed amendments."""
     for adopted in adopted_texts(state):
         at = state.motions[adopted.motion].opened_at or state.time
         yield from (Passage("resolution", part.text, at) for part in adopted.text.parts)
     for draft in state.drafts.values():
-        for one in draft.amendments:
-            if one.new is not None:
-                yield Passage("opinion", one.new.text, one.at, state.name(one.person))
+        for change in draft.amendments:
+            if change.new is not None:
+                yield Passage("opinion", change.new.text, change.at, state.name(change.person))
 
 
 def _work(state: State, log: Sequence[e.LoggedEvent]) -> Iterator[Passage]:
-    """What was withdrawn is not found."""
+    """Yields search passages for tasks and petitions that were not withdrawn."""
     for entry in log:
         match entry.event:
             case e.TaskGiven(task, person, text, due) if task in state.work.tasks:

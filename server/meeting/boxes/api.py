@@ -1,4 +1,4 @@
-"""HTTP handlers of a box. The worker does the cell's own part as a trustee."""
+"""HTTP handlers of an encrypted ballot box. The worker acts as the cell's trustee."""
 
 from collections.abc import Callable
 from datetime import datetime
@@ -39,7 +39,7 @@ _BEFORE_CLOSE = (BoxStage.KEYING, BoxStage.READY, BoxStage.OPEN)
 
 
 async def _find(call: Call) -> tuple[CurrentBox, str]:
-    """The box of the path, and the caller's pseudonym."""
+    """Returns the ballot box named in the URL, and the caller's pseudonym."""
     session, session_id = call.services.session, call.path["session_id"]
     me = await session.person(session_id, call.principal)
     current = CurrentBox.find(await session.state(session_id), call.path["box"])
@@ -84,12 +84,12 @@ async def show_box(call: Call) -> m.BoxStatus:
 
 def _owing_shares(box: Box) -> list[str]:
     if box.stage is BoxStage.CLOSED:
-        return [one for one in (CELL_TRUSTEE, *box.board) if one not in box.shares]
+        return [trustee for trustee in (CELL_TRUSTEE, *box.board) if trustee not in box.shares]
     return [COMMITTEE_TRUSTEE] if box.stage is BoxStage.COUNTING else []
 
 
 async def send_key_round(call: Call[m.KeyRoundBody]) -> m.BoxStatus:
-    """A member's first message of a round stays; one that is sent again changes nothing."""
+    """Stores a board member's key-generation message. A repeat changes nothing."""
     current, me = await _find(call)
     services, body, box = call.services, call.body, current.box
     if box.stage is not BoxStage.KEYING:
@@ -105,7 +105,7 @@ async def send_key_round(call: Call[m.KeyRoundBody]) -> m.BoxStatus:
 
 
 async def report_part(call: Call[m.KeyPartBody]) -> Done:
-    """Not logged: it only guides the chair, and the device with the part can take it back."""
+    """Notes whether a board member's device holds its key part. Shown to the chair, not logged."""
     current, me = await _find(call)
     await call.services.database.write(cell_boxes.note_part, current.box.id, me, call.body.held)
     await session_service(call.services).hub.gather_now(current.state.session)
@@ -113,7 +113,7 @@ async def report_part(call: Call[m.KeyPartBody]) -> Done:
 
 
 async def cast_ballot(call: Call[m.BoxBallotBody]) -> Ack:
-    """Stores the ballot in the transaction of its log entry."""
+    """Verifies an encrypted ballot and stores it in one transaction with its log entry."""
     current, me = await _find(call)
     services, body, box = call.services, call.body, current.box
     session_id, statement = current.state.session, body.statement.model_dump()
@@ -142,7 +142,7 @@ async def cast_ballot(call: Call[m.BoxBallotBody]) -> Ack:
             raise BadInput("box_ballot_wrong") from None
         await session_service(services).log.append(session_id, me, None, call.now, decided, store)
     subject = statement_hash(statement)
-    return await _acknowledge(call, subject, e.BoxBallot.TYPE, lambda one: one.hash == subject)
+    return await _acknowledge(call, subject, e.BoxBallot.TYPE, lambda event: event.hash == subject)
 
 
 async def list_ballots(call: Call) -> m.BoxBallots:
@@ -158,7 +158,7 @@ async def list_ballots(call: Call) -> m.BoxBallots:
 
 
 async def send_share(call: Call[m.BoxShareBody]) -> Ack:
-    """Once enough of the board have given theirs, a further share is acknowledged and not kept."""
+    """Verifies and logs a board member's decryption share; a surplus one is only acknowledged."""
     current, me = await _find(call)
     services, body, box = call.services, call.body, current.box
     signed = body.device, body.tally, body.share, body.signature
@@ -176,11 +176,11 @@ async def send_share(call: Call[m.BoxShareBody]) -> Ack:
             current.state.session, me, None, call.now, lambda state, _: share_events(state, share)
         )
     subject = belenios.digest(body.share)
-    return await _acknowledge(call, subject, e.BoxShare.TYPE, lambda one: one.box == box.id)
+    return await _acknowledge(call, subject, e.BoxShare.TYPE, lambda event: event.box == box.id)
 
 
 async def _acknowledge(call: Call, subject: str, kind: str, fits: Callable[[Any], bool]) -> Ack:
-    """Signs the last entry of that type whose event fits."""
+    """Returns a signed acknowledgement of the latest log entry of `kind` that matches."""
     log = await session_service(call.services).log.entries(call.path["session_id"])
-    entry = next(one for one in reversed(log) if one.type == kind and fits(one.logged().event))
+    entry = next(row for row in reversed(log) if row.type == kind and fits(row.logged().event))
     return sign_ack(call.services.keys, entry, subject)

@@ -1,4 +1,4 @@
-"""One box as a session's state has it, with its Belenios election. Pure."""
+"""A ballot box in a session's state, with its Belenios election. Pure."""
 
 from collections.abc import Mapping
 from dataclasses import dataclass
@@ -22,13 +22,13 @@ class CurrentBox:
 
     @classmethod
     def find(cls, state: State, box_id: str) -> "CurrentBox | None":
-        """None for a box that never was, or that a new key has replaced."""
+        """Finds a ballot box by id; None if it is unknown or was replaced by re-keying."""
         motion = motion_of_box(state, box_id)
         return cls(state, motion, motion.box) if motion and motion.box else None
 
     @property
     def is_live(self) -> bool:
-        """Whether its key is still needed."""
+        """Whether the ballot box is still in use, so that its key must be kept."""
         return box_is_live(self.state, self.motion)
 
     @property
@@ -41,7 +41,7 @@ class CurrentBox:
         return belenios.description(at.installation, at.session, at.motion, self.motion.hash)
 
     def read(self, election: str = "", trustees: str = "") -> belenios.Box:
-        """The logged election, or that of these texts. Raises BoxInvalid."""
+        """Parses the Belenios election from the given texts or the log. Raises BoxInvalid."""
         box = self.box
         texts = election or box.election, trustees or box.trustees
         return _read_box(box.id, self.description, box.slip, *texts)
@@ -54,8 +54,8 @@ class CurrentBox:
         return belenios.add_up(self.read(), self.counted_ballots(stored).values())
 
     def counted_ballots(self, stored: Mapping[str, str]) -> dict[str, str]:
-        """By hash, in the log's order. Raises Conflict if one is missing or was changed."""
-        found = {digest: stored.get(digest, "") for _, digest in self.box.counted}
-        if any(belenios.digest(text) != digest for digest, text in found.items()):
+        """Returns the counted ballots by hash. Raises Conflict if one is missing or altered."""
+        counted = {digest: stored.get(digest, "") for _, digest in self.box.counted}
+        if any(belenios.digest(text) != digest for digest, text in counted.items()):
             raise Conflict("box_ballots_lost")
-        return found
+        return counted

@@ -1,4 +1,4 @@
-"""Which whole log entries a phone gets about a box. Pure.
+"""Selects the full log entries that a phone needs to verify a ballot box. Pure.
 
 Headers show only an entry's type, so a phone can tell that nothing is hidden only if it gets
 every entry of a type.
@@ -21,7 +21,7 @@ _FOR_COUNT = {
 
 
 def for_key(log: Sequence[Entry], current: CurrentBox) -> list[WholeEntry]:
-    """What a voter needs to check the key, and to find their ballot among the counted."""
+    """Returns the log entries that a voter needs to check the key and find their ballot."""
 
     def is_wanted(entry: Entry) -> bool:
         if entry.type == e.DeviceCertified.TYPE:
@@ -34,5 +34,5 @@ def for_key(log: Sequence[Entry], current: CurrentBox) -> list[WholeEntry]:
 
 
 def for_count(log: Sequence[Entry]) -> list[WholeEntry]:
-    """What a board member needs to add up the ballots."""
+    """Returns the log entries that a board member needs to add up the ballots."""
     return [WholeEntry.from_row(entry) for entry in log if entry.type in _FOR_COUNT]

@@ -1,4 +1,4 @@
-"""Worker job that takes each unfinished box a step on, and cleans up after those that are over."""
+"""Worker job that advances unfinished ballot boxes and cleans up finished ones."""
 
 import asyncio
 from datetime import datetime, timedelta
@@ -28,7 +28,7 @@ log = structlog.get_logger()
 
 
 class BoxJob:
-    """What it holds in memory only saves work; a new worker carries on from the database."""
+    """Advances ballot boxes. Its memory is only a cache; a new worker resumes from the database."""
 
     def __init__(self, services: CoreServices, app: AppClient, client: PeerClient) -> None:
         self.services, self.app, self.client = services, app, client
@@ -37,20 +37,20 @@ class BoxJob:
         self._forwarded: dict[str, int] = {}  # by box: seq of the last ballot that was sent on
 
     async def parts(self) -> list[str]:
-        """The committees, if there are several, and "" for the boxes of sessions without one."""
+        """Returns the job's partitions: each committee id and "" for none, if there are several."""
         committees = await self.services.database.read(routing.committee_ids)
         return [*committees, ""] if len(committees) > 1 else []
 
     async def run(self, part: str | None = None) -> datetime | None:
-        """Returns when to try again what has failed."""
+        """Advances each unfinished ballot box one step. Returns the next retry time, if any."""
         rows = await self.services.database.read(cell_boxes.all_boxes)
         if not rows:
             self._logs, self._retries, self._forwarded = None, {}, {}
             return None
         if part is not None:
-            asked = {row.session_id for row in rows}, vietnam_day(self.services.clock())
-            found = await self.services.database.read(routing.committees_of_sessions, *asked)
-            owners = {session_id: committee.id for session_id, committee in found.items()}
+            query = {row.session_id for row in rows}, vietnam_day(self.services.clock())
+            bound = await self.services.database.read(routing.committees_of_sessions, *query)
+            owners = {session_id: committee.id for session_id, committee in bound.items()}
             rows = [row for row in rows if owners.get(row.session_id, "") == part]
         self._logs = logs = self._logs or SessionLog(self.services.database, lambda _: None)
         outcomes = await asyncio.gather(
@@ -83,7 +83,7 @@ class BoxJob:
             await self.services.database.write(cell_boxes.set_problem, row.id, problem)
 
     async def _step(self, trustee: CellTrustee) -> tuple[str, timedelta | None]:
-        """The sentence for the chair, if any, and when to try again."""
+        """Runs one trustee step. Returns any problem to show the chair, and the retry delay."""
         box = trustee.current.box
         last = max((cast.seq for cast in box.ballots.values()), default=0)
         if box.stage is BoxStage.OPEN and self._forwarded.get(box.id) == last:
@@ -109,9 +109,9 @@ class BoxJob:
     async def _clean_up(
         self, row: CellBoxRow, committee: CommitteeTrustee, current: CurrentBox | None
     ) -> None:
-        """Erases here first: that alone closes the box for good, whatever the committee does."""
+        """Erases a finished box's secrets, then tells the committee to void it if uncounted."""
         database = self.services.database
-        await secrets.erase(database, row.id)
+        await secrets.erase(database, row.id)  # first: this alone closes the box for good
         await database.write(ballots.drop_box, row.id)
         try:
             if current is None or current.box.stage is not BoxStage.COUNTED:

@@ -1,4 +1,4 @@
-"""Requests and answers of a box. Belenios objects travel as their exact text."""
+"""Request and response models of a ballot box. Belenios objects are sent as exact text."""
 
 from typing import Annotated, Literal
 

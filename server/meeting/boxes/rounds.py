@@ -1,4 +1,4 @@
-"""The rounds in which a box's key is made, as the stored messages show them. Pure."""
+"""The key-generation rounds of a ballot box, derived from the stored messages. Pure."""
 
 import json
 from collections.abc import Mapping
@@ -30,28 +30,28 @@ class KeyRounds:
 
     def missing(self, key_round: KeyRound) -> list[str]:
         board = self.current.box.board
-        return [one for one in board if message_name(key_round, one) not in self.stored]
+        return [person for person in board if message_name(key_round, person) not in self.stored]
 
     def messages(self, key_round: KeyRound) -> list[str]:
-        """In the board's order; none until all are there."""
+        """Returns the board members' messages of a round in order; empty until all have arrived."""
         board = () if self.missing(key_round) else self.current.box.board
-        return [self.stored[message_name(key_round, one)] for one in board]
+        return [self.stored[message_name(key_round, person)] for person in board]
 
     @property
     def round(self) -> KeyRound:
-        """Signing begins once the election is assembled, which needs both servers' keys."""
+        """The current key-generation round. Signing waits until the election is assembled."""
         if ELECTION in self.stored:
             return "signature"
-        return next((one for one in ROUNDS[:-1] if self.missing(one)), "verification_key")
+        return next((name for name in ROUNDS[:-1] if self.missing(name)), "verification_key")
 
     @property
     def waiting(self) -> list[str]:
-        """The board's members who owe this round, or else the server whose turn it is."""
+        """The board members whose message is missing, or else the server whose turn it is."""
         asks_committee = COMMITTEE_KEY not in self.stored or ELECTION in self.stored
         return self.missing(self.round) or [COMMITTEE_TRUSTEE if asks_committee else CELL_TRUSTEE]
 
     def accept(self, person: str, body: KeyRoundBody) -> str:
-        """What to store of a board member's message. Raises Refused."""
+        """Validates a board member's message and returns the text to store. Raises Refused."""
         if ROUNDS.index(body.round) > ROUNDS.index(self.round):
             raise Conflict("box_round_early")
         if body.round == "signature":
@@ -75,7 +75,7 @@ class KeyRounds:
             belenios.check_verification_key(body.payload, index, certs, self.messages("polynomial"))
 
     def assemble(self) -> dict[str, str]:
-        """Election and trustees by name, with the cell's part found in them. Raises BoxInvalid."""
+        """Builds the election and trustees texts. Raises BoxInvalid without the cell's key."""
         current, servers = self.current, (self.stored[CELL_KEY], self.stored[COMMITTEE_KEY])
         trustees = belenios.make_trustees(*servers, *map(self.messages, ROUNDS[:-1]))
         box = current.box

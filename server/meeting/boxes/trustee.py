@@ -25,7 +25,7 @@ from voting.signing import PublicKey
 
 @dataclass(frozen=True, slots=True)
 class CellTrustee:
-    """Every step may be repeated, and may be cut off at any await."""
+    """The cell's server as a ballot box's trustee. Each step may be repeated or interrupted."""
 
     services: CoreServices
     app: AppClient
@@ -33,7 +33,10 @@ class CellTrustee:
     current: CurrentBox
 
     async def step(self) -> None:
-        """Raises PeerUnavailable, AppUnavailable, BoxRefused, BoxInvalid or Refused."""
+        """Performs the box's next step: make the key, forward ballots, decrypt or count.
+
+        Raises PeerUnavailable, AppUnavailable, BoxRefused, BoxInvalid or Refused.
+        """
         box = self.current.box
         if box.stage is BoxStage.KEYING:
             await self._make_key()
@@ -58,13 +61,13 @@ class CellTrustee:
         return part
 
     async def _refuse_lost_key(self) -> NoReturn:
-        """Advises a new key only if the committee still follows this log."""
+        """Raises Conflict for a lost key, after checking that the committee has the same log."""
         await self.committee.require_same_log()
         unopened = self.current.box.stage in (BoxStage.KEYING, BoxStage.READY)
         raise Conflict("box_key_lost_unopened" if unopened else "box_key_lost")
 
     async def _rounds(self, new: dict[str, str] | None = None) -> KeyRounds:
-        """As stored, after storing what is `new`."""
+        """Stores any `new` key-generation messages and returns all that are stored."""
         services, session, box = self.services, self.current.state.session, self.current.box.id
 
         def store(conn: Connection, texts: dict[str, str]) -> None:
@@ -79,10 +82,10 @@ class CellTrustee:
     async def _make_key(self) -> None:
         rounds = await self._rounds()
         if PART not in rounds.stored:
-            # The committee may have witnessed this request and then entries that a restore lost.
+            # The committee may have countersigned this request and entries that a restore lost.
             # It would make the key and refuse the count. A new request shows the fork at once.
             done = await self.services.database.read(restores.own)
-            if any(one.restored_at >= self.current.box.requested_at for one in done):
+            if any(restore.restored_at >= self.current.box.requested_at for restore in done):
                 await self._refuse_lost_key()
             part, key = belenios.make_key(os.urandom)
             rounds = await self._rounds({PART: part, CELL_KEY: key})
@@ -99,20 +102,20 @@ class CellTrustee:
         at, seal = self.current.address, self.services.keys.seal
         texts = rounds.stored[ELECTION], rounds.stored[TRUSTEES]
         signature = seal.sign(at.key_statement(*texts, CELL_TRUSTEE, seal.key_id))
-        ours, board = KeySignature(CELL_TRUSTEE, seal.key_id, signature), rounds.board_signatures
-        sent = [TrusteeSignature.from_row(one) for one in (ours, *board)]
+        by_cell, board = KeySignature(CELL_TRUSTEE, seal.key_id, signature), rounds.board_signatures
+        sent = [TrusteeSignature.from_row(signed) for signed in (by_cell, *board)]
         answer = await self.committee.sign(*texts, sent)
         statement = at.key_statement(*texts, COMMITTEE_TRUSTEE, answer.device)
-        await self._require_committees(statement, answer.device, answer.signature)
-        theirs = KeySignature(COMMITTEE_TRUSTEE, answer.device, answer.signature)
-        await self._log(e.BoxKeyed(at.motion, at.box, *texts, (ours, theirs, *board)))
+        await self._verify_committee(statement, answer.device, answer.signature)
+        by_committee = KeySignature(COMMITTEE_TRUSTEE, answer.device, answer.signature)
+        await self._log(e.BoxKeyed(at.motion, at.box, *texts, (by_cell, by_committee, *board)))
 
     async def _add_up(self) -> str:
         stored = await self.services.database.read(ballots.of_box, self.current.box.id)
         return await in_thread_pool(self.current.add_up, stored)
 
     async def _give_share(self, part: str) -> None:
-        """Of the one sum that the log allows, so that a repeat after a crash reveals no other."""
+        """Logs the cell's decryption share and erases its key. A retry decrypts the same sum."""
         at, seal, tally = self.current.address, self.services.keys.seal, await self._add_up()
         share = await in_thread_pool(
             lambda: belenios.make_share(self.current.read(), tally, part, os.urandom)
@@ -125,14 +128,14 @@ class CellTrustee:
         await secrets.erase(self.services.database, at.box)
 
     async def _count(self) -> None:
-        """Takes only the committee's share from its answer; sum and result are our own."""
+        """Fetches the committee's decryption share, computes the result locally and logs both."""
         current, at = self.current, self.current.address
         tally, answer = await self._add_up(), await self.committee.count()
         counted = [digest for _, digest in current.box.counted]
         await self.services.database.write(ballots.keep_counted, at.box, counted)
         digest, trustee = belenios.digest(tally), COMMITTEE_TRUSTEE
         statement = at.share_statement(digest, answer.share, trustee, answer.device)
-        await self._require_committees(statement, answer.device, answer.signature)
+        await self._verify_committee(statement, answer.device, answer.signature)
         result = await in_thread_pool(self._result, tally, answer)
         await self._log(
             e.BoxShare(
@@ -143,15 +146,15 @@ class CellTrustee:
 
     def _result(self, tally: str, answer: BoxCount) -> e.BoxCounted:
         current, box = self.current, self.current.box
-        shares = {current.owner(trustee): one.share for trustee, one in box.shares.items()}
+        shares = {current.owner(trustee): logged.share for trustee, logged in box.shares.items()}
         shares.setdefault(belenios.COMMITTEE, answer.share)
         result = belenios.result(current.read(), tally, shares, len(box.ballots))
         issued = len(current.motion.counting.voters)
         sheet = belenios.sheet(box.slip, result, issued, len(box.ballots))
         return e.BoxCounted(current.motion.id, box.id, tally, result, sheet)
 
-    async def _require_committees(self, statement: object, device: str, signature: str) -> None:
-        """The log has no key of the committee, so the law cannot check its signatures."""
+    async def _verify_committee(self, statement: object, device: str, signature: str) -> None:
+        """Verifies the committee's signature, which the session law cannot, lacking its key."""
 
         def keys(conn: Connection) -> list[PublicKey]:
             committee = routing.bound_committee(conn, self.current.state.session)
@@ -163,6 +166,6 @@ class CellTrustee:
             raise Conflict("box_committee_unsigned")
 
     async def _log(self, event: e.BoxKeyed | e.BoxShare) -> None:
-        """Asks the law first: its refusal is for the chair, and the application tells none."""
+        """Appends the event after validating it locally, as the application reports no refusal."""
         if system_events(self.current.state, event, self.services.clock()):
             await self.app.append_event(self.current.state.session, event)

@@ -49,21 +49,21 @@ def alternative_start_times(
     spans: Sequence[CapacitySlot], starts_at: datetime, minutes: int, limit: int, now: datetime
 ) -> list[datetime]:
     """The nearest start times with free capacity, in chronological order."""
-    found: list[datetime] = []
+    times: list[datetime] = []
     for at in _around(starts_at):
         if (
             now < at
             and at.astimezone(VIETNAM).hour in START_HOURS
             and has_capacity(spans, at, minutes, limit)
         ):
-            found.append(at)
-            if len(found) == MAX_PROPOSALS:
+            times.append(at)
+            if len(times) == MAX_PROPOSALS:
                 break
-    return sorted(found)
+    return sorted(times)
 
 
 def _around(starts_at: datetime) -> Iterator[datetime]:
-    """Sooner and later, ever further away."""
+    """Yields times alternately before and after `starts_at`, nearest first."""
     for steps in range(1, SEARCH_RANGE // STEP + 1):
         yield starts_at - steps * STEP
         yield starts_at + steps * STEP

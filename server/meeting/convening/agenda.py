@@ -40,9 +40,9 @@ def validate_session(body: SessionBody) -> dict[str, Any]:
 def validate_items(
     draft: SessionBody, known: Iterable[str], rules: RuleSet, new_id: Callable[[], str]
 ) -> list[dict[str, Any]]:
-    """Rows of the agenda in order; `known` are the ids the draft already has.
+    """Validates an agenda and returns its rows; `known` are the draft's existing item ids.
 
-    Raises BadInput for what is incomplete, Conflict for what is barred online by the rules.
+    Raises BadInput for an incomplete item, Conflict for one that the rules bar.
     """
     if len(draft.items) > MAX_ITEMS:
         raise BadInput("too_many_items", most=MAX_ITEMS)

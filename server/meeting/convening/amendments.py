@@ -38,7 +38,7 @@ class PendingAmendment:
 
 
 def preparation_of(conn: Connection, state: State, roster: Roster | None = None) -> Preparation:
-    """The cell as it stands now, or with that roster, under the session's own rules."""
+    """Loads the session's preparation from the current or given roster, with its own rules."""
     session = store.session_by_id(conn, state.session)
     if session is None:
         raise NotFound()
@@ -60,7 +60,7 @@ def pending_amendment(prepared: Preparation, state: State) -> PendingAmendment:
 async def amend(
     sessions: Sessions, database: Database, actor: Actor, session_id: str, by: str, reason: str
 ) -> State:
-    """Logs the amendment as made by member `by`, and summons whom it adds. Idempotent."""
+    """Amends the summons on behalf of member `by` and summons added members. Idempotent."""
     before = await sessions.state(session_id)
     prepared = await database.read(preparation_of, before)
     author = _pseudonyms(prepared, before).get(by, e.CONVENER)
@@ -80,9 +80,9 @@ async def amend(
 async def carry_over_corrections(
     sessions: Sessions, database: Database, actor: Actor, state: State
 ) -> None:
-    """Amends in the chair's name what changes no count, such as a name's spelling.
+    """Amends the summons at the opening for changes that alter no count, such as spelling.
 
-    For the opening. Other changes block it until a leader has given a reason.
+    It acts in the chair's name. Other changes block the opening until a leader gives a reason.
     """
     if state.convened.rehearsal:  # whoever started it stays its chair
         return
@@ -102,7 +102,7 @@ def _decide(prepared: Preparation, state: State, author: str, reason: str) -> Ev
 
 
 def _amendment(prepared: Preparation, state: State, reason: str) -> e.SummonsAmended:
-    """Its `chair` is empty if nobody can preside."""
+    """Builds the SummonsAmended event; its `chair` is empty if nobody can preside."""
     people, noted = _pseudonyms(prepared, state), with_noted_standings(prepared, state)
     summoned = {line.id: line for line in state.convened.roster}
     lines = []
@@ -124,15 +124,15 @@ def _amendment(prepared: Preparation, state: State, reason: str) -> e.SummonsAme
 
 
 def _pseudonyms(prepared: Preparation, state: State) -> dict[str, str]:
-    """By member id. Everybody keeps theirs, and a new member gets the next unused one."""
-    known = {one.line.member_id: p for p, one in {**state.former, **state.members}.items()}
+    """Maps member ids to pseudonyms: the existing one, or the next unused for a new member."""
+    known = {member.line.member_id: p for p, member in {**state.former, **state.members}.items()}
     width = len(state.convened.chair) - 1
     unused = (p for n in count(len(known) + 1) if (p := f"p{n:0{width}d}") not in known.values())
     return {row.id: known.get(row.id) or next(unused) for row in prepared.members}
 
 
 def _update_summonses(conn: Connection, actor: Actor, state: State) -> None:
-    """Those who stay keep their summons and their answer."""
+    """Adds and removes summonses to match the roster; the others keep their replies."""
     wanted = {
         line.member_id: line.id
         for line in state.convened.roster

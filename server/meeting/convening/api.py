@@ -46,24 +46,24 @@ from server.store.meeting.rows import DocumentRow
 
 
 async def list_sessions(call: Call) -> m.Sessions:
-    """What comes first stands first; what is over follows, newest first."""
+    """Lists the caller's sessions: upcoming ones soonest first, then ended ones newest first."""
     viewer, database = call.principal, call.services.database
     assert viewer.account_id is not None
     led = [cell for _, cell in viewer.roles if cell is not None and leads(viewer, cell)]
     rows = await database.read(store.sessions_for, viewer.account_id, led)
     receipts = await database.read(store.receipts, [row.id for row in rows])
     shown = [session_list_item(row, receipts.get(row.id, ("", None)), viewer) for row in rows]
-    held = [one.id for one in shown if one.stage in _HELD]
-    out = await database.read(permissions.removed_from, held, viewer.account_id)
-    shown = [one.model_copy(update={"removed": one.id in out}) for one in shown]
+    running = [item.id for item in shown if item.stage in _HELD]
+    removed = await database.read(permissions.removed_from, running, viewer.account_id)
+    shown = [item.model_copy(update={"removed": item.id in removed}) for item in shown]
     over = [s for s in shown if s.stage in ("closed", "adjourned", "abandoned")]
     coming = [s for s in reversed(shown) if s not in over]
     own = await database.read(store.summonses_of, viewer.account_id, [s.id for s in coming])
     replies = {
-        one.session_id: {"reply": one.reply, "reply_reason": one.reason, "reply_answer": one.answer}
-        for one in own
+        row.session_id: {"reply": row.reply, "reply_reason": row.reason, "reply_answer": row.answer}
+        for row in own
     }
-    coming = [one.model_copy(update=replies.get(one.id)) for one in coming]
+    coming = [item.model_copy(update=replies.get(item.id)) for item in coming]
     latest = await database.read(latest_signed_resolution, over)
     return m.Sessions(sessions=[*coming, *over], latest_resolution=latest)
 
@@ -132,7 +132,7 @@ async def delete_draft(call: Call) -> Done:
 
 
 async def show_session(call: Call) -> m.SessionDetail:
-    """Opening it marks the caller's summons as seen."""
+    """Returns a session's details and marks the caller's summons as seen."""
     session_id, member_id = call.path["session_id"], call.principal.member_id
     if member_id is not None:
         await call.services.database.write(store.mark_summons_seen, session_id, member_id, call.now)
@@ -202,7 +202,7 @@ async def convene(call: Call) -> m.SessionDetail:
 
 
 async def reply(call: Call[m.ReplyBody]) -> Done:
-    """Whether the member comes; staying away takes a reason."""
+    """Records whether the caller will attend; an absence needs a reason."""
     session_id, member_id = call.path["session_id"], call.principal.member_id or ""
     await call.services.database.write(record_reply, session_id, member_id, call.body, call.now)
     return Done()
@@ -217,7 +217,7 @@ async def _detail(call: Call, session_id: str) -> m.SessionDetail:
 
 
 def _begin_convening(conn: Connection, call: Call) -> Preparation | None:
-    """Writes the summonses; None when the log already begins and only the rest is to do."""
+    """Checks for obstacles and writes the summonses. Returns None if the log has begun."""
     session_id = call.path["session_id"]
     store.lock_session(conn, session_id)
     session = store.session_by_id(conn, session_id)
@@ -228,10 +228,10 @@ def _begin_convening(conn: Connection, call: Call) -> Preparation | None:
     if session.head_seq > 0:
         return None
     prepared = load_preparation(conn, session)
-    if found := convening_obstacles(
+    if obstacles := convening_obstacles(
         conn, prepared, call.now, call.services.config.sessions_at_once
     ):
-        raise Conflict("cannot_convene", why=" ".join(found))
+        raise Conflict("cannot_convene", why=" ".join(obstacles))
     names = prepared.pseudonyms
     rows = [
         {"member_id": row.id, "person": names[row.id], "sent_at": call.now}

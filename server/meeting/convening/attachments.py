@@ -63,7 +63,7 @@ _SUFFIX = re.compile(
 
 @dataclass(frozen=True, slots=True)
 class Upload:
-    """What the form held, checked."""
+    """The validated files and fields of an upload form."""
 
     name: str  # whole; it is shortened when it is listed
     files: list[UploadFile]  # on disk, beyond a megabyte
@@ -77,8 +77,7 @@ class Upload:
 
 @asynccontextmanager
 async def parse_upload(request: Request) -> AsyncIterator[Upload]:
-    """The files of a multipart form that make one attachment, and the fields beside them. Raises
-    BadInput."""
+    """Parses and validates the multipart form of one attachment. Raises BadInput."""
     try:
         with translate_os_errors():
             form = await request.form(max_files=MAX_PHOTOS, max_fields=6)
@@ -133,15 +132,15 @@ async def preview_upload(call: Call, upload: Upload) -> previews.Preview:
 
 
 async def preview_attachment(call: Call) -> previews.Preview:
-    """Takes the form of the upload, so that what would be refused is refused before converting."""
+    """Converts an upload into a preview, after checking that the session would accept it."""
     assert isinstance(call.request, Request)
     async with parse_upload(call.request) as upload:
-        await call.services.database.read(_require_place, call.path["session_id"], upload, call)
+        await call.services.database.read(_check_upload, call.path["session_id"], upload, call)
         return await preview_upload(call, upload)
 
 
 async def read_paper(call: Call, upload: Upload) -> previews.Paper:
-    """What the form's files become, or the preview that it confirms."""
+    """Renders the uploaded files, or loads the preview that the upload confirms."""
     if upload.preview:
         return await previews.load_preview(call, upload.preview)
     files = [await file.read() for file in upload.files]
@@ -155,7 +154,7 @@ async def store_attachment(call: Call, upload: Upload) -> str:
     """
     services, session_id = call.services, call.path["session_id"]
     database = services.database
-    await database.read(_require_place, session_id, upload, call)
+    await database.read(_check_upload, session_id, upload, call)
     document_id = services.new_id()
     async with _one_at_a_time:
         paper = await read_paper(call, upload)
@@ -175,7 +174,7 @@ async def store_attachment(call: Call, upload: Upload) -> str:
     )
 
     def add(conn: Connection, name: str) -> None:
-        session = _require_place(conn, session_id, upload, call)
+        session = _check_upload(conn, session_id, upload, call)
         for other in store.documents(conn, session_id, None):
             if (other.sha256, other.item_id) == (row.sha256, row.item_id):
                 raise Conflict("document_twice", name=other.name)
@@ -183,7 +182,7 @@ async def store_attachment(call: Call, upload: Upload) -> str:
         call.actor.audit(conn, "document.create", f"{name} ({session.title})")
 
     def add_to_draft(conn: Connection) -> bool:
-        """False when the session has been convened: then it enters the log as well."""
+        """Adds the attachment to a draft session. Returns False if it is already convened."""
         if store.lock_session(conn, session_id) != "draft":
             return False
         if upload.replaces:
@@ -206,7 +205,7 @@ async def store_attachment(call: Call, upload: Upload) -> str:
 async def store_files(
     services: CoreServices, document_id: str, paper: previews.Paper
 ) -> dict[str, Any]:
-    """The file, its pages and its text; what is listed of them."""
+    """Stores an attachment's PDF, page images and text; returns page count, size and hash."""
     for number, picture in enumerate(paper.pages, 1):
         await services.blobs.put(page_blob(document_id, number), picture)
     await services.blobs.put(file_blob(document_id), paper.pdf)
@@ -219,7 +218,7 @@ async def store_files(
 async def _add_to_convened(
     call: Call, upload: Upload, line: DocumentLine, add: Callable[[Connection, str], None]
 ) -> None:
-    """No attachment is shown unless its hash is in the log."""
+    """Adds or replaces an attachment of a convened session, together with its log entry."""
     session_id, old = call.path["session_id"], None
     if upload.replaces:
         old = await call.services.database.read(store.document_by_id, session_id, upload.replaces)
@@ -228,7 +227,7 @@ async def _add_to_convened(
 
     def decided(state: State, actor: str) -> Events:
         nonlocal line
-        taken = [one.name for one in state.documents if one.id not in (line.id, upload.replaces)]
+        taken = [doc.name for doc in state.documents if doc.id not in (line.id, upload.replaces)]
         line = replace(line, name=distinct_name(upload.name, taken, MAX_NAME))
         return add_document(state, actor, line, upload.replaces, upload.reason)
 
@@ -251,11 +250,11 @@ async def delete_attachment(call: Call) -> None:
 
     def drop(conn: Connection) -> None:
         require_draft(store.lock_session(conn, session_id))
-        found = store.document_by_id(conn, session_id, document_id)
-        if found is None:
+        document = store.document_by_id(conn, session_id, document_id)
+        if document is None:
             raise NotFound()
         store.delete_document(conn, document_id)
-        call.actor.audit(conn, "document.delete", found.name)
+        call.actor.audit(conn, "document.delete", document.name)
 
     await call.services.database.write(drop)
     await delete_blobs(call.services, document_id)
@@ -272,7 +271,7 @@ async def page_response(call: Call) -> Response:
 
 
 async def file_response(call: Call) -> Response:
-    """The PDF as it came, always to be saved, never opened inside our own origin."""
+    """Returns an attachment's PDF as a download, so that it never opens in our origin."""
     assert isinstance(call.request, Request)
     document = await find_attachment(call)
     blob, headers = file_blob(document.id), download_headers(document.name)
@@ -298,15 +297,15 @@ _INERT = {"X-Content-Type-Options": "nosniff"}
 
 async def find_attachment(call: Call) -> DocumentRow:
     session_id, document_id = call.path["session_id"], call.path["document_id"]
-    found = await call.services.database.read(store.document_by_id, session_id, document_id)
-    if found is None:
-        gone = await call.services.database.read(disposals.destroyed, session_id, "papers")
-        raise NotFound("disposal_done" if gone else "not_found")
-    return found
+    document = await call.services.database.read(store.document_by_id, session_id, document_id)
+    if document is None:
+        destroyed = await call.services.database.read(disposals.destroyed, session_id, "papers")
+        raise NotFound("disposal_done" if destroyed else "not_found")
+    return document
 
 
 def require_draft(stage: str | None) -> None:
-    """After convening, agenda and attachments are in the log; withdrawal leaves a trace."""
+    """Raises Conflict if the session is already convened, NotFound if it does not exist."""
     if stage is None:
         raise NotFound()
     if stage != "draft":
@@ -314,7 +313,7 @@ def require_draft(stage: str | None) -> None:
 
 
 def require_none_secret(conn: Connection, session_id: str, items: list[dict[str, Any]]) -> None:
-    """An item becomes secret only once its attachments have left the server."""
+    """Raises Conflict if an agenda item marked as a state secret still has an attachment."""
     secret = {i["id"]: i["number"] for i in items if Content.STATE_SECRET in i["contents"]}
     for attachment in store.documents(conn, session_id, None):
         if number := secret.get(attachment.item_id):
@@ -329,8 +328,8 @@ def _require_gathering(conn: Connection, session_id: str) -> None:
         raise Conflict("too_late_to_upload")
 
 
-def _require_place(conn: Connection, session_id: str, upload: Upload, call: Call) -> CellSession:
-    """The session, if it can take this document now."""
+def _check_upload(conn: Connection, session_id: str, upload: Upload, call: Call) -> CellSession:
+    """Returns the session, or raises Refused if it cannot accept this upload now."""
     _require_gathering(conn, session_id)
     session = store.session_by_id(conn, session_id)
     assert session is not None
@@ -357,7 +356,7 @@ async def _blob(services: Services, name: str) -> bytes:
 
 
 async def copy_blobs(services: Services, old_id: str, new_id: str, pages: int) -> None:
-    """All of an attachment under another id. Raises NotFound when its file or a page is gone."""
+    """Copies an attachment's blobs to a new id. Raises NotFound if its file or a page is gone."""
     old, new = attachment_folder(old_id), attachment_folder(new_id)
     needed = {file_blob(old_id), *(page_blob(old_id, page) for page in range(1, pages + 1))}
     for name in sorted(needed.union(await services.blobs.list_folder(old))):

@@ -11,7 +11,7 @@ from voting.paper import Slip
 
 
 def size_warnings(prepared: Preparation) -> Iterator[str]:
-    """No obstacle: the list is settled only in the session, and may be voted in parts."""
+    """Warns of secret votes too large for devices. No obstacle: a list may be voted in parts."""
     rules = prepared.rules
     if prepared.one_room or not rules.flag("online.secret_ballot_allowed"):
         return
@@ -26,7 +26,7 @@ def size_warnings(prepared: Preparation) -> Iterator[str]:
 
 
 def _likely_slip(prepared: Preparation, decision: str) -> Slip:
-    """A classification of everybody, or an election of the largest committee with one to spare."""
+    """Estimates a secret vote's ballot: all members, or the most committee seats plus one."""
     if decision == DecisionKind.CLASSIFY_MEMBER:
         return Slip("classes", tuple(row.id for row in prepared.members if not row.exempt))
     if decision == DecisionKind.ELECT_COMMITTEE:
