@@ -70,25 +70,25 @@ async def send_due(services: CoreServices, way: str) -> datetime | None:
 
 
 async def _deliver(
-    services: CoreServices, line: SmtpConnection | None, message: MessageRow
+    services: CoreServices, smtp: SmtpConnection | None, message: MessageRow
 ) -> None:
     config = services.config
     if config.demo:
-        return  # its pages show the words
+        return  # the demo displays messages instead of sending them
     if message.way == "sms":
         if config.sms is None:
             raise NotSent("sms_unset")
         await sms.send(config.sms, address(message), _sms_text(services, message))
-    elif config.mail is None or line is None:
+    elif config.mail is None or smtp is None:
         raise NotSent("email_unset")
     elif isinstance(message, AddressedMessage):
-        await asyncio.to_thread(line.send, _member_mail(config, message))
+        await asyncio.to_thread(smtp.send, _member_mail(config, message))
     elif isinstance(message, InvitationMessage):
-        await asyncio.to_thread(line.send, invitations.mail(services, message))
+        await asyncio.to_thread(smtp.send, invitations.mail(services, message))
     elif isinstance(message, NewsMessage):
-        await asyncio.to_thread(line.send, news.mail(config, message))
+        await asyncio.to_thread(smtp.send, news.mail(config, message))
     else:
-        await asyncio.to_thread(line.send, direct.mail(services, message))
+        await asyncio.to_thread(smtp.send, direct.mail(services, message))
 
 
 def _sms_text(services: CoreServices, message: MessageRow) -> str:
@@ -133,7 +133,7 @@ def link_to(url: str, message: MessageRow) -> str:
 
 
 def _page_of(message: MessageRow) -> str:
-    """What a push opens."""
+    """Returns the path of the page that a push notification opens."""
     return link_to("", message) if message.session_id else PAGES.get(message.kind, "/")
 
 
@@ -149,7 +149,7 @@ def claim(conn: Connection, message_id: str, now: datetime) -> MessageRow | None
         return None  # dropped, settled, or another worker's
     if message.kind == "invite" and (message := invitations.addressed(conn, message, now)) is None:
         return None
-    if (isinstance(message, AddressedMessage) and _is_idle(conn, message)) or (
+    if (isinstance(message, AddressedMessage) and _is_obsolete(conn, message)) or (
         isinstance(message, NewsMessage) and news.is_idle(message, now)
     ):
         store.drop(conn, message_id)
@@ -168,7 +168,7 @@ def claim(conn: Connection, message_id: str, now: datetime) -> MessageRow | None
 def _skip_or_postpone(
     conn: Connection, message: MessageRow, now: datetime
 ) -> dict[str, object] | None:
-    """What becomes of a message that is not sent now."""
+    """Returns the column updates that skip or defer a message, or None to send it now."""
     if isinstance(message, InvitationMessage):
         return invitations.skip_or_postpone(conn, message, now)
     if isinstance(message, NewsMessage):
@@ -188,7 +188,7 @@ def _skip_or_postpone(
 
 
 def _needed_by(conn: Connection, message: AddressedMessage, now: datetime) -> datetime:
-    """The session's hour, or the earlier one for which the person would still set out."""
+    """Returns the message's deadline: the session's start, or an earlier one already announced."""
     starts_at: datetime = message.starts_at
     notified_start = (
         store.last_notified_start(conn, message) if message.kind in store.NEWS else None
@@ -200,8 +200,8 @@ def _needed_by(conn: Connection, message: AddressedMessage, now: datetime) -> da
     )
 
 
-def _is_idle(conn: Connection, message: AddressedMessage) -> bool:
-    """Whether nobody needs it any more."""
+def _is_obsolete(conn: Connection, message: AddressedMessage) -> bool:
+    """Returns whether a session message is obsolete, e.g. its recipient has left or joined."""
     if message.left_at is not None and message.kind != "sign":
         return True
     if message.kind in ("cancelled", "sign"):
@@ -210,12 +210,12 @@ def _is_idle(conn: Connection, message: AddressedMessage) -> bool:
         return True
     if message.kind in store.NEWS:
         return False
-    here = presence.devices(conn, [message.session_id]) if message.kind == "soon" else []
-    return message.reply == "absent" or message.person in {one.person for one in here}
+    devices = presence.devices(conn, [message.session_id]) if message.kind == "soon" else []
+    return message.reply == "absent" or message.person in {device.person for device in devices}
 
 
 def address(message: MessageRow) -> str:
-    """Empty when they have none."""
+    """Returns the recipient's address on the message's channel, or "" if they have none."""
     if message.way == PUSH or not isinstance(message, AddressedMessage | NewsMessage):
         return message.recipient
     if message.way == "email":
@@ -229,12 +229,12 @@ def record_success(conn: Connection, message: MessageRow, now: datetime) -> None
 
 
 def record_failure(conn: Connection, message: MessageRow, error: NotSent, now: datetime) -> None:
-    again = now + (retry_backoff(message.due_at, now) if error.personal else REST)
+    retry_at = now + (retry_backoff(message.due_at, now) if error.personal else REST)
     if error.concerns_administrator:
         health.note_failure(conn, message.way, error, now)
     if error.code == "mail_relay":
-        again = min(again, now + AFTER_FAULT)
+        retry_at = min(retry_at, now + AFTER_FAULT)
     state = "unknown" if isinstance(error, Unconfirmed) else "failed" if error.final else "waiting"
-    store.change(conn, message.id, {"state": state, "next_try_at": again, "error": str(error)})
+    store.change(conn, message.id, {"state": state, "next_try_at": retry_at, "error": str(error)})
     if not error.personal:
-        store.postpone_channel(conn, message.way, now, again, str(error))
+        store.postpone_channel(conn, message.way, now, retry_at, str(error))

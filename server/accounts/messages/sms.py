@@ -33,7 +33,7 @@ _SOAP_WRAPPING = re.compile(
 
 
 def request(gateway: Gateway, number: str, text: str) -> tuple[str, dict[str, str], bytes | None]:
-    """URL, headers and body for one message."""
+    """Builds the URL, headers and request body that send one SMS through the gateway."""
     abroad = number.startswith("+")
     values = {"text": text, "number": number}
     values["number84"] = number[1:] if abroad else f"84{number.removeprefix('0')}"
@@ -48,7 +48,7 @@ def request(gateway: Gateway, number: str, text: str) -> tuple[str, dict[str, st
 
 
 def _fill_body(template: str, values: Mapping[str, str]) -> tuple[dict[str, str], bytes]:
-    """The headers that go with this type of body, and the body."""
+    """Fills a JSON, XML or form template. Returns its content headers and the encoded result."""
     if is_json(template):
         headers = {"content-type": "application/json"}
         body = json.dumps(_fill_json_template(json.loads(template), values))
@@ -66,10 +66,10 @@ def _fill_body(template: str, values: Mapping[str, str]) -> tuple[dict[str, str]
 
 
 def _fill_template(
-    template: str, values: Mapping[str, str], written: Callable[[str], str] = str
+    template: str, values: Mapping[str, str], escape: Callable[[str], str] = str
 ) -> str:
     """Substitute in one pass, so that a text which itself holds “{number}” stays as it is."""
-    return PLACEHOLDER.sub(lambda found: written(values[found[1]]), template)
+    return PLACEHOLDER.sub(lambda match: escape(values[match[1]]), template)
 
 
 def _fill_json_template(template: Any, values: Mapping[str, str]) -> Any:
@@ -77,9 +77,9 @@ def _fill_json_template(template: Any, values: Mapping[str, str]) -> Any:
         case str():
             return _fill_template(template, values)
         case list():
-            return [_fill_json_template(one, values) for one in template]
+            return [_fill_json_template(element, values) for element in template]
         case dict():
-            return {name: _fill_json_template(one, values) for name, one in template.items()}
+            return {name: _fill_json_template(value, values) for name, value in template.items()}
         case _:
             return template
 
@@ -95,7 +95,7 @@ def _fill_xml_template(template: str, values: Mapping[str, str]) -> str:
 
 
 async def send(gateway: Gateway, number: str, text: str) -> str:
-    """The reply of a gateway that has taken it. Raises NotSent, or its subclass Unconfirmed."""
+    """Sends one SMS and returns the gateway's reply. Raises NotSent or Unconfirmed."""
     import httpx  # slow to import, and most processes send nothing
 
     url, headers, body = request(gateway, number, text)
@@ -135,25 +135,27 @@ async def send(gateway: Gateway, number: str, text: str) -> str:
 
 
 def check_reply(accepted: str, status: int, text: str, secrets: Iterable[str] = ()) -> str:
-    """The reply as people may read it, without `secrets`.
+    """Checks that the gateway accepted the SMS, and returns its reply with `secrets` masked.
 
     Raises NotSent for a refusal, and Unconfirmed for a reply that is not clearly either.
     """
-    said = " ".join([str(status), *_SOAP_WRAPPING.sub("", _hide(text, secrets)).split()])[:200]
+    reply = " ".join([str(status), *_SOAP_WRAPPING.sub("", _mask_secrets(text, secrets)).split()])[
+        :200
+    ]
     if _SOAP_FAULT.search(text):
-        raise NotSent("sms_refused", personal=True, said=said)
+        raise NotSent("sms_refused", personal=True, said=reply)
     success = 200 <= status < 300
     if success and _success_pattern(accepted).search(text):
-        return said
+        return reply
     # A gateway, or the proxy before it, can fail after the message has gone out.
     if success or (status >= 500 and status not in (501, 503)):
-        raise Unconfirmed("sms_unclear", said=said)
+        raise Unconfirmed("sms_unclear", said=reply)
     personal = 400 <= status < 500 and status not in (401, 407, 408, 429)
-    raise NotSent("sms_refused", personal=personal, said=said)
+    raise NotSent("sms_refused", personal=personal, said=reply)
 
 
 def _fixed_values(gateway: Gateway) -> Iterator[str]:
-    """What every request contains. Any of it may be a password, and a reply may repeat it."""
+    """Yields the gateway settings' constant values, any of which may be a password to mask."""
     url = urlsplit(gateway.url)
     yield unquote(url.password or "")
     yield from map(unquote, url.path.split("/"))
@@ -169,33 +171,33 @@ def _fixed_values(gateway: Gateway) -> Iterator[str]:
 
 def _json_values(value: Any) -> Iterator[str]:
     if isinstance(value, dict | list):
-        for one in value.values() if isinstance(value, dict) else value:
-            yield from _json_values(one)
+        for child in value.values() if isinstance(value, dict) else value:
+            yield from _json_values(child)
     else:
         yield str(value)
 
 
 def _xml_values(body: str) -> list[str]:
-    found: list[str] = []
+    values: list[str] = []
     parser = expat.ParserCreate()  # like the settings, it does not insist on declared prefixes
     parser.buffer_text = True
-    parser.CharacterDataHandler = lambda text: found.append(text.strip())
-    parser.StartElementHandler = lambda _, attributes: found.extend(
+    parser.CharacterDataHandler = lambda text: values.append(text.strip())
+    parser.StartElementHandler = lambda _, attributes: values.extend(
         value for name, value in attributes.items() if not name.startswith("xmlns")
     )
     parser.Parse(body, True)
-    return found
+    return values
 
 
-def _hide(text: str, secrets: Iterable[str]) -> str:
-    """Also where they are escaped for a URL, XML or JSON."""
+def _mask_secrets(text: str, secrets: Iterable[str]) -> str:
+    """Masks the secrets in the text, including their URL-, XML- and JSON-escaped forms."""
     spellings = {
         spelling
-        for one in secrets
-        if len(one) >= MIN_SECRET
+        for secret in secrets
+        if len(secret) >= MIN_SECRET
         for spelling in (
-            *(one, quote(one, safe=""), quote_plus(one)),
-            *(html.escape(one), json.dumps(one)[1:-1]),
+            *(secret, quote(secret, safe=""), quote_plus(secret)),
+            *(html.escape(secret), json.dumps(secret)[1:-1]),
         )
     }
     for spelling in sorted(spellings, key=len, reverse=True):
@@ -204,7 +206,10 @@ def _hide(text: str, secrets: Iterable[str]) -> str:
 
 
 def _success_pattern(accepted: str) -> re.Pattern[str]:
-    """Ignores spaces. 100 is not found in 1005, 2100 or -100, nor OK in NOK."""
+    """Compiles the gateway's success marker into a pattern that ignores spaces.
+
+    100 does not match within 1005, 2100 or -100, nor OK within NOK.
+    """
     first, last = accepted[:1], accepted[-1:]
     before = ""
     if first.isdigit():

@@ -13,13 +13,13 @@ NEWS_LIFETIME = timedelta(days=3)  # of a message that a notice or an answer wai
 
 
 def reminders(starts_at: datetime, now: datetime) -> dict[str, datetime]:
-    """By kind, when each reminder of a session that is announced now is due."""
+    """Returns when each kind of reminder is due for a session that is announced now."""
     due = {"day": starts_at - timedelta(days=1), "soon": starts_at - SOON}
     return {kind: time for kind, time in due.items() if time - now >= RECENTLY_NOTIFIED}
 
 
 def defer_past_quiet_hours(time: datetime, starts_at: datetime) -> datetime:
-    """The next morning for what would come at night, unless the session is too near for that."""
+    """Moves a send time at night to the next morning, unless the session starts too soon."""
     local = time.astimezone(VIETNAM)
     if QUIET_UNTIL <= local.hour < QUIET_FROM:
         return time
@@ -32,7 +32,7 @@ def defer_past_quiet_hours(time: datetime, starts_at: datetime) -> datetime:
 def is_too_late(kind: str, starts_at: datetime, now: datetime) -> bool:
     """Whether the message is no longer of use to its recipient."""
     match kind:
-        case "day":  # the next reminder says it better
+        case "day":  # superseded by the next reminder
             return now >= starts_at - SOON
         case "cancelled":  # some are on their way, or try to get in
             return now >= starts_at + timedelta(hours=1)

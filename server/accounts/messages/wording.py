@@ -1,4 +1,4 @@
-"""Message texts: that there is something to read, when and where, never its subject."""
+"""Texts and iCalendar invitations (RFC 5545, 5546): a session's time and link, no content."""
 
 import unicodedata
 from datetime import datetime
@@ -8,7 +8,7 @@ from server.base.times import VIETNAM
 
 
 def subject_line(kind: str, starts_at: datetime) -> str:
-    """“Buổi họp 19:30 thứ Hai 07/12/2026”, or what has become of it."""
+    """Returns a session message's subject, such as “Buổi họp 19:30 thứ Hai 07/12/2026”."""
     local = starts_at.astimezone(VIETNAM)
     day = say(f"outgoing.weekday.{local.weekday()}")
     return say(f"outgoing.line.{kind}", when=f"{local:%H:%M} {day} {local:%d/%m/%Y}")
@@ -19,8 +19,10 @@ def email_body(kind: str, starts_at: datetime, link: str) -> str:
 
 
 def sms_text(kind: str, starts_at: datetime, link: str) -> str:
-    """For a telephone, without diacritics: with them a message costs double, and some gateways and
-    old telephones spoil them."""
+    """Returns the SMS text without diacritics.
+
+    Diacritics double the cost, and some gateways and old phones corrupt them.
+    """
     return without_diacritics(say("outgoing.short", line=subject_line(kind, starts_at), link=link))
 
 

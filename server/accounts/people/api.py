@@ -36,7 +36,7 @@ AUDIT_LINES = 500
 
 
 async def list_cells(call: Call) -> m.Cells:
-    """Those that the caller belongs to or leads, administers, or is an officer for."""
+    """Lists the cells that the caller belongs to, leads, administers or oversees."""
     return await call.services.database.read(_cells, call.principal, _today(call))
 
 
@@ -49,7 +49,7 @@ def _cells(conn: Connection, principal: Principal, today: date) -> m.Cells:
         if tops := {body_id for _, body_id in staff_roles(conn, account_id)}:
             bodies = tree_on(conn, today).subtree(tops)
             placed = placed_cells(conn, today).items()
-            only |= {key[1] for key, one in placed if not key[0] and one.body_id in bodies}
+            only |= {key[1] for key, cell in placed if not key[0] and cell.body_id in bodies}
     ordered = sorted(store.cells(conn, only), key=lambda row: title_order(row.name))
     return m.Cells(
         cells=[_cell(row, placements.body_of(("", row.id)), placements.root) for row in ordered]
@@ -73,7 +73,7 @@ async def create_cell(call: Call[m.CellBody]) -> m.Cell:
 
 
 async def change_cell(call: Call[m.CellBody]) -> m.Cell:
-    """The cell stays in its body: a move needs a decision."""
+    """Changes a cell's name, code or committee. Refuses to move it to another body."""
     actor, cell_id, new = call.actor, call.path["cell_id"], call.body
 
     def change(conn: Connection) -> m.Cell:
@@ -109,7 +109,7 @@ async def delete_cell(call: Call) -> Done:
 
 
 async def list_members(call: Call) -> m.Members:
-    """Current members in roster order, then former ones."""
+    """Lists a cell's current members in roster order, then its former members."""
     rows, roles = await call.services.database.read(_roster, call.path["cell_id"])
     ordered = sorted(in_roster_order(rows, roles), key=lambda row: row.left_at is not None)
     listed = [_member(call, row, roles) for row in ordered]
@@ -117,14 +117,14 @@ async def list_members(call: Call) -> m.Members:
 
 
 async def _affected_summonses(call: Call) -> list[m.SummonedOtherwise]:
-    """Warn when the roster is changed: at the opening, members would have gathered in vain."""
-    found = []
+    """Lists upcoming sessions whose summons no longer matches the roster, as an early warning."""
+    affected = []
     read, sessions = call.services.database.read, call.services.session
     for row in await read(convening.upcoming_sessions, call.path["cell_id"]):
         names = await sessions.roster_changes(row.id)
         if names:
-            found.append(m.SummonedOtherwise.from_row(row, names=list(names)))
-    return found
+            affected.append(m.SummonedOtherwise.from_row(row, names=list(names)))
+    return affected
 
 
 async def create_member(call: Call[m.MemberBody]) -> m.Member:
@@ -168,11 +168,11 @@ async def import_csv(call: Call[m.CsvBody]) -> m.CsvPreview:
 
 async def list_authorisations(call: Call) -> m.Authorisations:
     def read(conn: Connection) -> m.Authorisations:
-        found = []
+        authorisations = []
         for row in store.authorisations(conn, call.path["cell_id"]):
             revoked = permits.revocation_of(conn, row.cell_id, row.number)
-            found.append(m.Authorisation.from_row(row, revoked_at=revoked and revoked.at))
-        return m.Authorisations(authorisations=found)
+            authorisations.append(m.Authorisation.from_row(row, revoked_at=revoked and revoked.at))
+        return m.Authorisations(authorisations=authorisations)
 
     return await call.services.database.read(read)
 
@@ -250,8 +250,8 @@ async def _member_view(call: Call, member_id: str) -> m.Member:
         row = store.member_by_id(conn, member_id)
         if row is None:
             raise NotFound()
-        held = store.roles_of(conn, [row.account_id] if row.account_id else [])
-        return _member(call, row, list(held))
+        roles = store.roles_of(conn, [row.account_id] if row.account_id else [])
+        return _member(call, row, list(roles))
 
     return await call.services.database.read(read)
 

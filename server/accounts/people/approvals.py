@@ -1,4 +1,4 @@
-"""Handlers with which a second person approves or refuses a role or access."""
+"""A second person's approval or refusal of a role, of access or of a former member's return."""
 
 from dataclasses import replace
 from datetime import datetime
@@ -47,23 +47,23 @@ class ApprovalBody(Model):
 
 
 async def list_approvals(call: Call) -> Approvals:
-    """Those that wait for the caller's decision, and the caller's own."""
+    """Lists the pending approval requests that the caller made or may decide."""
     return await call.services.database.read(_approvals, call.actor)
 
 
 def _approvals(conn: Connection, actor: Actor) -> Approvals:
     shown = []
     for row in store.waiting_near(conn, actor.account_id or "", MOST_OWN):
-        may = _deciders(conn, row, actor)
-        if actor.account_id in {row.asked_by, *may} and not has_lapsed(conn, row, actor.now):
+        approvers = _deciders(conn, row, actor)
+        if actor.account_id in {row.asked_by, *approvers} and not has_lapsed(conn, row, actor.now):
             view = Approval.from_row(
                 row,
                 asked_by=accounts.name_of(conn, row.asked_by),
                 for_self=row.asked_by == row.account_id,
                 from_list=row.kind == "listed",
                 account_step=row.kind if row.kind in consent.STEPS else None,
-                may_decide=actor.account_id in may,
-                deciders=sorted(accounts.name_of(conn, one) for one in may),
+                may_decide=actor.account_id in approvers,
+                deciders=sorted(accounts.name_of(conn, approver) for approver in approvers),
             )
             shown.append(view)
     return Approvals(approvals=shown)
@@ -129,5 +129,5 @@ def _decide(conn: Connection, actor: Actor, approval_id: str, approve: bool) -> 
     if approve and row.kind == "listed":
         return  # its asker would get hundreds of notices
     words = {"by": accounts.name_of(conn, actor.account_id), "subject": row.subject}
-    told = {row.asked_by} - {actor.account_id}
-    access_grants.notify_accounts(conn, f"approval_{state}", told, words, actor.now)
+    recipients = {row.asked_by} - {actor.account_id}
+    access_grants.notify_accounts(conn, f"approval_{state}", recipients, words, actor.now)

@@ -16,7 +16,10 @@ Office = Literal["secretary", "deputy", ""]
 
 
 class ListedChange(Model):
-    """`member_id` is empty for an entry. An entry and a move have `person` and `cell_id`."""
+    """A roster change proposed by an imported list.
+
+    An entry has no `member_id`. An entry and a move have `person` and `cell_id`.
+    """
 
     what: Literal["entry", "move", "leave", "contact", "office"]
     member_id: str = ""
@@ -28,12 +31,12 @@ class ListedChange(Model):
     reason: LeftReason = "transferred"
 
     def stored(self) -> dict[str, Any]:
-        """Equal for equal changes."""
+        """Returns the change as JSON values that compare equal for equal changes."""
         return self.model_dump(mode="json", exclude_defaults=True)
 
 
 def apply_listed_change(conn: Connection, actor: Actor, change: ListedChange) -> None:
-    """Makes it as the roster's own page would. Raises Refused if it no longer fits."""
+    """Applies an imported roster change like a manual edit. Raises Refused if outdated."""
     if change.what == "entry":
         assert change.person is not None
         member_id = members.create_member(conn, actor, change.cell_id, change.person, approved=True)
@@ -70,13 +73,13 @@ def _change(conn: Connection, actor: Actor, member: MemberRow, **values: object)
 
 
 def _set_office(conn: Connection, actor: Actor, member_id: str, office: Office) -> None:
-    """A new secretary takes the place of the present one."""
+    """Sets a member's office in the cell. A new secretary replaces the current one."""
     member, cell = members.locked_member(conn, actor, member_id, None)
-    roster = {one.account_id or "": one for one in people.current_members(conn, cell.id)}
-    for held in people.roles_of(conn, roster):
-        own = held.account_id == member.account_id
-        ends = held.role != office if own else held.role == office == "secretary"
-        if held.cell_id == cell.id and ends:
-            members.end_role(conn, actor, held, roster[held.account_id].name, cell.name)
+    roster = {row.account_id or "": row for row in people.current_members(conn, cell.id)}
+    for role in people.roles_of(conn, roster):
+        own = role.account_id == member.account_id
+        ends = role.role != office if own else role.role == office == "secretary"
+        if role.cell_id == cell.id and ends:
+            members.end_role(conn, actor, role, roster[role.account_id].name, cell.name)
     if office:
         members.apply_role(conn, actor, member_id, office)

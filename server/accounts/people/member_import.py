@@ -20,16 +20,16 @@ KEPT = (*SELDOM, "detained", "honour")  # of a member, where the list says nothi
 async def import_members(
     database: Database, actor: Actor, cell_id: str, body: CsvBody, *, keep: bool
 ) -> CsvPreview:
-    """Applies every line; undoes all of it unless `keep` is set and every line is right, or the
-    wrong ones are to be left out.
+    """Imports a member list, or only previews it unless `keep` is set.
 
-    Members are found again by phone, so the same file twice changes nothing the second time.
+    An invalid line cancels the import, unless the request asks to skip such lines. Members are
+    matched by phone, so importing the same file again changes nothing.
     """
     cell = await database.read(store.cell_by_id, cell_id)
     reading = await in_thread_pool(_read, body, actor, cell.name if cell else "")
     try:
         return await database.write(_Import(actor, cell_id, reading, body).apply, keep)
-    except _Undone as undone:
+    except _RolledBack as undone:
         return undone.preview
 
 
@@ -43,8 +43,8 @@ def _read(body: CsvBody, actor: Actor, cell_name: str) -> ParsedList:
     return read_list(source, actor.today, body.kind, cell_name, body.only_cell)
 
 
-class _Undone(Exception):
-    """Rolls the transaction back and carries what it would have done."""
+class _RolledBack(Exception):
+    """Rolls back the import's transaction and carries its preview."""
 
     def __init__(self, preview: CsvPreview) -> None:
         super().__init__()
@@ -96,13 +96,13 @@ class _Import:
             cells=reading.party_cells,
         )
         if not done:
-            raise _Undone(preview)
+            raise _RolledBack(preview)
         audited = say("csv.audit", lines=right, written=written)
         self._actor.audit(conn, "member.import", audited)
         return preview
 
     def _unasked(self, parsed: ParsedLine) -> tuple[str, ...]:
-        """What a person would have to agree to, for a caller that shows them nothing of it."""
+        """Returns a line's warnings as errors, for a client that does not display warnings."""
         if parsed.shares_with:
             return (say("csv.phone_twice", line=parsed.shares_with),)
         if parsed.member is not None and not parsed.member.phone:
@@ -112,7 +112,7 @@ class _Import:
     def _line(
         self, conn: Connection, parsed: ParsedLine, body: MemberBody
     ) -> tuple[bool, tuple[str, ...]]:
-        """Whether anything was written, and the notes to show about it."""
+        """Creates or updates one member. Returns whether anything changed, and notes to show."""
         known = store.member_by_phone(conn, self._cell_id, body.phone) if body.phone else None
         notes: tuple[str, ...] = ()
         if parsed.shares_with and known and not same_name(known.name, body.name):
@@ -131,13 +131,13 @@ class _Import:
         unchanged = {
             field: getattr(known, field) for field in KEPT if field not in body.model_fields_set
         }
-        told = body.model_dump(exclude_unset=True)
-        whole = MemberBody.model_validate({**told, **unchanged, "name": known.name})
-        changed = change_member(conn, self._actor, known.id, whole)
+        stated = body.model_dump(exclude_unset=True)
+        merged = MemberBody.model_validate({**stated, **unchanged, "name": known.name})
+        changed = change_member(conn, self._actor, known.id, merged)
         return changed, notes
 
     def _without_phone(self, conn: Connection, body: MemberBody) -> MemberWithFactor | None:
-        """Whom the cell has by that name without a telephone, if no other line is about them."""
+        """Finds the cell's member of that name who has no phone and matches no other line."""
         name = canonical_spelling(body.name)
         alike = [
             member

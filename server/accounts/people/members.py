@@ -38,7 +38,7 @@ _EDITABLE = sorted(MemberBody.model_fields.keys() - {"revision", *RECORD_FIELDS}
 
 
 class ReturnNeedsApproval(Conflict):
-    """Raised before any write. `returning.write_or_ask` makes the request."""
+    """A former member's return needs the cell's approval. Raised before any write."""
 
     def __init__(self, account_id: str, cell_id: str, name: str) -> None:
         super().__init__("return_needs_approval", name=name)
@@ -46,22 +46,25 @@ class ReturnNeedsApproval(Conflict):
 
 
 def held_roles(member: MemberRow, roles: Iterable[RoleRow]) -> list[Role]:
-    held = _roster_roles(member, roles)
-    return [role for role in get_args(Role) if role in held]
+    by_name = _roster_roles(member, roles)
+    return [role for role in get_args(Role) if role in by_name]
 
 
 def _roster_roles(member: MemberRow, roles: Iterable[RoleRow]) -> dict[str, RoleRow]:
     """The roles that a roster shows: those in the member's cell and in the root of the tree."""
     return {
-        one.role: one
-        for one in roles
-        if one.account_id == member.account_id and one.role in get_args(Role)
-        if one.cell_id in (None, member.cell_id) and one.body_id is None
+        row.role: row
+        for row in roles
+        if row.account_id == member.account_id and row.role in get_args(Role)
+        if row.cell_id in (None, member.cell_id) and row.body_id is None
     }
 
 
 def member_revision(member: MemberRow, roles: Iterable[RoleRow], *, with_record: bool) -> str:
-    """An administrator's leaves the record out: a date could be guessed from its hash."""
+    """Hashes a member's fields and roles, to detect concurrent edits.
+
+    Administrators get it without the leaders' fields, since a date could be guessed from the hash.
+    """
     names = (*_EDITABLE, *(RECORD_FIELDS if with_record else ()))
     return revision_of([getattr(member, name) for name in names], held_roles(member, roles))
 
@@ -69,7 +72,7 @@ def member_revision(member: MemberRow, roles: Iterable[RoleRow], *, with_record:
 def create_member(
     conn: Connection, actor: Actor, cell_id: str, body: MemberBody, *, approved: bool = False
 ) -> str:
-    """A member of the cell, with the account of that phone or a new one without a password.
+    """Adds a member to a cell, with the phone's account or a new one, and returns their id.
 
     A former member of the same phone and name comes back. Raises Refused before any write.
     `approved` says that the cell has agreed.
@@ -84,12 +87,12 @@ def create_member(
         change_member(conn, actor, known.id, body, approved=approved)
         return str(known.id)
     values |= record_values(body, None, actor.today, may_empty=True)
-    tie = _account_for(conn, actor, cell, values, approved=approved)
-    known_id = tie["waiting_account_id"]
+    link = _account_for(conn, actor, cell, values, approved=approved)
+    known_id = link["waiting_account_id"]
     returns = known_id is not None and approvals.was_member(conn, known_id, cell_id)
     member_id = actor.new_id()
     ids = {"id": member_id, "cell_id": cell_id}
-    store.create_member(conn, {**values, **ids, **tie, "created_at": actor.now})
+    store.create_member(conn, {**values, **ids, **link, "created_at": actor.now})
     if known_id:
         consent.enter(conn, actor, member_id, approved_return=approved and returns)
     actor.audit(conn, "member.create", f"{values['name']} ({cell.name})")
@@ -99,7 +102,7 @@ def create_member(
 def _account_for(
     conn: Connection, actor: Actor, cell: CountedCell, values: Mapping[str, Any], *, approved: bool
 ) -> dict[str, str | None]:
-    """The columns with which an entry asks for the account of its number, or has a new one."""
+    """Returns the columns that link a roster entry to its phone's account, created if needed."""
     account = store.account_by_phone(conn, values["phone"])
     if account is None:
         account_id = actor.new_id()
@@ -121,19 +124,19 @@ def _asking_for(account_id: str) -> dict[str, str | None]:
 def change_member(
     conn: Connection, actor: Actor, member_id: str, body: MemberBody, *, approved: bool = False
 ) -> bool:
-    """Writes what differs, and whether anything did. Leaving the cell ends the roles in it."""
+    """Updates a member and returns whether anything changed. Leaving ends their cell roles."""
     before, cell = locked_member(conn, actor, member_id, body.revision)
     values = _validated_values(actor, body, before.phone)
     values |= record_values(body, before, actor.today, may_empty=is_leader(conn, actor, cell.id))
     if not values["phone"]:
-        made = is_generated_number(before.phone)
-        values["phone"] = before.phone if made else _generate_sign_in_number(conn, actor)
+        generated = is_generated_number(before.phone)
+        values["phone"] = before.phone if generated else _generate_sign_in_number(conn, actor)
     changed = {name: value for name, value in values.items() if getattr(before, name) != value}
     if not changed:
         return False
-    leads = [r for r in roles_of(conn, before) if r.cell_id == before.cell_id]
+    offices = [r for r in roles_of(conn, before) if r.cell_id == before.cell_id]
     leaves = values["left_at"] is not None
-    if leads and not leaves and not may_lead(replace(before, **values)):
+    if offices and not leaves and not may_lead(replace(before, **values)):
         raise Conflict("leader_must_be_official", name=before.name)
     # Leaving ends access at once, and the session's log would show only a lost connection.
     if leaves and not before.left_at and (title := convening.running_session_of(conn, member_id)):
@@ -149,9 +152,9 @@ def change_member(
     account_id, returns = before.named_account, before.left_at is not None and not leaves
     if returns and account_id and not approved:
         _require_may_return(conn, actor, account_id, cell.id)
-    tie: dict[str, Any] = {}
+    link: dict[str, Any] = {}
     if switches:
-        tie, account_id = _account_for(conn, actor, cell, values, approved=approved), ""
+        link, account_id = _account_for(conn, actor, cell, values, approved=approved), ""
         _leave_account(conn, actor, before)
     elif account_id and ("phone" in changed or "name" in changed):
         _rename_account(conn, actor, before, values["phone"], values["name"])
@@ -164,16 +167,16 @@ def change_member(
         second_person.withdraw(conn, account_id, "role", actor.now, member_id=member_id)
         second_person.withdraw(conn, account_id, "office", actor.now, member_id=member_id)
     if leaves or returns:
-        for held in leads:
-            end_role(conn, actor, held, before.name, cell.name)
+        for role in offices:
+            end_role(conn, actor, role, before.name, cell.name)
     undoes_departure = before.control == "manages" and before.account_id is not None
     if returns and account_id and not undoes_departure:
-        tie = _asking_for(account_id)
+        link = _asking_for(account_id)
     since = {"created_at": actor.now} if returns else {}
-    store.change_member(conn, member_id, changed | tie | since)
+    store.change_member(conn, member_id, changed | link | since)
     if leaves and not before.left_at:
         store.record_departure(conn, member_id, actor.now)
-    if tie.get("waiting_account_id"):
+    if link.get("waiting_account_id"):
         consent.enter(conn, actor, member_id, approved_return=approved)
     elif returns and accounts.was_reset(conn, account_id):  # perhaps as staff, without the cell
         accounts.end_links(conn, account_id, actor.now)
@@ -212,7 +215,7 @@ def _is_unused(conn: Connection, account_id: str) -> bool:
 
 
 def _leave_account(conn: Connection, actor: Actor, member: MemberRow) -> None:
-    """An unused account gives up its mistyped number, which may be somebody else's."""
+    """Detaches an entry from its unused account and frees that account's mistyped number."""
     consent.withdraw(conn, member, actor.now)
     if account_id := member.account_id:
         accounts.end_links(conn, account_id, actor.now)
@@ -224,7 +227,7 @@ def _leave_account(conn: Connection, actor: Actor, member: MemberRow) -> None:
 def _rename_account(
     conn: Connection, actor: Actor, member: MemberRow, phone: str, name: str
 ) -> None:
-    """Name and phone are the account's, by which its owner signs in everywhere."""
+    """Changes the name and sign-in phone of the member's account, which apply in all cells."""
     account_id = member.named_account
     account = accounts.by_id(conn, account_id)
     if account is None or (account.phone, account.name) == (phone, name):
@@ -245,15 +248,15 @@ def _require_may_return(conn: Connection, actor: Actor, account_id: str, cell_id
 def change_roles(
     conn: Connection, actor: Actor, member_id: str, wanted: set[Role], revision: str | None = None
 ) -> list[Role]:
-    """Makes the member's roles exactly those, and returns those that wait for a second person."""
+    """Sets a member's roles to `wanted`. Returns the roles that await a second person."""
     member, cell = locked_member(conn, actor, member_id, revision)
     account_id = _require_may_hold(conn, actor, member, wanted)
-    held = _roster_roles(member, roles_of(conn, member))
-    beyond_cell = (wanted ^ held.keys()) - set(LEADERS)
+    current = _roster_roles(member, roles_of(conn, member))
+    beyond_cell = (wanted ^ current.keys()) - set(LEADERS)
     if beyond_cell and not administration.managed_by(conn, actor.account_id, actor.today).whole:
         raise Forbidden("staff_installation_role")
     waiting: list[Role] = []
-    for name in sorted(wanted - set(held)):
+    for name in sorted(wanted - set(current)):
         cell_id = cell.id if name in LEADERS else ""
         if second_person.role_needs_approval(conn, actor, account_id, cell_id):
             words = {"name": member.name, "role": say(f"role.{name}"), "cell": cell.name}
@@ -262,15 +265,15 @@ def change_roles(
             waiting.append(name)
         else:
             _grant(conn, actor, member, cell, name)
-    for asked in approvals.find(conn, kind="role", account_id=account_id, state="waiting"):
-        if asked.change["member_id"] == member_id and asked.change["role"] not in waiting:
-            approvals.settle(conn, asked.id, "replaced", None, actor.now)
+    for request in approvals.find(conn, kind="role", account_id=account_id, state="waiting"):
+        if request.change["member_id"] == member_id and request.change["role"] not in waiting:
+            approvals.settle(conn, request.id, "replaced", None, actor.now)
     # A deputy stays one until the appointment as secretary is approved, and the other way round.
-    kept = set(LEADERS) if set(waiting) & set(LEADERS) else set()
-    for ended in sorted(set(held) - wanted - kept):
+    retained = set(LEADERS) if set(waiting) & set(LEADERS) else set()
+    for ended in sorted(set(current) - wanted - retained):
         if ended == "administrator" and len(store.holders(conn, ended, None)) < 2:
             raise Conflict("last_administrator")
-        end_role(conn, actor, held[ended], member.name, cell.name)
+        end_role(conn, actor, current[ended], member.name, cell.name)
     return waiting
 
 
@@ -278,16 +281,16 @@ def apply_role(conn: Connection, actor: Actor, member_id: str, role: Role) -> No
     """Grants a role that a second person has approved. Raises Refused if it no longer fits."""
     member, cell = locked_member(conn, actor, member_id, None)
     _require_may_hold(conn, actor, member, {role})
-    held = _roster_roles(member, roles_of(conn, member))
-    if role in held:
+    current = _roster_roles(member, roles_of(conn, member))
+    if role in current:
         return
-    for other in held.keys() & set(LEADERS) if role in LEADERS else ():
-        end_role(conn, actor, held[other], member.name, cell.name)
+    for other in current.keys() & set(LEADERS) if role in LEADERS else ():
+        end_role(conn, actor, current[other], member.name, cell.name)
     _grant(conn, actor, member, cell, role)
 
 
 def _require_may_hold(conn: Connection, actor: Actor, member: MemberRow, roles: set[Role]) -> str:
-    """Returns the member's account. A cell has one secretary at a time."""
+    """Raises Refused unless the member may hold these roles. Returns their account id."""
     if member.left_at is None and member.waiting_account_id:
         raise consent.refusal(conn, member, actor.today)
     if member.left_at is not None or member.account_id is None:
@@ -296,9 +299,9 @@ def _require_may_hold(conn: Connection, actor: Actor, member: MemberRow, roles: 
         raise BadInput("one_leading_role")
     if roles & set(LEADERS) and not may_lead(member):
         raise Conflict("leader_must_be_official", name=member.name)
-    there = store.holders(conn, "secretary", member.cell_id) if "secretary" in roles else []
-    if there and member.account_id not in {one.id for one in there}:
-        raise Conflict("secretary_exists", name=there[0].name)
+    holders = store.holders(conn, "secretary", member.cell_id) if "secretary" in roles else []
+    if holders and member.account_id not in {holder.id for holder in holders}:
+        raise Conflict("secretary_exists", name=holders[0].name)
     return member.account_id
 
 
@@ -327,7 +330,7 @@ def _grant(
 
 
 def _tell_of_own_entry(conn: Connection, actor: Actor, account_id: str, cell_id: str) -> None:
-    """Also of an account whose password the actor may have set while it was outside the cell."""
+    """Notifies the leaders when the actor adds their own account, or one they may have reset."""
     if account_id == actor.account_id:
         second_person.tell_leaders(conn, actor, cell_id, "own_entry", account_id)
         return
@@ -355,7 +358,7 @@ def delete_member(conn: Connection, actor: Actor, member_id: str) -> None:
 def locked_member(
     conn: Connection, actor: Actor, member_id: str, revision: str | None
 ) -> tuple[MemberRow, CountedCell]:
-    """The member as stored once their cell is locked. Raises Conflict for a stale revision."""
+    """Locks the member's cell and returns member and cell. Raises Conflict if stale."""
     unlocked = store.member_by_id(conn, member_id)
     if unlocked is None:
         raise NotFound()
@@ -374,7 +377,7 @@ def is_leader(conn: Connection, actor: Actor, cell_id: str) -> bool:
 
 
 def locked_cell(conn: Connection, cell_id: str) -> CountedCell:
-    # Two administrators naming two secretaries at once must meet here.
+    # Serialises concurrent changes, such as two appointments of a secretary.
     store.lock_cell(conn, cell_id)
     cell = store.cell_by_id(conn, cell_id)
     if cell is None:
@@ -383,7 +386,7 @@ def locked_cell(conn: Connection, cell_id: str) -> CountedCell:
 
 
 def _generate_sign_in_number(conn: Connection, actor: Actor) -> str:
-    """Six digits, which no telephone has: who has none of their own signs in with them."""
+    """Generates an unused six-digit sign-in number for a member without a phone."""
     while True:
         drawn = int.from_bytes(sha256(actor.new_id().encode()).digest())
         number = str(100_000 + drawn % 900_000)
@@ -392,7 +395,7 @@ def _generate_sign_in_number(conn: Connection, actor: Actor) -> str:
 
 
 def _validated_values(actor: Actor, body: MemberBody, present: str) -> dict[str, Any]:
-    """`present` is the number they have: it may stay, whatever it is."""
+    """Validates and normalises a member's fields. The `present` phone passes even if invalid."""
     name, phone = normalise_name(body.name), normalise_phone(body.phone)
     if (typed := "".join(body.phone.split())) in ("", present):
         phone = typed
@@ -424,7 +427,7 @@ def _validated_values(actor: Actor, body: MemberBody, present: str) -> dict[str,
 
 
 def may_lead(member: MemberRow) -> bool:
-    """Điều lệ art. 3.4: leading bodies are of official members; of this cell, and active."""
+    """Returns whether the member may lead: official, active and of this cell (Điều lệ 3.4)."""
     barred = member.suspended or member.detained or member.temporary != "none"
     return member.kind == "official" and not barred
 
@@ -432,7 +435,7 @@ def may_lead(member: MemberRow) -> bool:
 def _prepare_new_address(
     conn: Connection, actor: Actor, member: MemberRow, account_id: str
 ) -> None:
-    """Until an account has a password, its invitation may go to the managing cell's address."""
+    """Authorises an e-mail change for an unused account and revokes links to the old address."""
     account = accounts.by_id(conn, account_id)
     if account and not account.password_hash and member.control == "manages":
         control.require(conn, actor.account_id, "contact", account_id, actor.today)
@@ -442,7 +445,7 @@ def _prepare_new_address(
 def _prepare_access_grant(
     conn: Connection, way: access_grants.PrivilegeGrant, actor: Actor, account_id: str, **words: str
 ) -> None:
-    """An account without a password gains nothing by it: its owner needs an invitation."""
+    """Calls `prepare_grant`, unless the account has no password and so gains no access."""
     account = accounts.by_id(conn, account_id)
     if account is not None and account.password_hash:
         access_grants.prepare_grant(conn, way, actor, account_id, **words)
@@ -454,16 +457,16 @@ def roles_of(conn: Connection, member: MemberRow) -> list[RoleRow]:
     return list(store.roles_of(conn, [member.account_id] if member.account_id else []))
 
 
-def end_role(conn: Connection, actor: Actor, held: RoleRow, name: str, cell: str) -> None:
-    """Tells the holder and the leaders: ending roles removes those who could object."""
-    told = {held.account_id, *(accounts.leaders_of(conn, held.cell_id) if held.cell_id else ())}
-    by, role = accounts.name_of(conn, actor.account_id), say(f"role.{held.role}")
+def end_role(conn: Connection, actor: Actor, row: RoleRow, name: str, cell: str) -> None:
+    """Ends a role and notifies its holder and the cell's leaders, so that they can object."""
+    to = {row.account_id, *(accounts.leaders_of(conn, row.cell_id) if row.cell_id else ())}
+    by, role = accounts.name_of(conn, actor.account_id), say(f"role.{row.role}")
     words = {"by": by, "name": name, "role": role, "cell": cell}
     access_grants.notify_accounts(
-        conn, "role_ended", told - {actor.account_id or ""}, words, actor.now
+        conn, "role_ended", to - {actor.account_id or ""}, words, actor.now
     )
-    store.end_role(conn, held.id, actor.now)
-    actor.audit(conn, "role.end", _role_subject(held.role, name, cell))
+    store.end_role(conn, row.id, actor.now)
+    actor.audit(conn, "role.end", _role_subject(row.role, name, cell))
 
 
 def _role_subject(role: str, name: str, cell: str) -> str:
@@ -471,7 +474,7 @@ def _role_subject(role: str, name: str, cell: str) -> str:
 
 
 def _differences(before: MemberRow, changed: Mapping[str, Any]) -> str:
-    """What changed, from and to; of name, phone and honour only that they did."""
+    """Describes changed fields for the audit log, omitting personal values such as the phone."""
     parts = []
     for name, value in changed.items():
         label = say(f"member_field.{name}")

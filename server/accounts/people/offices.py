@@ -19,7 +19,7 @@ from server.store.notebook import roster as store
 
 
 class OfficeChange(Model):
-    """The member takes the office of that kind, or with `removal` loses theirs."""
+    """An appointment of a member to a cell office, or with `removal` their dismissal."""
 
     kind: store.OfficeKind
     member_id: str
@@ -31,7 +31,7 @@ class OfficeChange(Model):
 
 
 def request_change(conn: Connection, actor: Actor, change: OfficeChange) -> None:
-    """Takes the place of a waiting request for the same office. Raises Refused."""
+    """Requests a change of office, replacing a pending one for that office. Raises Refused."""
     member, cell, account_id = _require_fit(conn, actor, change)
     access_grants.require_recent_factor(conn, actor)
     for row, earlier in waiting_changes(conn, cell.id):
@@ -43,7 +43,7 @@ def request_change(conn: Connection, actor: Actor, change: OfficeChange) -> None
         return
     words = {"name": member.name, "cell": cell.name, "document": cited(change)}
     subject = say(f"roster.approval.{change.kind}", **words)
-    if outgoing := [one.name for one in _outgoing(conn, change, member)]:
+    if outgoing := [holder.name for holder in _outgoing(conn, change, member)]:
         subject += say("roster.approval.instead", names=", ".join(outgoing))
     second_person.ask(
         conn, actor, "office", account_id, cell.id, change.model_dump(mode="json"), subject
@@ -51,12 +51,12 @@ def request_change(conn: Connection, actor: Actor, change: OfficeChange) -> None
 
 
 def apply_change(conn: Connection, actor: Actor, change: OfficeChange) -> None:
-    """Raises Refused if it no longer fits the roster."""
+    """Applies and records a change of office. Raises Refused if it no longer fits the roster."""
     member, cell, _ = _require_fit(conn, actor, change)
-    for one in [member] if change.kind == "removal" else _outgoing(conn, change, member):
-        for held in members.roles_of(conn, one):
-            if held.cell_id == cell.id:
-                members.end_role(conn, actor, held, one.name, cell.name)
+    for holder in [member] if change.kind == "removal" else _outgoing(conn, change, member):
+        for role in members.roles_of(conn, holder):
+            if role.cell_id == cell.id:
+                members.end_role(conn, actor, role, holder.name, cell.name)
     if change.kind != "removal":
         members.apply_role(conn, actor, member.id, change.kind)
     row = store.RosterChangeRow(
@@ -72,7 +72,7 @@ def apply_change(conn: Connection, actor: Actor, change: OfficeChange) -> None:
 def waiting_changes(
     conn: Connection, cell_id: str
 ) -> list[tuple[approvals.ApprovalRow, OfficeChange]]:
-    """Also those that have lapsed."""
+    """Returns the cell's changes of office that await approval, including lapsed ones."""
     rows = approvals.find(conn, kind="office", cell_id=cell_id, state="waiting")
     return [(row, OfficeChange.model_validate(row.change)) for row in rows]
 
@@ -83,7 +83,7 @@ def can_sign_in(conn: Connection, member: MemberRow) -> bool:
 
 
 def cited(document: OfficeChange | store.RosterChangeRow) -> str:
-    """As people cite it: 12-QĐ/ĐU ngày 05/01/2027, Đảng ủy xã Mường Tha."""
+    """Formats a document's citation: 12-QĐ/ĐU ngày 05/01/2027, Đảng ủy xã Mường Tha."""
     day = f"{document.date:%d/%m/%Y}"
     return say("roster.document", number=document.number, day=day, issuer=document.issuer)
 
@@ -91,15 +91,15 @@ def cited(document: OfficeChange | store.RosterChangeRow) -> str:
 def _outgoing(conn: Connection, change: OfficeChange, member: MemberRow) -> list[MemberRow]:
     if not change.replaces:
         return []
-    holders = {one.id for one in people.holders(conn, change.kind, member.cell_id)}
+    holders = {holder.id for holder in people.holders(conn, change.kind, member.cell_id)}
     current = people.current_members(conn, member.cell_id)
-    return [one for one in current if one.account_id in holders and one.id != member.id]
+    return [row for row in current if row.account_id in holders and row.id != member.id]
 
 
 def _require_fit(
     conn: Connection, actor: Actor, change: OfficeChange
 ) -> tuple[MemberRow, CountedCell, str]:
-    """Returns the member, their locked cell and their account."""
+    """Raises Conflict unless the member can take the office. Returns member, cell and account."""
     member, cell = members.locked_member(conn, actor, change.member_id, None)
     if change.kind != "removal":
         if member.left_at is not None or not members.may_lead(member):

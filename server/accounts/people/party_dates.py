@@ -1,4 +1,4 @@
-"""What follows from the day of a member's admission. Pure."""
+"""A member's Party dates and transfer destination, which only the cell's leaders see."""
 
 from calendar import monthrange
 from datetime import date
@@ -9,13 +9,13 @@ from voting.rules_roster import SINCE
 
 
 def months_after(day: date, months: int) -> date:
-    """The same day of the month, or the last day of a shorter month."""
+    """Adds months to a date, clamping to the last day of a shorter month."""
     year, month = divmod(day.year * 12 + day.month - 1 + months, 12)
     return date(year, month + 1, min(day.day, monthrange(year, month + 1)[1]))
 
 
 def probation_ends(member: MemberRow) -> date | None:
-    """None for an official member, and if the day of admission is unknown."""
+    """Returns the day probation ends, or None for an official member or unknown admission."""
     if member.kind != "probationary" or member.admitted_on is None:
         return None
     rules = rules_at(max(member.admitted_on, SINCE))
@@ -23,7 +23,7 @@ def probation_ends(member: MemberRow) -> date | None:
 
 
 def next_anniversary(member: MemberRow, today: date) -> tuple[date, int] | None:
-    """The day, today or later, and the Party age then. Only an official member has a Party age."""
+    """Returns an official member's next anniversary of admission, and their Party age then."""
     if member.kind != "official" or member.admitted_on is None:
         return None
     years = max(1, today.year - member.admitted_on.year)

@@ -16,7 +16,7 @@ MAX_DESTINATION = 160
 def record_values(
     body: MemberBody, before: MemberRow | None, today: date, *, may_empty: bool
 ) -> dict[str, Any]:
-    """The values to store. What the body leaves out stays as it was. Raises BadInput.
+    """Validates and returns the leaders-only fields to store. Omitted ones stay unchanged.
 
     Without `may_empty` an empty value counts as left out: its sender was not shown the stored one.
     Nor is that sender refused because of a stored date, which a few tries would then reveal.

@@ -41,7 +41,7 @@ def _ask(
 
 
 def apply_return(conn: Connection, actor: Actor, row: ApprovalRow) -> None:
-    """Does nothing if the member is back already. Raises Refused if it no longer fits."""
+    """Readmits a former member after approval, unless already back. Raises Refused."""
     if permissions.member_in(conn, row.account_id, row.cell_id):
         return
     person = MemberBody.model_validate(row.change["person"])

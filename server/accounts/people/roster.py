@@ -36,11 +36,11 @@ def standing_of(row: MemberRow) -> MemberStanding:
 
 
 def in_roster_order(rows: Iterable[M], roles: Iterable[RoleRow]) -> list[M]:
-    """Secretary, deputies, then the others by given name."""
+    """Sorts members: the secretary, the deputies, then the others by given name."""
     rank: dict[tuple[str | None, str | None], int] = {}
-    for held in roles:
-        if held.role in _TITLE_ORDER:
-            rank[held.account_id, held.cell_id] = _TITLE_ORDER[held.role]
+    for role in roles:
+        if role.role in _TITLE_ORDER:
+            rank[role.account_id, role.cell_id] = _TITLE_ORDER[role.role]
 
     def order(row: MemberRow) -> tuple[object, ...]:
         return (rank.get((row.account_id, row.cell_id), 2), name_order(row.name))
@@ -54,30 +54,30 @@ def cell_eligibility(rows: Iterable[MemberRow], rules: RuleSet, day: date) -> El
 
 
 def eligibility_view(rows: Sequence[MemberRow], rules: RuleSet, day: date) -> EligibilityView:
-    """The sum as a screen shows it; `rows` are the current members in the order to list them."""
-    found = cell_eligibility(rows, rules, day)
-    why = dict(found.excluded)
-    cannot = set(found.cannot_meet_members)
-    count = Counter(why.values())
-    # Who is no member of this cell in the rule's sense is not in the sum at all.
+    """Returns the cell's eligibility to meet online for display, with a line per member."""
+    outcome = cell_eligibility(rows, rules, day)
+    excluded = dict(outcome.excluded)
+    cannot = set(outcome.cannot_meet_members)
+    count = Counter(excluded.values())
+    # People whom the rule does not regard as members of this cell are left out of the total.
     outside = count[NotCounted.TEMPORARY_HERE] + count[NotCounted.PROBATIONARY]
     return EligibilityView(
-        eligible=found.eligible,
-        members=found.total - outside,
+        eligible=outcome.eligible,
+        members=outcome.total - outside,
         exempt=count[NotCounted.EXEMPT],
         suspended=count[NotCounted.SUSPENDED],
-        denominator=found.denominator,
-        cannot_meet=found.cannot_meet,
-        needed=found.arithmetic.needed,
-        sentence=eligibility_sentence(found),
+        denominator=outcome.denominator,
+        cannot_meet=outcome.cannot_meet,
+        needed=outcome.arithmetic.needed,
+        sentence=eligibility_sentence(outcome),
         rows=[
             EligibilityRow(
                 member_id=row.id,
                 name=row.name,
-                counted=row.id not in why,
+                counted=row.id not in excluded,
                 cannot_meet=row.id in cannot,
                 circumstance=Circumstance(row.circumstance),
-                excluded_why=why.get(row.id),
+                excluded_why=excluded.get(row.id),
             )
             for row in rows
         ],
@@ -85,10 +85,10 @@ def eligibility_view(rows: Sequence[MemberRow], rules: RuleSet, day: date) -> El
     )
 
 
-def eligibility_sentence(found: Eligibility) -> str:
+def eligibility_sentence(outcome: Eligibility) -> str:
     return say(
-        "people.eligible" if found.eligible else "people.not_eligible",
-        cannot_meet=found.cannot_meet,
-        denominator=found.denominator,
-        needed=found.arithmetic.needed,
+        "people.eligible" if outcome.eligible else "people.not_eligible",
+        cannot_meet=outcome.cannot_meet,
+        denominator=outcome.denominator,
+        needed=outcome.arithmetic.needed,
     )

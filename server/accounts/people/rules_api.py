@@ -17,7 +17,7 @@ async def show_own_rules(call: Call) -> m.RulesInForce:
 
 
 def _own_rules(conn: Connection, who: Principal, today: date) -> m.RulesInForce:
-    """Those of a member's cell. Somebody without a cell gets those of the body of their role."""
+    """Returns the rules in force for the caller's cell, or else for the body of their role."""
     if who.cell_id:
         return rules_in_force(conn, today, body_of_cell(conn, ("", who.cell_id), today))
     bodies = (body_id for _, body_id in staff_roles(conn, who.account_id or ""))
@@ -25,7 +25,7 @@ def _own_rules(conn: Connection, who: Principal, today: date) -> m.RulesInForce:
 
 
 async def show_rules(call: Call) -> m.RulesInForce:
-    """Here and below, a path without a body means the root."""
+    """Returns the rules in force for the body in the path, or for the root body."""
     read = call.services.database.read
     return await read(rules_in_force, call.actor.today, call.path.get("body_id"))
 
@@ -37,6 +37,6 @@ async def rule_on(call: Call[m.RulingBody]) -> m.RulesInForce:
 
 
 async def withdraw_ruling(call: Call[m.WithdrawalBody]) -> m.RulesInForce:
-    asked = call.path["ruling_id"], call.body.reason, call.path.get("body_id")
-    await call.services.database.write(rulings.withdraw, call.actor, *asked)
+    arguments = call.path["ruling_id"], call.body.reason, call.path.get("body_id")
+    await call.services.database.write(rulings.withdraw, call.actor, *arguments)
     return await show_rules(call)

@@ -26,16 +26,16 @@ from voting.ruleset import DAY_LISTS
 
 
 def rules_in_force(conn: Connection, day: date, body_id: str | None = None) -> RulesInForce:
-    """Of that body, or else of the root. Bodies are named only where there is more than one."""
+    """Lists the rules and rulings in force on a day for a body, by default the root."""
     levels, tree = RuleBook(conn).levels(body_id, day), tree_on(conn, day)
-    found, above = resolve_levels(levels, day), resolve_levels(levels[:-1], day)
+    resolved, above = resolve_levels(levels, day), resolve_levels(levels[:-1], day)
     own = levels[-1].body_id
-    names = [one.name or tree.bodies[one.body_id].name for one in levels] if levels[1:] else [""]
+    names = [row.name or tree.bodies[row.body_id].name for row in levels] if levels[1:] else [""]
     built_in = {rule.key: rule for rule in rules_at(day).entries}
-    rulings = _list_rulings(levels, names, found, day)
+    rulings = _list_rulings(levels, names, resolved, day)
 
     def listed(rule: Rule) -> RuleListed:
-        holding, limit = found.holding.get(rule.key), above.limits.get(rule.key)
+        holding, limit = resolved.holding.get(rule.key), above.limits.get(rule.key)
         open_to = _open_to(built_in[rule.key])
         if rule.key in OF_INSTALLATION and own != tree.root:
             open_to["open_to"] = None
@@ -55,12 +55,12 @@ def rules_in_force(conn: Connection, day: date, body_id: str | None = None) -> R
         )
 
     below = tree.children(own) or any(
-        one.kind != "committee" and not one.removed_at and (one.body_id or tree.root) == own
-        for one in peers.peers(conn)
+        peer.kind != "committee" and not peer.removed_at and (peer.body_id or tree.root) == own
+        for peer in peers.peers(conn)
     )
-    rules = [listed(rule) for rule in found.rules.entries]
+    rules = [listed(rule) for rule in resolved.rules.entries]
     return RulesInForce(
-        version=found.rules.version, rules=rules, can_bind=bool(below) or own != tree.root
+        version=resolved.rules.version, rules=rules, can_bind=bool(below) or own != tree.root
     )
 
 
@@ -70,37 +70,37 @@ def _limit(ruling: Ruling, body_name: str) -> RuleLimit:
 
 
 def _list_rulings(
-    levels: Sequence[Level], names: Sequence[str], found: Resolution, day: date
+    levels: Sequence[Level], names: Sequence[str], resolved: Resolution, day: date
 ) -> defaultdict[str, list[RulingListed]]:
-    """By rule. Of the bodies above, only those that this release can apply."""
+    """Groups the rulings by rule, omitting inherited ones that this release cannot apply."""
     listed = defaultdict[str, list[RulingListed]](list)
     for n, level in enumerate(levels):
-        for ruling_id, one in level.rulings.items():
-            if level is levels[-1] or is_applicable(one):
-                listed[one.key].append(
+        for ruling_id, ruling in level.rulings.items():
+            if level is levels[-1] or is_applicable(ruling):
+                listed[ruling.key].append(
                     RulingListed(
                         id=ruling_id,
-                        words=format_value(one.key, one.value),
-                        source=one.source,
-                        effective_from=one.effective_from,
+                        words=format_value(ruling.key, ruling.value),
+                        source=ruling.source,
+                        effective_from=ruling.effective_from,
                         body_name=names[n],
-                        binding=one.binding,
+                        binding=ruling.binding,
                         inherited=level is not levels[-1],
-                        yields=Placed(n, one) in found.yielding,
-                        coming=one.effective_from > day,
+                        yields=Placed(n, ruling) in resolved.yielding,
+                        coming=ruling.effective_from > day,
                     )
                 )
     return listed
 
 
 def is_applicable(ruling: Ruling) -> bool:
-    """A later release may have sent a rule or a value that this one does not know."""
+    """Returns whether this release knows the ruling's rule and accepts its value."""
     rules = rules_at(ruling.effective_from).entries
     return any(rule.key == ruling.key and rule.accepts(ruling.value) for rule in rules)
 
 
 def _open_to(rule: Rule) -> dict[str, Any]:
-    """What a body may decide about the rule as the documents, or we, left it."""
+    """Returns the kind of value, the unit and the choices that a body may set for a rule."""
     kind, unit = None, ""
     choices: list[RuleValue] = []
     match rule.value:
@@ -118,10 +118,11 @@ def _open_to(rule: Rule) -> dict[str, Any]:
             kind = "points"
         case _:
             kind = "share"
-    named = [
-        RuleChoice(value=serialise_value(one), words=format_value(rule.key, one)) for one in choices
+    options = [
+        RuleChoice(value=serialise_value(value), words=format_value(rule.key, value))
+        for value in choices
     ]
-    return {"open_to": kind, "unit": unit, "choices": named}
+    return {"open_to": kind, "unit": unit, "choices": options}
 
 
 def serialise_value(value: RuleValue) -> str:
@@ -152,7 +153,7 @@ def parse_value(rule: Rule, text: str) -> RuleValue:
 
 
 def format_value(key: str, value: RuleValue) -> str:
-    """A rule's value as people read it."""
+    """Formats a rule's value for display."""
     match value:
         case None | "":
             return say("rule_value.none")

@@ -25,7 +25,7 @@ from voting.ruleset import DAY_LISTS
 
 
 def rule_on(conn: Connection, actor: Actor, body: RulingBody, body_id: str | None = None) -> None:
-    """All that one document decides, or nothing of it. Without `body_id`, for the root."""
+    """Enters all rulings of one document atomically, for a body or by default the root."""
     tree, body_id = _locked_body(conn, actor, body_id)
     document, since = validate_document(body, actor.today), body.effective_from
     if since < body.date:
@@ -56,7 +56,7 @@ def _locked_body(conn: Connection, actor: Actor, body_id: str | None) -> tuple[T
 def _require_open(
     conn: Connection, tree: Tree, body_id: str, day: date, decided: list[tuple[Rule, RuleValue]]
 ) -> None:
-    """Refuses what would not hold on its first day."""
+    """Raises Conflict if a ruling breaks a binding one above, or is reserved to the root."""
     above = kept.RuleBook(conn).levels(body_id, day)[:-1]
     limits = kept.resolve_levels(above, day).limits
     for rule, value in decided:
@@ -91,7 +91,7 @@ def _enter(conn: Connection, actor: Actor, tree: Tree, rule: Rule, row: RulingRo
 def withdraw(
     conn: Connection, actor: Actor, ruling_id: str, reason: str, body_id: str | None = None
 ) -> None:
-    """For a ruling that was entered by mistake; both entries stay."""
+    """Withdraws a ruling entered by mistake. Both the ruling and the withdrawal stay on record."""
     reason = one_line(reason)
     if not 3 <= len(reason) <= 500:
         raise BadInput("bad_reason")
@@ -117,7 +117,7 @@ def withdraw(
 
 
 def _parse_ruling(setting: RuleSetting, rules: RuleSet) -> tuple[Rule, RuleValue]:
-    """The rule and its new value. Raises Refused for what no body may decide."""
+    """Returns the rule and its parsed new value. Raises Refused if no body may set that value."""
     try:
         rule = rules.rule(setting.key)
     except RuleMissing:

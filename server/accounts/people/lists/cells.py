@@ -92,15 +92,17 @@ def is_rounded(text: str) -> bool:
 
 
 def phones(text: str) -> list[str]:
-    """Each number in the cell, the first one first."""
+    """Returns the phone numbers in a spreadsheet cell, in order."""
     if (whole := normalise_phone(text)) is not None:
         return [whole]
     return [phone for part in _BETWEEN.split(text) if (phone := normalise_phone(part)) is not None]
 
 
 def name_in(text: str) -> str:
-    """The name of a cell that may hold two, as the register does: the one used, in capitals, and
-    below it the one of the birth certificate. Other lines are one long name."""
+    """Extracts a person's name from a spreadsheet cell, joining its lines.
+
+    The Party's register gives the name in use in capitals, above the birth name, which is dropped.
+    """
     lines = [line for line in (part.strip() for part in text.splitlines()) if line]
     if len(lines) > 1:
         alike = [line for line in lines if same_name(line, lines[0])]
@@ -116,27 +118,29 @@ def is_mark(text: str) -> bool:
 
 
 def days(text: str) -> list[date]:
-    """The days in a cell; of a month or a year, its first."""
+    """Returns the dates in a spreadsheet cell. A month or year alone gives 1 January."""
     return exact_days(text) or [date(int(year), 1, 1) for year in _YEAR.findall(text)]
 
 
 def written_dates(text: str) -> int:
-    """How many dates the cell seems to hold, whole or not."""
+    """Counts the complete and partial dates in a spreadsheet cell."""
     return len(_ANY_DATE.findall(text))
 
 
 def month_first(text: str) -> str:
-    """A date in the cell that can only be read with the month first, as 5/19/2001; or empty."""
-    found = (one for one in _DAY.finditer(text) if one[1] and int(one[1]) <= 12 < int(one[2]) <= 31)
-    return next((one[0] for one in found), "")
+    """Returns the first date that can only be month-first, such as 5/19/2001, or ""."""
+    matches = (
+        day for day in _DAY.finditer(text) if day[1] and int(day[1]) <= 12 < int(day[2]) <= 31
+    )
+    return next((day[0] for day in matches), "")
 
 
 def exact_days(text: str) -> list[date]:
-    found = []
+    dates = []
     for match in _DAY.finditer(text):
         d, m, y, year, month, day = (int(part or 0) for part in match.groups())
         try:
-            found.append(date(y or year, m or month, d or day))
+            dates.append(date(y or year, m or month, d or day))
         except ValueError:
             continue
-    return found
+    return dates

@@ -21,7 +21,7 @@ _WORD = re.compile(r"[^\W\d_]+")
 
 
 def decode(data: bytes) -> tuple[str, bool]:
-    """The text, and whether its encoding was guessed, so that a person must review it."""
+    """Decodes a file. Returns the text and whether the encoding was guessed and needs review."""
     for mark, encoding in _MARKS:
         if data.startswith(mark):
             return data[len(mark) :].decode(encoding, "replace"), False
@@ -30,9 +30,9 @@ def decode(data: bytes) -> tuple[str, bool]:
     try:
         return data.decode("utf-8"), False
     except UnicodeDecodeError:
-        vietnamese, western = (_old_page(data, page) for page in ("cp1258", "cp1252"))
+        vietnamese, western = (_decode_code_page(data, page) for page in ("cp1258", "cp1252"))
         # Old fonts write what Western Windows takes for letters: they are converted cell by cell.
-        old = detect_font(western.splitlines()) is not None and _strange(vietnamese) > 0
+        old = detect_font(western.splitlines()) is not None and _count_garbled(vietnamese) > 0
         return (western, False) if old else (vietnamese, True)
 
 
@@ -49,12 +49,12 @@ def fix_mojibake(text: str) -> str:
 
 
 def is_lossy(texts: Iterable[str]) -> bool:
-    """Letters were lost when the file was saved: a question mark within a word, or worse."""
+    """Returns whether saving the file replaced letters with "?" or U+FFFD."""
     return any("\ufffd" in text or re.search(r"\?[^\W\d_]", text) for text in texts)
 
 
 def _unmarked_utf16(data: bytes) -> str:
-    """Nearly every character of a table is below 256: one byte of its two is zero."""
+    """Detects UTF-16 without a BOM by its many zero bytes. Returns the encoding, or ""."""
     head = data[:2000]
     low, high = head[0::2].count(0), head[1::2].count(0)
     if max(low, high) * 4 < len(head):
@@ -62,8 +62,8 @@ def _unmarked_utf16(data: bytes) -> str:
     return "utf-16-le" if high > low else "utf-16-be"
 
 
-def _old_page(data: bytes, page: str) -> str:
-    """As Windows decodes it: a byte without a character becomes the control character."""
+def _decode_code_page(data: bytes, page: str) -> str:
+    """Decodes a code page like Windows, which maps undefined bytes to control characters."""
     characters = _characters(page)
     return normalized("NFC", "".join(characters[byte] for byte in data))
 
@@ -79,7 +79,7 @@ def _bytes_of(page: str) -> dict[str, int]:
 
 
 def _page_bytes(text: str, page: str) -> bytes:
-    """Raises UnicodeError for what that page has no byte for."""
+    """Encodes the text in a code page. Raises UnicodeError for a character that it lacks."""
     known = _bytes_of(page)
     try:
         return bytes(known[char] for char in text)
@@ -87,6 +87,6 @@ def _page_bytes(text: str, page: str) -> bytes:
         raise UnicodeError(str(error)) from None
 
 
-def _strange(text: str) -> int:
+def _count_garbled(text: str) -> int:
     words = _WORD.findall(text[:50_000])
     return sum(1 for word in words if not word.isascii() and not is_syllable(word))

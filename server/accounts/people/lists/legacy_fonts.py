@@ -1,4 +1,4 @@
-"""Converts text from the legacy Vietnamese font encodings TCVN3 and VNI to Unicode.
+"""Converts the legacy Vietnamese font encodings TCVN3 and VNI, detected by invalid syllables.
 
 Without those fonts it shows as other letters. TCVN3 (also called ABC; its font
 names begin with .Vn) encodes each letter with its tone as one character of the Western
@@ -30,17 +30,17 @@ _VNI_ALONE = {"ñ": "đ", "ô": "ơ", "ö": "ư", "æ": "ỉ", "ó": "ĩ", "ò":
 
 
 def _vni() -> dict[str, str]:
-    """Every pair and single character of VNI; capitals are the capitals of the same."""
+    """Builds the map from VNI characters and pairs to Unicode, in both letter cases."""
     pairs = {
         f"{letter}{mark}": letter + tone for letter in "aeouy" for mark, tone in _TONES.items()
     }
     pairs |= {old + mark: _VNI_ALONE[old] + t for old in "ôö" for mark, t in _TONES.items()}
     pairs |= {letter + m: letter + "\u0302" + t for letter in "aeo" for m, t in _CIRCUMFLEX.items()}
     pairs |= {"a" + mark: "a\u0306" + tone for mark, tone in _BREVE.items()}
-    known = pairs | _VNI_ALONE
-    known |= {old.upper(): new.upper() for old, new in known.items()}
-    known |= {old[0].upper() + old[1:]: new[0].upper() + new[1:] for old, new in known.items()}
-    return {old: unicodedata.normalize("NFC", new) for old, new in known.items()}
+    table = pairs | _VNI_ALONE
+    table |= {old.upper(): new.upper() for old, new in table.items()}
+    table |= {old[0].upper() + old[1:]: new[0].upper() + new[1:] for old, new in table.items()}
+    return {old: unicodedata.normalize("NFC", new) for old, new in table.items()}
 
 
 _VNI = _vni()
@@ -66,39 +66,39 @@ CONVERT: Mapping[Font, Callable[[str], str]] = {"TCVN3": from_tcvn3, "VNI": from
 
 
 def detect_font(texts: Iterable[str]) -> Font | None:
-    """The old font that makes Vietnamese of these texts, when as Unicode they are none."""
+    """Returns the legacy font encoding that turns these garbled texts into Vietnamese, if any."""
     suspects = [text for text in texts if _could_be_old(text)][:200]
-    now = _strange(suspects)
-    if not now:
+    garbled = _count_garbled(suspects)
+    if not garbled:
         return None
-    left = {font: _strange(map(convert, suspects)) for font, convert in CONVERT.items()}
-    font = min(left, key=lambda one: left[one])
-    return font if left[font] * 4 <= now else None
+    left = {font: _count_garbled(map(convert, suspects)) for font, convert in CONVERT.items()}
+    font = min(left, key=lambda name: left[name])
+    return font if left[font] * 4 <= garbled else None
 
 
 def to_unicode(text: str, font: Font, *, names: bool = True) -> str:
-    """In Unicode; as it is when it cannot have been typed for that font."""
+    """Converts text from a legacy font encoding, unless it is not in that encoding."""
     if not _could_be_old(text):
         return text
     new = tcvn3_letters(text) if font == "TCVN3" and not names else CONVERT[font](text)
-    return text if _strange([new]) > _strange([text]) else new
+    return text if _count_garbled([new]) > _count_garbled([text]) else new
 
 
 def is_mostly_unicode(texts: Sequence[str]) -> bool:
-    """Then a text that reads well both ways, as “Lò Minh Hùng” does, is in Unicode too."""
+    """Returns whether most accented texts are Unicode, so that ambiguous ones count as such."""
     marked = [text for text in texts if not text.isascii()]
     return 2 * sum(map(_could_be_old, marked)) < len(marked)
 
 
 def is_strange(text: str) -> bool:
-    return _strange([text]) > 0
+    return _count_garbled([text]) > 0
 
 
 def runs_to_unicode(runs: Sequence[str], font: Font) -> list[str]:
-    """The parts of a paragraph that are set in that font. Unicode text stays as it is."""
+    """Converts a paragraph's text runs from a legacy font. Unicode text is left unchanged."""
     convert = tcvn3_letters if font == "TCVN3" else from_vni
     whole = "".join(runs)
-    if not _could_be_old(whole) or _strange([convert(whole)]) > _strange([whole]):
+    if not _could_be_old(whole) or _count_garbled([convert(whole)]) > _count_garbled([whole]):
         return list(runs)
     joined = list(runs)
     for at in range(1, len(joined)):  # a letter and its diacritics may be in different runs
@@ -110,11 +110,11 @@ def runs_to_unicode(runs: Sequence[str], font: Font) -> list[str]:
 
 
 def _could_be_old(text: str) -> bool:
-    """Old text has characters of the Western page beyond ASCII, and none of our own letters."""
+    """Returns whether text may be in a legacy font: not ASCII, but with only Latin-1 letters."""
     return not text.isascii() and all(char < "\u0100" or not char.isalpha() for char in text)
 
 
-def _strange(texts: Iterable[str]) -> int:
-    """Words with a letter beyond ASCII that are no Vietnamese."""
+def _count_garbled(texts: Iterable[str]) -> int:
+    """Counts the non-ASCII words that are not Vietnamese syllables."""
     words = (word for text in texts for word in _WORDS.findall(text[:200]))
     return sum(1 for word in words if not word.isascii() and not is_syllable(word))

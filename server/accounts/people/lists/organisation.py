@@ -37,7 +37,7 @@ _OFFICES: tuple[tuple[Office, re.Pattern[str]], ...] = (
 
 @dataclass(frozen=True, slots=True)
 class Source:
-    """Where something stands in the file."""
+    """A position in the imported file: sheet, line and the person's name."""
 
     sheet: str = ""
     line: int = 0
@@ -56,7 +56,7 @@ class Finding:
 
 @dataclass(frozen=True, slots=True)
 class Person:
-    """`details` are the other columns of a member, as far as the list tells them."""
+    """A person in the imported list. `details` holds the other member fields that it gives."""
 
     source: Source
     place: Place
@@ -82,40 +82,42 @@ class Organisation:
 def read_organisation(
     data: bytes, today: date, kind: MemberKind | None = None, *, officers: bool = False
 ) -> Organisation:
-    """With `officers`, its people are the officers; without, the members of its cells."""
+    """Parses an organisation's list, keeping its officers if `officers`, else its members."""
     try:
         tables, unread = _tables(sheets_of_file(data, LIMITS))
     except UnreadableSheet as error:
         return _refused(str(error))
     reading = _Reading(today, kind, officers)
-    sheets_are_units = sum(party_cells.may_name_a_cell(one.sheet) for one in tables) > 1
+    sheets_are_units = sum(party_cells.may_name_a_cell(table.sheet) for table in tables) > 1
     for table in tables:
         reading.read(table, PlaceTracker(table, sheets_are_units=sheets_are_units))
-    found = reading.found
+    parsed = reading.found
     if unread:
-        found.notes.append(say("list.sheets_passed", sheets=shorten(", ".join(unread), 300)))
-    found.notes = list(dict.fromkeys(found.notes))[:20]
-    for place, n in Counter(one.place for one in found.people if not officers).items():
+        parsed.notes.append(say("list.sheets_passed", sheets=shorten(", ".join(unread), 300)))
+    parsed.notes = list(dict.fromkeys(parsed.notes))[:20]
+    for place, n in Counter(person.place for person in parsed.people if not officers).items():
         if n > MAX_CELL:
-            reading.refuse(found.places[place], "cell_too_large", place=str(place), most=MAX_CELL)
-    return found if found.places or found.people or found.findings else _refused("empty")
+            reading.refuse(parsed.places[place], "cell_too_large", place=str(place), most=MAX_CELL)
+    return parsed if parsed.places or parsed.people or parsed.findings else _refused("empty")
 
 
 def _tables(sheets: list[Sheet]) -> tuple[list[Table], list[str]]:
-    """Also returns the names of the sheets that hold something else. Raises UnreadableSheet."""
-    sizes = [len(one.rows) for one in sheets] or [0]
-    delimited = any(one.delimited for one in sheets)
+    """Returns the member tables and the names of the other sheets. Raises UnreadableSheet."""
+    sizes = [len(sheet.rows) for sheet in sheets] or [0]
+    delimited = any(sheet.delimited for sheet in sheets)
     if len(sheets) > MAX_SHEETS or (max(sizes) if delimited else sum(sizes)) > MAX_ROWS:
         raise UnreadableSheet("too_large")
-    found = [(one, find_table(one, organisation=True)) for one in sheets]
-    tables = [table for _, table in found if table is not None]
+    pairs = [(sheet, find_table(sheet, organisation=True)) for sheet in sheets]
+    tables = [table for _, table in pairs if table is not None]
     if not tables:
-        first = (text for one in sheets for _, row in one.rows[:20] for text in row[:50])
+        first = (text for sheet in sheets for _, row in sheet.rows[:20] for text in row[:50])
         code = "letters_lost" if is_lossy(first) else "no_header" if any(sizes) else "empty"
         raise UnreadableSheet(code)
     if delimited:
-        return [max(tables, key=lambda one: (len(one.fields), len(one.rows)))], []
-    return tables, [one.name for one, table in found if table is None and one.rows and one.name]
+        return [max(tables, key=lambda table: (len(table.fields), len(table.rows)))], []
+    return tables, [
+        sheet.name for sheet, table in pairs if table is None and sheet.rows and sheet.name
+    ]
 
 
 def _refused(code: str) -> Organisation:
@@ -133,10 +135,10 @@ class _Reading:
         self._first: dict[Place, Place] = {}  # as it was first written
 
     def read(self, table: Table, tracker: PlaceTracker) -> None:
-        found, sheet = self.found, shorten(table.sheet, 40)
+        parsed, sheet = self.found, shorten(table.sheet, 40)
         if table.twice:
             text = say("csv.column_twice", column=shorten(table.twice, 40))
-            found.findings.append(Finding("error", Source(sheet), text))
+            parsed.findings.append(Finding("error", Source(sheet), text))
             return
         reader = TableReader(table, [], self._today, self._kind)
         section: MemberKind | None = None
@@ -154,31 +156,31 @@ class _Reading:
                 text = " ".join(" ".join((*row.cells.values(), *row.others)).split())
                 section = section_of(text) or section
                 text = say("list.row_passed", text=shorten(text, 60))
-                found.findings.append(Finding("note", replace(source, name=""), text))
-        found.notes += [*reader.guesses(), *reader.passed_over()]
-        found.asks_kind |= reader.asks_kind
+                parsed.findings.append(Finding("note", replace(source, name=""), text))
+        parsed.notes += [*reader.guesses(), *reader.passed_over()]
+        parsed.asks_kind |= reader.asks_kind
 
     def refuse(self, source: Source, code: str, /, **words: object) -> None:
         self.found.findings.append(Finding("error", source, say(f"list.{code}", **words)))
 
     def _add_place(self, place: Place, row: Row, source: Source) -> None:
         commune, base = Place(place.commune), Place(place.commune, place.base)
-        for one in (commune, base, place):
-            if one not in self.found.places and one != Place():
-                self.found.places[one] = replace(source, name="")
-                if is_lossy([str(one)]):
+        for level in (commune, base, place):
+            if level not in self.found.places and level != Place():
+                self.found.places[level] = replace(source, name="")
+                if is_lossy([str(level)]):
                     self.found.findings.append(Finding("error", source, say("csv.letters_lost")))
-                unit = one.cell or one.base or one.commune
+                unit = level.cell or level.base or level.commune
                 if unit and _FORMULA_ERROR.search(unit.name):
                     self.refuse(source, "formula_error", value=shorten(unit.name, 40))
         first = self._first.setdefault(place, place)
         if are_namesakes(first.cell, place.cell) or are_namesakes(first.commune, place.commune):
             self.refuse(source, "alike", one=str(first), other=str(place))
-        for column, one in (("commune_code", commune), ("base_code", base), ("code", place)):
+        for column, level in (("commune_code", commune), ("base_code", base), ("code", place)):
             text = row.cells.get(column, "")
-            named = place.base if column == "base_code" else one != Place()
-            if named and text and text != self.found.codes.get(one) and text != "nt":
-                self._add_code(one, text, source)
+            named = place.base if column == "base_code" else level != Place()
+            if named and text and text != self.found.codes.get(level) and text != "nt":
+                self._add_code(level, text, source)
 
     def _add_code(self, place: Place, text: str, source: Source) -> None:
         if c.has_no_phone(text):
@@ -210,12 +212,12 @@ class _Reading:
             self.refuse(source, "no_cell")
             return
         if self._officers or has_left:  # their standing does not matter
-            cells = {one: row.cells.get(one, "") for one in ("name", "phone", "email")}
+            cells = {key: row.cells.get(key, "") for key in ("name", "phone", "email")}
             row = Row(row.line, cells | {"kind": "ct"}, (), row.beyond)
         parsed = reader.line(row, kind, {})
         errors = [say("csv.letters_lost")] if is_lossy([source.name]) else parsed.errors
         found.findings += [Finding("error", source, text) for text in errors]
-        found.findings += [Finding("note", source, one) for one in (*parsed.notes, *parsed.told)]
+        found.findings += [Finding("note", source, note) for note in (*parsed.notes, *parsed.told)]
         if (member := parsed.member) is None:
             return
         details = member.model_dump(
@@ -223,14 +225,14 @@ class _Reading:
         )
         if "circumstance" in details:
             details["circumstance"] = member.circumstance.value
-        ours: tuple[Office, ...] = ("officer",) if self._officers else ("secretary", "deputy")
-        office: Office = next((one for one in ours if one in offices), "")
+        relevant: tuple[Office, ...] = ("officer",) if self._officers else ("secretary", "deputy")
+        office: Office = next((name for name in relevant if name in offices), "")
         contact = member.name, member.phone, member.email or ""
         found.people.append(Person(source, place, *contact, office, has_left, details))
 
 
 def _is_person(row: Row, table: Table) -> bool:
-    """A heading or a sum may stand in the column of names; a leader's row is no signature."""
+    """Returns whether a row is a person rather than a heading, a total or a signature line."""
     name = row.cells["name"]
     if not c.phones(row.cells.get("phone", "")):
         if not name or _names_a_body(name):
@@ -241,13 +243,13 @@ def _is_person(row: Row, table: Table) -> bool:
 
 
 def _repeats_header(row: Row) -> bool:
-    """Lists that were pasted together have it again above each part."""
-    titled = any(row.cells.get(one) for one in ("commune", "base", "party_cell"))
+    """Returns whether the row repeats the header, as in lists that were pasted together."""
+    titled = any(row.cells.get(column) for column in ("commune", "base", "party_cell"))
     return titled and field_of(row.cells["name"][:300]) in ("name", "family", "given")
 
 
 def _names_a_body(name: str) -> bool:
-    """“Xa” is also a family name, so a commune counts only with its diacritics."""
+    """Returns whether the name is that of a body or cell. “Xa” without diacritics is a surname."""
     folded = fold_for_matching(name[:300])
     committee = re.match(r"(\w{1,4} )?(dang (bo|uy)|(cac |khoi )?chi bo) ", folded)
     return bool(committee or re.match(r"(\S{1,5} )?(xã|phường|đặc khu) ", name[:20], re.I))
@@ -255,10 +257,10 @@ def _names_a_body(name: str) -> bool:
 
 @lru_cache(1024)
 def _offices(text: str) -> frozenset[Office]:
-    """“Bí thư chi bộ, trưởng bản” names one; “Bí thư chi đoàn” and “Nguyên bí thư” none."""
+    """Parses Party offices: one in “Bí thư chi bộ, trưởng bản”, none in “Nguyên bí thư”."""
     parts = re.split(r"[,;/\n&(]| [-–] |\b(?:kiem|va)\b", _without_marks(text))
     folded = [fold_for_matching(part) for part in parts]
-    return frozenset(one for one, words in _OFFICES if any(map(words.fullmatch, folded)))
+    return frozenset(office for office, words in _OFFICES if any(map(words.fullmatch, folded)))
 
 
 def _without_marks(text: str) -> str:

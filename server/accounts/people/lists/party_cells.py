@@ -25,11 +25,11 @@ _OTHER_COLUMN = re.compile(r"\b(cu|truoc|chuyen|ket nap|vao dang|gioi thieu|ghi 
 
 
 def named_in(heading: str) -> str:
-    """The cell that a title or a heading names, as it is written there; else empty."""
-    found = _HEADING.fullmatch(" ".join(normalized("NFC", heading[:300]).split()))
-    if found is None or _NO_NAME.match(fold_for_matching(_TAIL.sub("", found[2]))):
+    """Returns the name of the Party cell in a title or heading, as written there, or ""."""
+    match = _HEADING.fullmatch(" ".join(normalized("NFC", heading[:300]).split()))
+    if match is None or _NO_NAME.match(fold_for_matching(_TAIL.sub("", match[2]))):
         return ""
-    return _TAIL.sub("", found[1]).strip(" :.-–")
+    return _TAIL.sub("", match[1]).strip(" :.-–")
 
 
 def last_named_in(texts: Iterable[str]) -> str:
@@ -49,6 +49,9 @@ def may_name_a_cell(sheet_name: str) -> bool:
 
 
 def key_of(name: str) -> str:
-    """Equal for “CHI BỘ BẢN NÀ LẦU”, “CB Nà Lầu” and “Nà Lầu”; different for “Nà Lâu”."""
+    """Returns a key for comparing cell names.
+
+    It is equal for “CHI BỘ BẢN NÀ LẦU”, “CB Nà Lầu” and “Nà Lầu”, but differs for “Nà Lâu”.
+    """
     words = " ".join(re.sub(r"[-–.:_]", " ", normalized("NFC", name)).split())
     return canonical_spelling(_PREFIX.sub("", words) or words)

@@ -52,26 +52,26 @@ class Place:
     cell: Unit | None = None
 
     def __str__(self) -> str:
-        return ", ".join(one.name for one in (self.cell, self.base, self.commune) if one)
+        return ", ".join(unit.name for unit in (self.cell, self.base, self.commune) if unit)
 
 
 @lru_cache(4096)
 def body_key(name: str) -> str:
-    """Equal for “ĐẢNG ỦY XÃ MƯỜNG THA”, “Đảng bộ xã Mường Tha” and “Mường Tha”."""
+    """Returns a key to compare body names, equal for “ĐẢNG ỦY XÃ MƯỜNG THA” and “Mường Tha”."""
     words = " ".join(re.sub(r"[-–.:_]", " ", normalized("NFC", name)).split())
     return canonical_spelling(_PREFIX.sub("", words) or words)
 
 
-def are_namesakes(one: Unit | None, other: Unit | None) -> bool:
-    """Whether units with one key are two all the same: “thôn 1” and “xóm 1”, a xã and a phường."""
-    if one is None or other is None or one.name == other.name:
+def are_namesakes(first: Unit | None, other: Unit | None) -> bool:
+    """Returns whether two units with the same key differ in kind, like “thôn 1” and “xóm 1”."""
+    if first is None or other is None or first.name == other.name:
         return False
-    kinds = [_KIND.search(unit.name.casefold()) for unit in (one, other)]
-    return len({found[0] for found in kinds if found}) > 1
+    kinds = [_KIND.search(unit.name.casefold()) for unit in (first, other)]
+    return len({kind[0] for kind in kinds if kind}) > 1
 
 
 def normalise_code(text: str) -> str | None:
-    """Fourteen digits become `NN.NNN.NNN.NNN.NNN`; other codes stay. None if it is no code.
+    """Normalises an organisation code, 14 digits to `NN.NNN.NNN.NNN.NNN`. None if invalid.
 
     A spreadsheet that takes the digits for a number drops a leading zero, or rounds them.
     """
@@ -85,12 +85,12 @@ def normalise_code(text: str) -> str | None:
 
 
 class PlaceTracker:
-    """`place` is where the latest row stands."""
+    """Tracks the commune, base committee and cell to which the current row belongs."""
 
     def __init__(self, table: Table, *, sheets_are_units: bool) -> None:
         self.place = Place()
-        self._in_every_row = {one for one in _LEVELS if _is_in_every_row(table, one)}
-        self._columns = {one for one in _LEVELS if one in table.fields}
+        self._in_every_row = {level for level in _LEVELS if _is_in_every_row(table, level)}
+        self._columns = {level for level in _LEVELS if level in table.fields}
         for title in table.titles_above:
             for line in title.splitlines():
                 self._heading(line)
@@ -105,12 +105,12 @@ class PlaceTracker:
         self.place = Place(commune, base, titled.cell or self.place.cell)
 
     def follow_heading(self, row: Row) -> bool:
-        """Whether this row without a person names a place."""
-        if any(row.cells.get(one) for one in _LEVELS):
-            alone = [value for one in _LEVELS if (value := row.cells.get(one))]
+        """Updates the current place from a heading row. Returns whether the row names a place."""
+        if any(row.cells.get(level) for level in _LEVELS):
+            alone = [value for level in _LEVELS if (value := row.cells.get(level))]
             if len(alone) == 1 and self._heading(alone[0]):
                 return True
-            if any(_SUM_OR_SIGNATURE.match(normalized("NFC", one[:300])) for one in alone):
+            if any(_SUM_OR_SIGNATURE.match(normalized("NFC", text[:300])) for text in alone):
                 return False
             self._follow_columns(row, literal=False)
             return True
@@ -122,14 +122,17 @@ class PlaceTracker:
         return self.place
 
     def _follow_columns(self, row: Row, *, literal: bool) -> None:
-        """With `literal`, a blank in a column that is written in every row means none."""
+        """Updates the current place from a row's columns.
+
+        With `literal`, a blank in a column that is normally filled in every row means "none".
+        """
         was = self.place
-        texts = {one: row.cells.get(one, "")[:300] for one in _LEVELS}
+        texts = {level: row.cells.get(level, "")[:300] for level in _LEVELS}
         if "commune" not in self._columns and _COMMUNE.fullmatch(texts["base"]):
             texts["commune"], texts["base"] = texts["base"], ""
-        dittos = {one for one, text in texts.items() if text.casefold() in _DITTO}
-        written = {one for one, text in texts.items() if text} - dittos
-        blank = {one for one in self._columns if not texts[one]}
+        dittos = {level for level, text in texts.items() if text.casefold() in _DITTO}
+        written = {level for level, text in texts.items() if text} - dittos
+        blank = {level for level in self._columns if not texts[level]}
         none = blank & self._in_every_row if literal else set()
         cell = _cell(texts["party_cell"]) if "party_cell" in written else None
         new_cell = cell is not None and cell != was.cell
@@ -151,12 +154,12 @@ class PlaceTracker:
 
     def _heading(self, text: str) -> bool:
         text = " ".join(normalized("NFC", text[:300]).split())
-        if found := _COMMUNE.fullmatch(text):
-            self.place = Place(_body(_TAIL.sub("", found[1])))
+        if match := _COMMUNE.fullmatch(text):
+            self.place = Place(_body(_TAIL.sub("", match[1])))
         elif _DIRECT.fullmatch(fold_for_matching(text)):
             self.place = Place(self.place.commune)
-        elif found := _BASE.fullmatch(text):
-            self.place = Place(self.place.commune, _body(_TAIL.sub("", found[1])))
+        elif match := _BASE.fullmatch(text):
+            self.place = Place(self.place.commune, _body(_TAIL.sub("", match[1])))
         elif name := party_cells.named_in(text):
             self.place = replace(self.place, cell=_cell(name))
         else:
@@ -165,7 +168,7 @@ class PlaceTracker:
 
 
 def _is_in_every_row(table: Table, column: str) -> bool:
-    """Whether the list repeats a value in the next row, and does not leave it to be inferred."""
+    """Returns whether a column repeats its value in every row, not only where it changes."""
     if column in table.merged:
         return True
     values = [row.cells.get(column, "") for row in table.rows]
@@ -174,7 +177,7 @@ def _is_in_every_row(table: Table, column: str) -> bool:
 
 
 def _has_cell_headings(table: Table) -> bool:
-    return any(party_cells.last_named_in((*one.cells.values(), *one.others)) for one in table.rows)
+    return any(party_cells.last_named_in((*row.cells.values(), *row.others)) for row in table.rows)
 
 
 @lru_cache(4096)

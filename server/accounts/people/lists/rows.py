@@ -68,7 +68,7 @@ class ParsedLine:
 
 @dataclass(frozen=True, slots=True)
 class ParsedList:
-    """`guesses` are sentences about what a person must review before it is written."""
+    """A parsed member list. `guesses` describes what a person must review before the import."""
 
     lines: list[ParsedLine]
     notes: list[str] = field(default_factory=list)
@@ -84,10 +84,10 @@ def read_list(
     open_cell: str = "",
     only_cell: str = "",
 ) -> ParsedList:
-    """Every person in the list; what is wrong with the file stands on a line without a name.
+    """Parses a member list. An error in the file as a whole becomes a line without a name.
 
-    `kind` is that of whom the list does not call official or probationary. A list that names
-    several cells, or another than `open_cell`, is refused unless `only_cell` chooses one of them.
+    `kind` applies to people whom the list calls neither official nor probationary. A list naming
+    several cells, or one other than `open_cell`, is refused unless `only_cell` chooses one.
     """
     try:
         sheets = sheets_of_text(source) if isinstance(source, str) else sheets_of_file(source)
@@ -121,46 +121,46 @@ def read_list(
 
 
 def _read_largest(tables: list[Table], today: date, kind: MemberKind | None) -> ParsedList:
-    table = max(tables, key=lambda one: (len(one.fields), len(one.rows)))
-    others = [one for one in tables if one is not table and one.rows]
+    table = max(tables, key=lambda candidate: (len(candidate.fields), len(candidate.rows)))
+    others = [other for other in tables if other is not table and other.rows]
     return TableReader(table, others, today, kind).read()
 
 
 def _split_by_cell(tables: list[Table], open_cell: str) -> dict[str, list[Table]]:
-    """Each cell's part of each table, by the cell's name; "" where the list names none."""
+    """Splits the tables by Party cell name. Rows without a cell go under ""."""
     own = party_cells.key_of(open_cell)
-    sheets_are_cells = sum(party_cells.may_name_a_cell(one.sheet) for one in tables) > 1
+    sheets_are_cells = sum(party_cells.may_name_a_cell(table.sheet) for table in tables) > 1
     names: dict[str, str] = {}  # as first written, by key
-    found: dict[str, list[Table]] = {}
+    by_cell: dict[str, list[Table]] = {}
     for table in tables:
-        named = party_cells.named_in(table.sheet) or table.party_cell
-        if not named and sheets_are_cells and party_cells.may_name_a_cell(table.sheet):
-            named = table.sheet
-        for name, rows in _rows_by_cell(table, named, names).items():
-            found.setdefault(name, []).append(replace(table, rows=rows))
-    if own and found.keys() == {"", names.get(own)}:
+        cell_name = party_cells.named_in(table.sheet) or table.party_cell
+        if not cell_name and sheets_are_cells and party_cells.may_name_a_cell(table.sheet):
+            cell_name = table.sheet
+        for name, rows in _rows_by_cell(table, cell_name, names).items():
+            by_cell.setdefault(name, []).append(replace(table, rows=rows))
+    if own and by_cell.keys() == {"", names.get(own)}:
         return {"": tables}  # nobody is said to be of another cell
-    return found
+    return by_cell
 
 
-def _rows_by_cell(table: Table, named: str, names: dict[str, str]) -> dict[str, list[Row]]:
-    """A heading or a merged cell holds until the next. Rows between people go with those below."""
-    found: dict[str, list[Row]] = {}
+def _rows_by_cell(table: Table, current: str, names: dict[str, str]) -> dict[str, list[Row]]:
+    """Groups rows by Party cell. A heading or merged cell applies until the next one."""
+    by_cell: dict[str, list[Row]] = {}
     between: list[Row] = []
     for row in table.rows:
         between.append(row)
         written = row.cells.get("party_cell", "")
         if is_person(with_name(row), table):
-            named = named if c.has_no_phone(written) or written == "nt" else written
-            named = " ".join(normalized("NFC", named).split())[:120]
-            name = names.setdefault(party_cells.key_of(named), named)
-            found.setdefault(name, []).extend(between)
+            current = current if c.has_no_phone(written) or written == "nt" else written
+            current = " ".join(normalized("NFC", current).split())[:120]
+            name = names.setdefault(party_cells.key_of(current), current)
+            by_cell.setdefault(name, []).extend(between)
             between = []
         else:
             texts = (*row.cells.values(), *row.others)
             alone = written if not any(text for text in texts if text != written) else ""
-            named = party_cells.last_named_in(texts) or alone or named
-    return found
+            current = party_cells.last_named_in(texts) or alone or current
+    return by_cell
 
 
 def is_person(row: Row, table: Table) -> bool:
@@ -180,8 +180,8 @@ def is_person(row: Row, table: Table) -> bool:
 
 
 def _is_header(row: Row) -> bool:
-    """The header again, above the next cell's members."""
-    return sum(field_of(value) == one for one, value in row.cells.items()) > 1
+    """Returns whether the row repeats the table's header."""
+    return sum(field_of(value) == column for column, value in row.cells.items()) > 1
 
 
 class TableReader:
@@ -217,7 +217,7 @@ class TableReader:
         return self._standing.asked
 
     def _people(self) -> Iterator[tuple[Row, MemberKind | None]]:
-        """Those in the list, each with the kind that a heading between the lines gives them."""
+        """Yields each current member's row, with the membership kind from its section heading."""
         section: MemberKind | None = None
         for row in map(with_name, self._table.rows):
             if not is_person(row, self._table):
@@ -232,7 +232,7 @@ class TableReader:
     def line(
         self, row: Row, section: MemberKind | None, first_lines: dict[str, tuple[int, str]]
     ) -> ParsedLine:
-        """`first_lines` has the line and name of each phone so far, and gets this row's."""
+        """Parses one person's row. Adds its phone to `first_lines`, which detects duplicates."""
         errors: list[str] = []
         notes: list[str] = []
         hints: list[str] = []
@@ -254,7 +254,7 @@ class TableReader:
         kind = self._standing.resolve(row, section, errors)
         for flag, pattern in c.STANDINGS.items():
             if not cells.get(flag) and any(
-                pattern.fullmatch(fold_for_matching(one)) for one in row.others
+                pattern.fullmatch(fold_for_matching(text)) for text in row.others
             ):
                 cells[flag] = "x"
                 notes.append(say(f"csv.{flag}"))
@@ -290,37 +290,37 @@ class TableReader:
         }
         if errors:
             return ParsedLine(row.line, shown, tuple(errors), None, tuple(notes))
-        given = {field: value for field, value in values.items() if self._tells(field, cells)}
+        stated = {field: value for field, value in values.items() if self._tells(field, cells)}
         dates = {} if self._month_first else party_dates(row, self._today)
         if dates is None:
             self._undated.append(shown["name"])
-        member = MemberBody.model_validate(given | (dates or {}))
+        member = MemberBody.model_validate(stated | (dates or {}))
         return ParsedLine(row.line, shown, (), member, tuple(notes), tuple(hints), shares_with)
 
     def _tells(self, field: str, cells: Mapping[str, str]) -> bool:
-        """Whether the list says anything of it, be it by an empty cell."""
+        """Returns whether the list gives a value for the field, even as an empty cell."""
         return field not in SELDOM or field in self._table.fields or bool(cells.get(field))
 
     def _phone(self, text: str, errors: list[str], notes: list[str]) -> str:
-        """Empty when there is none, or none that is right."""
+        """Returns the first valid phone number in the text, or "". Appends errors and notes."""
         if c.has_no_phone(text):
             return ""
         if c.is_rounded(text):
             errors.append(say("csv.phone_rounded", value=shorten(text, 40)))
             return ""
-        found = c.phones(text)
-        if not found:
+        phones = c.phones(text)
+        if not phones:
             errors.append(say("csv.bad_phone", value=shorten(" ".join(text.split()), 40)))
             return ""
-        if len(found) > 1:
-            notes.append(say("csv.phone_first", others=shorten(", ".join(found[1:]), 60)))
-        return found[0]
+        if len(phones) > 1:
+            notes.append(say("csv.phone_first", others=shorten(", ".join(phones[1:]), 60)))
+        return phones[0]
 
     def _notes(self, lines: list[ParsedLine]) -> list[str]:
         table = self._table
         where = say("csv.in_sheet", sheet=shorten(table.sheet, 40)) if table.sheet else ""
         notes = [say("csv.found", people=len(lines), where=where, first=lines[0].line)]
-        notes += [say("csv.other_sheet", sheet=shorten(one.sheet, 40)) for one in self._others[:10]]
+        notes += [say("csv.other_sheet", sheet=shorten(tab.sheet, 40)) for tab in self._others[:10]]
         if self._standing.by_date:
             notes.append(say("csv.kind_by_date"))
         notes += self.passed_over()
@@ -332,14 +332,14 @@ class TableReader:
         return notes
 
     def passed_over(self) -> list[str]:
-        """Sentences about the columns, and the values in the lines so far, that were not taken."""
+        """Returns notes on the columns and values that were ignored so far."""
         table, notes = self._table, []
         if table.passed:
             columns = ", ".join(f"“{shorten(title, 40)}”" for title in table.passed[:30])
             notes.append(say("csv.columns_passed", columns=columns))
         emails = [pasted_mail_address(row.cells.get("email", "")) for row in table.rows]
         if wrong := [
-            shorten(one, 40) for one in emails if "@" in one and mail_address(one) is None
+            shorten(email, 40) for email in emails if "@" in email and mail_address(email) is None
         ]:
             notes.append(say("csv.emails_passed", emails=", ".join(wrong[:10])))
         if self._month_first:
@@ -367,14 +367,14 @@ class TableReader:
 
 
 def with_name(row: Row) -> Row:
-    """With the name as one cell, also where the list has it in two."""
+    """Returns the row with a single name value, joining family and given name if separate."""
     family, given = row.cells.get("family", ""), row.cells.get("given", "")
     name = c.name_in(row.cells.get("name", "") or f"{family} {given}".strip())
     return replace(row, cells={**row.cells, "name": name})
 
 
 def section_of(text: str) -> MemberKind | None:
-    """“II. Đảng viên dự bị” above the lines of those."""
+    """Returns the membership kind that a heading such as “II. Đảng viên dự bị” introduces."""
     official, probationary = (
         "chinh thuc" in fold_for_matching(text),
         "du bi" in fold_for_matching(text),

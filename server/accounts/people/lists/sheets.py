@@ -21,12 +21,12 @@ _WORKBOOKS = (b"PK\x03\x04", b"\xd0\xcf\x11\xe0")  # XLSX and ODS; XLS
 
 
 class UnreadableSheet(Exception):
-    """The file is no table that can be read; the message is the code of a sentence."""
+    """The file cannot be read as a table. The message is the code of the error text."""
 
 
 @dataclass(frozen=True, slots=True)
 class Limits:
-    """Sheets and rows beyond these are not read; past the others, the file is refused."""
+    """Limits on an imported file. Extra sheets and rows are ignored; other excesses fail."""
 
     file: int  # bytes
     text: int  # characters
@@ -54,7 +54,7 @@ _ANSWER = TypeAdapter[_Answer](_Answer)
 
 
 def sheets_of_file(data: bytes, limits: Limits = OF_A_CELL) -> list[Sheet]:
-    """Every way to read the file as a table. Raises UnreadableSheet."""
+    """Returns a file's sheets; for text, one per possible separator. Raises UnreadableSheet."""
     if len(data) > limits.file:
         raise UnreadableSheet("too_large")
     if data.startswith(_WORKBOOKS):
@@ -68,32 +68,32 @@ def sheets_of_file(data: bytes, limits: Limits = OF_A_CELL) -> list[Sheet]:
 def sheets_of_text(text: str, guessed: bool = False, limits: Limits = OF_A_CELL) -> list[Sheet]:
     if len(text) > limits.text:
         raise UnreadableSheet("too_large")
-    given = text.removeprefix("\ufeff")
-    text = fix_mojibake(given)
-    guessed = guessed or text != given
+    original = text.removeprefix("\ufeff")
+    text = fix_mojibake(original)
+    guessed = guessed or text != original
     if text.lstrip()[:1] == "<" and re.search(r"<(?:\w+:)?(?:table|workbook)\b", text, re.I):
-        page = _Page(limits.rows)
+        page = _TableParser(limits.rows)
         page.feed(text)
         return [_sheet(enumerate(rows, 1), limits, guessed) for rows in page.tables]
     declared = re.match(r"sep=(.)\r?\n", text, re.I)
-    separators = declared[1] if declared else [one for one in SEPARATORS if one in text] or ";"
+    separators = declared[1] if declared else [char for char in SEPARATORS if char in text] or ";"
     if len(text) > OF_A_CELL.text:  # too large to be read in every way
         separators = max(separators, key=text[:SAMPLE].count)
-    found = []
+    sheets = []
     for separator in separators:
         try:
-            found.append(
+            sheets.append(
                 replace(_sheet(_separated(text, separator), limits, guessed), delimited=True)
             )
         except csv.Error:
             continue
-    if not found:
+    if not sheets:
         raise UnreadableSheet("unreadable")
-    return found
+    return sheets
 
 
 def _workbook(data: bytes, limits: Limits) -> list[Sheet]:
-    """A small file may unpack to more than any machine holds, or name a millionth row."""
+    """Reads a workbook in a resource-limited process, as a small file may unpack to any size."""
     command = [workbook.__name__, str(limits.sheets), str(limits.rows)]
     allowed = runner.Limits(limits.seconds, 2 * limits.seconds, limits.memory, limits.memory // 4)
     try:
@@ -110,15 +110,15 @@ def _workbook(data: bytes, limits: Limits) -> list[Sheet]:
 
 
 def _sheet(rows: Iterable[tuple[int, list[str]]], limits: Limits, guessed: bool) -> Sheet:
-    held: list[tuple[int, list[str]]] = []
+    filled: list[tuple[int, list[str]]] = []
     for line, row in rows:
-        if len(held) == limits.rows:
+        if len(filled) == limits.rows:
             break  # far more than the people that are taken
         if any(value.strip() for value in row):
             repaired = [fix_mojibake(value) for value in row]
             guessed = guessed or repaired != row
-            held.append((line, repaired))
-    return Sheet(held, guessed=guessed)
+            filled.append((line, repaired))
+    return Sheet(filled, guessed=guessed)
 
 
 def _separated(text: str, separator: str) -> Iterator[tuple[int, list[str]]]:
@@ -130,8 +130,8 @@ def _separated(text: str, separator: str) -> Iterator[tuple[int, list[str]]]:
         begins = reader.line_num + 1
 
 
-class _Page(HTMLParser):
-    """Tables of a web page, which many programs name .xls, and of Excel's own XML of 2003."""
+class _TableParser(HTMLParser):
+    """Parses tables from HTML, which many programs save as .xls, and from Excel 2003 XML."""
 
     def __init__(self, max_rows: int) -> None:
         super().__init__()
@@ -142,7 +142,7 @@ class _Page(HTMLParser):
         self._rows = 0
 
     def handle_starttag(self, tag: str, attrs: list[tuple[str, str | None]]) -> None:
-        given = {name.rpartition(":")[2]: _number(value) for name, value in attrs}
+        numbers = {name.rpartition(":")[2]: _number(value) for name, value in attrs}
         match tag.rpartition(":")[2]:
             case "table":
                 self.tables.append([])
@@ -151,9 +151,9 @@ class _Page(HTMLParser):
                 self.tables[-1].append([])
             case "td" | "th" | "cell" if self.tables and self.tables[-1]:
                 self._close()
-                self._pad(given.get("index", 0) - 1)
+                self._pad(numbers.get("index", 0) - 1)
                 self._cell = []
-                self._wider = max(given.get("colspan", 0) - 1, given.get("mergeacross", 0))
+                self._wider = max(numbers.get("colspan", 0) - 1, numbers.get("mergeacross", 0))
             case "br" if self._cell is not None:
                 self._cell.append("\n")
 

@@ -37,7 +37,7 @@ class MemberKindResolver:
         self.by_date = self._official or self._both
 
     def resolve(self, row: Row, section: MemberKind | None, errors: list[str]) -> MemberKind | None:
-        """None with a sentence in `errors` when it cannot be determined."""
+        """Returns whether the person is official or probationary; if unclear, None and an error."""
         kind_text = row.cells.get("kind", "")
         if kind_text:
             if (kind := c.KINDS.get(fold_for_matching(kind_text))) is None:
@@ -62,7 +62,7 @@ class MemberKindResolver:
         return kind
 
     def _days(self, row: Row) -> tuple[date | None, date | None]:
-        """From which day official, and when admitted."""
+        """Returns the row's dates of official membership and of admission."""
         both = c.days(row.cells.get("dates", ""))
         official = c.days(row.cells.get("official", "")) or both[1:2]
         admitted = c.days(row.cells.get("probationary", "")) or both[:1]
@@ -70,25 +70,25 @@ class MemberKindResolver:
 
 
 def month_first_date(table: Table) -> str:
-    """Excel in English saves dates so. One such date leaves every 2/3/1995 in the list unclear."""
+    """Returns a month-first date from the table, or "". One makes all its dates ambiguous."""
     cells = (row.cells.get(column, "") for row in table.rows for column in _DATE_COLUMNS)
     return next(filter(None, map(c.month_first, cells)), "")
 
 
 def party_dates(row: Row, today: date) -> dict[str, date] | None:
-    """The days of admission and of official membership that the row gives; None if one is unfit.
+    """Returns the row's dates of admission and official membership, or None if one is invalid.
 
-    A month or a year alone is unfit: it would give a wrong anniversary.
+    A month or a year alone is invalid: it would give a wrong anniversary.
     """
-    found: dict[str, date] = {}
+    dates: dict[str, date] = {}
     for column, names in _DATE_COLUMNS.items():
         text = row.cells.get(column, "")
         days = c.exact_days(text)
         if len(days) < c.written_dates(text):
             return None
-        found |= dict(zip(names, days, strict=False))
-    admitted, official = found.get("admitted_on"), found.get("official_on")
+        dates |= dict(zip(names, days, strict=False))
+    admitted, official = dates.get("admitted_on"), dates.get("official_on")
     if official and official > today:  # the day on which probation will end
-        del found["official_on"]
+        del dates["official_on"]
     in_order = not (admitted and official and official < admitted)
-    return found if in_order and all(PARTY_FOUNDED <= d <= today for d in found.values()) else None
+    return dates if in_order and all(PARTY_FOUNDED <= d <= today for d in dates.values()) else None

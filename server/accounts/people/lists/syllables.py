@@ -20,7 +20,7 @@ _KNOWN_RIMES = frozenset(_RIMES.split())
 
 
 def is_syllable(word: str) -> bool:
-    """One syllable of the language, its tone included; names of other peoples may be none."""
+    """Returns whether the word is a valid Vietnamese syllable. Minority names may not be."""
     parts = unicodedata.normalize("NFD", word.casefold())
     tones = [c for c in parts if c in _TONES]
     letters = unicodedata.normalize("NFC", "".join(c for c in parts if c not in _TONES))

@@ -51,15 +51,15 @@ class Table:
 
 
 def find_table(sheet: Sheet, *, organisation: bool = False) -> Table | None:
-    """None when no row has the titles of a list of people.
+    """Finds the table of people in a sheet by its header row. Returns None if there is none.
 
     With `organisation`, the columns of bodies, codes and offices are read too.
     """
     rows = sheet.rows
     for at in range(min(SEARCHED, len(rows))):
         for font in (None, *CONVERT):
-            if (found := _header(rows, at, font, organisation)) is not None:
-                titles, below = found
+            if (header := _header(rows, at, font, organisation)) is not None:
+                titles, below = header
                 above = tuple(
                     _read(text, font) for _, row in rows[:at] for text in row[:MAX_COLUMNS]
                 )
@@ -73,7 +73,7 @@ def find_table(sheet: Sheet, *, organisation: bool = False) -> Table | None:
 def _header(
     rows: list[tuple[int, list[str]]], at: int, font: Font | None, organisation: bool
 ) -> tuple[list[str], int] | None:
-    """The titles when row `at` has them, and where the people begin."""
+    """Returns the column titles and first data row's index if row `at` is a header, else None."""
     titles = [_read(title, font) for title in rows[at][1][:MAX_COLUMNS]]
     if not any(titles):
         return None
@@ -82,8 +82,8 @@ def _header(
     if _is_second(titles, second):
         titles, below = _joined(titles, second[:MAX_COLUMNS]), at + 2
     fields = {_field_of(title, organisation) for title in titles} - {None}
-    named = "name" in fields or "given" in fields
-    if not named or len(fields) < 2:
+    has_name = "name" in fields or "given" in fields
+    if not has_name or len(fields) < 2:
         return None
     return titles, below
 
@@ -98,7 +98,7 @@ def _read(text: str, font: Font | None) -> str:
 
 
 def _is_second(titles: list[str], second: list[str]) -> bool:
-    """Titles of merged columns stand apart below; a person has a number or a name at least."""
+    """Returns whether `second` is the second row of a two-row header rather than a person."""
     own = [n for n, title in enumerate(second) if title]
     if not own or any(_DIGITS.search(second[n]) for n in own):
         return False
@@ -109,7 +109,7 @@ def _is_second(titles: list[str], second: list[str]) -> bool:
 
 
 def _joined(titles: list[str], second: list[str]) -> list[str]:
-    """“Ngày vào Đảng” merged over “Dự bị” and “Chính thức” stands in the first cell only."""
+    """Joins a two-row header into one, repeating a merged title over its sub-columns."""
     wide = max(len(titles), len(second))
     titles = titles + [""] * (wide - len(titles))
     second = second + [""] * (wide - len(second))
@@ -133,10 +133,10 @@ def _table(
     merged = _fill_merged(sheet, fields, rows) if organisation else frozenset()
     passed = [
         " ".join(title.split())
-        for title, one in zip(titles, fields, strict=True)
-        if title and one is None
+        for title, column in zip(titles, fields, strict=True)
+        if title and column is None
     ]
-    names = [n for n, one in enumerate(fields) if one in ("name", "family", "given")]
+    names = [n for n, column in enumerate(fields) if column in ("name", "family", "given")]
     written = [row[n] for _, row in rows for n in names if n < len(row)]
     font = font or detect_font(written)
     mixed = font is not None and is_mostly_unicode(written)
@@ -145,7 +145,7 @@ def _table(
         _row(line, row, fields, None if mixed and not any(map(is_strange, row)) else font, samples)
         for line, row in rows
     ]
-    known = frozenset(one for one in fields if one is not None)
+    known = frozenset(column for column in fields if column is not None)
     return Table(
         sheet.name,
         known,
@@ -166,13 +166,13 @@ def _fill_merged(
     lines, filled = [line for line, _ in rows], set[Field]()
     ends: dict[int, int] = {}  # by column; a crafted file may have ranges that overlap
     for column, first, last in sorted(sheet.merged):
-        one = fields[column] if column < len(fields) else None
-        if one is None or one not in PLACE_FIELDS or first <= ends.get(column, 0):
+        name = fields[column] if column < len(fields) else None
+        if name is None or name not in PLACE_FIELDS or first <= ends.get(column, 0):
             continue
         ends[column] = last
         covered = rows[bisect_left(lines, first) : bisect_right(lines, last)]
         if covered and covered[0][0] == first and all(column < len(row) for _, row in covered):
-            filled.add(one)
+            filled.add(name)
             for _, row in covered:
                 row[column] = covered[0][1][column]
     return frozenset(filled)
@@ -181,7 +181,7 @@ def _fill_merged(
 def _fields(
     titles: list[str], rows: list[tuple[int, list[str]]], organisation: bool
 ) -> tuple[list[Field | None], str]:
-    """What each column holds; of two that hold the same, the one with the shorter title."""
+    """Maps columns to fields, preferring shorter titles. Also returns a duplicate name title."""
     fields = [_field_of(title, organisation) for title in titles]
     twice = ""
     for n, title in enumerate(titles):
@@ -189,7 +189,7 @@ def _fields(
             values = [row[n] for _, row in rows if n < len(row) and row[n].strip()]
             if party_cells.is_column_of_cells(title, values):
                 fields[n] = "party_cell"
-    for one in (
+    for column in (
         *PLACE_FIELDS,
         "name",
         "phone",
@@ -199,16 +199,18 @@ def _fields(
         "probationary",
         "dates",
     ):
-        same = [n for n, other in enumerate(fields) if other == one]
+        same = [n for n, other in enumerate(fields) if other == column]
         same.sort(key=lambda n: (_rank(titles[n]), len(titles[n])))
         for n in same[1:]:
-            if one == "name" and fold_for_matching(titles[n]) == fold_for_matching(titles[same[0]]):
+            if column == "name" and fold_for_matching(titles[n]) == fold_for_matching(
+                titles[same[0]]
+            ):
                 twice = titles[n]
             fields[n] = None
     if "name" not in fields and "given" in fields and "family" not in fields:
         fields[fields.index("given")] = "name"
     if "name" in fields:
-        fields = [None if one in ("family", "given") else one for one in fields]
+        fields = [None if column in ("family", "given") else column for column in fields]
         at = fields.index("name")
         # “Họ và tên” merged over two columns, the given name in the second.
         if at + 1 < len(titles) and not titles[at + 1] and _holds_given_names(rows, at + 1):
@@ -217,14 +219,14 @@ def _fields(
 
 
 def _rank(title: str) -> int:
-    """Somebody's own telephone goes before one at home or at work."""
+    """Returns a sort key that puts a mobile phone column before other phone columns."""
     words = fold_for_matching(title)
     return 0 if re.search(r"\b(di dong|dtdd|mobile)\b", words) else 1
 
 
 def _holds_given_names(rows: list[tuple[int, list[str]]], at: int) -> bool:
-    held = [row[at].strip() for _, row in rows if at < len(row) and row[at].strip()]
-    words = sum(1 for value in held if value.isalpha())
+    values = [row[at].strip() for _, row in rows if at < len(row) and row[at].strip()]
+    words = sum(1 for value in values if value.isalpha())
     return words > 0 and words * 3 >= len(rows)
 
 
@@ -237,19 +239,19 @@ def _row(
 ) -> Row:
     cells: dict[str, str] = {}
     others = []
-    for one, value in zip(fields, row, strict=False):
+    for column, value in zip(fields, row, strict=False):
         before = value.strip()
         value = to_unicode(before, font) if font else before
-        if one is None:
+        if column is None:
             others.append(value)
-        elif one == "left":
-            cells[one] = cells.get(one, "") or value
-        elif one == "office":  # it may be given in several columns, and may tell a standing
-            cells[one] = "\n".join(filter(None, (cells.get(one), value)))
+        elif column == "left":
+            cells[column] = cells.get(column, "") or value
+        elif column == "office":  # it may be given in several columns, and may tell a standing
+            cells[column] = "\n".join(filter(None, (cells.get(column), value)))
             others.append(value)
         else:
-            cells[one] = value
-            if value != before and one in ("name", "family", "given"):
+            cells[column] = value
+            if value != before and column in ("name", "family", "given"):
                 samples.append((before, value))
     beyond = any(value.strip() for value in row[len(fields) :])
     return Row(line, cells, tuple(value for value in others if value), beyond)

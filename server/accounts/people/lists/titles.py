@@ -79,7 +79,7 @@ _ORGANISATION_PATTERNS: tuple[tuple[Field, re.Pattern[str]], ...] = (
 
 def organisation_field_of(title: str) -> Field | None:
     words = fold_for_matching(title[:300])
-    return next((field for field, one in _ORGANISATION_PATTERNS if one.fullmatch(words)), None)
+    return next((field for field, regex in _ORGANISATION_PATTERNS if regex.fullmatch(words)), None)
 
 
 def field_of(title: str) -> Field | None:
@@ -94,7 +94,10 @@ def field_of(title: str) -> Field | None:
 
 
 def _names_both_days(title: str) -> bool:
-    """“Ngày vào Đảng, ngày chính thức”; not “Ngày vào Đảng chính thức”, on two lines perhaps."""
+    """Returns whether a column title names both the admission and official membership dates.
+
+    “Ngày vào Đảng, ngày chính thức” does; “Ngày vào Đảng chính thức”, even on two lines, does not.
+    """
     for separator, day in ((r"[,;/&+]", ""), (r"\n", "ngay")):
         parts = [fold_for_matching(part) for part in re.split(separator, title)]
         admitted = [n for n, part in enumerate(parts) if re.search(_ADMITTED, part) and day in part]

@@ -16,7 +16,7 @@ MAX_WIDTH = 1000  # columns
 
 
 def format_cell(value: object) -> str:
-    """A cell as its reader sees it: 900000401, not 900000401.0; 03/02/1994."""
+    """Formats a cell value as a spreadsheet shows it: 900000401, not 900000401.0; 03/02/1994."""
     match value:
         case bool():
             return "x" if value else ""
@@ -29,27 +29,27 @@ def format_cell(value: object) -> str:
 
 def sheets(data: bytes, max_sheets: int, max_rows: int) -> list[dict[str, object]]:
     book = python_calamine.load_workbook(io.BytesIO(data))
-    found: list[dict[str, object]] = []
-    for about in book.sheets_metadata:
-        if len(found) == max_sheets:
+    visible: list[dict[str, object]] = []
+    for metadata in book.sheets_metadata:
+        if len(visible) == max_sheets:
             break
-        if about.visible != python_calamine.SheetVisibleEnum.Visible:
+        if metadata.visible != python_calamine.SheetVisibleEnum.Visible:
             continue
-        if about.typ != python_calamine.SheetTypeEnum.WorkSheet:
+        if metadata.typ != python_calamine.SheetTypeEnum.WorkSheet:
             continue
-        sheet = book.get_sheet_by_name(about.name)
+        sheet = book.get_sheet_by_name(metadata.name)
         rows = sheet.to_python(skip_empty_area=False)
-        held = ((line, row[:MAX_WIDTH]) for line, row in enumerate(rows, 1) if any(row))
+        filled = ((line, row[:MAX_WIDTH]) for line, row in enumerate(rows, 1) if any(row))
         cells = [
-            (line, [format_cell(value) for value in row]) for line, row in islice(held, max_rows)
+            (line, [format_cell(value) for value in row]) for line, row in islice(filled, max_rows)
         ]
         merged = [
             (left, top + 1, bottom + 1)
             for (top, left), (bottom, _) in (sheet.merged_cell_ranges or [])
             if bottom > top
         ]
-        found.append({"name": about.name, "rows": cells, "merged": merged})
-    return found
+        visible.append({"name": metadata.name, "rows": cells, "merged": merged})
+    return visible
 
 
 def main() -> None:
