@@ -31,7 +31,7 @@ SESSIONS_PER_CORE, ON_TWO_CORES = 8, 25
 _RECIPIENT = re.compile(r"age1[02-9ac-hj-np-z]{58}")  # Bech32, as age writes X25519 keys
 _AT_IN_PASSWORD = re.compile(
     r"postgresql[^:]*://[^:/]*:[^@]*@[^/?]*@"
-)  # the rest passes for a host
+)  # the text after the first @ would be read as the host
 
 
 class ConfigError(Exception):
@@ -59,7 +59,7 @@ class Secret:
 
 @dataclass(frozen=True, slots=True)
 class Config:
-    """One installation as its app, recorder and worker see it. Paths are absolute."""
+    """An installation's settings, shared by app, recorder and worker. Paths are absolute."""
 
     data_dir: Path
     keys_dir: Path  # outside the database, so that a stolen copy of it opens nothing
@@ -93,7 +93,7 @@ class Config:
     place: str
     helper_name: str
     helper_phone: str
-    mail: MailServer | None  # where e-mail is handed in; None: none is sent
+    mail: MailServer | None  # None: no e-mail is sent
     sms: Gateway | None
     push: PushSettings | None
     sso: SingleSignOnSettings | None
@@ -101,7 +101,7 @@ class Config:
     signing: SigningSettings
     words: TranscriptionSettings
     voice: VoiceSettings
-    seat: str  # of a process under a supervisor: never held by two living ones
+    seat: str  # the supervisor's slot for this process, unique among running processes
     instance: str = field(default_factory=lambda: secrets.token_hex(8))
     own_engine: bool = False  # the media engine is known to be ours, not a LiveKit server
 
@@ -117,7 +117,7 @@ class Config:
     def load(cls, env: Mapping[str, str], *, at_work: bool = True) -> Self:
         """Reads CHIBO_* and LIVEKIT_*; raises ConfigError that names every problem at once.
 
-        Not `at_work`, e.g. for a backup: the secrets shared with other processes may be missing.
+        Without `at_work`, e.g. for a backup, secrets shared with other processes may be missing.
         """
         read = settings_reader(env)
         data = read.path("CHIBO_DATA", Path("data"))
@@ -128,15 +128,15 @@ class Config:
         secure = "s" if tls_cert else ""
         public = _origin(read, "CHIBO_PUBLIC_URL", f"http{secure}://localhost:{port}")
         # Browsers find the engine where they found us, our own processes inside this machine.
-        named = urlsplit(public).hostname or "localhost"
+        public_host = urlsplit(public).hostname or "localhost"
         engine = reachable(read.text("CHIBO_MEDIA_HOST", "localhost"))
         engine_secure = "s" if tls_cert or read.text("CHIBO_MEDIA_TLS_CERT") else ""
-        # Where somebody else ends TLS, the engine is found through them too.
+        # Behind a TLS-terminating proxy, browsers reach the engine through the proxy too.
         proxied = public.startswith("https:") and not engine_secure
         engine_url = (
             public.replace("https:", "wss:")
             if proxied
-            else f"ws{engine_secure}://{named}:{media_port}"
+            else f"ws{engine_secure}://{public_host}:{media_port}"
         )
         app_url = read.text("CHIBO_APP_URL", f"http{secure}://{reachable(host)}:{port}")
         config = cls(
@@ -208,17 +208,17 @@ class Config:
         ]
 
     def problems(self, at_work: bool) -> list[str]:
-        """Every illegal combination, each with what to do."""
-        found = []
+        """Returns a message, with the fix, for each invalid setting or combination."""
+        problems = []
         if self.installation_kind not in KINDS:
-            found.append(say("config.kind", value=self.installation_kind))
+            problems.append(say("config.kind", value=self.installation_kind))
         if self.installation_kind == "cell" and at_work:
             if not self.livekit_api_key:
-                found.append(say("config.no_media_key"))
-            found += _weak("LIVEKIT_API_SECRET", self.livekit_api_secret)
-            found += _weak("CHIBO_SERVICE_KEY", self.recorder_service_key)
+                problems.append(say("config.no_media_key"))
+            problems += _weak("LIVEKIT_API_SECRET", self.livekit_api_secret)
+            problems += _weak("CHIBO_SERVICE_KEY", self.recorder_service_key)
         if bool(self.tls_cert) != bool(self.tls_key):
-            found.append(say("config.half_tls"))
+            problems.append(say("config.half_tls"))
         for name, value, schemes in (
             ("CHIBO_PUBLIC_URL", self.public_url, ("http", "https")),
             ("LIVEKIT_URL", self.livekit_url, ("ws", "wss")),
@@ -228,27 +228,27 @@ class Config:
         ):
             if urlsplit(value).scheme not in schemes:
                 begins = " hoặc ".join(f"{scheme}://" for scheme in schemes)
-                found.append(say("config.scheme", name=name, value=value, begins=begins))
+                problems.append(say("config.scheme", name=name, value=value, begins=begins))
         store = urlsplit(self.recording_url)
         if store.scheme == "file" and Path(unquote(store.path)).resolve().is_relative_to(
             self.recording_dir
         ):
-            found.append(say("vault.same_folder"))  # moving a file onto itself would delete it
+            problems.append(say("vault.same_folder"))  # moving a file onto itself would delete it
         if not self.database_url.startswith(
             ("sqlite:///", "postgresql://", "postgresql+psycopg://")
         ):
-            found.append(say("config.database"))
+            problems.append(say("config.database"))
         elif _AT_IN_PASSWORD.match(self.database_url):
-            found.append(say("config.database_password"))
+            problems.append(say("config.database_password"))
         if self.tls and self.livekit_url.startswith("ws://"):
-            found.append(say("config.plain_media"))
+            problems.append(say("config.plain_media"))
         if not self.tls and not is_here(self.hostname):
-            found.append(say("config.plain_pages"))
+            problems.append(say("config.plain_pages"))
         if self.sso and self.sso.plain_host and not is_here(self.sso.plain_host):
-            found.append(say("sso.setting.plain", url=self.sso.issuer))
+            problems.append(say("sso.setting.plain", url=self.sso.issuer))
         if self.demo and self.hostname != "localhost" and not self.tls:
-            found.append(say("config.demo"))
-        return found
+            problems.append(say("config.demo"))
+        return problems
 
 
 def is_here(host: str) -> bool:
@@ -263,7 +263,7 @@ def _weak(name: str, secret: Secret) -> list[str]:
 
 
 def _recipient(read: SettingsReader, name: str) -> str:
-    """An age public key, or nothing. A wrong one must stop the start, not the recording."""
+    """Reads an optional age public key; a bad one must fail at startup, not while recording."""
     value = read.text(name).strip()
     if value and not _RECIPIENT.fullmatch(value):
         read.problems.append(say("config.recipient", name=name))
@@ -294,8 +294,7 @@ def _gateway(read: SettingsReader) -> Gateway | None:
 
 
 def _origin(read: SettingsReader, name: str, default: str) -> str:
-    """The address as a browser names it in Origin (RFC 6454): small letters, punycode, and no
-    port that the scheme implies. Compared to the letter, it must be written so here too."""
+    """Reads a URL in the exact form of an Origin header: lower case, IDNA, no default port."""
     text = read.text(name, default)
     try:
         parts = urlsplit(text)
@@ -316,10 +315,10 @@ def _default_session_capacity() -> int:
 
 
 def names_own_engine(env: Mapping[str, str]) -> bool:
-    """Whether the settings name our own media engine.
+    """Returns whether the settings select the built-in media engine.
 
-    LIVEKIT_URL alone names somebody else's. Beside a host for ours to listen on it is the address
-    at which browsers find it, unless our processes are sent elsewhere by LIVEKIT_INTERNAL_URL.
+    LIVEKIT_URL alone selects an external server. With CHIBO_MEDIA_HOST it is the built-in engine's
+    public address, unless LIVEKIT_INTERNAL_URL is set too.
     """
-    ours = env.get("CHIBO_MEDIA_HOST") and not env.get("LIVEKIT_INTERNAL_URL")
-    return bool(ours) or not env.get("LIVEKIT_URL")
+    built_in = env.get("CHIBO_MEDIA_HOST") and not env.get("LIVEKIT_INTERNAL_URL")
+    return bool(built_in) or not env.get("LIVEKIT_URL")

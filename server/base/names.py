@@ -19,7 +19,7 @@ _LETTERED = re.compile(r"(\S+ (?!(?:văn|thị) .$)\S+(?= [bcdđgh]$)|\S+(?: \S+
 _QUOTE = re.compile(rf"\s*[{_QUOTES}]\s*")
 # Copied from telephones, and Word's soft hyphen.
 _HIDDEN = re.compile(r"[\u00ad\u200b-\u200f\u202a-\u202e\u2060-\u2069\ufeff]")
-_VIETNAMESE_PHONE = re.compile(r"0[1-9]\d{8}|02\d{9}")  # eleven digits have only fixed lines
+_VIETNAMESE_PHONE = re.compile(r"0[1-9]\d{8}|02\d{9}")  # only fixed lines have 11 digits
 _FOREIGN_PHONE = re.compile(r"\+[1-9]\d{7,14}")  # E.164
 # A country's calling code and the zero that is dialled only inside that country. In the countries
 # of the lookahead a leading zero belongs to the number.
@@ -30,10 +30,10 @@ _CALLING_CODE = re.compile(
 
 
 def normalized(form: Literal["NFC", "NFD", "NFKC"], text: str) -> str:
-    """In that Unicode form, in time that grows with the text alone.
+    """Applies Unicode normalisation in linear time, keeping at most 30 marks on a letter.
 
-    Marks on one letter are sorted one by one, so that a megabyte of them would take minutes: those
-    beyond thirty go (Unicode Standard Annex 15, Stream-Safe Text Format), which no language needs.
+    Sorting a megabyte of combining marks would take minutes. No language needs more than the limit
+    (Unicode Standard Annex 15, Stream-Safe Text Format).
     """
     if text.isascii():
         return text
@@ -46,24 +46,25 @@ def normalized(form: Literal["NFC", "NFD", "NFKC"], text: str) -> str:
 
 
 def normalise_name(text: str) -> str | None:
-    """The name with single spaces, in composed Unicode; None when it is not a person's name."""
+    """Returns a person's name in NFC with single spaces, or None if it is invalid."""
     name = " ".join(_HIDDEN.sub("", normalized("NFC", text)).translate(_ETH).split())
     return name if 2 <= len(name) <= 80 and _NAME.fullmatch(name) else None
 
 
-def same_name(one: str, other: str) -> bool:
-    """Whether two offices may write one person so: Hòa and Hoà, Thúy and Thuý, H'Hen and H’ Hen,
-    the family name first or last. Tones and letters themselves must agree."""
-    return sorted(canonical_spelling(one).split()) == sorted(canonical_spelling(other).split())
+def same_name(first: str, second: str) -> bool:
+    """Compares names, ignoring word order, apostrophe style and tone position (Hòa, Hoà)."""
+    return sorted(canonical_spelling(first).split()) == sorted(canonical_spelling(second).split())
 
 
-def is_respelling(one: str, other: str) -> bool:
+def is_respelling(first: str, second: str) -> bool:
     """Whether one name is likely a correction of the other, and not another person's.
 
     Diacritics, the order of words and a namesake's letter may differ, or one word by a slip: two
     letters swapped or, except in the given name, one letter wrong, missing or added.
     """
-    old, new = (fold_for_matching(without_namesake_letter(name)).split() for name in (one, other))
+    old, new = (
+        fold_for_matching(without_namesake_letter(name)).split() for name in (first, second)
+    )
     if sorted(old) == sorted(new):
         return True
     differing = [(a, b) for a, b in zip(old, new, strict=False) if a != b]
@@ -78,26 +79,26 @@ def is_respelling(one: str, other: str) -> bool:
 
 
 def canonical_spelling(name: str) -> str:
-    """One spelling of a name, to compare: each word's letters, then its tone."""
+    """Normalises a name for comparison: lower case, with each word's tone after its letters."""
     words = _QUOTE.sub("'", normalized("NFC", name).translate(_ETH).casefold()).split()
     return " ".join(_tone_last(word) for word in words)
 
 
 def without_namesake_letter(name: str) -> str:
-    """`Lò Văn An B` without the B. `Vàng Thị A` and `Lò Thị Như Ý` stay whole."""
+    """Strips the letter that tells namesakes apart: in `Lò Văn An B`, but not `Vàng Thị A`."""
     lettered = _LETTERED.fullmatch(name)
     return lettered[1] if lettered else name
 
 
 def name_order(name: str) -> tuple[object, ...]:
-    """Sorts by given name (the last word), then the whole name, in the Vietnamese alphabet."""
+    """Returns a sort key in Vietnamese order: given name (the last word), then full name."""
     folded = _folded(name)
     given = without_namesake_letter(folded).rpartition(" ")[2]
     return (*_word_order(given), tuple(map(_word_order, folded.split())))
 
 
 def title_order(title: str) -> tuple[object, ...]:
-    """Sorts names of cells and offices from the first word on, and numbers in them by size."""
+    """Returns a sort key for names of cells and offices: word by word, numbers by value."""
     return tuple(
         (0, int(word), ()) if word.isdecimal() else (1, 0, _word_order(word))
         for word in _folded(title).split()
@@ -105,10 +106,9 @@ def title_order(title: str) -> tuple[object, ...]:
 
 
 def normalise_phone(text: str) -> str | None:
-    """`0912345678`, or `+4915…` for a foreign number; None when it is neither.
+    """Normalises a phone number to `0912345678`, or `+4915…` if foreign; None if invalid.
 
-    Spreadsheets drop the leading 0 or +; the mobile numbers without it are recognised. Or they keep
-    the apostrophe that was to save the 0, or add the decimal of a number.
+    Repairs spreadsheet damage: a mobile's lost 0 or +, a leading apostrophe, a trailing `.0`.
     """
     phone = _HIDDEN.sub("", normalized("NFKC", text)).strip().lstrip(_QUOTES)
     phone = re.sub(r"[\s.\-()]", "", re.sub(r"^(\d{8,})\.0$", r"\1", phone))
@@ -124,13 +124,13 @@ def normalise_phone(text: str) -> str | None:
 
 
 def stored_phone_forms(phone: str) -> list[str]:
-    """The number, and a foreign one also with the trunk zero that releases before 0.3.0 kept."""
+    """Lists the forms a number may be stored in; before 0.3.0 foreign ones kept a trunk zero."""
     parts = _CALLING_CODE.fullmatch(phone)
     return [phone, f"{parts[1]}0{parts[2]}"] if parts else [phone]
 
 
 def pasted_mail_address(text: str) -> str:
-    """The address in `Name <address>` or `mailto:address`, without invisible characters."""
+    """Extracts the address from `Name <address>` or `mailto:address`, minus hidden characters."""
     text = _HIDDEN.sub("", text).strip()
     named = re.fullmatch(r"[^<>@]*<([^<>]*)>", text)
     return (named[1] if named else text).removeprefix("mailto:")
@@ -142,12 +142,12 @@ def is_generated_number(phone: str) -> bool:
 
 
 def sign_in_number(text: str) -> str:
-    """The telephone or the number made for them, however it was typed."""
+    """Normalises the typed phone number, or generated number, with which a person signs in."""
     return normalise_phone(text) or re.sub(r"[\s.\-]", "", text)
 
 
 def fold_for_matching(text: str) -> str:
-    """Lower case without diacritics, words joined by one space: to recognise what people type."""
+    """Folds text for matching: lower case, no diacritics or punctuation, single spaces."""
     base = normalized("NFD", text.casefold().replace("đ", "d"))
     letters = "".join(c for c in base if not unicodedata.combining(c))
     return " ".join(re.sub(r"[\W_]+", " ", letters).split())
@@ -164,7 +164,7 @@ def _folded(name: str) -> str:
 
 
 def _word_order(word: str) -> tuple[tuple[int, ...], tuple[int, ...]]:
-    """Letters decide first, tones only between equal letters."""
+    """Returns a word's Vietnamese sort key: letters first, then tones."""
     letters, tones = [], []
     for char in word:
         if unicodedata.combining(char):

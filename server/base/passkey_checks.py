@@ -21,7 +21,7 @@ from webauthn.helpers.structs import (
     UserVerificationRequirement,
 )
 
-LASTS = timedelta(minutes=5)  # to answer a question
+LASTS = timedelta(minutes=5)  # to answer a challenge
 VERIFIED = UserVerificationRequirement.REQUIRED  # the phone itself has checked who holds it
 log = structlog.get_logger()
 
@@ -35,7 +35,7 @@ class NewPasskey:
 
 
 def host_of(origin: str) -> str:
-    """The name that a passkey is bound to: it works at no other."""
+    """Returns an origin's host name, to which its passkeys are bound."""
     return urlsplit(origin).hostname or ""
 
 
@@ -49,7 +49,7 @@ def creation_options(
     display_name: str,
     held: Iterable[str] = (),
 ) -> dict[str, Any]:
-    """What the browser needs to make a passkey on this phone, unless it has one of `held`."""
+    """Returns WebAuthn options for creating a passkey, excluding the credentials in `held`."""
     options = webauthn.generate_registration_options(
         rp_id=host_of(origin),
         rp_name=site or host_of(origin),
@@ -69,7 +69,7 @@ def creation_options(
 
 
 def request_options(origin: str, challenge: bytes, held: Iterable[str]) -> dict[str, Any]:
-    """What the browser needs to have one of these passkeys unlocked."""
+    """Returns WebAuthn options for authenticating with one of the credentials in `held`."""
     options = webauthn.generate_authentication_options(
         rp_id=host_of(origin),
         challenge=challenge,
@@ -81,26 +81,26 @@ def request_options(origin: str, challenge: bytes, held: Iterable[str]) -> dict[
 
 
 def check_creation(credential: dict[str, Any], challenge: bytes, origin: str) -> NewPasskey | None:
-    """None if it is not a passkey made for this challenge at this origin."""
+    """Verifies a WebAuthn registration; returns the new passkey, or None if it is invalid."""
     try:
-        made = webauthn.verify_registration_response(
+        new = webauthn.verify_registration_response(
             credential=credential,
             expected_challenge=challenge,
             expected_rp_id=host_of(origin),
             expected_origin=origin,
             require_user_verification=True,
         )
-    except Exception as error:  # whatever a stranger's bytes lead the library to
+    except Exception as error:  # untrusted input can make the library raise anything
         log.info("passkey_refused", why=str(error)[:200])
         return None
-    credential_id = bytes_to_base64url(made.credential_id)
-    return NewPasskey(credential_id, made.credential_public_key, host_of(origin), made.sign_count)
+    credential_id = bytes_to_base64url(new.credential_id)
+    return NewPasskey(credential_id, new.credential_public_key, host_of(origin), new.sign_count)
 
 
 def check_assertion(
     credential: dict[str, Any], challenge: bytes, origin: str, host: str, public_key: bytes
 ) -> int | None:
-    """The passkey's counter, or None if that key did not sign this challenge at this origin."""
+    """Verifies a WebAuthn assertion; returns the passkey's counter, or None if it is invalid."""
     try:
         used = webauthn.verify_authentication_response(
             credential=credential,
@@ -111,11 +111,11 @@ def check_assertion(
             credential_current_sign_count=0,  # compared where it is written
             require_user_verification=True,
         )
-    except Exception as error:  # whatever a stranger's bytes lead the library to
+    except Exception as error:  # untrusted input can make the library raise anything
         log.info("passkey_refused", why=str(error)[:200])
         return None
     return used.new_sign_count
 
 
 def _descriptors(credential_ids: Iterable[str]) -> list[PublicKeyCredentialDescriptor]:
-    return [PublicKeyCredentialDescriptor(base64url_to_bytes(one)) for one in credential_ids]
+    return [PublicKeyCredentialDescriptor(base64url_to_bytes(text)) for text in credential_ids]

@@ -18,7 +18,7 @@ def lower_priority() -> None:
     os.nice(NICE)
     with contextlib.suppress(OSError):  # it leads a session already, or a shell's job
         os.setsid()
-    _weigh_session(NICE)
+    _set_autogroup_nice(NICE)
 
 
 def raise_priority() -> None:
@@ -27,10 +27,10 @@ def raise_priority() -> None:
     Needs root, or `LimitNICE` as in our systemd unit.
     """
     with contextlib.suppress(PermissionError):
-        _weigh_session(os.nice(HIGH_PRIORITY_NICE))
+        _set_autogroup_nice(os.nice(HIGH_PRIORITY_NICE))
 
 
-def _weigh_session(nice: int) -> None:
+def _set_autogroup_nice(nice: int) -> None:
     if os.getsid(0) != os.getpid():
         return
     for _ in range(3):

@@ -1,4 +1,4 @@
-"""What one process remembers between two health checks."""
+"""The state that one process keeps between health checks."""
 
 from dataclasses import dataclass, field
 from datetime import datetime, timedelta
@@ -16,8 +16,6 @@ CLOCK_STEP = 5.0  # seconds; a smaller step is a normal clock correction
 
 @dataclass(slots=True)
 class ProbeState:
-    """The state that one process keeps between health checks."""
-
     storage: tuple[datetime, str] | None = None  # when the blob store was tried, and how
     recorder_seen: datetime | None = None  # when a recorder last asked this process
     peers_seen: dict[str, datetime] = field(default_factory=dict)  # until the monitor stores them
@@ -33,8 +31,8 @@ class ProbeState:
         """Records that a recorder is polling, and the disk status that it reports."""
         self.recorder_seen = now
         reports = {**self.disks_refuse, recorder: (now, problem)}
-        recent = {name: one for name, one in reports.items() if now - one[0] < RECORDER_SILENCE}
-        self.disks_refuse = {name: one for name, one in recent.items() if one[1]}
+        recent = {name: last for name, last in reports.items() if now - last[0] < RECORDER_SILENCE}
+        self.disks_refuse = {name: last for name, last in recent.items() if last[1]}
 
     def record_overload(self, ago: str, now: datetime) -> None:
         """Records an overload. `ago` is seconds or empty, as engine and recorder send it."""
@@ -43,15 +41,15 @@ class ProbeState:
             self.overloaded_at = max(at, self.overloaded_at or at)
 
     def recorder_problem(self) -> str:
-        """The disk problem of any live recorder, whose sessions cannot be recorded."""
+        """Returns a disk problem that any running recorder has reported, or ""."""
         return next((problem for _, problem in self.disks_refuse.values()), "")
 
-    def detect_clock_step(self, now: datetime, steady: float) -> None:
+    def detect_clock_step(self, now: datetime, monotonic: float) -> None:
         """Detects a step of the wall clock against the monotonic clock."""
         if self.clocks is not None:
             before, then = self.clocks
-            by = (now - before).total_seconds() - (steady - then)
-            if abs(by) > CLOCK_STEP:
-                log.warning("clock_jumped", seconds=round(by, 1))
-                self.jumped = (now, by)
-        self.clocks = (now, steady)
+            step = (now - before).total_seconds() - (monotonic - then)
+            if abs(step) > CLOCK_STEP:
+                log.warning("clock_jumped", seconds=round(step, 1))
+                self.jumped = (now, step)
+        self.clocks = (now, monotonic)

@@ -14,13 +14,13 @@ from server.base.model import Model
 
 
 class Edit(Model):
-    """The body of a request that overwrites a record. Its handler calls `require_revision`."""
+    """A request that overwrites a record. Its handler calls `require_revision`."""
 
     revision: str | None = Field(default=None, max_length=64)  # as read; None: overwrite any
 
 
 def revision_of(*values: object) -> str:
-    """The revision of a record with these editable values."""
+    """Hashes a record's editable values into its revision."""
     text = json.dumps(values, sort_keys=True, default=str)
     return hashlib.sha256(text.encode()).hexdigest()[:16]
 

@@ -21,9 +21,9 @@ log = structlog.get_logger()
 
 @contextmanager
 def scratch_file(data_dir: Path) -> Iterator[BinaryIO]:
-    """A file without a name, whose space is freed when it is closed or the process dies.
+    """Opens an unnamed temporary file, which is freed when closed or when the process dies.
 
-    It is closed if the block fails. Otherwise it stays open, for whoever reads it to close.
+    It is closed if the block fails. Otherwise it stays open, and its reader must close it.
     """
     with ExitStack() as on_failure:
         yield on_failure.enter_context(tempfile.TemporaryFile(dir=_root(data_dir)))
@@ -32,7 +32,7 @@ def scratch_file(data_dir: Path) -> Iterator[BinaryIO]:
 
 @contextmanager
 def scratch_folder(data_dir: Path) -> Iterator[Path]:
-    """An empty folder that is removed after the block. Folders left by a crash are removed first.
+    """Creates a temporary folder for the block, first removing any that a crash left.
 
     Its owner holds a lock on it, which the system releases when the owner dies.
     """
@@ -49,7 +49,7 @@ def scratch_folder(data_dir: Path) -> Iterator[Path]:
 
 @contextmanager
 def redirect_temporary_files(data_dir: Path) -> Iterator[None]:
-    """Makes libraries use scratch space too, such as the parser of uploads. For a whole process.
+    """Points the process's `tempfile`, and so libraries like the upload parser, at scratch.
 
     A full disk does not keep the process from starting.
     """

@@ -14,5 +14,5 @@ class Passage:
     kind: Kind
     text: str
     at: datetime
-    name: str = ""  # who said it, or is to do it; of a document, its kind
-    told: bool = True  # to the whole cell; a note is so once the minutes were read with it
+    name: str = ""  # the speaker or assignee, or a document's kind
+    told: bool = True  # known to the whole cell; a note only once it was read in the minutes

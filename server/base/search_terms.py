@@ -1,4 +1,4 @@
-"""Tokenisation and diacritic folding for the full-text index and its queries. Pure.
+"""Passages of the full-text index, and the tokenisation of passages and queries. Pure.
 
 A word typed without diacritics matches all its forms, with đ among those of d. Typed
 with diacritics it matches that form alone, wherever the tone mark was put (hoà, hòa)
@@ -35,7 +35,7 @@ Phrase = tuple[str, ...]  # terms that stand one after the other
 
 
 def strip_diacritics(text: str) -> str:
-    """Lower case without marks; of composed text, one character for one."""
+    """Lower-cases text and strips its diacritics; composed text keeps its length."""
     return "".join(map(_letter, normalized("NFC", text)))
 
 
@@ -46,7 +46,7 @@ def _letter(char: str) -> str:
 
 @lru_cache(maxsize=20_000)  # the language has some seven thousand syllables
 def _terms(word: str) -> tuple[str, str]:
-    """The term without diacritics, and as written."""
+    """Returns a word's two index terms: without diacritics, and as written."""
     if word[0].isdecimal():
         word = re.sub(r"\D", "", word).lstrip("0") or "0"
     bare = "".join(char for char in strip_diacritics(word) if not unicodedata.combining(char))
@@ -63,7 +63,7 @@ def _all_terms(text: str) -> list[tuple[str, str]]:
 
 
 def index_terms(text: str) -> str:
-    """The bare words in their order, the forms that bear marks, and other forms of numbers."""
+    """Returns a text's index terms: unaccented words in order, accented ones, number variants."""
     terms = _all_terms(text)
     marked = dict.fromkeys(written for bare, written in terms if written != bare)
     others = (bare for form in _other_forms(text) for bare in (_GAP, *_bare_terms(form)))
@@ -75,7 +75,7 @@ def _bare_terms(text: str) -> Phrase:
 
 
 def _other_forms(text: str) -> Iterator[str]:
-    """Dates as day/month/year, and the parts of “20 500 000”, which may be two numbers."""
+    """Yields dates as day/month/year, and splits of “20 500 000”, which may be two numbers."""
     yield from map("/".join, _DATE_IN_WORDS.findall(normalized("NFC", text)))
     yield from ("/".join(reversed(date)) for date in _ISO_DATE.findall(text))
     for groups in map(str.split, _WORD.findall(text)):
@@ -84,30 +84,30 @@ def _other_forms(text: str) -> Iterator[str]:
 
 
 def parse_query(typed: str) -> list[Phrase]:
-    """The phrases that a passage must all contain: single, joined and quoted words."""
+    """Parses a search query into required phrases: single, joined and quoted words."""
     typed = normalized("NFC", typed)
     quoted = _QUOTES.split(typed)[1::2]
     typed = _ISO_DATE.sub(r"\3/\2/\1", _DATE_IN_WORDS.sub(r"\1/\2/\3", typed))
-    found: list[Phrase] = [(written,) for _, written in _all_terms(typed)]
-    found += map(_bare_terms, (*quoted, *_JOINED.findall(typed)))
-    return [phrase for phrase in dict.fromkeys(found) if phrase]
+    phrases: list[Phrase] = [(written,) for _, written in _all_terms(typed)]
+    phrases += map(_bare_terms, (*quoted, *_JOINED.findall(typed)))
+    return [phrase for phrase in dict.fromkeys(phrases) if phrase]
 
 
 def matches(text: str, phrases: Sequence[Phrase]) -> bool:
-    """As the index would answer, for text that is in none."""
+    """Returns whether unindexed text contains all phrases, by the search index's rules."""
     words = f" {index_terms(text)} "
     return all(f" {' '.join(phrase)} " in words for phrase in phrases)
 
 
-def excerpt(text: str, phrases: Sequence[Phrase], most: int = 320) -> list[str]:
-    """The text around the first word found, in pieces of which every second one is a match."""
+def excerpt(text: str, phrases: Sequence[Phrase], limit: int = 320) -> list[str]:
+    """Returns the text around the first match, as alternating plain and matching pieces."""
     terms = {phrase[0] for phrase in phrases if len(phrase) == 1}
     spans = [m.span() for m in _WORD.finditer(text) if terms & {*_terms(m[0][:LONGEST])}]
     first = spans[0][0] if spans else 0
-    begin = max(0, min(first - most // 4, len(text) - most))
+    begin = max(0, min(first - limit // 4, len(text) - limit))
     if begin:
         begin = max(begin, text.find(" ", begin, first) + 1)
-    end = begin + most
+    end = begin + limit
     if end < len(text) and (space := text.rfind(" ", end - LONGEST, end)) > 0:
         end = space
     cuts = [begin]

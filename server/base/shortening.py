@@ -6,14 +6,14 @@ from collections.abc import Iterable
 MARK = "…"
 
 
-def shorten(text: str, most: int, keep_end: int = 0) -> str:
-    """At most `most` characters, with a mark at the cut and up to `keep_end` of them after it.
+def shorten(text: str, limit: int, keep_end: int = 0) -> str:
+    """Truncates text with an ellipsis, keeping up to `keep_end` of its final characters.
 
     The cut falls between words, unless that would lose more than half of a side.
     """
-    if len(text) <= most:
+    if len(text) <= limit:
         return text
-    room, start = most - len(MARK) - keep_end, len(text) - keep_end
+    room, start = limit - len(MARK) - keep_end, len(text) - keep_end
     if (space := text.rfind(" ", room // 2, room + 1)) > 0:
         room = space
     while room > 0 and unicodedata.combining(text[room]):
@@ -23,20 +23,20 @@ def shorten(text: str, most: int, keep_end: int = 0) -> str:
     while start < len(text) and unicodedata.combining(text[start]):
         start += 1
     head, end = text[:room].rstrip(" ,;"), text[start:]
-    if len(head + MARK + end) > most:
+    if len(head + MARK + end) > limit:
         end = end[1:]  # the space before its first word
     return head + MARK + end
 
 
-def shorten_name(name: str, most: int) -> str:
-    """Keeps the end too, because that is where the names of related files differ."""
-    return shorten(name, most, keep_end=most // 3)
+def shorten_name(name: str, limit: int) -> str:
+    """Shortens a name in the middle, because names of related files differ at the end."""
+    return shorten(name, limit, keep_end=limit // 3)
 
 
-def distinct_name(name: str, taken: Iterable[str], most: int) -> str:
-    """The shortened name, followed by (2), (3) and so on if it is taken in any letter case."""
-    others, found, number = {one.casefold() for one in taken}, shorten_name(name, most), 1
-    while found.casefold() in others:
+def distinct_name(name: str, taken: Iterable[str], limit: int) -> str:
+    """Shortens a name and appends (2), (3) and so on while it is taken, ignoring case."""
+    others, unique, number = {other.casefold() for other in taken}, shorten_name(name, limit), 1
+    while unique.casefold() in others:
         number += 1
-        found = shorten_name(f"{name} ({number})", most)
-    return found
+        unique = shorten_name(f"{name} ({number})", limit)
+    return unique

@@ -32,5 +32,5 @@ _BOXES = (0x6F, 0x70, 0x71, 0x72, 0xA8)
 
 
 def symbol(code: int, font: str) -> str:
-    """For where the font is known. Other codes are left to `SIGNS`."""
+    """Converts a Wingdings checkbox to ☐; other character codes are left for `SIGNS`."""
     return "☐" if font == "Wingdings" and code - _BASE in _BOXES else chr(code)

@@ -22,7 +22,7 @@ class BoundedThreadPool:
         self._threads = ThreadPoolExecutor(2, name)
 
     async def __call__(self, work: Callable[P, T], *args: P.args, **kwargs: P.kwargs) -> T:
-        """The result of `work(...)`."""
+        """Runs `work` in the pool and returns its result."""
         loop = asyncio.get_running_loop()
         return await loop.run_in_executor(self._threads, lambda: work(*args, **kwargs))
 

@@ -6,7 +6,7 @@ VIETNAM = timezone(timedelta(hours=7), "ICT")  # one zone without daylight savin
 
 
 def to_text(time: datetime) -> str:
-    """What JavaScript's `toISOString` writes too, so that both sides sign the same bytes."""
+    """Formats a time like JavaScript's `toISOString`, so that both sides sign the same bytes."""
     return time.astimezone(UTC).strftime("%Y-%m-%dT%H:%M:%S.") + f"{time.microsecond // 1000:03d}Z"
 
 
@@ -15,12 +15,12 @@ def from_text(text: str) -> datetime:
 
 
 def to_millisecond(time: datetime) -> datetime:
-    """Cut what the log does not keep, so that a fold from the log equals a live one."""
+    """Truncates a time to the log's precision, so that replayed and live state are equal."""
     return time.replace(microsecond=time.microsecond // 1000 * 1000)
 
 
 def clock_vi(time: datetime) -> str:
-    """The time of day in Vietnam, as minutes write it: 19:30."""
+    """Formats the time of day in Vietnam: 19:30."""
     return time.astimezone(VIETNAM).strftime("%H:%M")
 
 
@@ -29,12 +29,12 @@ def date_vi(time: datetime) -> str:
 
 
 def stamp_vi(time: datetime) -> str:
-    """Both, short: 19:30 03/12/2026."""
+    """Formats time and date in Vietnam briefly: 19:30 03/12/2026."""
     return f"{clock_vi(time)} {date_vi(time)}"
 
 
 def hour_vi(time: datetime) -> str:
-    """Both, in a sentence: 19:30 ngày 03/12/2026."""
+    """Formats time and date in Vietnam for a sentence: 19:30 ngày 03/12/2026."""
     return f"{clock_vi(time)} ngày {date_vi(time)}"
 
 

@@ -9,7 +9,7 @@ from typing import Literal
 Cell = tuple[str, str]  # the installation ("" for this one), and the cell there
 Level = Literal["province", "commune", "base"]
 LEVELS: tuple[Level, ...] = ("province", "commune", "base")  # from the top
-ALWAYS = date(1900, 1, 1)  # the beginning of what was there before chibo
+ALWAYS = date(1900, 1, 1)  # the start date of anything that predates the installation
 
 
 @dataclass(frozen=True, slots=True)
@@ -31,9 +31,9 @@ class Body:
 
 @dataclass(frozen=True)
 class Tree:
-    """`bodies` has every body there ever was; `parents` only those that exist on the day.
+    """The hierarchy of Party bodies on one day. The root has the installation's id.
 
-    The root has the installation's id.
+    `bodies` includes ended bodies; `parents` has only those that exist on that day.
     """
 
     root: str
@@ -41,12 +41,12 @@ class Tree:
     parents: Mapping[str, str]
 
     def chain(self, body_id: str) -> list[str]:
-        """The body and those above it, the root last."""
-        found = [body_id]
-        while found[-1] != self.root:
-            parent = self.parents.get(found[-1], self.root)
-            found.append(self.root if parent in found else parent)
-        return found
+        """Returns the ids of a body and its ancestors, the root last."""
+        chain = [body_id]
+        while chain[-1] != self.root:
+            parent = self.parents.get(chain[-1], self.root)
+            chain.append(self.root if parent in chain else parent)
+        return chain
 
     def within(self, body_id: str, upper: str) -> bool:
         """Whether the body is `upper` or lies below it."""
@@ -56,30 +56,30 @@ class Tree:
         return list(self._children.get(body_id, ()))
 
     def subtree(self, tops: Iterable[str]) -> frozenset[str]:
-        """These bodies and all below them."""
-        found, waiting = set(), list(tops)
+        """Returns the ids of these bodies and all their descendants."""
+        visited, waiting = set(), list(tops)
         while waiting:
-            if (one := waiting.pop()) not in found:
-                found.add(one)
-                waiting += self.children(one)
-        return frozenset(found)
+            if (body_id := waiting.pop()) not in visited:
+                visited.add(body_id)
+                waiting += self.children(body_id)
+        return frozenset(visited)
 
     def heir(self, body_id: str) -> str:
-        """The body itself while it exists, then the one that has its records."""
-        passed = {body_id}
+        """Returns the body's id or, if it has ended, that of the successor with its records."""
+        visited = {body_id}
         while body_id != self.root and body_id not in self.parents:
             body = self.bodies.get(body_id)
-            if body is None or not body.successor_id or body.successor_id in passed:
+            if body is None or not body.successor_id or body.successor_id in visited:
                 break
-            passed.add(body_id := body.successor_id)
+            visited.add(body_id := body.successor_id)
         return body_id
 
     @cached_property
     def _children(self) -> dict[str, list[str]]:
-        found: dict[str, list[str]] = {}
+        children: dict[str, list[str]] = {}
         for child, parent in self.parents.items():
-            found.setdefault(parent, []).append(child)
-        return found
+            children.setdefault(parent, []).append(child)
+        return children
 
 
 @dataclass(frozen=True, slots=True)

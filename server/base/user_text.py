@@ -1,4 +1,4 @@
-"""Normalisation of text that users enter, much of which is pasted from Word or Excel.
+"""Normalises and shortens text that users enter, much of it pasted from Word or Excel.
 
 The committee replays logged text through these functions. So whatever they return, in this
 release or an earlier one, must pass through them unchanged.
@@ -53,8 +53,10 @@ _BLANK_LINES = re.compile(r"\n{3,}")
 
 
 def one_line(text: str) -> str:
-    """Composed Unicode, single spaces, no control characters, and nothing hidden within a word:
-    a soft hyphen would part it wherever it is shown. Cells of a table's row stay apart."""
+    """Normalises text to one line: NFC, single spaces, no control or invisible characters.
+
+    A soft hyphen would split its word on display. Table cells are separated by bars.
+    """
     lines = _lines(text)
     if sum(line.count("\t") for line in lines) > 1:
         return _plain(" ".join(_with_cells(lines)))
@@ -62,17 +64,17 @@ def one_line(text: str) -> str:
 
 
 def paragraphs(text: str) -> str:
-    """As `one_line`, but keeps the line breaks."""
+    """Normalises text like `one_line`, but keeps the line breaks."""
     return _paragraphs(text, _plain)
 
 
 def screen_text(text: str) -> str:
-    """As `paragraphs`, but joined emoji and letters stay joined. Not for text that is printed."""
+    """Normalises multi-line text but keeps joiners in emoji and scripts. Not for print."""
     return _paragraphs(text, _plain_with_joiners)
 
 
 def without_number(title: str) -> str:
-    """A heading without the marks that it had in the list it came from: ours are put around it."""
+    """Strips a pasted heading's list number or bullet, and a final comma or semicolon."""
     if mark := _LIST_MARK.match(title):
         title = title[mark.end() :]
     return re.sub(r"(?<=[^\s;,]) ?[;,]$", "", title)
@@ -88,7 +90,7 @@ def _lines(text: str) -> list[str]:
 
 
 def _with_cells(lines: list[str]) -> Iterator[str]:
-    """Tabs become bars in neighbouring lines with as many tabs, if one of them is surely a row."""
+    """Replaces tabs with bars in lines that form a table, and with spaces elsewhere."""
     for _, group in groupby(lines, lambda line: line.count("\t")):
         rows = [line.split("\t") for line in group]
         separator = " | " if any(map(_is_row, rows)) else " "
@@ -96,7 +98,7 @@ def _with_cells(lines: list[str]) -> Iterator[str]:
 
 
 def _is_row(cells: list[str]) -> bool:
-    """Tabs also indent a line, and follow a list mark or a label."""
+    """Returns whether tab-separated parts are a table row, not an indent, list item or label."""
     filled = [cell.strip() for cell in cells if cell.strip()]
     return len(filled) > 2 or (len(filled) == 2 and not _MARK_BEFORE_TAB.fullmatch(filled[0]))
 

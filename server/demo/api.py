@@ -41,7 +41,7 @@ async def sign_in_as(call: Call[models.DemoSignInBody]) -> Response:
 
 
 async def request_tour(call: Call[models.DemoTourBody]) -> models.DemoTour:
-    """Asks the director for a tour, which replaces this installation's previous one."""
+    """Requests a guided demo tour, which replaces this installation's previous one."""
     _require_demo(call.services)
     if VISITORS[call.body.role].installation != call.services.config.installation_kind:
         raise NotFound

@@ -1,4 +1,4 @@
-"""The values of one authorization code flow, and what its result is worth. Pure."""
+"""The data of one OIDC authorization code flow, and whether it counts as a second factor. Pure."""
 
 from dataclasses import dataclass
 from datetime import datetime, timedelta
@@ -12,7 +12,10 @@ FACTOR_MAX_AGE = timedelta(minutes=5)
 
 
 class ProviderError(Exception):
-    """`reason` selects the text `sso.reason.*`. `detail` never holds a code, token or subject."""
+    """A single sign-on failure, explained by the text `sso.reason.<reason>`.
+
+    `detail` never holds a code, token or subject.
+    """
 
     def __init__(self, reason: str, detail: str = "") -> None:
         super().__init__(reason, detail)
@@ -25,7 +28,7 @@ class ProviderDown(ProviderError):
 
 @dataclass(frozen=True, slots=True)
 class Attempt:
-    """One visit to the provider. `link_to` is the sign-in that asked to link; empty to sign in."""
+    """A pending single sign-on. `link_to` is set if a signed-in user is linking an identity."""
 
     state: str
     nonce: str
@@ -38,7 +41,7 @@ class Attempt:
 
 @dataclass(frozen=True, slots=True)
 class Identity:
-    """What a verified ID token says."""
+    """The claims of a verified ID token."""
 
     subject: str
     authenticated_at: datetime | None
@@ -49,18 +52,18 @@ class Identity:
 def factor_given_at(
     settings: SingleSignOnSettings, attempt: Attempt, identity: Identity
 ) -> datetime | None:
-    """When the person gave the provider a second factor that counts here; None if none does."""
-    given = identity.authenticated_at
+    """Returns when the provider checked an acceptable, recent second factor, or None."""
+    auth_time = identity.authenticated_at
     counts = (
         settings.second_factor
         and (not settings.acr or identity.acr in settings.acr)
         and (not settings.amr or not set(identity.amr).isdisjoint(settings.amr))
     )
     oldest = attempt.begun_at - FACTOR_MAX_AGE - CLOCK_SKEW
-    return given if counts and given is not None and given >= oldest else None
+    return auth_time if counts and auth_time is not None and auth_time >= oldest else None
 
 
 def was_silent(attempt: Attempt, identity: Identity) -> bool:
-    """Whether the provider says that it answered from a session older than this attempt."""
-    given = identity.authenticated_at
-    return given is not None and given < attempt.begun_at - CLOCK_SKEW
+    """Returns whether the provider reused an earlier login instead of prompting the user."""
+    auth_time = identity.authenticated_at
+    return auth_time is not None and auth_time < attempt.begun_at - CLOCK_SKEW

@@ -21,16 +21,16 @@ _TIME_CLAIMS = ("exp", "iat", "nbf")
 
 
 class UnknownKey(ProviderError):
-    """None of these keys signed the token. The provider may have a newer one."""
+    """No known key signed the ID token. The provider may have a newer key."""
 
 
 def signing_keys(document: dict[str, Any]) -> KeySet:
-    """The usable keys of a JWK set. Raises ProviderError if there is none."""
+    """Imports a JWK set's signing keys. Raises ProviderError if none is usable."""
     listed, keys = document.get("keys"), []
-    for one in listed if isinstance(listed, list) else ():
+    for jwk in listed if isinstance(listed, list) else ():
         with suppress(*_MALFORMED):
-            if one["kty"] in ("RSA", "EC") and one.get("use", "sig") == "sig":
-                keys.append(import_key(one))
+            if jwk["kty"] in ("RSA", "EC") and jwk.get("use", "sig") == "sig":
+                keys.append(import_key(jwk))
     if not keys:
         raise ProviderError("no_keys")
     return KeySet(keys)
@@ -39,7 +39,7 @@ def signing_keys(document: dict[str, Any]) -> KeySet:
 def verify(
     token: str, keys: KeySet, settings: SingleSignOnSettings, nonce: str, now: datetime
 ) -> Identity:
-    """Raises ProviderError, or its subclass UnknownKey."""
+    """Verifies an ID token and returns its identity. Raises ProviderError or UnknownKey."""
     registry = JWSRegistry(algorithms=ALGORITHMS, strict_check_header=False)
     try:
         signed = jwt.decode(token, keys, registry=registry)
@@ -76,7 +76,7 @@ def _subject(claims: dict[str, Any], name: str) -> str:
 
 
 def _authenticated_at(seconds: object, now: datetime) -> datetime | None:
-    """Never later than now. A time in the future proves nothing."""
+    """Converts `auth_time`, capped at now; returns None if it is invalid or in the future."""
     if isinstance(seconds, int | float) and 0 < seconds <= (now + CLOCK_SKEW).timestamp():
         return min(now, datetime.fromtimestamp(seconds, UTC))
     return None

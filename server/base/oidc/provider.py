@@ -1,4 +1,7 @@
-"""The requests to an OpenID provider. Each is bounded in time and size, and follows no redirect."""
+"""The client of an OpenID provider, and ID token verification (OIDC Core 1.0, 3.1.3.7).
+
+Each request is bounded in time and size, and follows no redirect.
+"""
 
 import asyncio
 import json
@@ -36,7 +39,10 @@ _ENDPOINT_FIELDS = ("authorization_endpoint", "token_endpoint", "jwks_uri")
 
 
 class Provider:
-    """Holds only caches, so any process can finish what another began. Raises ProviderError."""
+    """A client of one OpenID provider, whose methods raise ProviderError.
+
+    It holds only caches, so any process can finish a sign-in that another began.
+    """
 
     def __init__(self, settings: SingleSignOnSettings) -> None:
         self.settings = settings
@@ -48,15 +54,18 @@ class Provider:
         self._fetching: dict[str, asyncio.Task[dict[str, Any]]] = {}
 
     async def authorization_url(self, attempt: Attempt) -> str:
-        """Asks the provider first: a browser sent to one that is down shows only its own error."""
+        """Returns the provider's sign-in URL, after checking that the provider is up.
+
+        A browser sent to a provider that is down would show only its own error page.
+        """
         settings, endpoints = self.settings, await self.reach()
-        asked: dict[str, Any] = {}
+        options: dict[str, Any] = {}
         if attempt.link_to:  # whoever used this browser before may still be signed in there
             # Some providers check the age again after the sign-in, and loop if it is zero.
-            asked = {"prompt": "login", "max_age": str(int(CLOCK_SKEW.total_seconds()))}
+            options = {"prompt": "login", "max_age": str(int(CLOCK_SKEW.total_seconds()))}
         elif settings.second_factor:
-            asked = {"max_age": str(int(FACTOR_MAX_AGE.total_seconds()))}
-            asked |= {"acr_values": " ".join(settings.acr)} if settings.acr else {}
+            options = {"max_age": str(int(FACTOR_MAX_AGE.total_seconds()))}
+            options |= {"acr_values": " ".join(settings.acr)} if settings.acr else {}
         return prepare_grant_uri(
             endpoints.authorization,
             settings.client_id,
@@ -67,7 +76,7 @@ class Provider:
             nonce=attempt.nonce,
             code_challenge=create_s256_code_challenge(attempt.verifier),
             code_challenge_method="S256",
-            **asked,
+            **options,
         )
 
     async def identify(self, attempt: Attempt, code: str, now: datetime) -> Identity:
@@ -80,15 +89,15 @@ class Provider:
             return id_token.verify(token, keys, self.settings, attempt.nonce, now)
 
     async def reach(self) -> Endpoints:
-        """The endpoints, once the provider has answered a request."""
+        """Checks that the provider answers, and returns its configured or discovered endpoints."""
         issuer = self.settings.issuer
         if configured := self.settings.endpoints:
             await self._document(configured.keys)
             return configured
-        found = await self._document(f"{issuer.rstrip('/')}/.well-known/openid-configuration")
-        if found.get("issuer") != issuer:
-            raise ProviderError("other_issuer", repr(found.get("issuer"))[:200])
-        endpoints = Endpoints(*(str(found.get(name)) for name in _ENDPOINT_FIELDS))
+        discovery = await self._document(f"{issuer.rstrip('/')}/.well-known/openid-configuration")
+        if discovery.get("issuer") != issuer:
+            raise ProviderError("other_issuer", repr(discovery.get("issuer"))[:200])
+        endpoints = Endpoints(*(str(discovery.get(name)) for name in _ENDPOINT_FIELDS))
         if unsafe := endpoints.unsafe_for(issuer):
             raise ProviderError("endpoint", repr(unsafe[0])[:200])
         self._endpoints = endpoints
@@ -102,7 +111,7 @@ class Provider:
         return self._keys[0]
 
     async def redeem(self, code: str, redirect_uri: str, verifier: str) -> str:
-        """The ID token for an authorization code. The access token is dropped."""
+        """Exchanges an authorization code for the ID token. The access token is dropped."""
         settings = self.settings
         method = f"client_secret_{settings.client_auth}"
         url, headers, body = ClientAuth(settings.client_id, settings.client_secret, method).prepare(
@@ -130,7 +139,7 @@ class Provider:
         return True
 
     async def _document(self, url: str) -> dict[str, Any]:
-        """Callers that come while it is being fetched share the request."""
+        """Fetches a JSON document; concurrent callers share one request."""
         if url not in self._fetching:
             self._fetching[url] = spawn(self._fetch(url), handled=(ProviderError,))
         return await asyncio.shield(self._fetching[url])
@@ -147,7 +156,7 @@ class Provider:
     async def _request(
         self, method: str, url: str, headers: dict[str, str], body: str | None
     ) -> tuple[int, dict[str, Any]]:
-        """The status, and the JSON object of the response or an empty one."""
+        """Sends a request; returns its status and JSON object, which is empty if malformed."""
         if self._requests >= MAX_REQUESTS:
             raise ProviderDown("busy")
         headers = headers | {"Accept": "application/json", "Accept-Encoding": "identity"}

@@ -1,4 +1,4 @@
-"""Settings of the mail server and the SMS gateway, and e-mail address validation."""
+"""Settings of the mail server, the SMS gateway and web push, and validation of their addresses."""
 
 import json
 import re
@@ -17,12 +17,12 @@ _DOMAIN = re.compile(r"([a-z0-9]([a-z0-9-]*[a-z0-9])?\.)+[a-z0-9][a-z0-9-]*[a-z0
 
 
 class BadMailServer(ValueError):
-    """The setting cannot be used; says why, and what to write."""
+    """The SMTP settings are invalid; the message says how to correct them."""
 
 
 @dataclass(frozen=True, slots=True)
 class MailServer:
-    """Where this installation hands in its mail."""
+    """The SMTP server through which this installation sends mail."""
 
     host: str
     port: int
@@ -38,8 +38,10 @@ class MailServer:
 
     @classmethod
     def parse(cls, url: str, sender: str) -> Self:
-        """`smtps://user:password@host:port` or `smtp://…`, which asks for STARTTLS except of this
-        very machine; `?tls=no` is for a relay in one's own network. Raises BadMailServer."""
+        """Parses `smtps://user:password@host:port` or `smtp://…`. Raises BadMailServer.
+
+        `smtp` uses STARTTLS except on localhost, or with `?tls=no` for a relay in the LAN.
+        """
         try:
             parts = urlsplit(url.strip())
             port, host = parts.port, parts.hostname
@@ -48,19 +50,19 @@ class MailServer:
         if parts.scheme not in ("smtp", "smtps") or not host or parts.path.strip("/"):
             raise BadMailServer(say("config.mail_server"))
         user = unquote(parts.username or "")
-        wanted = parse_qs(parts.query).get("tls", [""])[0]
-        if wanted not in ("", "no", "starttls"):
+        tls = parse_qs(parts.query).get("tls", [""])[0]
+        if tls not in ("", "no", "starttls"):
             raise BadMailServer(say("config.mail_security"))
-        here = host in ("localhost", "127.0.0.1", "::1")
-        security = "starttls" if wanted == "starttls" or not (wanted or here) else "none"
+        local = host in ("localhost", "127.0.0.1", "::1")
+        security = "starttls" if tls == "starttls" or not (tls or local) else "none"
         if parts.scheme == "smtps":
             security = "tls"
-        if user and security == "none" and not here:
+        if user and security == "none" and not local:
             raise BadMailServer(say("config.mail_in_clear"))
-        usual = 465 if security == "tls" else 587 if user else 25
+        default_port = 465 if security == "tls" else 587 if user else 25
         name, address = _sender(sender or user)
         password = unquote(parts.password or "")
-        return cls(host, port or usual, security, user, password, address, name)
+        return cls(host, port or default_port, security, user, password, address, name)
 
 
 def _sender(text: str) -> tuple[str, str]:
@@ -71,7 +73,7 @@ def _sender(text: str) -> tuple[str, str]:
 
 
 def mail_address(text: str) -> str | None:
-    """The address as mail servers take it everywhere, its domain in ASCII; None: not one."""
+    """Returns an e-mail address with its domain in ASCII, or None if it is invalid."""
     local, _, domain = text.strip().rpartition("@")
     try:
         domain = domain.encode("idna").decode().lower()
@@ -85,33 +87,35 @@ PLACEHOLDER = re.compile(r"\{(number84|number|text)\}")  # in the template of an
 
 
 class BadGateway(ValueError):
-    """The settings cannot be used; says why, and what to write."""
+    """The SMS gateway's settings are invalid; the message says how to correct them."""
 
 
 @dataclass(frozen=True, slots=True)
 class Gateway:
-    """`url`, `headers` and `body` may hold the gateway's passwords, and {number} (0912…, +49…),
-    {number84} (84912…, 49…) and {text}."""
+    """The template of the HTTP request that sends an SMS, which may hold passwords.
+
+    Its placeholders are {number} (0912…, +49…), {number84} (84912…, 49…) and {text}.
+    """
 
     url: str = field(repr=False)
     headers: Mapping[str, str] = field(repr=False)
     body: str = field(repr=False)  # JSON, XML or a form; without one the request is a GET
-    accepted: str  # stands in the answer, spaces aside, when the gateway took the message
+    accepted: str  # text in the response, ignoring spaces, that means success
 
     @classmethod
     def parse(cls, url: str, headers: str, body: str, accepted: str) -> Self:
-        """`headers` is a JSON object. Raises BadGateway."""
+        """Validates the SMS gateway's settings; `headers` is a JSON object. Raises BadGateway."""
         url, body = url.strip(), body.strip()
         try:
             parts = urlsplit(url)
-            named = parts.scheme in ("http", "https") and parts.hostname and parts.port != 0
+            valid = parts.scheme in ("http", "https") and parts.hostname and parts.port != 0
         except ValueError:
-            named = False
-        if not named or "{" in urlsplit(url).netloc:
+            valid = False
+        if not valid or "{" in urlsplit(url).netloc:
             raise BadGateway(say("config.sms_address"))
         try:
-            known = json.loads(headers or "{}")
-            if not all(f"{name}{value}".isprintable() for name, value in known.items()):
+            parsed = json.loads(headers or "{}")
+            if not all(f"{name}{value}".isprintable() for name, value in parsed.items()):
                 raise ValueError
         except (ValueError, AttributeError):
             raise BadGateway(say("config.sms_headers")) from None
@@ -129,7 +133,7 @@ class Gateway:
         used = set(PLACEHOLDER.findall(url + body))
         if "text" not in used or len(used) < 2:
             raise BadGateway(say("config.sms_places"))
-        headers_sent = {str(name).strip(): str(value).strip() for name, value in known.items()}
+        headers_sent = {str(name).strip(): str(value).strip() for name, value in parsed.items()}
         return cls(url, headers_sent, body, "".join(accepted.split()))
 
 

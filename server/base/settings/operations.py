@@ -1,4 +1,4 @@
-"""Settings for operations: alerts, certificates and backups."""
+"""Settings for operations (alerts, certificates, backups) and for signing documents."""
 
 import re
 from collections.abc import Iterator
@@ -35,7 +35,7 @@ class OperationsSettings:
 
     @classmethod
     def read(cls, read: SettingsReader) -> Self:
-        """Adds a sentence to `read.problems` for each invalid setting."""
+        """Reads the operations settings, adding each invalid one to `read.problems`."""
         certificates = (
             *_certificate(read, "CHIBO_TLS_CERT", "CHIBO_TLS_KEY"),
             *_certificate(read, "CHIBO_MEDIA_TLS_CERT", "CHIBO_MEDIA_TLS_KEY", media=True),
@@ -47,11 +47,11 @@ class OperationsSettings:
             read.problems.append(say("config.webhook", value=webhook))
         listed = read.text("CHIBO_ALARM_EMAIL").replace(";", ",").split(",")
         mail_to = []
-        for one in filter(None, map(str.strip, listed)):
-            if address := mail_address(one):
+        for entry in filter(None, map(str.strip, listed)):
+            if address := mail_address(entry):
                 mail_to.append(address)
             else:
-                read.problems.append(say("config.alarm_address", value=one))
+                read.problems.append(say("config.alarm_address", value=entry))
         if mail_to and not read.has_secret("CHIBO_SMTP_URL"):
             read.problems.append(say("config.alarm_mail"))
         at = read.text("CHIBO_BACKUP_AT", "02:30")

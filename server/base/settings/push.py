@@ -7,7 +7,7 @@ from typing import Self
 from server.base.texts import say
 from signaling.shared.settings import SettingsReader
 
-# Those of Chrome, Firefox, Safari and Edge.
+# The push services of Chrome, Firefox, Safari and Edge.
 KNOWN_HOSTS = (
     "fcm.googleapis.com",
     "jmt17.google.com",  # some builds of Chrome and Chromium
@@ -27,18 +27,18 @@ class PushSettings:
 
     @classmethod
     def read(cls, read: SettingsReader) -> Self | None:
-        """None when push is off."""
+        """Reads the web push settings; returns None if push is off."""
         switch = read.text("CHIBO_PUSH", "off")
         if switch not in ("on", "off"):
             read.problems.append(say("push.setting.switch"))
-        more = [host.lower() for host in read.items("CHIBO_PUSH_HOSTS")]
+        extra = [host.lower() for host in read.items("CHIBO_PUSH_HOSTS")]
         read.problems.extend(
-            say("push.setting.host", host=host) for host in more if not _SETTING.fullmatch(host)
+            say("push.setting.host", host=host) for host in extra if not _SETTING.fullmatch(host)
         )
-        return cls((*KNOWN_HOSTS, *more)) if switch == "on" else None
+        return cls((*KNOWN_HOSTS, *extra)) if switch == "on" else None
 
     def service_of(self, endpoint: str) -> str | None:
-        """The origin of a subscription's address, or None if nothing may be sent there."""
+        """Returns a push endpoint's origin, or None if it is not an allowed push service."""
         if not (parts := _ENDPOINT.fullmatch(endpoint)):
             return None
         scheme, host = parts.groups()

@@ -20,7 +20,7 @@ class Endpoints:
     keys: str
 
     def unsafe_for(self, issuer: str) -> list[str]:
-        """The addresses without HTTPS. Only an issuer on loopback may have such, on its host."""
+        """Lists endpoints that are invalid or lack HTTPS, except on an HTTP issuer's own host."""
         plain = _host(issuer) if issuer.startswith("http://") else None
         return [
             url
@@ -50,7 +50,7 @@ class SingleSignOnSettings:
 
     @classmethod
     def read(cls, read: SettingsReader) -> Self | None:
-        """None when single sign-on is off."""
+        """Reads the single sign-on settings; returns None if it is off."""
         issuer, client_id = read.text("CHIBO_OIDC_ISSUER"), read.text("CHIBO_OIDC_CLIENT_ID")
         if not issuer and not client_id:
             return None
@@ -98,7 +98,7 @@ def _endpoints(read: SettingsReader, issuer: str) -> Endpoints | None:
 
 
 def _host(url: str) -> str:
-    """Empty unless it is a well-formed address of HTTP or HTTPS."""
+    """Returns the host of a well-formed HTTP(S) URL, or ""."""
     try:
         parts = urlsplit(url)
         return parts.hostname or "" if _URL.fullmatch(url) and parts.port != 0 else ""

@@ -1,4 +1,4 @@
-"""Settings that choose the speech recogniser and the language model, if any."""
+"""Settings that choose the speech recogniser, the language model and the text-to-speech voice."""
 
 import fnmatch
 import ipaddress
@@ -34,7 +34,7 @@ class ModelUnavailable(Exception):
 
 @dataclass(frozen=True, slots=True)
 class ModelServer:
-    """An OpenAI-compatible one; `url` ends in /v1 or wherever its routes begin."""
+    """An OpenAI-compatible model server; `url` is the base of its routes, usually /v1."""
 
     url: str
     model: str
@@ -61,7 +61,7 @@ class TranscriptionSettings:
 
     @classmethod
     def read(cls, read: SettingsReader) -> Self:
-        """Adds a sentence to `read.problems` for each invalid setting."""
+        """Reads the transcription settings, adding each invalid one to `read.problems`."""
 
         def server(name: str, model: str, key: str) -> ModelServer | None:
             url = read.text(name).strip().rstrip("/")
@@ -72,15 +72,15 @@ class TranscriptionSettings:
                 return None
             if not read.text(model):
                 read.problems.append(say("words.setting.model", name=name, model=model))
-            whole = url if urlsplit(url).path else f"{url}/v1"
-            return ModelServer(whole, read.text(model), read.secret(key))
+            base_url = url if urlsplit(url).path else f"{url}/v1"
+            return ModelServer(base_url, read.text(model), read.secret(key))
 
-        switch, named = read.text("CHIBO_SCRIBE", "on"), read.text("CHIBO_SCRIBE_DIR")
+        switch, path = read.text("CHIBO_SCRIBE", "on"), read.text("CHIBO_SCRIBE_DIR")
         if switch not in ("on", "off"):
             read.problems.append(say("words.setting.switch", value=switch))
         on = switch == "on" and read.text("CHIBO_KIND") != "committee"
         remote = server("CHIBO_SCRIBE_URL", "CHIBO_SCRIBE_MODEL", "CHIBO_SCRIBE_TOKEN")
-        folder = Path(os.path.abspath(named)) if named else None
+        folder = Path(os.path.abspath(path)) if path else None
         if folder and remote:
             read.problems.append(say("words.setting.both"))
         elif on and folder:
@@ -94,13 +94,13 @@ class TranscriptionSettings:
 
 
 def is_private_address(address: str) -> bool:
-    """Whether it lies on this machine or a private network. Raises ValueError for a name."""
-    found = ipaddress.ip_address(address)
-    return any(found in ipaddress.ip_network(network) for network in _PRIVATE_NETWORKS)
+    """Returns whether an IP address is loopback or private. Raises ValueError for a name."""
+    ip = ipaddress.ip_address(address)
+    return any(ip in ipaddress.ip_network(network) for network in _PRIVATE_NETWORKS)
 
 
 def is_allowed_url(url: str) -> bool:
-    """Check a model server's URL. A host name's addresses are checked on each request."""
+    """Validates a model server's URL. A host name's addresses are checked on each request."""
     try:
         parts = urlsplit(url)
         odd = parts.port == 0 or "@" in parts.netloc or parts.query or parts.fragment
@@ -115,7 +115,7 @@ def is_allowed_url(url: str) -> bool:
 
 
 def embedded_library() -> Path | None:
-    """The file with the model of `viet-asr`, which tests and older installations have."""
+    """Returns the `viet-asr` library's path if installed, as in tests and old installations."""
     package = find_spec("vietasr")
     if package is None or package.origin is None:
         return None
@@ -127,12 +127,12 @@ def has_sherpa() -> bool:
 
 
 def fetched_model_folder(data_dir: Path) -> Path:
-    """The link to the model that `chibo model fetch` downloaded, if any."""
+    """Returns the path of the symlink to the model that `chibo model fetch` downloads."""
     return data_dir / MODELS_FOLDER / "current"
 
 
 def read_model_record(folder: Path) -> ModelRecord | None:
-    """None for a folder that `chibo model fetch` did not make."""
+    """Reads a downloaded model's name, revision and licence; None if there is no such record."""
     try:
         return ModelRecord(**json.loads((folder / MODEL_RECORD).read_bytes()))
     except (OSError, ValueError, TypeError):
@@ -140,18 +140,18 @@ def read_model_record(folder: Path) -> ModelRecord | None:
 
 
 def choose_transducer_files(names: Collection[str]) -> dict[str, str]:
-    """The files of a sherpa-onnx model, int8 first. Raises ModelUnavailable if one is missing."""
+    """Picks a sherpa-onnx model's files, preferring int8. Raises ModelUnavailable."""
     patterns = {part: f"{part}*.onnx" for part in ("encoder", "decoder", "joiner")}
-    found = {}
+    files = {}
     for part, pattern in (patterns | {"tokens": "tokens.txt"}).items():
         if not (matching := fnmatch.filter(names, pattern)):
             raise ModelUnavailable(pattern)
-        found[part] = min(matching, key=lambda name: ("int8" not in name, name))
-    return found
+        files[part] = min(matching, key=lambda name: ("int8" not in name, name))
+    return files
 
 
 def find_transducer_files(folder: Path) -> dict[str, str]:
-    """The paths of a model's files in a folder. Raises ModelUnavailable if one is missing."""
+    """Returns the paths of a model's files. Raises ModelUnavailable if one is missing."""
     chosen = choose_transducer_files([file.name for file in folder.glob("*")])
     return {part: str(folder / name) for part, name in chosen.items()}
 

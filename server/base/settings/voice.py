@@ -17,22 +17,22 @@ class VoiceSettings:
 
     @classmethod
     def read(cls, read: SettingsReader) -> Self:
-        """Adds a sentence to `read.problems` if the named folder holds no voice."""
-        named = read.text("CHIBO_VOICE_DIR")
-        if not named:
+        """Reads the voice folder's setting; adds to `read.problems` if it holds no voice."""
+        path = read.text("CHIBO_VOICE_DIR")
+        if not path:
             return cls(fetched_voice_folder(read.path("CHIBO_DATA", Path("data"))))
-        folder = Path(os.path.abspath(named))
+        folder = Path(os.path.abspath(path))
         if voice_in(folder) is None:
             read.problems.append(say("voice.setting", folder=folder))
         return cls(folder)
 
 
 def fetched_voice_folder(data_dir: Path) -> Path:
-    """The link to the voice that `chibo voice fetch` downloaded, if any."""
+    """Returns the path of the symlink to the voice that `chibo voice fetch` downloads."""
     return data_dir.absolute() / VOICES_FOLDER / "current"
 
 
 def voice_in(folder: Path) -> Path | None:
-    """The model of a Piper voice: NAME.onnx beside NAME.onnx.json."""
-    models = sorted(folder.glob("*.onnx"))
-    return next((one for one in models if one.with_suffix(".onnx.json").is_file()), None)
+    """Finds a Piper voice model in a folder: NAME.onnx beside NAME.onnx.json."""
+    paths = sorted(folder.glob("*.onnx"))
+    return next((path for path in paths if path.with_suffix(".onnx.json").is_file()), None)

@@ -23,9 +23,9 @@ class UnknownText(KeyError):
 
 
 def say(code: str, /, **params: Any) -> str:
-    """The sentence for `code`, e.g. `say("refused.no_quorum", missing=2)`.
+    """Formats the Vietnamese message for `code`, e.g. `say("refused.no_quorum", missing=2)`.
 
-    A parameter that ends a sentence itself, as what somebody typed may, gets no second stop.
+    No full stop is added after a parameter that already ends in one.
     """
     try:
         text = template(code)
@@ -38,7 +38,7 @@ def say(code: str, /, **params: Any) -> str:
 
 
 def has_stop(words: str) -> bool:
-    """Whether a full stop after these words would be a second stop.
+    """Returns whether text ends in punctuation, so that no full stop should follow.
 
     Typed punctuation is never replaced: verifiers look for the logged words in the documents.
     """
@@ -49,7 +49,7 @@ def has_stop(words: str) -> bool:
 
 @contextmanager
 def in_wording(version: int) -> Iterator[None]:
-    """Within it, `say` words sentences as that version of the wording does.
+    """Makes `say` use that version of the documents' wording within the block.
 
     An enclosing choice stays in force. So code that writes a document chooses its session's
     version, and a check can still make it write another.
@@ -63,13 +63,13 @@ def in_wording(version: int) -> Iterator[None]:
 
 
 def wording_before(version: int) -> bool:
-    """Whether an earlier wording is in force: for a change that is in code, not in a sentence."""
+    """Returns whether documents are being written in a wording older than `version`."""
     chosen = _wording.get()
     return chosen is not None and chosen < version
 
 
 def template(code: str) -> str:
-    """The text of `code` in the wording in force, with its placeholders. Raises KeyError."""
+    """Returns the message template for `code` in the active wording. Raises KeyError."""
     if (chosen := _wording.get()) is not None:
         for last_version, text in _superseded().get(code, ()):
             if chosen <= last_version:
@@ -79,18 +79,18 @@ def template(code: str) -> str:
 
 @cache
 def _superseded() -> dict[str, list[tuple[int, str]]]:
-    """For each code, its earlier texts with the last version that had them, the oldest first."""
-    found: dict[str, list[tuple[int, str]]] = {}
+    """Maps each message code to its earlier texts and their last versions, oldest first."""
+    earlier: dict[str, list[tuple[int, str]]] = {}
     for code, text in catalogue().items():
         if parts := _SUPERSEDED.fullmatch(code):
             table, version, key = parts.groups()
-            found.setdefault(f"{table}.{key}", []).append((int(version), text))
-    return {code: sorted(texts) for code, texts in found.items()}
+            earlier.setdefault(f"{table}.{key}", []).append((int(version), text))
+    return {code: sorted(texts) for code, texts in earlier.items()}
 
 
 @cache
 def catalogue() -> dict[str, str]:
-    """All sentences, `table.key` flattened. Raises ValueError when two files differ."""
+    """Loads all messages by `table.key`. Raises ValueError if two files disagree on one."""
     texts: dict[str, str] = {}
     for file in sorted(Path(__file__).parent.glob("*.toml")):
         for code, text in _flat(tomllib.loads(file.read_text("utf-8"))):
@@ -101,10 +101,10 @@ def catalogue() -> dict[str, str]:
 
 
 def _flat(table: dict[str, Any], prefix: str = "") -> list[tuple[str, str]]:
-    found: list[tuple[str, str]] = []
+    texts: list[tuple[str, str]] = []
     for key, value in table.items():
         if isinstance(value, dict):
-            found += _flat(value, f"{prefix}{key}.")
+            texts += _flat(value, f"{prefix}{key}.")
         else:
-            found.append((prefix + key, str(value)))
-    return found
+            texts.append((prefix + key, str(value)))
+    return texts
