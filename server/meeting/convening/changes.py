@@ -1,4 +1,4 @@
-"""HTTP handlers for a convened session: reschedule, amend, cancel, withdraw an attachment."""
+"""HTTP handlers that reschedule, amend or cancel a session, withdraw a file or resend."""
 
 from collections.abc import Callable
 from dataclasses import replace
@@ -45,7 +45,7 @@ from voting.electorate import barred_from_attending
 
 
 async def reschedule(call: Call[RescheduleBody]) -> SessionDetail:
-    """Another time or place, with a reason. Everybody answers anew only if the time changes."""
+    """Changes a session's time or place. Members reply again only if the time changes."""
     body, place, reason = call.body, one_line(call.body.place), validate_reason(call.body.reason)
     if not 2 <= len(place) <= 200:
         raise BadInput("bad_place")
@@ -57,13 +57,13 @@ async def reschedule(call: Call[RescheduleBody]) -> SessionDetail:
     roster = await call.services.database.read(_preparation_at, session_id, body.starts_at)
     prepared = with_noted_standings(roster, before)
     ahead = before.stage is Stage.CONVENED  # otherwise the law says what is wrong
-    keeps_hour = body.starts_at == before.starts_at  # it has its room, whatever the limit is now
+    keeps_hour = body.starts_at == before.starts_at  # its capacity is already reserved
     at_once = 0 if keeps_hour else call.services.config.sessions_at_once
     crowded = await call.services.database.read(capacity_obstacles, prepared, call.now, at_once)
-    if ahead and (found := [*crowded, *reschedule_obstacles(prepared, before)]):
-        raise Conflict("cannot_reschedule", why=" ".join(found))
+    if ahead and (obstacles := [*crowded, *reschedule_obstacles(prepared, before)]):
+        raise Conflict("cannot_reschedule", why=" ".join(obstacles))
 
-    def to(state: State) -> e.Rescheduled:
+    def event_of(state: State) -> e.Rescheduled:
         if body.revision is not None:  # nor may another move have come since the check above
             require_revision(len(before.moves), len(state.moves))
         rules = prepared.rules if prepared.rules.version != state.rules.version else None
@@ -77,7 +77,7 @@ async def reschedule(call: Call[RescheduleBody]) -> SessionDetail:
             rules.to_data() if rules else None,
         )
 
-    def told(state: State) -> SessionNotice:
+    def notice(state: State) -> SessionNotice:
         move = state.moves[-1]
         code = "session_moved" if move.time_changed else "session_relocated"
         return SessionNotice(
@@ -99,14 +99,14 @@ async def reschedule(call: Call[RescheduleBody]) -> SessionDetail:
         reserve_capacity(conn, prepared, call.now, at_once, "cannot_reschedule")
         move = state.moves[-1]
         summonses.renew(conn, session_id, call.now, keep_answers=not move.time_changed)
-        notify_summoned(conn, call.actor, session_id, told(state))
+        notify_summoned(conn, call.actor, session_id, notice(state))
         enqueue_notifications(conn, call.actor, session_id, state.starts_at, _news(move))
         notify_committee(conn, call.actor, state)
         action = "session.reschedule" if move.time_changed else "session.relocate"
         call.actor.audit(conn, action, state.convened.title)
 
     return await _change(
-        call, lambda state, actor: law.reschedule(state, actor, to(state), call.now), beside
+        call, lambda state, actor: law.reschedule(state, actor, event_of(state), call.now), beside
     )
 
 
@@ -117,23 +117,20 @@ def _news(move: ScheduleChange) -> News:
 
 
 def reschedule_obstacles(prepared: Preparation, state: State) -> list[str]:
-    """What on the new day, or in the cell since the convening, forbids the move.
-
-    Other rules do not by themselves: the session is measured by those of the new day.
-    """
-    found = rule_violations(prepared)
+    """Lists what forbids the move: the new day's rules, roster changes, late attachments."""
+    obstacles = rule_violations(prepared)
     if names := sorted(
         {*members_changed_since(prepared, state), *_called_otherwise(prepared, state)}
     ):
-        found.append(say("convening.roster_changed", names=", ".join(names)))
+        obstacles.append(say("convening.roster_changed", names=", ".join(names)))
     for document in prepared.documents:
         if prepared.is_late(document) and not document.late_reason:
-            found.append(say("convening.document_would_be_late", name=document.name))
-    return found
+            obstacles.append(say("convening.document_would_be_late", name=document.name))
+    return obstacles
 
 
 def _called_otherwise(prepared: Preparation, state: State) -> list[str]:
-    """Names of those whom the new day's rules summon and the log's did not, or the reverse."""
+    """Returns the names of members whose right to attend differs under the new day's rules."""
     now = {row.id: prepared.barred(row) is not None for row in prepared.members}
     return [
         member.line.name
@@ -144,7 +141,7 @@ def _called_otherwise(prepared: Preparation, state: State) -> list[str]:
 
 
 async def amend(call: Call[ReasonBody]) -> SessionDetail:
-    """Brings the summons in line with the cell's roster. Those who stay keep their answers."""
+    """Updates the summons to match the cell's roster. Remaining members keep their replies."""
     reason, services = validate_reason(call.body.reason), call.services
     session_id, by = (await _state(call)).session, call.principal.member_id or ""
     state = await amendments.amend(
@@ -154,7 +151,7 @@ async def amend(call: Call[ReasonBody]) -> SessionDetail:
 
 
 async def cancel(call: Call[ReasonBody]) -> SessionDetail:
-    """The session is not held. Everybody summoned is told why."""
+    """Cancels a convened session and tells everybody summoned the reason."""
     reason = validate_reason(call.body.reason)
 
     def beside(conn: Connection, state: State) -> None:
@@ -192,7 +189,7 @@ def validate_reason(text: str) -> str:
 
 
 async def _state(call: Call) -> State:
-    """The fold. Raises Conflict for a draft, which is simply edited."""
+    """Returns the convened session's state. Raises Conflict for a draft."""
     session_id = call.path["session_id"]
     stage = await call.services.database.read(sessions.stage, session_id)
     if stage is None:

@@ -24,7 +24,7 @@ from voting.rules import RuleSet
 
 
 async def copy_session(call: Call[CopyBody]) -> SessionDetail:
-    """Who is summoned follows from the roster when the draft is convened, as for any other."""
+    """Copies a cancelled session into a new draft, without its summonses."""
     services, old_id, body = call.services, call.path["session_id"], call.body
     old, agenda, documents = await services.database.read(_load_called_off, old_id)
     texts = logged_texts(await services.session.state(old_id))
@@ -71,8 +71,7 @@ async def copy_session(call: Call[CopyBody]) -> SessionDetail:
 def _load_called_off(
     conn: Connection, session_id: str
 ) -> tuple[SessionRow, list[AgendaItemRow], list[DocumentRow]]:
-    """Session, agenda, attachments. Raises Conflict for one that was held or still may be:
-    what was decided in it must not come up again by itself."""
+    """Loads a cancelled session, its agenda and attachments. Raises Conflict for any other."""
     session = store.session_by_id(conn, session_id)
     if session is None:
         raise NotFound()
@@ -96,7 +95,7 @@ def _as_body(old: SessionRow, agenda: list[AgendaItemRow], body: CopyBody) -> Se
 def _late_reason(
     body: CopyBody, documents: list[DocumentRow], rules: RuleSet, call: Call
 ) -> str | None:
-    """The attachments count as sent now. Raises Conflict if that is late without a reason."""
+    """Returns why the copied attachments are late, if so. Raises Conflict without a reason."""
     late = one_line(body.late_reason or "")
     if late and not 3 <= len(late) <= 500:
         raise BadInput("bad_late_reason")

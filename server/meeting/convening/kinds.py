@@ -20,7 +20,7 @@ from voting.ruleset import RuleSet
 
 
 def validate_participants(conn: Connection, cell_id: str, body: SessionBody) -> list[str]:
-    """Raises BadInput when one of them is not of the cell."""
+    """Returns a committee or group session's participant ids. Raises BadInput for outsiders."""
     if body.kind not in PARTIAL:
         return []
     if not set(body.participants) <= {row.id for row in people.current_members(conn, cell_id)}:
@@ -38,33 +38,32 @@ def participating_members(
     if session.kind not in PARTIAL:
         return list(members)
     leading = {
-        held.account_id
-        for held in roles
+        grant.account_id
+        for grant in roles
         if session.kind == "committee"
-        and held.role in ("secretary", "deputy")
-        and held.cell_id == session.cell_id
+        and grant.role in ("secretary", "deputy")
+        and grant.cell_id == session.cell_id
     }
     named = session.participants
     return [row for row in members if row.id in named or row.account_id in leading]
 
 
 def group_months(conn: Connection, session: CellSession, day: date) -> frozenset[int]:
-    """The other months of that year in which the cell meets by groups; all groups of a month are
-    one time."""
+    """Returns the other months of that year in which the cell meets in party groups."""
     if session.kind != "group":
         return frozenset()
-    hours = store.group_session_times(conn, session.cell_id, session.id)
-    days = [at.astimezone(VIETNAM) for at in hours]
-    return frozenset(one.month for one in days if one.year == day.year) - {day.month}
+    times = store.group_session_times(conn, session.cell_id, session.id)
+    days = [at.astimezone(VIETNAM) for at in times]
+    return frozenset(start.month for start in days if start.year == day.year) - {day.month}
 
 
 def group_rule_violations(members: int, months: frozenset[int], rules: RuleSet) -> list[str]:
-    found = []
+    violations = []
     if members < (least := rules.number("eligibility.party_group_min_members")):
-        found.append(
+        violations.append(
             say("session.refused.too_few_for_groups.reason", members=members, needed=least)
         )
     if len(months) >= (most := rules.number("eligibility.party_group_max_per_year")):
         month_list = ", ".join(map(str, sorted(months)))
-        found.append(say("course.groups_too_often", most=most, months=month_list))
-    return found
+        violations.append(say("course.groups_too_often", most=most, months=month_list))
+    return violations

@@ -12,7 +12,7 @@ SESSIONS_BACK = 6
 
 def latest_signed_resolution(conn: Connection, ended: Sequence[SessionListed]) -> str | None:
     """The id of the first of these sessions whose resolution everybody has signed."""
-    for session in [one for one in ended if not one.cancelled][:SESSIONS_BACK]:
+    for session in [listed for listed in ended if not listed.cancelled][:SESSIONS_BACK]:
         for row in issuing.versions(conn, issuing.OURS, session.id):
             if row.name == "resolution" and Record.from_signed_json(row.sealed).next_signer is None:
                 return session.id

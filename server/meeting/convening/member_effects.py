@@ -53,7 +53,7 @@ class MemberEffects(Model):
 
 
 async def preview_effects(call: Call[MemberChange]) -> MemberEffects:
-    """Writes nothing."""
+    """Shows the sessions, signatures and tasks that a member change would affect, unsaved."""
     services, cell_id = call.services, call.path["cell_id"]
     upcoming = await services.database.read(store.upcoming_sessions, cell_id)
     states = [await services.session.state(row.id) for row in upcoming]
@@ -73,7 +73,7 @@ async def preview_effects(call: Call[MemberChange]) -> MemberEffects:
 def effects_of(
     conn: Connection, cell_id: str, change: MemberChange, states: Sequence[State], now: datetime
 ) -> MemberEffects:
-    """`states` are those of the cell's sessions that are convened and not yet opened."""
+    """Returns the upcoming sessions in `states` whose summons the member change would affect."""
     member = people.member_by_id(conn, change.member_id) if change.member_id else None
     if change.member_id and (member is None or member.cell_id != cell_id):
         raise NotFound()
@@ -117,10 +117,10 @@ def _members_after(
 def _roles_after(
     roles: Sequence[RoleRow], member: MemberWithFactor, wanted: Sequence[Role], now: datetime
 ) -> Sequence[RoleRow]:
-    """Only the cell's leading roles bear on a summons."""
+    """Returns the roles as they would be after the change; only leading roles matter here."""
     account, cell = member.account_id, member.cell_id
     if account is None:
         return roles
-    others = [held for held in roles if (held.account_id, held.cell_id) != (account, cell)]
+    others = [row for row in roles if (row.account_id, row.cell_id) != (account, cell)]
     leading = [role for role in wanted if role in LEADERS]
     return others + [RoleRow("new", account, role, cell, now, None, None) for role in leading]

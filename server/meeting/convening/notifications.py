@@ -46,15 +46,15 @@ class SessionNotice:
     words: dict[str, Any]
 
 
-def notify_summoned(conn: Connection, actor: Actor, session_id: str, told: SessionNotice) -> None:
+def notify_summoned(conn: Connection, actor: Actor, session_id: str, notice: SessionNotice) -> None:
     """Notifies everybody summoned, except the person who made the change.
 
     A notice about the session's time or place replaces earlier unread ones about it. A new
     time or a cancellation also replaces those about the member's reply.
     """
-    if told.code in SCHEDULE_NOTICE_CODES:
+    if notice.code in SCHEDULE_NOTICE_CODES:
         accounts.drop_unseen_notices(conn, session_id, (*SCHEDULE_NOTICE_CODES, *REPLY_NOTICES))
-    if told.code in (*SCHEDULE_NOTICE_CODES, *PLACE_NOTICE_CODES):
+    if notice.code in (*SCHEDULE_NOTICE_CODES, *PLACE_NOTICE_CODES):
         accounts.drop_unseen_notices(conn, session_id, PLACE_NOTICE_CODES)
     accounts.notify(
         conn,
@@ -62,14 +62,14 @@ def notify_summoned(conn: Connection, actor: Actor, session_id: str, told: Sessi
             {
                 "id": actor.new_id(),
                 "account_id": account_id,
-                "code": told.code,
-                "params": {**told.words, "session": session_id},
+                "code": notice.code,
+                "params": {**notice.words, "session": session_id},
                 "created_at": actor.now,
             }
             for account_id in store.summoned_accounts(conn, session_id)
             if account_id != actor.account_id
         ],
-        push=told.code not in _ALSO_IN_MESSAGES,
+        push=notice.code not in _ALSO_IN_MESSAGES,
     )
 
 

@@ -18,11 +18,10 @@ _MOST = {  # as the refusals state them; the others state the number of pages
 
 
 async def render_attachment(files: list[bytes]) -> tuple[bytes, list[bytes]]:
-    """The attachment as a PDF, and each page as WebP of at most 60 KB.
+    """Returns the upload as a PDF, and each page as WebP of at most 60 KB.
 
-    `files` are one PDF, which stays as it came, or photographs. Raises BadInput with the reason
-    when that cannot be made of them, TooLarge by their size, Unavailable when the drawing process
-    cannot be started or gets no turn on a busy machine.
+    `files` is one PDF, kept unchanged, or photographs. Raises BadInput if they are unusable,
+    TooLarge, or Unavailable if the renderer cannot start or the machine is busy.
     """
     if sum(map(len, files)) > MAX_PDF:
         raise TooLarge(limit=f"{MAX_PDF // 1024 // 1024} MB")

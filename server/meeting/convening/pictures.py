@@ -34,7 +34,7 @@ class RejectedFile(Exception):
 
 
 def pictures_to_pdf(files: list[bytes]) -> bytes:
-    """Raises RejectedFile. The headers of all files are checked before any is decoded."""
+    """Converts images to one PDF, checking all headers before decoding. Raises RejectedFile."""
     pillow_heif.register_heif_opener()
     pdf, size = pypdfium2.PdfDocument.new(), 0
     with _translate_errors():
@@ -77,7 +77,7 @@ def _check_limits(files: list[bytes]) -> None:
 
 
 def _frames(files: list[bytes]) -> Iterator[Image.Image]:
-    """Each picture in the files, not yet decoded. It is valid until the next is taken."""
+    """Yields each image of the files undecoded; it is valid only until the next is yielded."""
     for data in files:
         with Image.open(io.BytesIO(data), formats=FORMATS) as file:
             if file.format in PAGED_FORMATS:
@@ -136,7 +136,7 @@ def _square_size(size: tuple[int, int], aspect: float) -> tuple[int, int]:
 
 
 def _to_8_bits(frame: Image.Image) -> Image.Image:
-    """Scales deep greys, which Pillow's own conversion would clip to white."""
+    """Scales high-bit-depth greyscale to 8 bits; Pillow's conversion would clip it to white."""
     if not frame.mode.startswith(("I", "F")):
         return frame
     tags = getattr(frame, "tag_v2", {})
@@ -157,7 +157,7 @@ def _to_8_bits(frame: Image.Image) -> Image.Image:
 
 
 def _on_white(image: Image.Image) -> Image.Image:
-    """Without transparency and palette: in mode 1, L, RGB or CMYK."""
+    """Flattens transparency onto white and returns the image in mode 1, L, RGB or CMYK."""
     if image.has_transparency_data:
         mode = "L" if image.mode in ("1", "L", "LA") else "RGB"
         layer = image if image.mode == f"{mode}A" else image.convert(f"{mode}A")
@@ -179,7 +179,7 @@ def _to_srgb(image: Image.Image, profile: bytes | None) -> Image.Image:
 
 
 def _reduced(image: Image.Image) -> Image.Image:
-    """A black-and-white scan keeps its resolution, because fax compression makes it small."""
+    """Downscales an image to page size. A 1-bit scan compresses well and keeps its resolution."""
     area = 1 if image.mode == "1" else math.prod(PAGE_PIXELS) / math.prod(image.size)
     scale = min(math.sqrt(area), MAX_SIDE / max(image.size))
     if scale >= 1:
@@ -197,7 +197,7 @@ def _cut_length(width: int, height: int) -> int:
 
 
 def _parts(image: Image.Image) -> Iterator[Image.Image]:
-    """A tall picture from top to bottom. A panorama whole, and then from left to right."""
+    """Splits a tall image into pages. A panorama is yielded whole, then in slices."""
     length = _cut_length(*image.size)
     if length >= max(image.size):
         yield image
@@ -210,7 +210,7 @@ def _parts(image: Image.Image) -> Iterator[Image.Image]:
 
 
 def cut_into_pages(image: Image.Image, length: int) -> Iterator[Image.Image]:
-    """Cuts in the last third of each page. A short remainder stays with the last page."""
+    """Cuts a tall image into pages, at a gap in the text in the last third of each page."""
     cuts = [0]
     while image.height - cuts[-1] > length * 1.1:
         top = cuts[-1] + length * 2 // 3

@@ -64,7 +64,7 @@ TITLES = {"secretary": "Bí thư", "deputy": "Phó Bí thư"}
 
 @dataclass(frozen=True, slots=True)
 class Preparation:
-    """A draft with its cell as it stands now, in one reading of the database."""
+    """A consistent snapshot of a draft session with its cell's roster, rules and authorisation."""
 
     session: CellSession
     items: Sequence[AgendaItemRow]
@@ -108,8 +108,10 @@ class Preparation:
 
     def holds_role(self, row: MemberRow, role: str) -> bool:
         return any(
-            held.role == role and held.account_id == row.account_id and held.cell_id == row.cell_id
-            for held in self.roles
+            grant.role == role
+            and grant.account_id == row.account_id
+            and grant.cell_id == row.cell_id
+            for grant in self.roles
         )
 
     def leaders(self, role: str) -> list[MemberRow]:
@@ -118,7 +120,7 @@ class Preparation:
 
     @property
     def presiding(self) -> list[MemberRow]:
-        """The chair, then who may take their place."""
+        """The members who may preside: the chair first, then the substitutes."""
         leaders = [*self.leaders("secretary"), *self.leaders("deputy")]
         if self.session.kind != "group":
             return leaders
@@ -161,7 +163,7 @@ def vietnamese_day(time: datetime) -> date:
 def load_preparation(
     conn: Connection, session: CellSession, roster: Roster | None = None
 ) -> Preparation:
-    """With `roster` in place of the cell's current one, for a preview."""
+    """Loads the data needed to convene a session; a preview may pass its own `roster`."""
     members, roles = roster or current_roster(conn, session.cell_id)
     day = vietnamese_day(session.starts_at)
     return Preparation(
@@ -192,29 +194,31 @@ def convening_obstacles(
     `at_once` is how many sessions the installation carries at the same time; 0: any number.
     """
     session = prepared.session
-    found: list[str] = []
+    obstacles: list[str] = []
     if session.starts_at <= now:
-        found.append(say("convening.time_past"))
-    found += capacity_obstacles(conn, prepared, now, at_once)
+        obstacles.append(say("convening.time_past"))
+    obstacles += capacity_obstacles(conn, prepared, now, at_once)
     if not prepared.items:
-        found.append(say("convening.no_items"))
-    found += rule_violations(prepared)
+        obstacles.append(say("convening.no_items"))
+    obstacles += rule_violations(prepared)
     if not prepared.presiding:
         group = session.kind == "group"
-        found.append(say("course.no_group_chair" if group else "convening.no_chair"))
+        obstacles.append(say("course.no_group_chair" if group else "convening.no_chair"))
     for document in prepared.documents:
         if prepared.is_late(document) and not document.late_reason:
-            found.append(say("convening.document_late", name=document.name))
+            obstacles.append(say("convening.document_late", name=document.name))
     summoned = {row.id for row in prepared.summoned}
     for text in prepared.drafts.values():
-        found += [say("convening.draft_task_person", number=n) for n in stray_tasks(text, summoned)]
-    return found
+        obstacles += [
+            say("convening.draft_task_person", number=n) for n in stray_tasks(text, summoned)
+        ]
+    return obstacles
 
 
 def stray_tasks(text: ResolutionText, member_ids: Collection[str]) -> list[int]:
-    """The numbers of a draft resolution's tasks that name somebody else."""
-    named = ((number, task.person) for number, task in enumerate(text.tasks, 1))
-    return [number for number, person in named if person and person not in member_ids]
+    """Returns the numbers of a draft's tasks whose assignee is not in `member_ids`."""
+    assignees = ((number, task.person) for number, task in enumerate(text.tasks, 1))
+    return [number for number, person in assignees if person and person not in member_ids]
 
 
 def capacity_obstacles(
@@ -226,8 +230,8 @@ def capacity_obstacles(
     session, minutes = prepared.session, sum(item.minutes for item in prepared.items)
     starts_at = session.starts_at
     others = [
-        CapacitySlot.for_session(*one)
-        for one in store.sessions_near(conn, starts_at, 2 * SEARCH_RANGE, session.id)
+        CapacitySlot.for_session(*booking)
+        for booking in store.sessions_near(conn, starts_at, 2 * SEARCH_RANGE, session.id)
     ]
     if has_capacity(others, starts_at, minutes, at_once):
         return []
@@ -251,8 +255,8 @@ def reserve_capacity(
     Raises Conflict if other sessions have taken the capacity meanwhile.
     """
     store.lock_schedule(conn)
-    if found := capacity_obstacles(conn, prepared, now, at_once):
-        raise Conflict(refusal, why=" ".join(found))
+    if obstacles := capacity_obstacles(conn, prepared, now, at_once):
+        raise Conflict(refusal, why=" ".join(obstacles))
 
 
 def rule_violations(prepared: Preparation) -> list[str]:
@@ -262,36 +266,38 @@ def rule_violations(prepared: Preparation) -> list[str]:
         prepared.session.kind,
         prepared.session.mode,
     )
-    found = [
+    violations = [
         say("convening.item", number=item.number, why=why)
         for item in prepared.items
         for why in item_bars(item.decision, item.contents, mode, rules)
     ]
-    found += [
+    violations += [
         say("course.paper_barred", name=attachment.name, why=bar.text_vi)
         for attachment in prepared.documents
         for bar in content_bars(mode, attachment.contents, rules)
     ]
-    found += [say("course.kind_barred", why=bar.text_vi) for bar in kind_bars(kind, mode, rules)]
+    violations += [
+        say("course.kind_barred", why=bar.text_vi) for bar in kind_bars(kind, mode, rules)
+    ]
     if kind == "group":
-        found += group_rule_violations(prepared.cell_members, prepared.group_months, rules)
+        violations += group_rule_violations(prepared.cell_members, prepared.group_months, rules)
     if not prepared.eligible:
-        found.append(eligibility_sentence(prepared.eligibility))
+        violations.append(eligibility_sentence(prepared.eligibility))
     if not prepared.authorised and prepared.revoked:
-        found.append(say("register.not_convened", number=prepared.revoked.number))
+        violations.append(say("register.not_convened", number=prepared.revoked.number))
     elif not prepared.authorised:
-        found.append(say("convening.not_authorised", day=f"{prepared.day:%d/%m/%Y}"))
+        violations.append(say("convening.not_authorised", day=f"{prepared.day:%d/%m/%Y}"))
     standings = [standing_of(row) for row in prepared.members]
     if not can_decide(standings, rules):
         needed = rules.number("cell.min_official_members")
         official = official_members(standings, rules)
         key = "course.part_too_few" if kind in PARTIAL else "convening.too_few"
-        found.append(say(key, official=official, needed=needed))
-    return found
+        violations.append(say(key, official=official, needed=needed))
+    return violations
 
 
 def convened_event(prepared: Preparation, keys: Keyring, web_bundle: str) -> e.Convened:
-    """The first event of the log. Call it only when nothing stands in the way."""
+    """Builds Convened, the log's first event. The caller must have checked for obstacles."""
     session, names = prepared.session, prepared.pseudonyms
     chair, *others = [names[row.id] for row in prepared.presiding]
     return e.Convened(
@@ -325,7 +331,7 @@ def convened_event(prepared: Preparation, keys: Keyring, web_bundle: str) -> e.C
 
 
 def with_noted_standings(prepared: Preparation, state: State) -> Preparation:
-    """With the standings that the log has noted since the convening."""
+    """Returns the preparation with suspensions and detentions logged since the convening."""
     noted = {m.line.member_id: m.standing for m in state.members.values() if m.noted}
     members = [
         replace(row, suspended=noted[row.id].suspended, detained=noted[row.id].prosecuted)
@@ -339,7 +345,7 @@ def with_noted_standings(prepared: Preparation, state: State) -> Preparation:
 def members_changed_since(
     prepared: Preparation, state: State, fields: Sequence[str] = _STANDING
 ) -> list[str]:
-    """Names of members who came, left, or stand otherwise than when they were convened."""
+    """Returns the names of members who joined, left or changed status since the convening."""
     then = [member.line for member in state.members.values()]
     now = [roster_line(prepared, row, "") for row in with_noted_standings(prepared, state).members]
     changes = compare_rosters(then, now, fields)
@@ -356,12 +362,12 @@ def changes_blocking_opening(prepared: Preparation, state: State) -> list[str]:
 
 
 def roster_line(prepared: Preparation, row: MemberRow, person: str) -> e.RosterLine:
-    held = next((role for role in TITLES if prepared.holds_role(row, role)), None)
+    office = next((role for role in TITLES if prepared.holds_role(row, role)), None)
     return e.RosterLine(
         id=person,
         member_id=row.id,
         name=row.name,
-        title=TITLES[held] if held else "",
+        title=TITLES[office] if office else "",
         honour=row.honour,
         official=row.kind == "official",
         exempt=row.exempt,
@@ -386,7 +392,7 @@ def _agenda_line(row: AgendaItemRow) -> e.AgendaLine:
 
 
 def document_line(row: DocumentRow) -> e.DocumentLine:
-    """A document as it stands in the log."""
+    """Converts an attachment's row to its form in the log."""
     return e.DocumentLine(
         id=row.id,
         item_id=row.item_id,

@@ -49,7 +49,7 @@ class Paper:
 
 
 async def create_preview(call: Call, name: str, files: list[bytes]) -> Preview:
-    """Raises Refused if the files make no attachment."""
+    """Converts the files and stores them as the caller's only preview. Raises Refused."""
     paper, omitted, text_only = await _convert(call.services, name, files)
     assert paper.text is not None
     preview = Preview(
@@ -78,17 +78,19 @@ async def _convert(
     if len(files) > 1:
         raise BadInput("papers_mixed")
     try:
-        made = await office.convert(files[0], services.config.data_dir, MAX_PAGES + 1)
+        output = await office.convert(files[0], services.config.data_dir, MAX_PAGES + 1)
     except office.CannotConvert:
         if not may_be_docx(files[0]):
             raise
         return await _text_only(name, files[0]), [], True
-    pages = await _pages(made.pdf)
-    if made.text is None:
-        text = await read_pdf(made.pdf, made.docx)
+    pages = await _pages(output.pdf)
+    if output.text is None:
+        text = await read_pdf(output.pdf, output.docx)
     else:
-        text = await locate_blocks(made.pdf, made.text) if made.kind == "sheets" else made.text
-    return Paper(name, made.pdf, pages, text), made.omitted, False
+        text = (
+            await locate_blocks(output.pdf, output.text) if output.kind == "sheets" else output.text
+        )
+    return Paper(name, output.pdf, pages, text), output.omitted, False
 
 
 async def _text_only(name: str, docx: bytes) -> Paper:
@@ -103,7 +105,7 @@ async def _text_only(name: str, docx: bytes) -> Paper:
 
 
 async def _pages(pdf: bytes) -> list[bytes]:
-    """Its refusals speak of the file that was sent, which is no PDF."""
+    """Renders a converted PDF's pages, reporting errors as those of the Office file."""
     try:
         return (await render_attachment([pdf]))[1]
     except BadInput as refusal:
@@ -112,7 +114,7 @@ async def _pages(pdf: bytes) -> list[bytes]:
 
 
 async def load_preview(call: Call, preview_id: str) -> Paper:
-    """Raises NotFound unless it is the caller's own, and still there."""
+    """Loads the caller's own preview. Raises NotFound if it is missing or has expired."""
     preview = Preview.model_validate_json(await _part(call, preview_id, "preview.json"))
     pages = [await _part(call, preview_id, f"{n}.webp") for n in range(1, preview.pages + 1)]
     pdf = await _part(call, preview_id, "file.pdf")
@@ -148,8 +150,8 @@ async def drop_stale_previews(services: CoreServices) -> None:
 
 
 def _is_over(preview_id: str, now: datetime) -> bool:
-    found = _ID.fullmatch(preview_id)
-    return found is None or int(found[1]) <= now.timestamp()
+    match = _ID.fullmatch(preview_id)
+    return match is None or int(match[1]) <= now.timestamp()
 
 
 def _folder(call: Call, preview_id: str) -> str:

@@ -1,4 +1,4 @@
-"""Routes that read a paper aloud: its list of passages, and each passage's sound."""
+"""HTTP handlers for an attachment's text, and for reading it aloud passage by passage."""
 
 import asyncio
 import hashlib
@@ -33,17 +33,17 @@ class SpokenPassages(Model):
 
 async def list_passages(call: Call) -> SpokenPassages:
     document = await find_attachment(call)
-    found = await _passages(call, document.id) if _voice(call) else []
-    return SpokenPassages(blocks=[passage.block for passage in found])
+    spoken = await _passages(call, document.id) if _voice(call) else []
+    return SpokenPassages(blocks=[passage.block for passage in spoken])
 
 
 async def passage_sound(call: Call) -> Response:
-    """MP3, made when it is first asked for. Passages count from 0."""
+    """Returns a passage (counted from 0) as MP3, synthesised on the first request."""
     document, number, voice = await find_attachment(call), call.path["number"], _voice(call)
-    found = await _passages(call, document.id) if voice else []
-    if voice is None or number not in map(str, range(len(found))):
+    spoken = await _passages(call, document.id) if voice else []
+    if voice is None or number not in map(str, range(len(spoken))):
         raise NotFound()
-    words = found[int(number)].words
+    words = spoken[int(number)].words
     digest = hashlib.sha256(f"{voice[1].stem}\n{words}".encode()).hexdigest()
     blob = speech_blob(document.id, digest)
     try:
@@ -54,7 +54,7 @@ async def passage_sound(call: Call) -> Response:
 
 
 def _voice(call: Call) -> tuple[str, Path] | None:
-    """The program and the model, if both are installed."""
+    """Returns the text-to-speech program and voice model, or None unless both are installed."""
     model = voice_in(call.services.config.voice.folder)
     program = piper_program() if model else None
     return (program, model) if program and model else None

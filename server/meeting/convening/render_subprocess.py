@@ -37,10 +37,7 @@ OFFICE = (b"PK\x03\x04", b"\xd0\xcf\x11\xe0\xa1\xb1\x1a\xe1")
 
 
 def open_pdf(data: bytes) -> pypdfium2.PdfDocument:
-    """Raises RejectedFile for what is no PDF, broken, locked, empty or too long.
-
-    One that opens without a password is no locked one, whatever it forbids its readers.
-    """
+    """Opens a PDF. Raises RejectedFile if it is invalid, empty, too long or needs a password."""
     if not is_pdf(data):
         raise RejectedFile("paper_office" if data.startswith(OFFICE) else "pdf_not")
     try:
@@ -61,7 +58,7 @@ def is_pdf(data: bytes) -> bool:
 
 
 def photos_to_pdf(files: list[bytes]) -> bytes:
-    """Raises RejectedFile unless all files are pictures."""
+    """Combines photographs into a PDF. Raises RejectedFile unless all files are images."""
     if any(is_pdf(data) for data in files):
         raise RejectedFile("papers_mixed")
     if any(data.startswith(OFFICE) for data in files):
@@ -72,7 +69,7 @@ def photos_to_pdf(files: list[bytes]) -> bytes:
 
 
 def render_pages(pdf: pypdfium2.PdfDocument, *, cut: bool) -> Iterator[Image.Image]:
-    """With `cut`, a very tall page becomes several, as long as there are at most MAX_PAGES."""
+    """Renders each page as an image. With `cut`, very tall pages are split, up to MAX_PAGES."""
     spare = MAX_PAGES - len(pdf) if cut else 0
     for number in range(len(pdf)):
         # Each part is at least two thirds of CUT_LENGTH.
@@ -87,7 +84,7 @@ def render_pages(pdf: pypdfium2.PdfDocument, *, cut: bool) -> Iterator[Image.Ima
 
 
 def render_page(pdf: pypdfium2.PdfDocument, number: int, room: float = TALLEST) -> Image.Image:
-    """One page as wide as a phone's screen, if it is at most `room` times as tall as wide."""
+    """Renders a page at phone width; narrower if over `room` times as tall as it is wide."""
     try:
         page = pdf[number]
         width, height = page.get_size()
@@ -105,7 +102,7 @@ def render_page(pdf: pypdfium2.PdfDocument, number: int, room: float = TALLEST) 
 
 
 class PageCompressor:
-    """Loses colours or quality first, then size, until a picture is small enough.
+    """Reduces colours or quality, then size, until a page image fits in MAX_BYTES.
 
     The pages of a file are much alike, and each try takes a fifth of a second: the next page
     begins one step before the one at which the last page fitted.
@@ -128,9 +125,9 @@ class PageCompressor:
 
 
 def _kind(image: Image.Image) -> int:
-    """Whether the page is mostly paper, all of one colour."""
-    most = max(count for count, _ in image.quantize(16, _OCTREE).getcolors() or [(0, 0)])
-    return TEXT if most >= FLAT * image.width * image.height else SCAN
+    """Returns TEXT if the page is mostly one background colour, else SCAN."""
+    dominant = max(count for count, _ in image.quantize(16, _OCTREE).getcolors() or [(0, 0)])
+    return TEXT if dominant >= FLAT * image.width * image.height else SCAN
 
 
 def _few_colours(image: Image.Image, colours: int) -> bytes:
@@ -156,11 +153,11 @@ def main() -> None:
     out = sys.stdout.buffer
     try:
         files = unpack(sys.stdin.buffer.read())
-        made = b"" if len(files) == 1 and is_pdf(files[0]) else photos_to_pdf(files)
-        pdf = open_pdf(made or files[0])
+        combined = b"" if len(files) == 1 and is_pdf(files[0]) else photos_to_pdf(files)
+        pdf = open_pdf(combined or files[0])
         packer = PageCompressor()
-        pictures = [packer.compress(page) for page in render_pages(pdf, cut=not made)]
+        pictures = [packer.compress(page) for page in render_pages(pdf, cut=not combined)]
     except RejectedFile as refusal:
         out.write(pack([str(refusal).encode()]))
         return
-    out.write(pack([made, *pictures]))
+    out.write(pack([combined, *pictures]))

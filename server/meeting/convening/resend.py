@@ -10,7 +10,7 @@ class ResendBody(Model):
 
 
 async def resend(call: Call[ResendBody]) -> Done:
-    """Messages in any other state stay as they are, so a second press sends nothing twice."""
+    """Requeues the members' e-mails and SMS whose delivery is unknown. Safe to repeat."""
     await call.services.database.write(
         messages.requeue_unknown, call.path["session_id"], set(call.body.member_ids), call.now
     )

@@ -19,7 +19,7 @@ MINUTES = 15  # of an item that is added for a draft
 
 
 class Item(Protocol):
-    """A row of the agenda, or its line in the log."""
+    """An agenda item, from the database or from the log."""
 
     @property
     def id(self) -> str: ...
@@ -32,7 +32,7 @@ class Item(Protocol):
 
 
 def resolution_items(items: Sequence[Item]) -> list[str]:
-    """The ids of those that can have a draft. A secret item keeps no content."""
+    """Returns the ids of the non-secret agenda items that vote on a resolution."""
     return [
         item.id
         for item in items
@@ -42,7 +42,7 @@ def resolution_items(items: Sequence[Item]) -> list[str]:
 
 
 def chosen_item(items: Sequence[Item], wanted: str | None) -> str | None:
-    """`wanted`, or else the first that fits. Raises Conflict if `wanted` can have no draft."""
+    """Returns `wanted` or the first resolution item. Raises Conflict if `wanted` is unsuitable."""
     fitting = resolution_items(items)
     if wanted is not None and wanted not in fitting:
         raise Conflict("draft_item_unfit")
@@ -62,13 +62,13 @@ def add_item(conn: Connection, prepared: Preparation, new_id: Callable[[], str])
     title, motion = say("draft_item.title"), say("draft_item.motion")
     item = AgendaItemRow(new_id(), session.id, 0, "vote", title, MINUTES, motion, "resolution", [])
     items.insert(at, item)
-    rows = [asdict(replace(one, number=number)) for number, one in enumerate(items, 1)]
+    rows = [asdict(replace(row, number=number)) for number, row in enumerate(items, 1)]
     convening.put_agenda(conn, session.id, rows)
     return item.id
 
 
 def follow_agenda(conn: Connection, session_id: str) -> None:
-    """After the agenda was rewritten: a draft whose item has gone moves to a free one.
+    """Moves each draft resolution whose agenda item was removed to a free resolution item.
 
     Raises Conflict if there is none, or if its item was declared secret.
     """
@@ -94,9 +94,9 @@ def copy_drafts(
     texts: Mapping[str, ResolutionText],
     item_ids: Mapping[str, str],
 ) -> None:
-    """Makes `texts` and their comments those of session `new_id`, under the new `item_ids`."""
-    comments = [one for one in drafts.comments(conn, old_id) if one.item_id in texts]
+    """Copies draft resolutions and their comments to session `new_id`, remapping item ids."""
+    comments = [row for row in drafts.comments(conn, old_id) if row.item_id in texts]
     drafts.put_texts(conn, new_id, {item_ids[item]: text for item, text in texts.items()})
     drafts.delete_comments(conn, new_id)
-    for one in comments:
-        drafts.put_comment(conn, replace(one, session_id=new_id, item_id=item_ids[one.item_id]))
+    for row in comments:
+        drafts.put_comment(conn, replace(row, session_id=new_id, item_id=item_ids[row.item_id]))

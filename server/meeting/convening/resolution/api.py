@@ -27,7 +27,7 @@ from server.store.meeting.rows import DraftCommentRow
 
 
 async def state_of(call: Call) -> State | None:
-    """The session's fold; None until it is convened."""
+    """Returns the session's state, or None until it is convened."""
     session_id = call.path["session_id"]
     stage = await call.services.database.read(sessions.stage, session_id)
     return None if stage in (None, "draft") else await call.services.session.state(session_id)
@@ -39,7 +39,7 @@ async def list_drafts(call: Call) -> m.PreparedDrafts:
 
 
 async def save_draft(call: Call[m.SaveDraftBody]) -> m.PreparedDrafts:
-    """Once the session is convened, each save that changes the text logs a version."""
+    """Saves a draft resolution. After the convening, each changed text logs a new version."""
     session_id, body, text = call.path["session_id"], call.body, call.body.text.to_text()
     require_fit_text(text)
     item_id = ""
@@ -73,7 +73,7 @@ async def save_draft(call: Call[m.SaveDraftBody]) -> m.PreparedDrafts:
 
 
 async def withdraw_draft(call: Call) -> m.PreparedDrafts:
-    """Versions that were circulated stay in the log, and so do the comments on them."""
+    """Withdraws a draft resolution. Circulated versions and their comments are kept."""
     session_id, item_id = call.path["session_id"], call.path["item_id"]
 
     def in_row(conn: Connection) -> None:
@@ -100,7 +100,7 @@ async def _change(
     in_log: Callable[[State, str], Events],
     beside: Callable[[Connection], None],
 ) -> m.PreparedDrafts:
-    """Changes the row of a session that is not convened yet, and otherwise the log."""
+    """Applies a draft change to the database before the convening, and to the log afterwards."""
     services, session_id = call.services, call.path["session_id"]
 
     def change_row(conn: Connection) -> bool:
@@ -123,20 +123,20 @@ def _bring_comments(conn: Connection, source: str, session_id: str, item_id: str
     old, session = convening.session_by_id(conn, old_id), find_session(conn, session_id)
     if old is None or old.cell_id != session.cell_id or old.stage not in ("adjourned", "abandoned"):
         raise BadInput("draft_source_unknown")
-    there = {(c.item_id, c.part_id, c.member_id) for c in store.comments(conn, session_id)}
-    for one in store.comments(conn, old_id):
-        if one.item_id == old_item and (item_id, one.part_id, one.member_id) not in there:
-            store.put_comment(conn, replace(one, session_id=session_id, item_id=item_id))
+    existing = {(c.item_id, c.part_id, c.member_id) for c in store.comments(conn, session_id)}
+    for row in store.comments(conn, old_id):
+        if row.item_id == old_item and (item_id, row.part_id, row.member_id) not in existing:
+            store.put_comment(conn, replace(row, session_id=session_id, item_id=item_id))
 
 
 async def put_comment(call: Call[m.CommentBody]) -> m.PreparedDrafts:
-    """Writes or changes the caller's one comment on that part."""
+    """Creates or replaces the caller's comment on one part of a draft resolution."""
     if not call.body.text:
         raise BadInput("comment_empty")
     state, key = await state_of(call), _comment_key(call)
     draft = state.drafts.get(key["item_id"]) if state else None
     versions = draft.versions if draft else ()
-    read = [one for one in versions if call.body.version in (None, one.number)]
+    read = [version for version in versions if call.body.version in (None, version.number)]
     quote = quote_of(read[-1].text if read else None, key["part_id"])
 
     def write(conn: Connection) -> None:
@@ -165,8 +165,8 @@ async def withdraw_comment(call: Call) -> m.PreparedDrafts:
 def _comment_key(call: Call) -> dict[str, str]:
     if call.principal.member_id is None:  # a leader who is not summoned
         raise NotFound()
-    named = {name: call.path[name] for name in ("session_id", "item_id", "part_id")}
-    return {**named, "member_id": call.principal.member_id}
+    key = {name: call.path[name] for name in ("session_id", "item_id", "part_id")}
+    return {**key, "member_id": call.principal.member_id}
 
 
 def _require_comments_open(conn: Connection, session_id: str) -> None:

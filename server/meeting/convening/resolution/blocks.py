@@ -40,7 +40,7 @@ Block = Line | Table
 
 
 def pasted_blocks(text: str) -> list[Block]:
-    """Cells are separated by tabs, as Word and Excel copy them, or by bars."""
+    """Parses pasted text into lines and tables, whose cells are separated by tabs or bars."""
     if font := detect_font(lines := text.splitlines()):
         text = "\n".join(to_unicode(line, font, names=False) for line in lines)
     blocks: list[Block] = []
@@ -89,7 +89,7 @@ def paper_blocks(paper: PaperText) -> list[Block]:
 
 
 def _full_rows(rows: Sequence[Sequence[TextCell]]) -> Iterator[tuple[str, ...]]:
-    """A cell that is merged downwards, such as one person's name, holds for each of its rows."""
+    """Yields a table's rows, repeating a vertically merged cell in each row that it spans."""
     covered: dict[tuple[int, int], str] = {}
     for at, cells in enumerate(rows):
         row: list[str] = []

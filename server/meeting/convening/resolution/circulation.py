@@ -1,4 +1,4 @@
-"""A draft resolution between its database row and the log.
+"""Moves a draft resolution from its database row into the session log.
 
 Until the convening the row holds it, with member ids. From then on only the log does, with
 pseudonyms.
@@ -19,18 +19,18 @@ from server.store.meeting import drafts
 
 
 def with_persons(text: ResolutionText, persons: Mapping[str, str]) -> ResolutionText:
-    """The persons of the tasks, renamed. One whom `persons` lacks becomes nobody."""
+    """Returns the text with task assignees mapped through `persons`; unknown ones become None."""
     tasks = (replace(task, person=persons.get(task.person or "")) for task in text.tasks)
     return replace(text, tasks=tuple(tasks))
 
 
 def member_ids(state: State) -> dict[str, str]:
-    """By pseudonym, also of those who were taken off the summons."""
-    return {p: one.line.member_id for p, one in {**state.former, **state.members}.items()}
+    """Maps pseudonyms to member ids, including members removed from the summons."""
+    return {p: member.line.member_id for p, member in {**state.former, **state.members}.items()}
 
 
 def logged_texts(state: State) -> dict[str, ResolutionText]:
-    """The current versions by item, with member ids."""
+    """Returns each agenda item's current draft resolution from the log, with member ids."""
     standing = ((item, draft) for item, draft in state.drafts.items() if not draft.withdrawn)
     return {item: with_persons(draft.current.text, member_ids(state)) for item, draft in standing}
 
@@ -42,13 +42,15 @@ def circulated(state: State, actor: str, item_id: str, text: ResolutionText | No
 
 
 def first_versions(prepared: Preparation, actor: str, state: State) -> Events:
-    """The events that follow `convened`."""
+    """Returns the events that log each draft resolution's first version at the convening."""
     items = (item.id for item in prepared.items if item.id in prepared.drafts)
-    return [one for item in items for one in circulated(state, actor, item, prepared.drafts[item])]
+    return [
+        event for item in items for event in circulated(state, actor, item, prepared.drafts[item])
+    ]
 
 
 def drop_circulated_rows(conn: Connection, prepared: Preparation) -> None:
-    """In the transaction that begins the log. Raises Conflict if somebody has saved meanwhile."""
+    """Deletes the drafts' rows as they enter the log. Raises Conflict if they changed meanwhile."""
     if drafts.texts(conn, prepared.session.id) != prepared.drafts:
         raise Conflict("cannot_convene", why=say("convening.draft_saved_meanwhile"))
     drafts.put_texts(conn, prepared.session.id, {})

@@ -60,7 +60,7 @@ def _words(blocks: Sequence[Block]) -> list[str]:
 
 
 def _is_ornament(block: Block) -> bool:
-    """A rule or a star. A row of dots is a blank to fill in."""
+    """Whether the block is only decoration, such as dashes or stars. Dots are not."""
     return not block.text.replace("o0o", "").strip("-–—_*=~| \n")
 
 
@@ -74,7 +74,7 @@ def _is_letterhead(block: Block) -> bool:
 
 
 def _title_place(blocks: Sequence[Block]) -> int | None:
-    """The line that says "Nghị quyết", unless the body has begun before it."""
+    """Returns the index of the title line ("Nghị quyết"), or None if the main text comes first."""
     for at, block in enumerate(blocks[:MAX_LETTERHEAD]):
         text = block.text
         if isinstance(block, Line) and _TITLE.match(text):
@@ -92,17 +92,17 @@ def _is_caption(text: str) -> bool:
 
 
 def _title(blocks: Sequence[Block], at: int) -> tuple[str, str, int]:
-    """The title, the word "Dự thảo" if it stood in front, and where the body begins."""
-    found = _TITLE.match(blocks[at].text)
-    assert found is not None
-    subject, end = [found["subject"]] if found["subject"] else [], at + 1
+    """Returns the title, any leading "Dự thảo" (draft), and the index where the text begins."""
+    match = _TITLE.match(blocks[at].text)
+    assert match is not None
+    subject, end = [match["subject"]] if match["subject"] else [], at + 1
     while end < min(len(blocks), at + 4) and _continues_title(blocks[end], subject):
         subject.append(blocks[end].text)
         end += 1
     words = " ".join(subject)
     if re.match(r"(Về|Lãnh đạo|Chi bộ|Sinh hoạt|Chuyên đề|Tháng|Của|Đề nghị)\b", words):
         words = words[0].lower() + words[1:]
-    return f"Nghị quyết {words}".strip(), (found["draft"] or "").strip(), end
+    return f"Nghị quyết {words}".strip(), (match["draft"] or "").strip(), end
 
 
 def _continues_title(block: Block, subject: list[str]) -> bool:
@@ -119,7 +119,7 @@ def _continues_title(block: Block, subject: list[str]) -> bool:
 
 
 def _closing(blocks: Sequence[Block]) -> slice:
-    """Recipients and signatures: short lines up to the end, or up to an appendix."""
+    """Returns the slice of blocks that holds the recipients and signatures."""
     start = None
     for at, block in enumerate(blocks):
         if _begins_closing(block):
