@@ -1,4 +1,4 @@
-"""The arguments of `chibo pair`. Every command loads this, so it imports nothing of ours."""
+"""Arguments of `chibo pair`, `import-list` and `invite`. Always loaded, so free of imports."""
 
 import argparse
 from pathlib import Path

@@ -28,23 +28,23 @@ def _describe_error(code: str) -> str:
 
 
 def job_gauges(statuses: Sequence[JobStatus]) -> dict[str, tuple[str, dict[str, float]]]:
-    """Help text and value by job, by metric name. A time that has never been is 0."""
+    """Returns the jobs' Prometheus gauges as help text and value by job. A missing time is 0."""
     return {
         "job_due_timestamp_seconds": (
             "When the job runs next, unless a change wakes it earlier.",
-            {one.name: _seconds(one.due_at) for one in statuses},
+            {job.name: _seconds(job.due_at) for job in statuses},
         ),
         "job_last_success_timestamp_seconds": (
             "When the job last ran without an error.",
-            {one.name: _seconds(one.last_success_at) for one in statuses},
+            {job.name: _seconds(job.last_success_at) for job in statuses},
         ),
         "job_last_error_timestamp_seconds": (
             "When the job last failed.",
-            {one.name: _seconds(one.last_error_at) for one in statuses},
+            {job.name: _seconds(job.last_error_at) for job in statuses},
         ),
         "job_failures": (
             "Failures of the job since its last success.",
-            {one.name: one.failures for one in statuses},
+            {job.name: job.failures for job in statuses},
         ),
     }
 

@@ -1,4 +1,4 @@
-"""Heartbeats: show that a process without a port runs and reaches the database."""
+"""Sends database heartbeats, which show that a process without a port is alive."""
 
 import threading
 from collections.abc import Iterator

@@ -66,7 +66,7 @@ class Monitor:
             None  # by receiver; None: not read yet
         )
         self._unsent: dict[str, datetime] = {}  # receivers that alerts did not reach, since when
-        self._unconfirmed: Counter[str] = Counter()  # such tries of the due alert, by receiver
+        self._unconfirmed: Counter[str] = Counter()  # sends that may have arrived, by receiver
         self._unkept = False
         self._contacts_kept = services.clock()
         self._task: asyncio.Task[None] | None = None
@@ -94,7 +94,7 @@ class Monitor:
 
     async def run_once(self, now: datetime) -> None:
         """Runs one health check and sends the due alerts, if this monitor has the lease."""
-        await self._take_turn(now)
+        await self._acquire_lease(now)
         if not self._speaks or not self.receivers:
             return
         seen = await check_health(self.services, self.probes, now)
@@ -102,15 +102,15 @@ class Monitor:
             seen = await self._others(seen)
         await self.send_alerts(evaluate_alarms(seen, now), now)
 
-    async def _take_turn(self, now: datetime) -> None:
-        """Also tests whether the database accepts writes, which `/readyz` then reports."""
+    async def _acquire_lease(self, now: datetime) -> None:
+        """Tries to take the alerting lease. This write also tests the database for `/readyz`."""
         try:
-            speaks = await self.services.database.write(self._beat, now)
+            has_lease = await self.services.database.write(self._beat, now)
         except Unavailable:
             return  # nobody can take over either: the current sender continues
-        if speaks and not self._speaks:
-            self._told = None  # another has spoken meanwhile
-        self._speaks = speaks
+        if has_lease and not self._speaks:
+            self._told = None  # another monitor may have sent alerts meanwhile
+        self._speaks = has_lease
 
     def _beat(self, conn: Connection, now: datetime) -> bool:
         heartbeats.beat(conn, "watch", self.services.config.instance, now)
@@ -133,15 +133,15 @@ class Monitor:
 
         One that may have arrived is repeated only a few times, and then counts as sent.
         """
-        states = await self._known()
+        states = await self._load_states()
         for receiver in self.receivers:
             before = states.get(receiver.name, {})
-            found, after = due_notifications(before, alarms, now)
+            due, after = due_notifications(before, alarms, now)
             missed = self._unsent.get(receiver.name)
-            if found and await self._sent(receiver, found, alarms):
+            if due and await self._try_send(receiver, due, alarms):
                 self._unsent.pop(receiver.name, None)
                 del self._unconfirmed[receiver.name]
-            elif found:
+            elif due:
                 self._unsent.setdefault(receiver.name, now)
                 if self._unconfirmed[receiver.name] < MAX_UNCONFIRMED:
                     after = state_after_failed_send(before, after)
@@ -151,31 +151,31 @@ class Monitor:
                 states[receiver.name], self._unkept = after, True
         if self._unkept:
             try:
-                await self.services.database.write(self._keep, states, now)
+                await self.services.database.write(self._save_states, states, now)
                 self._unkept = False
             except Unavailable:
                 log.warning("alarms_not_kept")  # remembered here until it can be written
 
-    def _keep(
-        self, conn: Connection, told: dict[str, dict[str, AlertState]], now: datetime
+    def _save_states(
+        self, conn: Connection, states: dict[str, dict[str, AlertState]], now: datetime
     ) -> None:
-        key_values.put(conn, "alarms", _as_json(told), now)
+        key_values.put(conn, "alarms", _as_json(states), now)
         unsent_alerts.record_failed_receivers(conn, self._unsent, now)
 
-    async def _sent(
-        self, receiver: AlertReceiver, found: list[AlertNotification], alarms: list[Alarm]
+    async def _try_send(
+        self, receiver: AlertReceiver, alerts: list[AlertNotification], alarms: list[Alarm]
     ) -> bool:
         try:
-            await receiver.send(found, alarms)
+            await receiver.send(alerts, alarms)
         except Exception as error:
             log.warning("alarm_not_sent", receiver=receiver.kind, reason=str(error))
             if isinstance(error, Unconfirmed | httpx.ReadTimeout):
                 self._unconfirmed[receiver.name] += 1
             return False
-        log.info("alarm_sent", receiver=receiver.kind, alarms=[one.code for one in found])
+        log.info("alarm_sent", receiver=receiver.kind, alarms=[alert.code for alert in alerts])
         return True
 
-    async def _known(self) -> dict[str, dict[str, AlertState]]:
+    async def _load_states(self) -> dict[str, dict[str, AlertState]]:
         if self._told is None:
             try:
                 stored = await self.services.database.read(key_values.get, "alarms")
@@ -187,26 +187,28 @@ class Monitor:
         return self._told
 
 
-def _as_json(told: dict[str, dict[str, AlertState]]) -> Any:
+def _as_json(states: dict[str, dict[str, AlertState]]) -> Any:
     def text(value: Any) -> Any:
         return value.isoformat() if isinstance(value, datetime) else value
 
     return {
-        name: {code: {k: text(v) for k, v in asdict(one).items()} for code, one in alarms.items()}
-        for name, alarms in told.items()
+        name: {
+            code: {k: text(v) for k, v in asdict(state).items()} for code, state in alarms.items()
+        }
+        for name, alarms in states.items()
     }
 
 
-def _from_json(kept: Any) -> dict[str, dict[str, AlertState]]:
+def _from_json(stored: Any) -> dict[str, dict[str, AlertState]]:
     def time(text: str | None) -> datetime | None:
         return datetime.fromisoformat(text) if text else None
 
     return {
         name: {
             code: AlertState(
-                datetime.fromisoformat(one["since"]), time(one["told_at"]), time(one["gone_at"])
+                datetime.fromisoformat(raw["since"]), time(raw["told_at"]), time(raw["gone_at"])
             )
-            for code, one in alarms.items()
+            for code, raw in alarms.items()
         }
-        for name, alarms in kept.items()
+        for name, alarms in stored.items()
     }

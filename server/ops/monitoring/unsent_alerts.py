@@ -18,6 +18,6 @@ def record_failed_receivers(
 
 
 def failed_receivers(conn: Connection) -> dict[str, datetime]:
-    found = key_values.get(conn, "unsent")
-    stored_times = found[0] if found else {}
+    stored = key_values.get(conn, "unsent")
+    stored_times = stored[0] if stored else {}
     return {receiver: datetime.fromisoformat(since) for receiver, since in stored_times.items()}

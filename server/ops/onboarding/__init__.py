@@ -1,1 +1,1 @@
-"""Brings people in by the thousand: the import of an organisation's list, and invitations."""
+"""Bulk onboarding: imports an organisation's member list and invites its people."""

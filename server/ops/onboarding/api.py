@@ -29,9 +29,9 @@ async def show_list(call: Call) -> m.LatestList:
 
 
 async def upload_list(call: Call) -> m.LatestList:
-    """The form has the `file`, and may give the `kind` of those for whom the list gives none.
+    """Stores an uploaded member list for the worker to check. Nothing is imported yet.
 
-    The worker checks it; nothing is imported until that is confirmed.
+    The form has the `file`, and optionally the default `kind` of membership.
     """
     assert isinstance(call.request, Request)
     try:
@@ -57,7 +57,7 @@ async def upload_list(call: Call) -> m.LatestList:
 
 
 async def confirm_list(call: Call[m.ListConfirmation]) -> m.LatestList:
-    """Has the worker import the checked list. Sent again, it changes nothing."""
+    """Queues a checked member list for import. A repeated request changes nothing."""
 
     def confirm(conn: Connection) -> None:
         row = store.find(conn, account_id=_account(call), id=call.body.id)
@@ -95,7 +95,7 @@ async def invite(call: Call[m.InvitationsBody]) -> m.InvitationsMade:
 
 
 async def download_absent(call: Call) -> Response:
-    """Everybody of the body, and of those below it, who has not come in."""
+    """Returns a CSV of the people in and below a Party body who have not set up their account."""
     read, actor, body_id = call.services.database.read, call.actor, call.path["body_id"]
     tree = await read(tree_on, actor.today)
     people = await read(invitations.not_in_yet, tree.subtree([body_id]), actor.today, call.now)

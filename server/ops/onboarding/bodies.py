@@ -1,4 +1,4 @@
-"""Finds or creates the bodies of a list, and at a committee their officers."""
+"""Finds or creates the Party bodies of an imported list, and at a committee their officers."""
 
 import re
 from collections.abc import Iterable, Mapping
@@ -18,12 +18,12 @@ from server.store.caller import Actor
 from server.store.database import Connection
 from server.store.ops import rosters
 
-MAX_BODIES, MAX_OFFICERS = 2000, 2000  # each is written with the checks of its own page
+MAX_BODIES, MAX_OFFICERS = 2000, 2000  # each gets the same checks as a manual entry
 MAX_ALIKE = 10  # notes about names that differ only in diacritics
 
 
 class BodyImport:
-    """`ids` has the body of each place without its cell, unless that was refused."""
+    """Imports a list's Party bodies and officers. `ids` maps accepted places to their ids."""
 
     def __init__(self, conn: Connection, actor: Actor, listed: Organisation, outcome: Outcome):
         self._conn, self._actor, self._listed, self._outcome = conn, actor, listed, outcome
@@ -35,13 +35,13 @@ class BodyImport:
         return body_id in self.managed.bodies or body_id in self._new
 
     def write_bodies(self) -> None:
-        places = {one: at for one, at in self._listed.places.items() if one.cell is None}
+        places = {place: at for place, at in self._listed.places.items() if place.cell is None}
         if len(places) > MAX_BODIES:
             self._outcome.add("error", Source(), "too_many_bodies", most=MAX_BODIES)
             return
         tops = self.managed.tops
         self.ids[Place()] = tops[0] if len(tops) == 1 else self.managed.tree.root
-        communes = [one for one in places if one.base is None]
+        communes = [place for place in places if place.base is None]
         for place, source in places.items():
             try:
                 self._write_body(place, source, alone=len(communes) == 1)
@@ -50,12 +50,12 @@ class BodyImport:
         self._name_new_bodies(places)
 
     def _name_new_bodies(self, places: Mapping[Place, Source]) -> None:
-        """A mistyped name makes another body, which a count alone does not show."""
+        """Notes the new Party bodies by name, and warns of near-duplicates that may be typos."""
         tree, names, alike = self.managed.tree, list[str](), list[str]()
         first: dict[tuple[str, str], str] = {}
-        for one in self.managed.bodies & tree.parents.keys():
-            name = tree.bodies[one].name
-            first[tree.parents[one], fold_for_matching(body_key(name))] = name
+        for body_id in self.managed.bodies & tree.parents.keys():
+            name = tree.bodies[body_id].name
+            first[tree.parents[body_id], fold_for_matching(body_key(name))] = name
         for place, source in places.items():
             if (unit := place.base or place.commune) and self.ids.get(place) in self._new:
                 names.append(unit.name)
@@ -103,35 +103,38 @@ class BodyImport:
     def _find(
         self, unit: Unit, level: Level, code: str, parent: str, *, alone: bool
     ) -> Body | None:
-        """By code, else by name below its parent. Bodies that have ended come last."""
+        """Finds a Party body by code, else by name below its parent. Ended ones are tried last."""
         tree = self.managed.tree
         near = [parent, *tree.children(parent)] if parent in tree.bodies else []
         if level == "commune" and not alone:
             near.remove(tree.root)
-        existing = [tree.bodies[one] for one in (tree.root, *tree.parents)]
-        ended = [tree.bodies[one] for one in sorted(self.managed.ended)]
-        found = [
-            *(one for one in existing if code and one.code == code),
-            *(tree.bodies[one] for one in near if body_key(tree.bodies[one].name) == unit.key),
-            *(one for one in ended if code and one.code == code),
-            *(one for one in ended if level == "commune" and body_key(one.name) == unit.key),
+        existing = [tree.bodies[body_id] for body_id in (tree.root, *tree.parents)]
+        ended = [tree.bodies[body_id] for body_id in sorted(self.managed.ended)]
+        candidates = [
+            *(body for body in existing if code and body.code == code),
+            *(tree.bodies[id_] for id_ in near if body_key(tree.bodies[id_].name) == unit.key),
+            *(body for body in ended if code and body.code == code),
+            *(body for body in ended if level == "commune" and body_key(body.name) == unit.key),
         ]
         if level == "commune" and alone and self._is_root(unit):
-            found.append(tree.bodies[tree.root])
-        return next((one for one in found if one.level == level), None)
+            candidates.append(tree.bodies[tree.root])
+        return next((body for body in candidates if body.level == level), None)
 
     def _is_root(self, unit: Unit) -> bool:
-        """Whether the installation is that commune's own: nothing in it speaks of another."""
+        """Checks if this commune is the root Party body: its name matches, or none conflicts."""
         tree = self.managed.tree
         name = fold_for_matching(tree.bodies[tree.root].name)
-        committees = {body_key(one) for one in rosters.committees_of_cells(self._conn)}
+        committees = {body_key(title) for title in rosters.committees_of_cells(self._conn)}
         if f" {body_key(tree.bodies[tree.root].name)}".endswith(f" {unit.key}"):
             return True
-        named = re.search(r"\b(tinh|thanh pho|thanh uy|xa|phuong|dac khu)\b", name)
-        return not named and committees <= {unit.key} and not tree.children(tree.root)
+        names_area = re.search(r"\b(tinh|thanh pho|thanh uy|xa|phuong|dac khu)\b", name)
+        return not names_area and committees <= {unit.key} and not tree.children(tree.root)
 
     def _compare(self, known: Body, unit: Unit, code: str, parent: str, source: Source) -> None:
-        """A new name or parent needs its decision and date, which a list does not have."""
+        """Fills in a known Party body's code or the root's name, and reports other differences.
+
+        Renaming or moving a Party body needs a dated decision, which a list does not have.
+        """
         tree = self.managed.tree
         moved = known.id not in (parent, tree.root) and tree.parents[known.id] != parent
         renamed = known.id != tree.root and body_key(known.name) != unit.key
@@ -151,46 +154,49 @@ class BodyImport:
         if len(officers) > MAX_OFFICERS:
             outcome.add("error", Source(), "too_many_officers", most=MAX_OFFICERS)
             return
-        held = [one for one in staff_in(self._conn, self.managed.bodies) if one.role == "officer"]
-        asked = {
+        roles = [row for row in staff_in(self._conn, self.managed.bodies) if row.role == "officer"]
+        requested = {
             (row.account_id, row.change["body_id"])
             for state in ("waiting", "refused")
             for row in approvals.find(self._conn, kind="staff", state=state)
             if row.change["role"] == "officer"
         }
-        listed = {one.phone for one in officers}
+        listed = {officer.phone for officer in officers}
         for person in officers:
             if (body_id := self.ids.get(person.place)) is None:
                 continue
-            colleagues = [one for one in held if one.body_id == body_id]
-            named = [one for one in colleagues if same_name(one.name, person.name)]
+            colleagues = [role for role in roles if role.body_id == body_id]
+            namesakes = [role for role in colleagues if same_name(role.name, person.name)]
             known = people.account_by_phone(self._conn, person.phone)
             if not self.manages(body_id):
                 outcome.add("error", person.source, "outside", place=str(person.place))
             elif known and (
-                known.id in {one.account_id for one in named} or (known.id, body_id) in asked
+                known.id in {role.account_id for role in namesakes}
+                or (known.id, body_id) in requested
             ):
                 outcome.counts["unchanged"] += 1
-            elif any(one.phone not in listed for one in named):
+            elif any(role.phone not in listed for role in namesakes):
                 outcome.add("skipped", person.source, "officer_number")
             elif known and same_name(known.name, person.name) and known.password_hash:
                 outcome.add("skipped", person.source, "officer_enrolled")
             else:
                 self._add_officer(person, body_id)
         if officers:
-            self._report_unlisted(held)
+            self._report_unlisted(roles)
 
-    def _report_unlisted(self, held: Iterable[StaffRoleHeld]) -> None:
-        """The officers of listed bodies who have no row. A list ends nobody's role."""
-        listed: dict[str, list[str]] = {self.ids[one]: [] for one in self.ids if one != Place()}
+    def _report_unlisted(self, officers: Iterable[StaffRoleHeld]) -> None:
+        """Reports existing officers who are missing from the list. An import ends no such role."""
+        listed: dict[str, list[str]] = {self.ids[key]: [] for key in self.ids if key != Place()}
         for person in self._listed.people:
             if person.place in self.ids:
                 listed.setdefault(self.ids[person.place], []).append(person.name)
-        for one in held:
-            names = listed.get(one.body_id)
-            if names is not None and not any(same_name(one.name, name) for name in names):
-                body = self.managed.tree.bodies[one.body_id].name
-                self._outcome.add("skipped", Source(name=one.name), "officer_unlisted", body=body)
+        for officer in officers:
+            names = listed.get(officer.body_id)
+            if names is not None and not any(same_name(officer.name, name) for name in names):
+                body = self.managed.tree.bodies[officer.body_id].name
+                self._outcome.add(
+                    "skipped", Source(name=officer.name), "officer_unlisted", body=body
+                )
 
     def _add_officer(self, person: Person, body_id: str) -> None:
         if not person.phone:
@@ -209,7 +215,7 @@ class BodyImport:
 
 
 def committee_name(written: str) -> str:
-    """“Xã Mường Tha” becomes “Đảng ủy xã Mường Tha”, which documents can name as their issuer."""
+    """Turns an area's name into its committee's: “Xã Mường Tha” to “Đảng ủy xã Mường Tha”."""
     if re.match(r"(dang (bo|uy)|db|du) ", fold_for_matching(written)):
         return written
     name = re.sub(r"^(Xã|Phường|Đặc khu|Thị trấn) ", lambda area: area[0].lower(), written)

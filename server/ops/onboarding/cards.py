@@ -26,7 +26,7 @@ FETCHED_WITHIN = timedelta(minutes=30)  # then nobody gets these links from the 
 
 
 async def latest_cards(services: CoreServices, actor: Actor) -> bytes:
-    """The PDF of the cards that the actor made last. Raises NotFound."""
+    """Returns the PDF of the actor's latest invitation cards. Raises NotFound."""
     read, today, now = services.database.read, actor.today, actor.now
     managed = await read(managed_by, actor.account_id, today)
     giver, since = actor.account_id or "", now - FETCHED_WITHIN
@@ -38,26 +38,26 @@ async def latest_cards(services: CoreServices, actor: Actor) -> bytes:
 
 def _render(services: CoreServices, people: list[Invitee], tree: Tree, now: datetime) -> bytes:
     groups = []
-    cells = groupby(by_cell(people, tree), lambda one: (one.body_id, one.cell_id, one.cell_name))
-    for (body_id, _, cell), theirs in cells:
+    cells = groupby(by_cell(people, tree), lambda row: (row.body_id, row.cell_id, row.cell_name))
+    for (body_id, _, cell), invitees in cells:
         title = ", ".join(filter(None, (cell, tree.bodies[body_id].name)))
-        cards = [_card(services, one, cell or title) for one in theirs]
+        cards = [_card(services, invitee, cell or title) for invitee in invitees]
         groups.append({"title": shorten(title, 110), "cards": cards})
     words = {name: say(f"invitations.card.{name}") for name in ("steps", "keep")}
     data = printable({"groups": groups, **words})
     return typeset(Path(__file__).with_name("cards.typ").read_bytes(), data, now)
 
 
-def _card(services: CoreServices, one: Invitee, where: str) -> dict[str, str]:
-    assert one.link_id is not None
-    assert one.expires_at is not None
+def _card(services: CoreServices, invitee: Invitee, where: str) -> dict[str, str]:
+    assert invitee.link_id is not None
+    assert invitee.expires_at is not None
     # Any mask is valid, and choosing the best one takes eight times as long.
-    code = segno.make_qr(link_of(services, one.link_id), error="m", mask=2)
+    code = segno.make_qr(link_of(services, invitee.link_id), error="m", mask=2)
     return {
-        "name": one.name,
+        "name": invitee.name,
         "where": shorten(where, 50),
-        "number": say("invitations.card.number", phone=spaced_number(one.phone)),
-        "until": say("invitations.card.until", day=date_vi(one.expires_at)),
+        "number": say("invitations.card.number", phone=spaced_number(invitee.phone)),
+        "until": say("invitations.card.until", day=date_vi(invitee.expires_at)),
         "code": code.svg_inline(border=4, omitsize=True).replace("<svg", _SVG, 1),
     }
 

@@ -24,7 +24,7 @@ MIN_KEPT, KEPT_SHARE = 3, 3 / 4
 
 @dataclass(frozen=True, slots=True)
 class Bodies:
-    """The tree as it is once the list's bodies are written."""
+    """The tree of Party bodies after those of the imported list have been added."""
 
     ids: Mapping[Place, str]
     names: Mapping[str, str]
@@ -43,14 +43,14 @@ def plan_cells(
     outcome: Outcome,
     writes: RosterWrites,
 ) -> dict[Place, CellRow]:
-    """The cell of each place that has no error. A list neither renames nor moves a cell."""
-    places = [one for one in listed.places if one.cell and _above(one) in bodies.ids]
+    """Maps each valid listed cell to an existing or new one. Never renames or moves a cell."""
+    places = [place for place in listed.places if place.cell and _above(place) in bodies.ids]
     known = _recognise(places, listed, bodies, rosters)
-    found: dict[Place, CellRow] = {}
-    named: dict[tuple[str, str], Place] = {}
-    spelt = {
-        (bodies.of_cell(one.id), fold_for_matching(key_of(one.name))): one.name
-        for one in rosters.cells
+    planned: dict[Place, CellRow] = {}
+    by_name: dict[tuple[str, str], Place] = {}
+    spellings = {
+        (bodies.of_cell(cell.id), fold_for_matching(key_of(cell.name))): cell.name
+        for cell in rosters.cells
     }
     for place in places:
         assert place.cell is not None
@@ -58,10 +58,10 @@ def plan_cells(
         body_id, cell, name = bodies.ids[_above(place)], known.get(place), _name(place.cell.name)
         if not bodies.manages(bodies.of_cell(cell.id) if cell else body_id):
             outcome.add("error", source, "outside", place=str(place))
-        elif (other := named.setdefault((body_id, place.cell.key), place)) != place:
+        elif (other := by_name.setdefault((body_id, place.cell.key), place)) != place:
             outcome.add("error", source, "alike", one=str(other), other=str(place))
         elif cell:
-            found[place] = cell
+            planned[place] = cell
             differs = key_of(cell.name) != place.cell.key or bodies.of_cell(cell.id) != body_id
             if differs or (code and cell.code and code != normalise_code(cell.code)):
                 outcome.add("skipped", source, "cell_differs", name=cell.name, body=cell.committee)
@@ -72,34 +72,37 @@ def plan_cells(
         elif len(name) > MAX_NAME:
             outcome.add("error", source, "cell_name_long", name=shorten(name, 60), most=MAX_NAME)
         else:
-            first = spelt.setdefault((body_id, fold_for_matching(place.cell.key)), name)
+            first = spellings.setdefault((body_id, fold_for_matching(place.cell.key)), name)
             if first != name:
                 outcome.add("note", source, "cell_alike", name=name, other=first)
             cell_id, committee = actor.new_id(), bodies.names[body_id]
-            found[place] = CellRow(cell_id, name, committee, code, actor.now)
+            planned[place] = CellRow(cell_id, name, committee, code, actor.now)
             values = {"name": name, "committee": committee, "code": code, "created_at": actor.now}
             writes.cells.append({"id": cell_id, **values})
             if body_id != bodies.placements.root:
                 key = {"peer_id": "", "cell_id": cell_id}
                 writes.placements.append({**key, "body_id": body_id, "since": ALWAYS})
             outcome.counts["cells"] += 1
-    return found
+    return planned
 
 
 def _recognise(
     places: list[Place], listed: Organisation, bodies: Bodies, rosters: Rosters
 ) -> dict[Place, CellRow]:
-    """By code; else by name, and the same body, committee or people; else by its people alone."""
+    """Matches listed cells to existing ones.
+
+    Tries the code, then the name with the same Party body, committee or members, then members only.
+    """
     by_code, by_name = defaultdict[str, list[CellRow]](list), defaultdict[str, list[CellRow]](list)
     for cell in rosters.cells:
         by_code[normalise_code(cell.code) or ""].append(cell)
         by_name[key_of(cell.name)].append(cell)
-    cell_of_phone = {one.phone: one.cell_id for one in rosters.members if one.left_at is None}
+    cell_of_phone = {row.phone: row.cell_id for row in rosters.members if row.left_at is None}
     homes = defaultdict[Place, list[str]](list)
     for person in listed.people:
         homes[person.place].append(cell_of_phone.get(person.phone, ""))
-    by_id = {one.id: one for one in rosters.cells}
-    listed_phones = Counter(one.place for one in listed.people if one.phone)
+    by_id = {cell.id: cell for cell in rosters.cells}
+    listed_phones = Counter(person.place for person in listed.people if person.phone)
     known_phones = Counter(
         cell_id for phone, cell_id in cell_of_phone.items() if not is_generated_number(phone)
     )
@@ -112,25 +115,25 @@ def _recognise(
 
     def in_body(place: Place) -> list[CellRow]:
         body_id = bodies.ids[_above(place)]
-        return [one for one in namesakes(place) if bodies.of_cell(one.id) == body_id]
+        return [cell for cell in namesakes(place) if bodies.of_cell(cell.id) == body_id]
 
     def in_root(place: Place) -> list[CellRow]:
-        """Before there was a tree, a cell named its committee in words."""
+        """Returns same-named cells at the root whose older, free-text committee name matches."""
         above, root = place.base or place.commune, bodies.placements.root
-        there = (one for one in namesakes(place) if bodies.of_cell(one.id) == root)
-        return [one for one in there if above and body_key(one.committee) == above.key]
+        at_root = (cell for cell in namesakes(place) if bodies.of_cell(cell.id) == root)
+        return [cell for cell in at_root if above and body_key(cell.committee) == above.key]
 
     def with_people(place: Place) -> list[CellRow]:
-        held = homes[place]
-        return [one for one in namesakes(place) if 2 * held.count(one.id) > len(held)]
+        cell_ids = homes[place]
+        return [cell for cell in namesakes(place) if 2 * cell_ids.count(cell.id) > len(cell_ids)]
 
     def in_body_with_people(place: Place) -> list[CellRow]:
-        """A merger at the committee can leave two cells of one name in a body."""
-        theirs = with_people(place)
-        return [one for one in in_body(place) if one in theirs]
+        """Matches by name, Party body and members, as a merger can leave two cells of one name."""
+        same_members = with_people(place)
+        return [cell for cell in in_body(place) if cell in same_members]
 
     def renamed(place: Place) -> list[CellRow]:
-        """Else its members would be moved to a new cell, away from their sessions."""
+        """Finds a renamed cell by its members, who would otherwise lose their sessions."""
         return [
             by_id[cell_id]
             for cell_id, n in Counter(filter(None, homes[place])).items()
@@ -139,15 +142,15 @@ def _recognise(
             and not (place in listed.codes and by_id[cell_id].code)
         ]
 
-    found: dict[Place, CellRow] = {}
+    matched: dict[Place, CellRow] = {}
     taken: set[str] = set()
     for candidates in (coded, in_body_with_people, in_body, in_root, with_people, renamed):
         for place in places:
-            free = [] if place in found else [c for c in candidates(place) if c.id not in taken]
+            free = [] if place in matched else [c for c in candidates(place) if c.id not in taken]
             if free:
-                found[place] = free[0]
+                matched[place] = free[0]
                 taken.add(free[0].id)
-    return found
+    return matched
 
 
 def _above(place: Place) -> Place:
@@ -155,7 +158,7 @@ def _above(place: Place) -> Place:
 
 
 def _name(written: str) -> str:
-    """“Nà Lầu” and “CB Nà Lầu” become “Chi bộ Nà Lầu”."""
+    """Gives a cell's name the standard prefix: “CB Nà Lầu” becomes “Chi bộ Nà Lầu”."""
     if re.match(r"chi b[ộo]\b", written, re.I):
         return written
     return say("list.cell", name=re.sub(r"^cb\b[ .:]*", "", written, flags=re.I))

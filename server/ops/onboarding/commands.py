@@ -1,4 +1,4 @@
-"""The commands `chibo import-list` and `chibo invite`. Both only show, unless told to apply."""
+"""`chibo import-list` and `chibo invite`. Both do a dry run unless given `--apply`."""
 
 import asyncio
 import sys
@@ -58,11 +58,11 @@ def _print_outcome(outcome: Outcome) -> None:
     summary = outcome.summary()
     for line in (*counted(summary.counts), *summary.notes):
         print(one_line(line))
-    for one in outcome.ordered()[: len(summary.findings)]:
+    for finding in outcome.ordered()[: len(summary.findings)]:
         where = ", ".join(
-            filter(None, (str(one.source) if one.source.line else "", one.source.name))
+            filter(None, (str(finding.source) if finding.source.line else "", finding.source.name))
         )
-        parts = say(f"list.severity.{one.severity}"), where, one.text
+        parts = say(f"list.severity.{finding.severity}"), where, finding.text
         print(one_line(": ".join(filter(None, parts))))
     if more := summary.total_findings - len(summary.findings):
         print(say("list.command.more", n=more))
@@ -91,27 +91,27 @@ async def _invite(services: CoreServices, actor: Actor, options: Namespace) -> N
         absent = await read(invitations.not_in_yet, bodies, actor.today, actor.now)
         options.absent.write_bytes(sheets.absent_sheet(absent, managed.tree))
     if options.apply:
-        asked = InvitationsBody(
+        request = InvitationsBody(
             way=options.by, leaders_only=options.leaders, again=options.again, as_of=actor.now
         )
-        n = await _invite_all(services, actor, body_id, asked, options.cards)
+        n = await _invite_all(services, actor, body_id, request, options.cards)
         print(say(f"invitations.command.{'printed' if options.by == 'card' else 'queued'}", n=n))
     progress = await read(inviting.progress, services.config, actor, body_id)
     _print_progress(progress, options)
 
 
 async def _invite_all(
-    services: CoreServices, actor: Actor, body_id: str, asked: InvitationsBody, folder: Path | None
+    services: CoreServices, actor: Actor, body_id: str, spec: InvitationsBody, folder: Path | None
 ) -> int:
     write, invited, part, more = services.database.write, 0, 0, True
     await write(actor.audit, "command", "chibo invite")
     while more:
         now = services.clock()
         acting = replace(actor, now=now, stepped_up_at=now)
-        made = await write(inviting.invite, services.config, services.keys, acting, body_id, asked)
-        invited, part, more = invited + made.invited, part + 1, made.more
-        if folder and asked.way == "card" and made.invited:
-            file = folder / f"the-moi-{asked.as_of:%Y%m%d-%H%M%S}-{part:03d}.pdf"
+        batch = await write(inviting.invite, services.config, services.keys, acting, body_id, spec)
+        invited, part, more = invited + batch.invited, part + 1, batch.more
+        if folder and spec.way == "card" and batch.invited:
+            file = folder / f"the-moi-{spec.as_of:%Y%m%d-%H%M%S}-{part:03d}.pdf"
             file.write_bytes(await cards.latest_cards(services, acting))
             print(file)
     return invited
@@ -142,24 +142,24 @@ def _print_progress(progress: InvitationProgress, options: Namespace) -> None:
 
 
 def _body_named(managed: Managed, name: str | None) -> str:
-    """By name, code or id. Raises BadInput unless it is exactly one."""
-    bodies = [managed.tree.bodies[one] for one in managed.bodies]
-    found = managed.tops
+    """Returns the id of the one managed Party body with this name, code or id, or raises."""
+    bodies = [managed.tree.bodies[body_id] for body_id in managed.bodies]
+    matches = managed.tops
     if name is not None:
         key, code = body_key(name), normalise_code(name)
-        found = [
-            one.id
-            for one in bodies
-            if name == one.id or code == one.code or key == body_key(one.name)
+        matches = [
+            body.id
+            for body in bodies
+            if name == body.id or code == body.code or key == body_key(body.name)
         ]
-    if len(found) != 1:
-        raise BadInput("invitations_body_unclear", n=len(found))
-    return found[0]
+    if len(matches) != 1:
+        raise BadInput("invitations_body_unclear", n=len(matches))
+    return matches[0]
 
 
 @contextmanager
 def _as_administrator(config: Config, phone: str | None) -> Iterator[tuple[CoreServices, Actor]]:
-    """Whoever runs a command holds the keys, which stands for the second factor."""
+    """Yields the services and an administrator. Access to the keys counts as a second factor."""
     with closing(Database(config.database_url)) as database:
         database.write_blocking(require_current)
         database.write_blocking(require_keys, config)
@@ -172,12 +172,12 @@ def _as_administrator(config: Config, phone: str | None) -> Iterator[tuple[CoreS
 
 
 def _administrator(conn: Connection, nobody: Actor, phone: str | None) -> str:
-    """Proposals and links need a person who answers for them, and whom the rules limit."""
+    """Returns the administrator whom a command acts as, so it is attributed and limited."""
     if phone is None:
-        found = accounts.administrator_ids(conn)
-        if len(found) != 1:
-            raise BadInput("list_administrator_needed", n=len(found))
-        return found[0]
+        ids = accounts.administrator_ids(conn)
+        if len(ids) != 1:
+            raise BadInput("list_administrator_needed", n=len(ids))
+        return ids[0]
     account = people.account_by_phone(conn, sign_in_number(phone))
     if account is None or account.disabled or not managed_by(conn, account.id, nobody.today).bodies:
         raise BadInput("list_administrator_unknown")

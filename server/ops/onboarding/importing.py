@@ -31,7 +31,7 @@ MAX_DURING_SESSION = 2000  # changed members; more would hold SQLite's only writ
 
 @dataclass(frozen=True, slots=True)
 class ListFile:
-    """`kind` is that of those whom the list calls neither official nor probationary."""
+    """A member list to import. `kind` is the default for rows with no kind of membership."""
 
     name: str
     data: bytes
@@ -39,7 +39,7 @@ class ListFile:
 
 
 def check_list(database: Database, actor: Actor, file: ListFile) -> Outcome:
-    """What importing would do. Blocks for as long as reading the file takes."""
+    """Dry-runs the import of a member list and returns the outcome. Blocks."""
     run = _Import(database, actor, file)
     with suppress(_RollBack):
         database.write_blocking(run.try_bodies)
@@ -55,9 +55,9 @@ def import_list(
     expected: ListCounts | None = None,
     then: Callable[[Connection, Outcome], None] = lambda _conn, _outcome: None,
 ) -> tuple[Outcome, bool]:
-    """Also returns whether it was written: not with an error, or with other counts than `expected`.
+    """Imports a member list. Returns the outcome and whether anything was written.
 
-    `then` runs in the transaction that writes it.
+    Rolls back on any error, or if the counts differ from `expected`. `then` runs before the commit.
     """
     run = _Import(database, actor, file)
 
@@ -101,7 +101,7 @@ class _Import:
         raise _RollBack
 
     def write_bodies(self, conn: Connection) -> None:
-        """Bodies and officers are few, and are written as their own pages write them."""
+        """Writes the list's few Party bodies and officers, with the checks of a manual entry."""
         lock_tree(conn)
         bodies, today = BodyImport(conn, self._actor, self._listed, self.outcome), self._actor.today
         if not bodies.managed.bodies:
@@ -112,7 +112,7 @@ class _Import:
             bodies.write_officers()
         elif self.outcome.counts["bodies"]:
             self.outcome.notes.append(say("list.choose_committee"))
-        names = {one.id: one.name for one in tree_on(conn, today).bodies.values()}
+        names = {body.id: body.name for body in tree_on(conn, today).bodies.values()}
         self._bodies = Bodies(bodies.ids, names, placements_on(conn, today), bodies.manages)
 
     def plan_members(self, conn: Connection) -> None:
@@ -121,11 +121,11 @@ class _Import:
         actor, outcome, writes, bodies = self._actor, self.outcome, self._writes, self._bodies
         known = rosters.read_rosters(conn)
         cells = plan_cells(self._listed, bodies, known, actor, outcome, writes)
-        proposals = Proposals(_asked(conn, actor), actor, outcome, writes)
-        managed = {one.id for one in known.cells if bodies.manages(bodies.of_cell(one.id))}
+        proposals = Proposals(_earlier_proposals(conn, actor), actor, outcome, writes)
+        managed = {cell.id for cell in known.cells if bodies.manages(bodies.of_cell(cell.id))}
         plan = MemberPlan(Directory(known), managed.__contains__, actor, outcome, writes, proposals)
         plan.plan(
-            [Line(one, cells[one.place]) for one in self._listed.people if one.place in cells]
+            [Line(row, cells[row.place]) for row in self._listed.people if row.place in cells]
         )
         self._audit, self._to_decide = plan.audit, proposals.to_decide
         large = max(len(writes), len(self._listed.people) // 10) > MAX_DURING_SESSION
@@ -138,7 +138,7 @@ class _Import:
         rosters.write_audit(conn, actor.now, actor.account_id, "member.change", self._audit)
         by = accounts.name_of(conn, actor.account_id)
         for n in set(self._to_decide.values()):
-            to = [one for one, count in self._to_decide.items() if count == n]
+            to = [decider for decider, count in self._to_decide.items() if count == n]
             words = {"by": by, "n": str(n), "link": second_person.PAGE}
             access_grants.notify_accounts(conn, "list_proposes", to, words, actor.now)
         digest = sha256(self._file.data).hexdigest()[:16]
@@ -147,18 +147,18 @@ class _Import:
 
 
 def counted(counts: ListCounts) -> list[str]:
-    """In words, without the zeros."""
+    """Returns the non-zero counts of an import as readable phrases."""
     return [say(f"list.count.{name}", n=n) for name, n in counts.model_dump().items() if n]
 
 
-def _asked(conn: Connection, actor: Actor) -> Asked:
-    open_ones = approvals.find(conn, kind="listed", state="waiting")
-    alike = {(one.asked_by, one.asked_at, one.cell_id): one for one in open_ones}
-    over = {key for key, one in alike.items() if has_lapsed(conn, one, actor.now)}
-    lapsed = {one.id for one in open_ones if (one.asked_by, one.asked_at, one.cell_id) in over}
+def _earlier_proposals(conn: Connection, actor: Actor) -> Asked:
+    pending = approvals.find(conn, kind="listed", state="waiting")
+    batches = {(row.asked_by, row.asked_at, row.cell_id): row for row in pending}
+    expired = {key for key, row in batches.items() if has_lapsed(conn, row, actor.now)}
+    lapsed = {row.id for row in pending if (row.asked_by, row.asked_at, row.cell_id) in expired}
     return Asked(
-        waiting=[one for one in open_ones if one.id not in lapsed],
-        lapsed=[one for one in open_ones if one.id in lapsed],
+        waiting=[row for row in pending if row.id not in lapsed],
+        lapsed=[row for row in pending if row.id in lapsed],
         refused=approvals.find(conn, kind="listed", state="refused"),
         deciders=lambda cell_id, about: second_person.deciders(
             conn, cell_id, actor.account_id, about

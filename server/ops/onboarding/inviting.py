@@ -1,4 +1,4 @@
-"""Invites the people of a body who have not come in, and counts how far they are."""
+"""Invites a Party body's people who have not set up an account, and reports the progress."""
 
 from collections import Counter, defaultdict
 from datetime import timedelta
@@ -37,47 +37,47 @@ def invite(
     keys: Keyring,
     actor: Actor,
     body_id: str,
-    asked: m.InvitationsBody,
+    request: m.InvitationsBody,
 ) -> m.InvitationsMade:
-    """Follows the rules of a single invitation, with one notice for a cell. Raises Refused."""
-    if asked.way not in usable_ways(config):
-        raise Conflict(f"invitations_no_{asked.way}")
+    """Invites a batch of people under the rules for a single invitation. Raises Refused."""
+    if request.way not in usable_ways(config):
+        raise Conflict(f"invitations_no_{request.way}")
     access_grants.require_recent_factor(conn, actor)
     managed, now = managed_by(conn, actor.account_id, actor.today), actor.now
-    found = store.to_invite(
+    candidates = store.to_invite(
         conn,
         managed.tree.subtree([body_id]) & managed.bodies,
         actor.today,
         now,
-        way=asked.way,
-        stages=_stages(again=asked.again),
-        leaders_only=asked.leaders_only,
-        before=min(asked.as_of, now),
+        way=request.way,
+        stages=_stages(again=request.again),
+        leaders_only=request.leaders_only,
+        before=min(request.as_of, now),
         most=AT_ONCE + 1,
     )
-    people = {one.account_id: one for one in found[:AT_ONCE]}
+    people = {invitee.account_id: invitee for invitee in candidates[:AT_ONCE]}
     unenrolled, cells = store.lock_without_password(conn, people), store.cells_of(conn, people)
     # The query has shown that the managing cell of all others lies in the actor's part.
     unclear = store.shared_among(conn, people) | {key for key in people if people[key].leads}
     invited = {
-        actor.new_id(): one
-        for one in people.values()
-        if one.account_id in unenrolled
+        actor.new_id(): invitee
+        for invitee in people.values()
+        if invitee.account_id in unenrolled
         and (
-            one.account_id not in unclear
-            or control.administers(conn, managed, one.account_id, actor.today)
+            invitee.account_id not in unclear
+            or control.administers(conn, managed, invitee.account_id, actor.today)
         )
     }
     if not invited:
         return m.InvitationsMade(invited=0, more=False)
-    _write_links(conn, keys, actor, asked.way, invited)
+    _write_links(conn, keys, actor, request.way, invited)
     words = {"by": accounts.name_of(conn, actor.account_id)}
-    to = [one.account_id for one in invited.values()]
+    to = [invitee.account_id for invitee in invited.values()]
     access_grants.notify_accounts(conn, "given_invitation", to, words, now)
     _involve_second_persons(conn, actor, invited, cells)
-    body, way = managed.tree.bodies[body_id].name, say(f"invitations.way.{asked.way}")
+    body, way = managed.tree.bodies[body_id].name, say(f"invitations.way.{request.way}")
     actor.audit(conn, "invite.list", say("invitations.audit", body=body, n=len(invited), way=way))
-    return m.InvitationsMade(invited=len(invited), more=len(found) > AT_ONCE)
+    return m.InvitationsMade(invited=len(invited), more=len(candidates) > AT_ONCE)
 
 
 def _stages(*, again: bool) -> tuple[Stage, ...]:
@@ -88,27 +88,27 @@ def _write_links(
     conn: Connection, keys: Keyring, actor: Actor, way: Way, invited: dict[str, Invitee]
 ) -> None:
     now = actor.now
-    given = {"purpose": "invitation", "given_by": actor.account_id, "created_at": now}
+    link_fields = {"purpose": "invitation", "given_by": actor.account_id, "created_at": now}
     links = [
         {
-            **given,
+            **link_fields,
             "id": link_id,
             "token_hash": token_hash(token_of(keys, link_id)),
-            "account_id": one.account_id,
+            "account_id": invitee.account_id,
             "expires_at": now + INVITATION_LASTS,
         }
-        for link_id, one in invited.items()
+        for link_id, invitee in invited.items()
     ]
     state = "sent" if way == "card" else "held"
-    same = {"kind": store.KIND, "way": way, "state": state, "starts_at": now, "due_at": now}
+    common = {"kind": store.KIND, "way": way, "state": state, "starts_at": now, "due_at": now}
     messages = [
         {
-            **same,
+            **common,
             "id": link_id,
-            "recipient": {"email": one.email, "sms": one.phone}.get(way, ""),
+            "recipient": {"email": invitee.email, "sms": invitee.phone}.get(way, ""),
             "next_try_at": now + timedelta(microseconds=turn),
         }
-        for turn, (link_id, one) in enumerate(invited.items())
+        for turn, (link_id, invitee) in enumerate(invited.items())
     ]
     store.replace_links(conn, links, messages, now)
 
@@ -116,18 +116,18 @@ def _write_links(
 def _involve_second_persons(
     conn: Connection, actor: Actor, invited: dict[str, Invitee], cells: dict[str, set[str]]
 ) -> None:
-    """Only a role in a body, or a cell with content, gives a link anything to open."""
+    """Requests approval, or notifies leaders, for invitations to staff or cells with content."""
     with_content, staff = approvals.cells_with_content(conn), store.staff_among(conn, cells)
-    told = defaultdict[str, list[str]](list)
-    for link_id, one in invited.items():
-        theirs = cells[one.account_id] & with_content
-        if not theirs and one.account_id not in staff:
+    names_by_cell = defaultdict[str, list[str]](list)
+    for link_id, invitee in invited.items():
+        cell_ids = cells[invitee.account_id] & with_content
+        if not cell_ids and invitee.account_id not in staff:
             continue
-        if not second_person.ask_about_invitation(conn, actor, one.account_id, link_id):
-            for cell_id in theirs:
-                told[cell_id].append(one.name)
+        if not second_person.ask_about_invitation(conn, actor, invitee.account_id, link_id):
+            for cell_id in cell_ids:
+                names_by_cell[cell_id].append(invitee.name)
     by = accounts.name_of(conn, actor.account_id)
-    for cell_id, names in told.items():
+    for cell_id, names in names_by_cell.items():
         leaders = set(accounts.leaders_of(conn, cell_id))
         if actor.account_id not in leaders:
             cell, listed = accounts.cell_name(conn, cell_id) or "", shorten(", ".join(names), 1000)
@@ -140,16 +140,16 @@ def progress(conn: Connection, config: Config, actor: Actor, body_id: str) -> m.
     tallies = store.tallies(conn, tree.subtree([body_id]), actor.today, now)
     stages, failures = Counter[Stage](), Counter[str]()
     people, come_in = Counter[tuple[bool, str, str]](), Counter[tuple[bool, str, str]]()
-    for one in tallies:
-        stages[one.stage] += one.n
-        if one.error and one.stage in ("failed", "unknown", "queued"):
-            failures[one.error] += one.n
-        chain = tree.chain(one.body_id)
+    for tally in tallies:
+        stages[tally.stage] += tally.n
+        if tally.error and tally.stage in ("failed", "unknown", "queued"):
+            failures[tally.error] += tally.n
+        chain = tree.chain(tally.body_id)
         below = chain[: chain.index(body_id)]
         part = (False, below[-1], tree.bodies[below[-1]].name) if below else None
-        if part := part or ((True, one.cell_id, one.cell_name) if one.cell_id else None):
-            people[part] += one.n
-            come_in[part] += one.n * (one.stage == "in")
+        if part := part or ((True, tally.cell_id, tally.cell_name) if tally.cell_id else None):
+            people[part] += tally.n
+            come_in[part] += tally.n * (tally.stage == "in")
     ways, since = usable_ways(config), now - second_person.WAITS
     return m.InvitationProgress(
         people=stages.total(),
@@ -168,7 +168,7 @@ def progress(conn: Connection, config: Config, actor: Actor, body_id: str) -> m.
                 people=people[part],
                 come_in=come_in[part],
             )
-            for part in sorted(people, key=lambda one: (one[0], title_order(one[2])))
+            for part in sorted(people, key=lambda key: (key[0], title_order(key[2])))
         ],
         as_of=now,
     )
@@ -177,10 +177,10 @@ def progress(conn: Connection, config: Config, actor: Actor, body_id: str) -> m.
 def _reach(tallies: list[Tally], way: Way, leaders_only: bool, again: bool) -> m.Reach:
     stages = _stages(again=again)
     n = sum(
-        one.n
-        for one in tallies
-        if one.stage in stages
-        and (one.leads or not leaders_only)
-        and (way == "card" or (one.by_email if way == "email" else one.by_sms))
+        tally.n
+        for tally in tallies
+        if tally.stage in stages
+        and (tally.leads or not leaders_only)
+        and (way == "card" or (tally.by_email if way == "email" else tally.by_sms))
     )
     return m.Reach(way=way, leaders_only=leaders_only, again=again, n=n)

@@ -25,7 +25,7 @@ log = structlog.get_logger()
 
 
 async def handle_next_list(services: CoreServices) -> datetime | None:
-    """A list that a restart interrupted is still due, and nothing of it was written."""
+    """Checks or imports the next uploaded list in a child process. Starts over after a crash."""
     database, config, now = services.database, services.config, services.clock()
     if await database.read(store.any_older, now - KEPT_FOR):
         await database.write(store.remove_older, now - KEPT_FOR)

@@ -19,7 +19,7 @@ from server.store.ops.rosters import KnownAccount, Rosters
 
 @dataclass(slots=True)
 class Line:
-    """A person of the list, in their cell. `account` is None for somebody new."""
+    """An imported person with their cell and matched account, which is None if they are new."""
 
     person: Person
     cell: CellRow
@@ -27,13 +27,13 @@ class Line:
 
 
 class Directory:
-    """The rosters, indexed."""
+    """Indexes of the existing cells, accounts, memberships and roles."""
 
     def __init__(self, rosters: Rosters) -> None:
         self.with_content = rosters.with_content
-        self.cells = {one.id: one for one in rosters.cells}
-        self.accounts = {one.id: one for one in rosters.accounts}
-        self.by_phone = {_tidy(one.phone): one for one in rosters.accounts}
+        self.cells = {cell.id: cell for cell in rosters.cells}
+        self.accounts = {account.id: account for account in rosters.accounts}
+        self.by_phone = {_tidy(account.phone): account for account in rosters.accounts}
         self._memberships = defaultdict[str, list[MemberRow]](list)
         self._rosters = defaultdict[str, list[MemberRow]](list)
         self._roles = defaultdict[str, list[RoleRow]](list)
@@ -59,25 +59,26 @@ class Directory:
         return self._rosters.get(cell_id, [])
 
     def memberships(self, account_id: str) -> list[MemberRow]:
-        """Also former ones."""
+        """Returns the account's current and former memberships."""
         return self._memberships.get(account_id, [])
 
     def member_in(self, account_id: str, cell_id: str) -> MemberRow | None:
-        """The current membership, or else a former one."""
-        there = (one for one in self.memberships(account_id) if one.cell_id == cell_id)
-        return min(there, key=lambda one: one.left_at is not None, default=None)
+        """Returns the account's current membership of the cell, or else a former one."""
+        rows = (row for row in self.memberships(account_id) if row.cell_id == cell_id)
+        return min(rows, key=lambda row: row.left_at is not None, default=None)
 
     def roles(self, account_id: str | None) -> list[RoleRow]:
         return self._roles.get(account_id or "", [])
 
     def office_of(self, member: MemberRow) -> RoleRow | None:
-        held = (one for one in self.roles(member.account_id) if one.cell_id == member.cell_id)
-        return next(held, None)
+        roles = (role for role in self.roles(member.account_id) if role.cell_id == member.cell_id)
+        return next(roles, None)
 
 
 def match_people(lines: list[Line], directory: Directory, outcome: Outcome) -> list[Line]:
-    """Gives each line its account: by number and name, by name in the cell, or by number and a
-    corrected name. Returns the lines without those that it refused.
+    """Matches imported people to accounts, and returns the lines that were not refused.
+
+    Tries phone number and name, then name within the cell, then number and a respelt name.
     """
     lines = _without_repeats(lines, outcome)
     claimed: set[str] = set()
@@ -93,14 +94,14 @@ def match_people(lines: list[Line], directory: Directory, outcome: Outcome) -> l
     unclear: set[int] = set()
     for (cell_id, name), group in namesakes.items():
         free = [
-            one
-            for one in directory.roster(cell_id)
-            if one.account_id not in claimed and _spelling(one.name) == name
+            member
+            for member in directory.roster(cell_id)
+            if member.account_id not in claimed and _spelling(member.name) == name
         ]
         for line in _match_namesakes(group, free, directory):
             outcome.add("error", line.person.source, "namesakes")
             unclear.add(id(line))
-        claimed.update(one.account.id for one in group if one.account)
+        claimed.update(line.account.id for line in group if line.account)
     for line in lines:
         account = directory.by_phone.get(line.person.phone)
         if line.account is None and account and account.id not in claimed:
@@ -108,13 +109,13 @@ def match_people(lines: list[Line], directory: Directory, outcome: Outcome) -> l
             if known and is_respelling(account.name, line.person.name):
                 line.account = account
                 claimed.add(account.id)
-    return [one for one in lines if id(one) not in unclear]
+    return [line for line in lines if id(line) not in unclear]
 
 
 def _without_repeats(lines: Iterable[Line], outcome: Outcome) -> list[Line]:
-    """Who has left one cell may be listed again in another."""
+    """Reports and drops duplicate people. Somebody who left one cell may appear in another."""
     first: dict[tuple[str, str], Person] = {}
-    kept = []
+    unique = []
     for line in lines:
         person = line.person
         if person.phone and not person.has_left:
@@ -122,12 +123,12 @@ def _without_repeats(lines: Iterable[Line], outcome: Outcome) -> list[Line]:
             if earlier is not person:
                 outcome.add("error", person.source, "twice", where=str(earlier.source))
                 continue
-        kept.append(line)
-    return kept
+        unique.append(line)
+    return unique
 
 
 def _match_namesakes(lines: list[Line], free: list[MemberRow], directory: Directory) -> list[Line]:
-    """Pairs lines and members of one name and cell. Returns the lines that may be either."""
+    """Matches imported lines to same-named members of a cell. Returns the ambiguous lines."""
 
     def lacks_number(line: Line) -> bool:
         return not line.person.phone or line.person.phone in directory.by_phone
@@ -142,8 +143,8 @@ def _match_namesakes(lines: list[Line], free: list[MemberRow], directory: Direct
         )
 
     def same_in_all(line: Line, member: MemberRow) -> bool:
-        held = directory.office_of(member)
-        same_office = line.person.office == (held.role if held else "")
+        office = directory.office_of(member)
+        same_office = line.person.office == (office.role if office else "")
         return both_lack_number(line, member) and same_details(line, member) and same_office
 
     def days(line: Line, member: MemberRow) -> set[object]:
@@ -156,8 +157,8 @@ def _match_namesakes(lines: list[Line], free: list[MemberRow], directory: Direct
         return len(days(line, member) - {None}) < 2
 
     def only_one(line: Line, member: MemberRow) -> bool:
-        rivals = [one for one in lines if one.account is None and may_be(one, member)]
-        return rivals == [line] and sum(may_be(line, one) for one in free) == 1
+        rivals = [other for other in lines if other.account is None and may_be(other, member)]
+        return rivals == [line] and sum(may_be(line, other) for other in free) == 1
 
     rules: tuple[Callable[[Line, MemberRow], bool], ...]
     rules = (same_in_all, same_day, both_lack_number, only_one)
@@ -166,7 +167,7 @@ def _match_namesakes(lines: list[Line], free: list[MemberRow], directory: Direct
             if line.account is None and (member := next((m for m in free if fits(line, m)), None)):
                 line.account = directory.accounts[member.account_id or ""]
                 free.remove(member)
-    return [one for one in lines if one.account is None and any(may_be(one, m) for m in free)]
+    return [line for line in lines if line.account is None and any(may_be(line, m) for m in free)]
 
 
 def differences(details: Mapping[str, object], member: MemberRow) -> dict[str, object]:
@@ -175,7 +176,7 @@ def differences(details: Mapping[str, object], member: MemberRow) -> dict[str, o
 
 @lru_cache(50_000)
 def _spelling(name: str) -> str:
-    """Equal where `same_name` is true."""
+    """Returns a normalised key that is equal for names that `same_name` considers equal."""
     return " ".join(sorted(canonical_spelling(name).split()))
 
 

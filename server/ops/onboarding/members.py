@@ -1,7 +1,7 @@
-"""Plans what a list changes in the rosters, and what it only proposes. Pure.
+"""Plans which roster changes an imported list makes, and which it only proposes. Pure.
 
-A list writes only what gives nobody a way to content or to another person's account: it changes
-accounts that are not guarded, in cells that have no content. All else is proposed to the cell.
+An import must not give anybody access to session content or to another person's account. So it
+changes only unguarded accounts, in cells without content, and proposes the rest to the cell.
 """
 
 from collections import defaultdict
@@ -34,7 +34,7 @@ _NEW_MEMBER = {
 
 
 class MemberPlan:
-    """`audit` gets a sentence for each change of a number, an address or an office."""
+    """Plans an import's member changes. `audit` collects changes of contact details or office."""
 
     def __init__(
         self,
@@ -53,17 +53,17 @@ class MemberPlan:
         self.audit: list[str] = []
 
     def plan(self, listed: list[Line]) -> None:
-        guests = [one for one in listed if one.person.details.get("temporary") == "here"]
+        guests = [line for line in listed if line.person.details.get("temporary") == "here"]
         for guest in guests:
             self._outcome.add("skipped", guest.person.source, "guest")
-        own = [one for one in listed if one.person.details.get("temporary") != "here"]
+        own = [line for line in listed if line.person.details.get("temporary") != "here"]
         lines = match_people(own, self._directory, self._outcome)
-        staying = [one for one in lines if not one.person.has_left]
+        staying = [line for line in lines if not line.person.has_left]
         for line in staying:
             self._note_office(line)
             if self._changes_number(line) and line.account and not self._is_guarded(line.account):
                 self._taken.discard(line.account.phone)
-        present = {one.account.id for one in staying if one.account}
+        present = {line.account.id for line in staying if line.account}
         for line in lines:
             before = len(self._outcome.findings), len(self._writes)
             if line.person.has_left:
@@ -74,27 +74,27 @@ class MemberPlan:
                 self._plan_known(line, line.account)
             if before == (len(self._outcome.findings), len(self._writes)):
                 self._outcome.counts["unchanged"] += 1
-        named = {one.account.id for one in lines if one.account}
-        self._plan_missing(lines, named)
-        entrants = ((one.cell.id, one.person.name) for one in lines)
-        self._proposals.withdraw_others(set(filter(self._manages_account, named)), entrants)
+        matched = {line.account.id for line in lines if line.account}
+        self._plan_missing(lines, matched)
+        entrants = ((line.cell.id, line.person.name) for line in lines)
+        self._proposals.withdraw_others(set(filter(self._manages_account, matched)), entrants)
 
     def _is_guarded(self, account: KnownAccount) -> bool:
-        """Whether the account is somebody's already, or would open something to who took it."""
+        """Checks if an import must not change the account: it is in use, or grants some access."""
         known = self._directory
         return (
             account.enrolled
             or account.id in known.waiting
             or not self._manages_account(account.id)
-            or any(one.cell_id in known.with_content for one in known.memberships(account.id))
+            or any(row.cell_id in known.with_content for row in known.memberships(account.id))
             or any(
-                one.cell_id is None or one.cell_id in known.with_enrolled
-                for one in known.roles(account.id)
+                role.cell_id is None or role.cell_id in known.with_enrolled
+                for role in known.roles(account.id)
             )
         )
 
     def _manages_account(self, account_id: str) -> bool:
-        """Roles are left out, because `_is_guarded` is stricter about them than the rule."""
+        """Checks if the importer administers the account. `_is_guarded` deals with its roles."""
         known = self._directory
         rows = [*known.memberships(account_id), *known.waiting.get(account_id, ())]
         account = Account(account_id, as_entries(rows))
@@ -103,7 +103,7 @@ class MemberPlan:
         return controls and account.cells <= cells
 
     def _current(self, account_id: str) -> list[MemberRow]:
-        return [one for one in self._directory.memberships(account_id) if one.left_at is None]
+        return [row for row in self._directory.memberships(account_id) if row.left_at is None]
 
     def _changes_number(self, line: Line) -> bool:
         owner = self._directory.by_phone.get(line.person.phone)
@@ -124,7 +124,7 @@ class MemberPlan:
                 self._outcome.add("error", person.source, "two_secretaries", where=where)
 
     def _reserve_number(self, line: Line) -> str:
-        """The line's number; empty if it has none, or somebody else has it."""
+        """Reserves and returns the line's phone number; empty if it is missing or taken."""
         phone = line.person.phone
         if phone in self._taken or (line.cell.id, phone) in self._directory.stale_numbers:
             self._outcome.add("note", line.person.source, "number_shared", phone=phone)
@@ -155,7 +155,7 @@ class MemberPlan:
         self._plan_office(line, account.id, self._enter(line, account, None), guarded=False)
 
     def _enter(self, line: Line, account: KnownAccount, former: MemberRow | None) -> str:
-        """Returns the member's id."""
+        """Plans to add or restore the account's membership of the cell; returns the member id."""
         values = {"name": account.name, "phone": account.phone, "created_at": self._actor.now}
         values |= {"email": line.person.email or (former.email if former else "")}
         values |= {"control": "manages"}
@@ -180,7 +180,7 @@ class MemberPlan:
             return
         member = self._directory.member_in(account.id, line.cell.id)
         guarded, current = self._is_guarded(account), self._current(account.id)
-        others = [one for one in current if one is not member and one.temporary != "here"]
+        others = [row for row in current if row is not member and row.temporary != "here"]
         if not guarded:
             account = self._correct_account(line, account)
         if not self._manages_account(account.id) and member not in current:
@@ -211,28 +211,28 @@ class MemberPlan:
                 self._plan_leave(line.person.source, other, "transferred", "leave_for", line)
 
     def _left_the_party(self, account_id: str, listed: MemberRow | None) -> MemberRow | None:
-        """The listed cell's entry that says so, or any cell's while the person is in none."""
+        """Finds a record of death or expulsion in the listed cell, or in any if now cell-less."""
         others = [] if self._current(account_id) else self._directory.memberships(account_id)
         entries = filter(None, (listed, *others))
-        return next((one for one in entries if one.left_reason in ("died", "expelled")), None)
+        return next((row for row in entries if row.left_reason in ("died", "expelled")), None)
 
     def _correct_account(self, line: Line, account: KnownAccount) -> KnownAccount:
-        """Returns the account as it will be."""
-        person, was = line.person, account
+        """Plans corrections of the account's phone number and name, and returns the result."""
+        person, before = line.person, account
         if self._changes_number(line):
-            keeps = account.phone if is_generated_number(account.phone) else ""
-            phone = self._reserve_number(line) or keeps or self._generate_number()
+            fallback = account.phone if is_generated_number(account.phone) else ""
+            phone = self._reserve_number(line) or fallback or self._generate_number()
             self._taken.add(phone)
             account = replace(account, phone=phone)
         if account.name != person.name and not same_name(account.name, person.name):
             account = replace(account, name=person.name)
         for name in ("phone", "name"):
-            if (value := getattr(account, name)) != getattr(was, name):
+            if (value := getattr(account, name)) != getattr(before, name):
                 self._writes.changed_accounts.setdefault(account.id, {})[name] = value
                 self._writes.unenrolled.add(account.id)
                 for member in self._directory.memberships(account.id):
                     self._change(member, **{name: value})
-                self._corrected(line, name, getattr(was, name), value)
+                self._corrected(line, name, getattr(before, name), value)
         return account
 
     def _correct_member(self, line: Line, member: MemberRow) -> None:
@@ -259,7 +259,10 @@ class MemberPlan:
     def _compare_guarded(
         self, line: Line, account: KnownAccount, member: MemberRow, *, manages: bool
     ) -> None:
-        """The dates are not compared: an administrator may not learn them."""
+        """Proposes contact changes for a protected account, and reports other differences.
+
+        Dates are not compared, because an administrator may not learn them.
+        """
         person = line.person
         phone = self._reserve_number(line) if manages and self._changes_number(line) else ""
         email = person.email if person.email != member.email else ""
@@ -269,7 +272,7 @@ class MemberPlan:
             self._proposals.propose(
                 person.source, line.cell, account.id, change, "contact", **words
             )
-        changed = [one for one in differences(person.details, member) if not one.endswith("_on")]
+        changed = [key for key in differences(person.details, member) if not key.endswith("_on")]
         changed += [] if same_name(member.name, person.name) else ["name"]
         if changed:
             self._outcome.add("skipped", person.source, "cell_keeps", fields=_labels(changed))
@@ -283,14 +286,14 @@ class MemberPlan:
         guarded: bool,
         member: MemberRow | None = None,
     ) -> None:
-        """`member` is None for who enters the cell now."""
+        """Plans or proposes a member's change of office. `member` is None for a new member."""
         cell, wanted, known = line.cell, _office(line), self._directory
         held = known.office_of(member) if member else None
         if cell.id not in self._with_offices or wanted == (held.role if held else ""):
             return
         roster = known.roster(cell.id) if wanted == "secretary" else []
-        roles = ((one, known.office_of(one)) for one in roster if one is not member)
-        outgoing = [(one, role) for one, role in roles if role and role.role == "secretary"]
+        roles = ((other, known.office_of(other)) for other in roster if other is not member)
+        outgoing = [(other, role) for other, role in roles if role and role.role == "secretary"]
         code = "office" if wanted else "office_ends"
         role = say(f"role.{wanted or (held and held.role)}")
         words = {"name": line.person.name, "role": role}
@@ -301,8 +304,8 @@ class MemberPlan:
                 change = ListedChange(what="office", member_id=member_id, office=wanted)
                 self._proposals.propose(line.person.source, cell, account_id, change, code, **words)
             return
-        self._writes.ended_roles.update(one.id for one in (held, *(r for _, r in outgoing)) if one)
-        self._writes.unenrolled.update(one.account_id or "" for one in known.roster(cell.id))
+        self._writes.ended_roles.update(row.id for row in (held, *(r for _, r in outgoing)) if row)
+        self._writes.unenrolled.update(row.account_id or "" for row in known.roster(cell.id))
         if wanted:
             ids = {"id": self._actor.new_id(), "account_id": account_id, "cell_id": cell.id}
             self._writes.roles.append({**ids, "role": wanted, "granted_at": self._actor.now})
@@ -325,7 +328,7 @@ class MemberPlan:
         self._proposals.propose(line.person.source, line.cell, account_id, change, code, **words)
 
     def _propose_move(self, line: Line, account: KnownAccount, member: MemberRow) -> None:
-        """The new cell has nothing to open, so the one that they leave decides alone."""
+        """Proposes a transfer. The old cell decides alone, as the new one has no content."""
         person, source = self._body(line, account.name, account.phone), line.person.source
         person = person.model_copy(update={"email": member.email})
         change = ListedChange(what="move", member_id=member.id, cell_id=line.cell.id, person=person)
@@ -364,18 +367,18 @@ class MemberPlan:
         self._outcome.counts["left"] += 1
         self.audit.append(subject)
 
-    def _plan_missing(self, lines: list[Line], named: set[str]) -> None:
-        """Nobody is removed for missing from a list; nor proposed, if the list is partial."""
+    def _plan_missing(self, lines: list[Line], matched: set[str]) -> None:
+        """Proposes removing members who are missing from the list, unless it looks partial."""
         first: dict[str, Line] = {}
         for line in lines:
             first.setdefault(line.cell.id, line)
         sizes, missing = dict[str, int](), defaultdict[str, list[MemberRow]](list)
         for cell_id in first:
-            own = [one for one in self._directory.roster(cell_id) if one.temporary != "here"]
+            own = [row for row in self._directory.roster(cell_id) if row.temporary != "here"]
             sizes[cell_id] = len(own)
-            missing[cell_id] = [one for one in own if one.account_id not in named]
-        whole = sum(map(len, missing.values())) <= MAX_MISSING * sum(sizes.values())
-        if not whole:
+            missing[cell_id] = [row for row in own if row.account_id not in matched]
+        complete = sum(map(len, missing.values())) <= MAX_MISSING * sum(sizes.values())
+        if not complete:
             self._outcome.notes.append(say("list.partial"))
             return
         for cell_id, members in missing.items():

@@ -14,7 +14,7 @@ _ORDER = {severity: n for n, severity in enumerate(get_args(Severity))}
 
 @dataclass(slots=True)
 class Outcome:
-    """`counts` has the fields of `ListCounts`."""
+    """The findings, notes and counts of a list import. `counts` has the keys of `ListCounts`."""
 
     findings: list[Finding] = field(default_factory=list)
     notes: list[str] = field(default_factory=list)
@@ -29,24 +29,24 @@ class Outcome:
 
     @property
     def has_errors(self) -> bool:
-        return any(one.severity == "error" for one in self.findings)
+        return any(finding.severity == "error" for finding in self.findings)
 
     def ordered(self) -> list[Finding]:
-        """The gravest first, then by sheet and line."""
+        """Returns the findings, most severe first, then by sheet and line."""
         return sorted(
-            self.findings, key=lambda one: (_ORDER[one.severity], one.source.sheet, one.source.line)
+            self.findings, key=lambda row: (_ORDER[row.severity], row.source.sheet, row.source.line)
         )
 
     def summary(self) -> ListSummary:
-        found = Counter(one.severity for one in self.findings)
+        by_severity = Counter(finding.severity for finding in self.findings)
         return ListSummary(
             counts=ListCounts(**self.counts),
-            errors=found["error"],
-            skipped=found["skipped"],
+            errors=by_severity["error"],
+            skipped=by_severity["skipped"],
             total_findings=len(self.findings),
             findings=[
-                ListFinding.from_row(one.source, severity=one.severity, text=one.text)
-                for one in self.ordered()[:SHOWN]
+                ListFinding.from_row(finding.source, severity=finding.severity, text=finding.text)
+                for finding in self.ordered()[:SHOWN]
             ],
             notes=self.notes,
             asks_kind=self.asks_kind,

@@ -1,4 +1,4 @@
-"""Collects what a list proposes to the cells, without repeating what they were asked before."""
+"""Collects the roster changes that an import proposes to cells, without duplicates."""
 
 import json
 from collections import Counter
@@ -17,7 +17,7 @@ from server.store.ops.rosters import RosterWrites
 
 @dataclass(frozen=True, slots=True)
 class Asked:
-    """Earlier proposals from lists, and who may decide one of a cell about an account."""
+    """Proposals from earlier imports, and a lookup of approvers by cell and account."""
 
     waiting: list[ApprovalRow]
     lapsed: list[ApprovalRow]
@@ -26,12 +26,12 @@ class Asked:
 
 
 class Proposals:
-    """`to_decide` counts the new proposals by the account that may decide them."""
+    """Collects an import's proposed changes. `to_decide` counts the new ones per approver."""
 
     def __init__(self, asked: Asked, actor: Actor, outcome: Outcome, writes: RosterWrites) -> None:
         self._asked, self._actor, self._outcome, self._writes = asked, actor, outcome, writes
-        self._waiting = {_key(one.cell_id, one.change): one for one in asked.waiting}
-        self._refused = {_key(one.cell_id, one.change) for one in asked.refused}
+        self._waiting = {_key(row.cell_id, row.change): row for row in asked.waiting}
+        self._refused = {_key(row.cell_id, row.change) for row in asked.refused}
         self._upheld: set[str] = set()
         self.to_decide = Counter[str]()
 
@@ -45,7 +45,7 @@ class Proposals:
         /,
         **words: str,
     ) -> None:
-        """Asks the people of `cell`. `code` is that of the sentence that they read."""
+        """Asks the cell to approve a change, unless already asked. `code` selects the wording."""
         stored, actor, outcome = change.stored(), self._actor, self._outcome
         subject, key = say(f"list.proposal.{code}", cell=cell.name, **words), _key(cell.id, stored)
         if key in self._waiting:
@@ -67,14 +67,14 @@ class Proposals:
             outcome.counts["proposals"] += 1
 
     def withdraw_others(self, accounts: set[str], entrants: Iterable[tuple[str, str]]) -> None:
-        """Ends the proposals for these accounts, or (cell, name), that this list does not make."""
-        named = set(entrants)
+        """Withdraws earlier proposals about the listed people that this import does not repeat."""
+        entrant_keys = set(entrants)
         for row in (*self._asked.waiting, *self._asked.lapsed):
             name = row.change.get("person", {}).get("name", "")
-            listed = row.account_id in accounts or (row.cell_id, name) in named
+            listed = row.account_id in accounts or (row.cell_id, name) in entrant_keys
             if listed and row.id not in self._upheld:
                 self._writes.withdrawn.add(row.id)
-        waiting = {one.id for one in self._asked.waiting}
+        waiting = {row.id for row in self._asked.waiting}
         self._outcome.counts["withdrawn"] = len(self._writes.withdrawn & waiting)
 
 

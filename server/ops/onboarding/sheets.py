@@ -1,4 +1,4 @@
-"""The spreadsheets of onboarding: the template, a list's findings, and who has not come in."""
+"""Onboarding downloads: the template, import findings, pending invitees and printed cards."""
 
 from collections.abc import Iterable
 
@@ -14,28 +14,28 @@ TEMPLATE_WIDTHS = (26, 30, 26, 20, 22, 15, 24, 16, 12, 14, 14)
 
 
 def template() -> bytes:
-    """Only the titles: an example could be imported by mistake."""
+    """Returns the import template: headers only, as an example could be imported by mistake."""
     return as_xlsx(_rows("list.template"), TEMPLATE_WIDTHS)
 
 
 def findings_sheet(findings: Iterable[Finding]) -> bytes:
     rows = (
-        [say(f"list.severity.{one.severity}"), at.sheet, at.line or None, at.name, one.text]
-        for one in findings
-        for at in [one.source]
+        [say(f"list.severity.{row.severity}"), at.sheet, at.line or None, at.name, row.text]
+        for row in findings
+        for at in [row.source]
     )
     return as_csv([*_rows("list.findings_columns"), *rows])
 
 
 def by_cell(people: Iterable[Invitee], tree: Tree) -> list[Invitee]:
-    """By body, cell and name; in a cell, its leaders first."""
+    """Sorts invitees by Party body, cell and name, with each cell's leaders first."""
     people = list(people)
     bodies = {
-        body_id: [title_order(tree.bodies[one].name) for one in reversed(tree.chain(body_id))]
-        for body_id in {one.body_id for one in people}
+        body_id: [title_order(tree.bodies[id_].name) for id_ in reversed(tree.chain(body_id))]
+        for body_id in {person.body_id for person in people}
     }
-    cells = {name: title_order(name) for name in {one.cell_name for one in people}}
-    names = {name: name_order(name) for name in {one.name for one in people}}
+    cells = {name: title_order(name) for name in {person.cell_name for person in people}}
+    names = {name: name_order(name) for name in {person.name for person in people}}
     return sorted(
         people,
         key=lambda p: (
@@ -49,19 +49,19 @@ def by_cell(people: Iterable[Invitee], tree: Tree) -> list[Invitee]:
 
 
 def absent_sheet(people: Iterable[Invitee], tree: Tree) -> bytes:
-    """Numbers are spaced, so that a spreadsheet keeps their leading zero."""
+    """Returns a CSV of pending invitees. Phone numbers are spaced to keep their leading zero."""
     rows = (
         [
-            tree.bodies[one.body_id].name,
-            one.cell_name,
-            one.name,
-            spaced_number(one.phone),
-            one.email,
-            say(f"invitations.stage.{one.stage}"),
-            f"{one.invited_at.astimezone(VIETNAM):%d/%m/%Y}" if one.invited_at else "",
-            one.error,
+            tree.bodies[row.body_id].name,
+            row.cell_name,
+            row.name,
+            spaced_number(row.phone),
+            row.email,
+            say(f"invitations.stage.{row.stage}"),
+            f"{row.invited_at.astimezone(VIETNAM):%d/%m/%Y}" if row.invited_at else "",
+            row.error,
         ]
-        for one in by_cell(people, tree)
+        for row in by_cell(people, tree)
     )
     return as_csv([*_rows("invitations.columns"), *rows])
 

@@ -28,7 +28,7 @@ log = structlog.get_logger()
 
 
 def handle_list(database: Database, keys: Keyring, list_id: str, now: datetime) -> None:
-    """Blocks. Its administrator gave a second factor when they confirmed the import."""
+    """Checks or imports a stored list, blocking. The second factor was given at confirmation."""
     due = database.write_blocking(store.find, id=list_id)
     sealed = database.write_blocking(store.content, list_id, "file")
     if due is None or sealed is None or due.state not in store.BUSY:
@@ -65,7 +65,7 @@ def _record(
     outcome: Outcome,
     now: datetime,
 ) -> bool:
-    """The file is kept only while it can still be imported."""
+    """Stores an import's state and findings, and deletes the file if it is no longer needed."""
     packed = zlib.compress(sheets.findings_sheet(outcome.ordered()))
     values: dict[str, object] = {
         "state": state,
