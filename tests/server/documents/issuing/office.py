@@ -1,4 +1,4 @@
-"""A closed session whose people can sign in, and what they do with its documents."""
+"""Helpers to issue and sign a closed session's documents as its participants."""
 
 import asyncio
 from dataclasses import dataclass, replace
@@ -38,9 +38,11 @@ class Person:
         return by_name(await self("GET", ISSUED))
 
     async def issue(self, name: str, reason: str = "", **texts: str) -> httpx.Response:
-        one, path = (await self.documents())[name], f"{ISSUED}/{name}"
-        saved = by_name(await self("PUT", path, json={"revision": one["revision"], "texts": texts}))
-        body = {"revision": saved[name]["revision"], "version": len(one["versions"]) + 1}
+        listed, path = (await self.documents())[name], f"{ISSUED}/{name}"
+        saved = by_name(
+            await self("PUT", path, json={"revision": listed["revision"], "texts": texts})
+        )
+        body = {"revision": saved[name]["revision"], "version": len(listed["versions"]) + 1}
         return await self("POST", path, json=body | {"reason": reason})
 
     async def sign(self, name: str, **change: str) -> httpx.Response:
@@ -49,15 +51,17 @@ class Person:
         return await self("POST", f"{last['url']}/signature", json=body | change)
 
     async def notices(self) -> str:
-        return " ".join(one["text"] for one in ok(await self("GET", "/api/me/notices"))["notices"])
+        return " ".join(
+            notice["text"] for notice in ok(await self("GET", "/api/me/notices"))["notices"]
+        )
 
 
 def by_name(answer: httpx.Response) -> dict[str, Any]:
-    return {one["name"]: one for one in ok(answer)["documents"]}
+    return {document["name"]: document for document in ok(answer)["documents"]}
 
 
 async def people_of(site: Installation, meeting: Meeting) -> list[Person]:
-    """Secretary of the cell, who presides; deputy; session secretary; a member."""
+    """Stores a session; returns its signed-in chair, deputy, session secretary and a member."""
     await site.hold(meeting)
     now, lines = datetime.now(UTC), meeting.state.convened.roster[:4]
     hashed, cell = PasswordHasher(1, 8, 1).hash(PASSWORD), {"cell_id": "cell1"}
@@ -65,18 +69,18 @@ async def people_of(site: Installation, meeting: Meeting) -> list[Person]:
 
     def write(conn) -> None:
         for line, role in zip(lines, ("secretary", "deputy", "", ""), strict=True):
-            who = {"name": line.name, "phone": f"09000001{line.id[1:]}", "created_at": now}
-            of = {"id": line.id, "account_id": line.id}
+            profile = {"name": line.name, "phone": f"09000001{line.id[1:]}", "created_at": now}
+            ids = {"id": line.id, "account_id": line.id}
             summoned = {"session_id": SESSION, "member_id": line.member_id, "person": line.id}
             token = {"token_hash": token_hash(line.id), "expires_at": now + timedelta(hours=1)}
-            conn.execute(t.account.insert(), who | {"id": line.id, "password_hash": hashed})
+            conn.execute(t.account.insert(), profile | {"id": line.id, "password_hash": hashed})
             conn.execute(
-                t.member.insert(), who | of | cell | {"id": line.member_id, "kind": "official"}
+                t.member.insert(), profile | ids | cell | {"id": line.member_id, "kind": "official"}
             )
             conn.execute(t.summons.insert(), summoned | {"sent_at": now})
-            conn.execute(t.sign_in.insert(), of | times | token)
+            conn.execute(t.sign_in.insert(), ids | times | token)
             if role:
-                conn.execute(t.role.insert(), of | cell | {"role": role, "granted_at": now})
+                conn.execute(t.role.insert(), ids | cell | {"role": role, "granted_at": now})
 
     await site.services.database.write(write)
     site.services.rate_limiter.enforced = False
@@ -96,7 +100,7 @@ def later(site: Installation, **time: float) -> CoreServices:
 
 
 async def tended(services: CoreServices) -> None:
-    """What a worker does with documents, until nothing is due."""
+    """Runs the worker's document jobs (sending and rechecking) until none is due."""
     async with asyncio.timeout(120):
         await send_once(services, "document")
         while await services.database.read(store.next_due_for_check, services.clock()):

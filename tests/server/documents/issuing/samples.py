@@ -1,4 +1,4 @@
-"""Sessions that strain a page, and every document that they give."""
+"""Very large and empty sample sessions, and all their documents, for layout tests."""
 
 from collections.abc import Iterator
 from dataclasses import replace
@@ -26,19 +26,19 @@ OTHER_LAYOUT = "#set page(margin: (x: 25mm, y: 30mm)); #set text(13pt); #set par
 
 
 def set_otherwise(document: Document, rules: str) -> bytes:
-    """With these rules of typst after our own."""
+    """Renders a document as PDF with extra Typst rules added to the template."""
     typeset, mark = pdf.typeset, b"#let lines("
 
-    def otherwise(source: bytes, *given) -> bytes:
+    def otherwise(source: bytes, *args) -> bytes:
         assert mark in source
-        return typeset(source.replace(mark, rules.encode() + b"\n" + mark), *given)
+        return typeset(source.replace(mark, rules.encode() + b"\n" + mark), *args)
 
     with patch.object(pdf, "typeset", otherwise):
         return pdf.render_pdf(document, START)
 
 
 def large() -> Meeting:
-    """Sixty members with long names and forty votes, of which the first two pass."""
+    """Returns a session of sixty long-named members and forty votes; the first two pass."""
     items = tuple(
         e.AgendaLine(
             id=f"i{n}",
@@ -75,7 +75,7 @@ def large() -> Meeting:
 
 
 def empty() -> Meeting:
-    """No agenda, and broken off before the roll call."""
+    """Returns a session without an agenda that is abandoned before the roll call."""
     return meeting(items=()).gather().open().give("p01", "abandon", reason="Mất điện")
 
 
@@ -93,5 +93,5 @@ def _document(course: SessionHistory, name: str, signers: tuple[Signer, ...]) ->
             if name == "minutes"
             else report_document(course.ended)
         )
-    texts = {one.key: one.proposed or WRITTEN for one in editable_texts(course, name)}
+    texts = {field.key: field.proposed or WRITTEN for field in editable_texts(course, name)}
     return draft_document(course, VersionInput(name, 1, 5, START, signers, texts))

@@ -1,4 +1,4 @@
-"""Steps of signing a document, and what is then said about its signatures."""
+"""Helpers to sign documents and to read the verdict on their signatures."""
 
 from pyhanko.pdf_utils import generic
 
@@ -16,11 +16,11 @@ async def passes(leader: Person, name: str, person: str):
 
 async def shown_to(who: Person) -> list[dict[str, str]]:
     documents = (await who.documents()).values()
-    mine = [one for one in documents if one["versions"] and one["versions"][0]["mine"]]
-    return [{"name": one["name"], "sha256": one["versions"][0]["sha256"]} for one in mine] + [
-        {"name": one["name"], "sha256": one["draft_sha256"]}
-        for one in documents
-        if one["draft_sha256"]
+    mine = [doc for doc in documents if doc["versions"] and doc["versions"][0]["mine"]]
+    return [{"name": doc["name"], "sha256": doc["versions"][0]["sha256"]} for doc in mine] + [
+        {"name": doc["name"], "sha256": doc["draft_sha256"]}
+        for doc in documents
+        if doc["draft_sha256"]
     ]
 
 
@@ -40,14 +40,14 @@ def code(answer) -> str:
 
 
 async def headline(committee, days: int) -> tuple[Verdict, list[str]]:
-    """The verdict in so many days, and what the officer's tasks then say of signatures."""
+    """Returns the verdict `days` from now, and the signature status of the officer's tasks."""
     services = later(committee, days=days)
     await Indexer(services).index()
     row = await services.database.read(peers.received, SESSION)
     board = await officers_board(services)
-    tasks = [one.signatures for one in (*board.waiting, *board.unsigned)]
+    tasks = [task.signatures for task in (*board.waiting, *board.unsigned)]
     return await verify_received_report(services, row, services.clock(), INITIAL_BUDGET), tasks
 
 
 def said(verdict: Verdict, level: str) -> str:
-    return " ".join(one["sentence"] for one in verdict.checks if one["level"] == level)
+    return " ".join(check["sentence"] for check in verdict.checks if check["level"] == level)

@@ -1,4 +1,4 @@
-"""What the confined signing process gets from the server, and what the server believes of it."""
+"""The broker between the server and the sandboxed PDF signing process."""
 
 import json
 from dataclasses import replace
@@ -14,7 +14,7 @@ from server.documents.signatures.revocation_fetch import _sources
 from tests.server.documents.issuing.authorities import NOW
 
 
-def test_it_signs_without_a_key_or_the_authoritys_address(desk, authorities, monkeypatch):
+def test_signing_sandbox_receives_no_private_key_or_timestamp_url(desk, authorities, monkeypatch):
     jobs, key, stamping = [], authorities.key("scribe"), desk[2]
     monkeypatch.setattr(isolation, "run_blocking", lambda j: jobs.append(j) or run_blocking(j))
     (signature,) = isolation.sign_pdf(*desk, 0, key).signatures
@@ -25,7 +25,7 @@ def test_it_signs_without_a_key_or_the_authoritys_address(desk, authorities, mon
         assert secret not in job.input
 
 
-def test_signing_gets_one_signature_and_verifying_gets_nothing(desk):
+def test_sandbox_gets_one_signature_when_signing_and_none_when_verifying(desk):
     signing = Broker(desk[1], sign=bytes.upper)
     assert signing.reply([b"sign", b"a"]) == [b"A"]
     for broker in (signing, Broker(desk[1])):
@@ -34,7 +34,7 @@ def test_signing_gets_one_signature_and_verifying_gets_nothing(desk):
                 broker.reply([question, bytes(32)])
 
 
-def test_only_addresses_that_a_trusted_authority_signed_are_fetched(desk, authorities, tmp_path):
+def test_broker_fetches_only_urls_from_trusted_certificates(desk, authorities, tmp_path):
     broker = Broker(replace(desk[1], revocation_cache=tmp_path))
     root, issuer, chair = chain = [authorities.cert(name) for name in ("root", "ca", "chair")]
     source = next(_sources(chain))
@@ -54,7 +54,7 @@ def test_only_addresses_that_a_trusted_authority_signed_are_fetched(desk, author
     "answer",
     [[], {}, {"fault": "invented"}, {"fault": "person"}, {"good_until": NOW.isoformat()}],
 )
-def test_a_false_answer_is_a_failure(desk, answer, monkeypatch):
+def test_malformed_sandbox_output_fails_signing(desk, answer, monkeypatch):
     output = pack([b"", json.dumps(answer).encode(), b"%PDF- another document"])
     monkeypatch.setattr(isolation, "run_blocking", lambda _: Finished(0, output, b""))
     with pytest.raises(SignatureFault, match="failed"):

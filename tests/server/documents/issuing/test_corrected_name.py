@@ -1,4 +1,4 @@
-"""A signer whose name was corrected after the opening signs with her own certificate."""
+"""Signing with a certificate whose name differs from the name in the session's roster."""
 
 from dataclasses import replace
 from datetime import UTC, datetime
@@ -14,9 +14,7 @@ from tests.support.installations import SESSION
 CORRECTED = "Đảng viên 05"  # the name in the certificate `other`
 
 
-async def test_the_certificate_with_the_corrected_name_is_taken_and_the_result_says_so(
-    pair, authorities
-):
+async def test_certificate_with_corrected_signer_name_is_accepted_and_noted(pair, authorities):
     cell, _ = pair
     trust_dir = cell.config.signing.trust_dir
     authorities.trusted(trust_dir)
@@ -30,24 +28,24 @@ async def test_the_certificate_with_the_corrected_name_is_taken_and_the_result_s
     [version] = by_name(await scribe("POST", f"{ISSUED}/minutes/1/signed", **upload))["minutes"][
         "versions"
     ]
-    said = f"Văn bản ghi người ký là {SCRIBE}; chứng thư mang họ tên {CORRECTED}."
-    assert any(said in one["sentence"] for one in version["findings"])
+    note = f"Văn bản ghi người ký là {SCRIBE}; chứng thư mang họ tên {CORRECTED}."
+    assert any(note in finding["sentence"] for finding in version["findings"])
 
     record = (await load_session_documents(cell.services, SESSION)).version("minutes", "1").record
     signed = (await scribe("GET", f"{ISSUED}/minutes/1.pdf")).content
-    found = verify_signatures(record, signed, datetime.now(UTC), trust_dir)
-    assert "broken" not in {one.level for one in found}
-    assert [one.level for one in found if said in one.sentence] == ["unchecked"]
+    findings = verify_signatures(record, signed, datetime.now(UTC), trust_dir)
+    assert "broken" not in {finding.level for finding in findings}
+    assert [finding.level for finding in findings if note in finding.sentence] == ["unchecked"]
 
 
-async def test_a_namesake_signs_with_a_certificate_that_lacks_her_letter(
+async def test_certificate_without_namesake_suffix_is_accepted_for_one_signer(
     pair, authorities, monkeypatch
 ):
     names = {"p01": f"{SCRIBE} B", "p03": f"{SCRIBE} C"}
     plain = meeting.Meeting.__init__
 
     def with_namesakes(self, first):
-        roster = tuple(replace(one, name=names.get(one.id, one.name)) for one in first.roster)
+        roster = tuple(replace(line, name=names.get(line.id, line.name)) for line in first.roster)
         plain(self, replace(first, roster=roster))
 
     monkeypatch.setattr(meeting.Meeting, "__init__", with_namesakes)
@@ -62,5 +60,5 @@ async def test_a_namesake_signs_with_a_certificate_that_lacks_her_letter(
 
     assert (await upload(scribe, "other")).json()["code"] == "sign_person"
     [version] = by_name(await upload(scribe, "scribe"))["minutes"]["versions"]
-    assert any("không có chữ phân biệt" in one["sentence"] for one in version["findings"])
+    assert any("không có chữ phân biệt" in finding["sentence"] for finding in version["findings"])
     assert (await upload(chair, "scribe")).json()["code"] == "sign_same_certificate"

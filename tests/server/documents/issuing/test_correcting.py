@@ -1,4 +1,4 @@
-"""A correction of form and a dishonest resolution, from the cell to the officer's verdict."""
+"""How the officer sees a resolution's declared corrections and hidden changes."""
 
 from dataclasses import replace
 
@@ -18,7 +18,7 @@ from tests.support.meeting import Meeting
 THIRD_POINT, PATH = "decided.m2.part.canal", f"{ISSUED}/resolution"
 
 
-async def test_everybody_sees_a_declared_correction_and_a_hidden_one_is_named(pair, monkeypatch):
+async def test_declared_correction_is_shown_and_hidden_change_is_detected(pair, monkeypatch):
     cell, committee = pair
     chair, _, scribe, member = await reported(cell, adopted(meeting_of(cell)))
 
@@ -53,7 +53,7 @@ async def test_everybody_sees_a_declared_correction_and_a_hidden_one_is_named(pa
             [("deleted", "Mên"), ("inserted", "Mến")],
         )
     assert (voted["draft"]["state"], voted["draft"]["parts"][-1]["text"]) == ("adopted", CANAL)
-    assert [[row["text"] for row in one["parts"]] for one in voted["changes"]] == [[LABOUR]]
+    assert [[row["text"] for row in change["parts"]] for change in voted["changes"]] == [[LABOUR]]
     verdict, tasks = await headline(committee, 0)
     assert "bản số 2: Bản này sửa hình thức" in said(verdict, "note")
     assert "“Mên” thành “Mến”" in said(verdict, "note")
@@ -64,7 +64,7 @@ async def test_everybody_sees_a_declared_correction_and_a_hidden_one_is_named(pa
 
     def with_levy(course, issue):
         honest, voted = draft_document(course, issue), paragraph(LABOUR, "2.")
-        blocks = (paragraph(LEVY, "2.") if one == voted else one for one in honest.blocks)
+        blocks = (paragraph(LEVY, "2.") if block == voted else block for block in honest.blocks)
         return replace(honest, blocks=tuple(blocks))
 
     ok(await saving(CANAL))
@@ -76,9 +76,7 @@ async def test_everybody_sees_a_declared_correction_and_a_hidden_one_is_named(pa
     assert ("sửa hình thức" in said(verdict, "note"), tasks) == (False, ["broken"])
 
 
-async def test_an_old_sessions_later_text_is_framed_and_waits_for_a_committee_that_knows_frames(
-    pair, monkeypatch
-):
+async def test_document_with_framed_additions_waits_for_committee_upgrade(pair, monkeypatch):
     cell, _ = pair
     old = Meeting(replace(meeting_of(cell).state.convened, law=1, wording=1))
     old.gather().open().roll_call().to_items().to_vote()

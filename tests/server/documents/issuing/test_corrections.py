@@ -1,4 +1,4 @@
-"""Which corrections count as form, and which of them readers are warned of."""
+"""Which corrections of voted text count as merely editorial, and which get a warning."""
 
 import pytest
 
@@ -14,8 +14,8 @@ WORDS = (
 
 def corrected(before: str, after: str) -> Correction:
     passage = Passage("p1", "điểm 1", WORDS)
-    (found,) = corrections_of([passage], {passage.key: WORDS.replace(before, after)})
-    return found
+    (correction,) = corrections_of([passage], {passage.key: WORDS.replace(before, after)})
+    return correction
 
 
 @pytest.mark.parametrize(
@@ -34,9 +34,9 @@ def corrected(before: str, after: str) -> Correction:
         ("Mỗi hộ", "Mỗi người", True),
     ],
 )
-def test_form_is_accepted_and_more_than_plain_spelling_is_pointed_out(before, after, weighty):
-    found = corrected(before, after)
-    assert (found.excess, found.weighty) == (None, weighty)
+def test_editorial_corrections_are_accepted_and_larger_ones_flagged(before, after, weighty):
+    correction = corrected(before, after)
+    assert (correction.excess, correction.weighty) == (None, weighty)
 
 
 @pytest.mark.parametrize(
@@ -62,11 +62,11 @@ def test_form_is_accepted_and_more_than_plain_spelling_is_pointed_out(before, af
         ("mương.", "mương. Giao chi ủy bán nhà văn hóa của bản.", "length"),
     ],
 )
-def test_what_is_surely_content_is_refused(before, after, excess):
+def test_correction_that_changes_meaning_is_refused(before, after, excess):
     assert corrected(before, after).excess == excess
 
 
-def test_signed_documents_print_these_words_for_a_difference():
-    found = corrected("Lò Thị Mên và anh Sáu theo", "Lò Mến và anh Sáu cùng theo")
-    assert changes_in_words(found) == "“Thị Mên” thành “Mến”; thêm “cùng”"
+def test_correction_is_described_as_replaced_added_or_removed_words():
+    correction = corrected("Lò Thị Mên và anh Sáu theo", "Lò Mến và anh Sáu cùng theo")
+    assert changes_in_words(correction) == "“Thị Mên” thành “Mến”; thêm “cùng”"
     assert changes_in_words(corrected("anh ", "")) == "bỏ “anh”"

@@ -1,4 +1,4 @@
-"""What Word would stumble over."""
+"""DOCX output for text that Microsoft Word handles badly."""
 
 from dataclasses import replace
 from io import BytesIO
@@ -12,7 +12,7 @@ from tests.server.documents.issuing.samples import documents, empty
 from tests.support.meeting import START
 
 
-def test_any_text_gives_a_file_and_short_lines_are_not_spread():
+def test_docx_drops_control_characters_and_leaves_short_lines_unjustified():
     document, _ = next(documents(empty()))
     odd = "".join(map(chr, range(32))) + "\uffff" + "Đ" * 300
     document = replace(document, subject=odd, blocks=(paragraph("Một\0 việc\nHai việc"),))

@@ -1,4 +1,4 @@
-"""Every kind on paper: the same text as PDF and DOCX, within the margins, with room to sign."""
+"""Every kind of document has the same text in PDF and DOCX, and space for signatures."""
 
 import io
 
@@ -24,7 +24,7 @@ def many():
     return list(documents(large()))
 
 
-def test_what_was_decided_stands_in_each_kind(many):
+def test_each_document_kind_contains_the_sessions_decisions(many):
     pages = {document.kind: render_html(document).decode() for document, _ in many}
     for kind, *wanted in (
         ("summons", "Số 05-TB/CB", "40. Tu sửa tuyến đường số 40.", "máy chép thành chữ"),
@@ -37,14 +37,14 @@ def test_what_was_decided_stands_in_each_kind(many):
     ):
         assert [words for words in wanted if words not in pages[kind]] == []
     assert "số 3 trước" not in pages["resolution"] + pages["notice"]  # it did not pass
-    assert [one.kind for one, _ in documents(empty())] == ["summons", "minutes", "report", "notice"]
+    assert [doc.kind for doc, _ in documents(empty())] == ["summons", "minutes", "report", "notice"]
 
 
-def test_pdf_and_docx_have_the_same_words_and_a_free_place_for_each_signature(many):
+def test_pdf_and_docx_have_same_text_and_space_for_signatures(many):
     for document, signers in (*many, *documents(empty())):
-        made = render_pdf(document, START)
-        assert first_difference(document, extract_visible_text(made)) is None
-        pages = [page.get_textpage() for page in pypdfium2.PdfDocument(made)]
+        pdf = render_pdf(document, START)
+        assert first_difference(document, extract_visible_text(pdf)) is None
+        pages = [page.get_textpage() for page in pypdfium2.PdfDocument(pdf)]
         body = opened(io.BytesIO(render_docx(document, START))).element.body
         printed = "".join("".join(page.get_text_bounded(*WITHIN) for page in pages).split())
         typed = "".join("".join(body.xpath(".//w:t/text()")).split())
@@ -57,14 +57,14 @@ def test_pdf_and_docx_have_the_same_words_and_a_free_place_for_each_signature(ma
             assert "".join(paragraph.text.split()) in printed
         assert not body.xpath(".//w:sz | .//w:rFonts")  # all of it by styles
         for signer in signers:
-            left, bottom, right, top = signature_box(made, signer)
+            left, bottom, right, top = signature_box(pdf, signer)
             assert not pages[-1].get_text_bounded(left, bottom, right, top).strip()
             assert signer.name[:9] in pages[-1].get_text_bounded(
                 left - 40, bottom - 45, right, bottom
             )
 
 
-def test_votes_on_paper_are_tallied_and_what_is_about_people_stays_out_of_the_notice():
+def test_paper_votes_are_tallied_and_notice_omits_personnel_results():
     elected = hall("elect_committee").propose("committee", *people(1, 4), seats=3).board()
     elected.on_paper([9], [8], [6], [4])
     election, classes = (

@@ -34,19 +34,19 @@ async def signs(who: Person, name: str):
 
 
 async def to_sign(who: Person) -> list[list[str]]:
-    return [one["documents"] for one in ok(await who("GET", "/api/me/tasks"))["signatures"]]
+    return [task["documents"] for task in ok(await who("GET", "/api/me/tasks"))["signatures"]]
 
 
 async def open_routes(who: Person) -> set[str]:
-    """Those of the session and its cell that do not answer that there is no such thing."""
-    found = set()
+    """Returns the session and cell routes that answer this user with neither 403 nor 404."""
+    routes = set()
     for route in ROUTES:
         if route.method != "WS" and route.path.startswith(("/api/sessions/{", "/api/cells/{")):
             path = route.path.format_map(Names(session_id=SESSION, cell_id="cell1", name="minutes"))
             body = {"sha256": "", "way": "server", "secret": "x"} if route.body else None
             if (await who(route.method, path, json=body)).status_code not in (403, 404):
-                found.add(f"{route.method} {route.path.partition('}')[2]}")
-    return found
+                routes.add(f"{route.method} {route.path.partition('}')[2]}")
+    return routes
 
 
 class Names(dict[str, str]):
@@ -54,13 +54,13 @@ class Names(dict[str, str]):
         return "pdf" if key == "form" else "1"
 
 
-async def test_who_transfers_signs_what_waits_for_them_and_sees_nothing_else(pair):
+async def test_transferred_member_can_access_only_documents_awaiting_their_signature(pair):
     chair, deputy, scribe, member = await reported(pair[0])
     ok(await scribe.issue("resolution"))
     form = {"name": "Lò Thị Mai", "phone": "", "kind": "official", "left_at": "2020-01-01"}
     change = {"member_id": "member3", "member": form}
     warned = ok(await deputy("POST", "/api/cells/cell1/members/effects", json=change))
-    assert [one["documents"] for one in warned["signatures"]] == [["Biên bản"]]
+    assert [task["documents"] for task in warned["signatures"]] == [["Biên bản"]]
     await leaves(scribe)
     await leaves(member)
     assert (await to_sign(scribe), await to_sign(member)) == ([["Biên bản"]], [])
@@ -89,7 +89,7 @@ async def test_who_transfers_signs_what_waits_for_them_and_sees_nothing_else(pai
     assert (resolution["number"], resolution["versions"][0]["mine"]) == ("Số 01-NQ/CB", True)
 
 
-async def test_signatures_of_those_who_cannot_sign_pass_on_and_the_committee_says_so(
+async def test_substitute_signs_for_departed_signer_and_verdict_notes_it(
     pair, monkeypatch: pytest.MonkeyPatch
 ):
     cell, committee = pair
@@ -118,11 +118,11 @@ async def test_signatures_of_those_who_cannot_sign_pass_on_and_the_committee_say
         findings = by_name(await officer.get(RECEIVED))["minutes"]["versions"][0]["findings"]
         verdict = ok(await officer.get(f"/api/officer/sessions/{SESSION}/verdict"))
     lawful = verdict["answers"]["lawful"]["grounds"]
-    assert [one["tone"] for one in lawful if one["code"] == "signature_passed"] == ["info"] * 2
-    assert {one["level"] for one in findings} == {"note", "ok"}
-    said = " ".join(one["sentence"] for one in findings)
+    assert [row["tone"] for row in lawful if row["code"] == "signature_passed"] == ["info"] * 2
+    assert {finding["level"] for finding in findings} == {"note", "ok"}
+    text = " ".join(finding["sentence"] for finding in findings)
     for words in ("03 không ký vì đã ra khỏi Đảng", "01 không ký vì đã từ trần", "02 ký thay"):
-        assert words in said
+        assert words in text
 
     (row,) = await cell.services.database.read(store.versions, store.OURS, SESSION)
     record = Record.from_signed_json(row.sealed)

@@ -1,4 +1,4 @@
-"""The list of signed documents names what a reader can open, and nothing else."""
+"""The list of signed documents holds only those that the reader may open."""
 
 from tests.server.documents.issuing.office import Person, reported
 from tests.support.installations import ok
@@ -6,11 +6,11 @@ from tests.support.installations import ok
 
 async def listed(who: Person) -> list[str]:
     documents = ok(await who("GET", "/api/me/documents"))["documents"]
-    assert {one["name"] for one in documents} <= set(await who.documents())
-    return [f"{one['title']} {one['number']}" for one in documents]
+    assert {doc["name"] for doc in documents} <= set(await who.documents())
+    return [f"{doc['title']} {doc['number']}" for doc in documents]
 
 
-async def test_each_reader_gets_the_signed_documents_that_are_theirs_to_read(pair):
+async def test_document_library_lists_only_signed_documents_user_may_read(pair):
     chair, deputy, scribe, member = await reported(pair[0])
     ok(await scribe.issue("resolution"))
     ok(await scribe.sign("minutes"))

@@ -1,4 +1,4 @@
-"""Signatures, chains and time stamps of the shapes that Vietnam's authorities really make."""
+"""Signatures, chains and timestamps shaped like those of real Vietnamese CAs."""
 
 from dataclasses import replace
 from io import BytesIO
@@ -21,9 +21,7 @@ from tests.server.documents.issuing.signing import another_page
 CERTIFIES = {"certify": True, "docmdp_permissions": MDPPerm.FILL_FORMS}
 
 
-async def test_a_certifying_signature_is_followed_by_signatures_and_by_nothing_else(
-    desk, authorities
-):
+async def test_certified_pdf_allows_further_signatures_but_no_edits(desk, authorities):
     unsigned, expected, stamping = desk
     certified = await authorities.signs(unsigned, "scribe", **CERTIFIES)
     first = (await add_archive_timestamp(certified, expected, stamping, 0)).pdf
@@ -32,7 +30,7 @@ async def test_a_certifying_signature_is_followed_by_signatures_and_by_nothing_e
         await add_archive_timestamp(outside, expected, stamping, 1),
         await add_signature(first, expected, stamping, 1, authorities.key("chair")),
     ):
-        assert [one.name for one in done.signatures] == [SCRIBE, CHAIR]
+        assert [signature.name for signature in done.signatures] == [SCRIBE, CHAIR]
     for code, how in {
         "changed": {"edit": another_page},
         "covers": {"box": (9, 9, 560, 800)},
@@ -45,9 +43,7 @@ async def test_a_certifying_signature_is_followed_by_signatures_and_by_nothing_e
     assert (await refusal(validate_signatures(edited.getvalue(), expected))).code == "changed"
 
 
-async def test_only_the_first_signature_certifies_and_it_must_let_the_second_follow(
-    desk, authorities, monkeypatch
-):
+async def test_late_or_locking_certification_signature_is_refused(desk, authorities, monkeypatch):
     unsigned, expected, stamping = desk
     monkeypatch.setattr(PdfSigner, "_enforce_certification_constraints", lambda *_: None)
     late = await authorities.signs(
@@ -64,7 +60,7 @@ async def test_only_the_first_signature_certifies_and_it_must_let_the_second_fol
     assert (await refusal(validate_signatures(both, expected))).code == "changed"
 
 
-async def test_a_sha1_intermediate_counts_only_where_its_file_is_named_so(
+async def test_sha1_intermediate_is_trusted_only_with_allow_sha1_filename(
     desk, authorities, tmp_path
 ):
     unsigned, expected, stamping = desk
@@ -83,9 +79,9 @@ async def test_a_sha1_intermediate_counts_only_where_its_file_is_named_so(
 
     allow("old-ca")
     done = await add_archive_timestamp(signed, cell, stamping, 0)
-    (found,) = signature_findings(done.signatures)
-    assert found.level == "note"
-    assert "CA Cũ, ký bằng SHA-1" in found.sentence
+    (finding,) = signature_findings(done.signatures)
+    assert finding.level == "note"
+    assert "CA Cũ, ký bằng SHA-1" in finding.sentence
     unwilling = await refusal(validate_signatures(done.pdf, committee))
     assert unwilling.code == "sha1_authority"
     assert unwilling.code in INCONCLUSIVE_CODES
@@ -99,17 +95,15 @@ async def test_a_sha1_intermediate_counts_only_where_its_file_is_named_so(
         assert (await refusal(TrustStore(cell).chain(authorities.cert(label), NOW))).code == code
 
 
-async def test_stamps_of_an_unknown_root_are_passed_over(desk, authorities, monkeypatch):
+async def test_timestamps_from_unknown_root_are_skipped(desk, authorities, monkeypatch):
     unsigned, expected, stamping = desk
     monkeypatch.setattr(authorities, "stampers", cycle(["old-tsa", "next", "tsa"]))
     signed = await authorities.signs(unsigned, "scribe")
-    (one,) = (await add_archive_timestamp(signed, expected, stamping, 0)).signatures
-    assert one.stamp_independent
+    (signature,) = (await add_archive_timestamp(signed, expected, stamping, 0)).signatures
+    assert signature.stamp_independent
 
 
-async def test_the_file_carries_the_lists_of_the_server_that_stamped_it(
-    desk, authorities, tmp_path, monkeypatch
-):
+async def test_signed_pdf_embeds_crls_for_its_timestamp(desk, authorities, tmp_path, monkeypatch):
     unsigned, expected, stamping = desk
     monkeypatch.setattr(authorities, "stampers", iter(["tsa", "old-tsa", "old-tsa"]))
     both = replace(expected, trust_dir=authorities.trusted(tmp_path / "cell", NOW, ISSUERS))
@@ -123,7 +117,9 @@ async def test_the_file_carries_the_lists_of_the_server_that_stamped_it(
     assert "chưa có chứng thư gốc của Gốc Cũ" in one_root.sentence
 
 
-async def test_a_bad_file_stops_only_what_depends_on_it(desk, authorities, own, tmp_path):
+async def test_corrupt_trust_file_fails_only_dependent_certificates(
+    desk, authorities, own, tmp_path
+):
     unsigned, expected, stamping = desk
     expected = replace(expected, trust_dir=authorities.trusted(tmp_path))
     (tmp_path / "ca.crl").write_text("<html>404</html>")
@@ -136,9 +132,7 @@ async def test_a_bad_file_stops_only_what_depends_on_it(desk, authorities, own, 
     assert "ca.crl, folder.cer" in fault.sentence
 
 
-async def test_a_damaged_copy_of_an_authority_does_not_hide_the_intact_one(
-    desk, authorities, tmp_path
-):
+async def test_damaged_ca_certificate_copy_does_not_hide_intact_copy(desk, authorities, tmp_path):
     expected = replace(desk[1], trust_dir=authorities.trusted(tmp_path))
     intact = (tmp_path / "ca.cer").read_bytes()
     (tmp_path / "ca (1).cer").write_bytes(intact[:-1] + bytes([intact[-1] ^ 1]))

@@ -29,7 +29,7 @@ CA_LIST = "/test/crls/ca/latest.crl"
 
 @pytest.fixture
 def fetching(desk, authorities, tmp_path, monkeypatch):
-    """A trust folder without lists, and fetching turned on."""
+    """Signature expectations with no local CRLs and with revocation fetching enabled."""
     monkeypatch.setattr(authorities, "answers", {})
     authorities.asked.clear()
     folder = authorities.trusted(tmp_path / "trust", None)
@@ -37,20 +37,20 @@ def fetching(desk, authorities, tmp_path, monkeypatch):
 
 
 def response(authorities, label: str, issuer: str = "ca") -> RevocationData:
-    asked = format_ocsp_request(
+    request = format_ocsp_request(
         authorities.cert(label),
         AuthorityWithCert(authorities.cert(issuer)),
         certid_hash_algo="sha1",
         request_nonces=False,
     )
-    return RevocationData.parse(authorities.answer(f"/ocsp/{issuer}", asked.dump())[2])
+    return RevocationData.parse(authorities.answer(f"/ocsp/{issuer}", request.dump())[2])
 
 
 def chain_of(authorities, expected, label: str = "chair"):
     return TrustStore(expected).chain(authorities.cert(label), expected.now)
 
 
-def test_fetching_is_off_until_it_is_turned_on(tmp_path):
+def test_revocation_fetching_is_off_by_default(tmp_path):
     def read(**env: str):
         reader = SettingsReader(env, unreadable=str)
         return SigningSettings.read(reader, tmp_path).revocation_cache, len(reader.problems)
@@ -61,7 +61,7 @@ def test_fetching_is_off_until_it_is_turned_on(tmp_path):
 
 
 @pytest.mark.parametrize("down", ["crl", "ocsp"])
-async def test_what_was_fetched_is_embedded_so_that_verify_needs_no_network(
+async def test_fetched_revocation_data_is_embedded_for_offline_verification(
     desk, authorities, fetching, down, monkeypatch
 ):
     unsigned, _, stamping = desk
@@ -87,15 +87,15 @@ async def test_what_was_fetched_is_embedded_so_that_verify_needs_no_network(
     sealed = record.signed_json(PrivateKey.generate()).encode()
     authorities.asked.clear()
     monkeypatch.setenv("CHIBO_FETCH_REVOCATION", "1")
-    found = await asyncio.to_thread(
+    findings = await asyncio.to_thread(
         verify_signed_document, sealed, done.pdf, in_years(5), fetching.trust_dir
     )
-    assert found[0].level == "ok"
+    assert findings[0].level == "ok"
     assert authorities.asked == []
     assert (await refusal(chain_of(authorities, fetching, "revoked"))).code == "revoked"
 
 
-async def test_responses_inside_a_signature_are_used_without_fetching(desk, authorities, fetching):
+async def test_embedded_ocsp_responses_are_used_without_fetching(desk, authorities, fetching):
     unsigned, _, stamping = desk
     data = response(authorities, "scribe") + response(authorities, "ca", "root")
     context = ValidationContext(
@@ -114,10 +114,10 @@ async def test_responses_inside_a_signature_are_used_without_fetching(desk, auth
     assert authorities.asked == []
 
 
-async def test_a_good_response_counts_only_while_current_and_uncontradicted(
+async def test_good_ocsp_response_counts_only_while_current_and_uncontradicted(
     authorities, fetching, monkeypatch
 ):
-    """The scribe's certificate is revoked after one year."""
+    """The test certificate `scribe` is revoked after one year."""
     then = in_years(1) + timedelta(minutes=1)
     monkeypatch.setattr(authorities, "now", then - timedelta(minutes=2))
     good = response(authorities, "scribe") + response(authorities, "ca", "root")
@@ -137,7 +137,7 @@ async def test_a_good_response_counts_only_while_current_and_uncontradicted(
     assert (await refusal(carrying(good, cache=fetching.revocation_cache))).code == "revoked"
 
 
-async def test_nothing_is_fetched_for_a_chain_that_the_folder_does_not_trust(authorities, fetching):
+async def test_no_revocation_data_is_fetched_for_untrusted_chain(authorities, fetching):
     assert (await refusal(chain_of(authorities, fetching, "old-scribe"))).code == "untrusted"
     authorities.trusted(fetching.trust_dir, None, ["old-ca"])
     by_a_cell = replace(fetching, authorities=(authorities.cert("old-root").dump(),))
@@ -147,9 +147,7 @@ async def test_nothing_is_fetched_for_a_chain_that_the_folder_does_not_trust(aut
     assert authorities.asked == []
 
 
-async def test_a_cached_list_saves_requests_and_bridges_an_outage_until_it_expires(
-    authorities, fetching
-):
+async def test_cached_crl_is_reused_until_it_expires(authorities, fetching):
     authorities.answers["ocsp"] = NOT_FOUND
     await chain_of(authorities, fetching)
     authorities.asked.clear()
@@ -162,9 +160,7 @@ async def test_a_cached_list_saves_requests_and_bridges_an_outage_until_it_expir
     assert (await refusal(chain_of(authorities, later))).code == "no_list"
 
 
-async def test_an_address_that_gives_no_list_is_named_with_the_reason(
-    authorities, fetching, monkeypatch
-):
+async def test_failed_crl_fetch_reports_url_and_reason(authorities, fetching, monkeypatch):
     authorities.trusted(fetching.trust_dir, NOW, ["root"])
     listed = authorities.answer(CA_LIST, b"")[2]
     same_server = authorities.url.replace("127.0.0.1", "localhost")
@@ -192,7 +188,7 @@ async def test_an_address_that_gives_no_list_is_named_with_the_reason(
     assert "quá thời gian" in (await refusal(chain_of(authorities, fetching))).sentence
 
 
-async def test_a_list_that_moved_to_https_is_found(authorities, fetching, tmp_path, monkeypatch):
+async def test_crl_fetch_falls_back_to_https(authorities, fetching, tmp_path, monkeypatch):
     """The certificate's HTTP address answers 404, and the same address with HTTPS redirects."""
     web, tls = Authority(tmp_path), ssl.SSLContext(ssl.PROTOCOL_TLS_SERVER)
     tls.load_cert_chain(*web.issue("127.0.0.1"))

@@ -1,4 +1,4 @@
-"""Several documents signed with one password, each as it was shown."""
+"""Signing several documents at once, each exactly as it was shown to the signer."""
 
 from unittest.mock import patch
 
@@ -8,11 +8,11 @@ from tests.server.documents.issuing.signing import shown_to, signs
 from tests.support.installations import ok
 
 
-async def test_only_what_was_shown_is_signed_in_order_and_a_failure_keeps_the_signed(pair):
+async def test_batch_signing_checks_shown_hashes_and_keeps_partial_progress(pair):
     cell = pair[0]
     chair, deputy, scribe, member = await reported(cell)
     early, (minutes,) = await shown_to(chair), await shown_to(scribe)
-    assert [one["name"] for one in early] == ["report", "resolution"]
+    assert [document["name"] for document in early] == ["report", "resolution"]
     assert await shown_to(deputy) == await shown_to(member) == []
     assert (await chair.documents())["minutes"]["versions"][0]["mine_later"]
     for who, shown, secret, code in (

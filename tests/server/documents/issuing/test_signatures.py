@@ -1,4 +1,4 @@
-"""Signatures on real minutes: three ways, every refusal, years later, and in poppler's eyes."""
+"""PDF signatures on real minutes: three signing methods, refusals and long-term validity."""
 
 import subprocess
 from dataclasses import replace
@@ -34,15 +34,21 @@ async def fault(work) -> str:
     return (await refusal(work)).code
 
 
-async def test_what_rests_on_the_server_itself_is_not_called_independent(desk, own):
+async def test_signature_from_servers_own_ca_is_not_reported_independent(desk, own):
     unsigned, expected, _ = desk
     name = "Nguyễn Thị Hoàng Phương Thảo Nguyên Diệu Huyền Tôn Nữ Ngọc"
     expected = replace(expected, signers=(replace(expected.signers[0], name=name),))
     done = await add_signature(
         unsigned, expected, own.timestamp_source("", NOW), 0, own.issue_personal_key(name, NOW)
     )
-    (one,) = (await validate_signatures(done.pdf, replace(expected, now=in_years(50)))).signatures
-    assert (one.name, one.independent, one.stamp_independent) == (name, False, False)
+    (signature,) = (
+        await validate_signatures(done.pdf, replace(expected, now=in_years(50)))
+    ).signatures
+    assert (signature.name, signature.independent, signature.stamp_independent) == (
+        name,
+        False,
+        False,
+    )
     assert done.pdf.startswith(unsigned + b"\n")  # or it is no PDF/A any more
     assert (
         await fault(validate_signatures(done.pdf, replace(expected, authorities=()))) == "no_stamp"
@@ -50,7 +56,7 @@ async def test_what_rests_on_the_server_itself_is_not_called_independent(desk, o
 
 
 @pytest.mark.needs("softhsm2-util", "pdfsig")
-async def test_another_program_signs_then_a_token_and_poppler_agrees(
+async def test_external_and_pkcs11_signatures_validate_in_poppler(
     desk, authorities, tmp_path, monkeypatch
 ):
     unsigned, expected, stamping = desk
@@ -62,27 +68,27 @@ async def test_another_program_signs_then_a_token_and_poppler_agrees(
     (tmp_path / "tokens").mkdir()
     (tmp_path / "conf").write_text(f"directories.tokendir = {tmp_path}/tokens\n")
     monkeypatch.setenv("SOFTHSM2_CONF", str(tmp_path / "conf"))
-    named = ("--label", "t", "--pin", "2468")
-    run("softhsm2-util", "--init-token", "--free", "--so-pin", "1357", *named)
+    token_args = ("--label", "t", "--pin", "2468")
+    run("softhsm2-util", "--init-token", "--free", "--so-pin", "1357", *token_args)
     file = authorities.folder / "person.key"
-    run("softhsm2-util", "--import", file, "--token", "t", "--id", "01", *named)
+    run("softhsm2-util", "--import", file, "--token", "t", "--id", "01", *token_args)
 
     def by_token(pin: str):
         return signing_queue(sign_pdf, first.pdf, expected, stamping, 1, Pkcs11Token(SOFTHSM, pin))
 
     assert await fault(by_token("2468")) == "no_token"
     with pkcs11.lib(SOFTHSM).get_token(token_label="t").open(rw=True, user_pin="2468") as session:
-        held = decode_x509_certificate(authorities.key("chair").certificate)
-        session.create_object(held | {pkcs11.Attribute.ID: b"\1", pkcs11.Attribute.TOKEN: True})
+        stored = decode_x509_certificate(authorities.key("chair").certificate)
+        session.create_object(stored | {pkcs11.Attribute.ID: b"\1", pkcs11.Attribute.TOKEN: True})
     assert await fault(by_token("0000")) == "pin"
     done = await by_token("2468")
     assert [(s.name, s.issuer, s.independent, s.stamp_independent) for s in done.signatures] == [
         (name, "CA Thử", True, True) for name in (SCRIBE, CHAIR)
     ]
     (tmp_path / "2.pdf").write_bytes(done.pdf)
-    said = run("pdfsig", "-nocert", "2.pdf")
-    assert said.count("Signature is Valid") == 2, said
-    assert said.count("Total document signed") == 1  # by the last time stamp
+    output = run("pdfsig", "-nocert", "2.pdf")
+    assert output.count("Signature is Valid") == 2, output
+    assert output.count("Total document signed") == 1  # by the last time stamp
     (tmp_path / "2.pdf").write_bytes(done.pdf.replace(b"(ky", b"(kz"))
     assert "Signature is Valid" not in run("pdfsig", "-nocert", "2.pdf")
 
@@ -108,13 +114,13 @@ def a_script(writer) -> None:
         ("scribe", {"certify": True, "docmdp_permissions": MDPPerm.NO_CHANGES}, "locked"),
     ],
 )
-async def test_each_wrong_signature_has_its_own_reason(desk, authorities, label, how, code):
+async def test_each_invalid_signature_has_specific_error_code(desk, authorities, label, how, code):
     unsigned, expected, stamping = desk
     signed = await authorities.signs(unsigned, label, **how)
     assert await fault(add_archive_timestamp(signed, expected, stamping, 0)) == code
 
 
-async def test_what_is_done_to_a_signed_file_shows(desk, authorities):
+async def test_unsigned_tampered_or_oversigned_pdf_is_refused(desk, authorities):
     unsigned, expected, stamping = desk
     signed = await authorities.signs(unsigned, "scribe")
     writer = IncrementalPdfFileWriter(edited := BytesIO(signed))
@@ -132,7 +138,7 @@ async def test_what_is_done_to_a_signed_file_shows(desk, authorities):
         assert await fault(add_archive_timestamp(file, expected, stamping, 0)) == code
 
 
-async def test_what_the_server_lacks_is_named_and_never_fetched(desk, authorities, tmp_path):
+async def test_missing_trust_material_is_reported_and_not_fetched(desk, authorities, tmp_path):
     unsigned, expected, stamping = desk
     signed, bare = (
         await authorities.signs(unsigned, "scribe"),
@@ -151,10 +157,10 @@ async def test_what_the_server_lacks_is_named_and_never_fetched(desk, authoritie
 
 
 @pytest.mark.needs("openssl")
-async def test_a_signature_outlives_its_certificate_as_long_as_stamps_are_renewed(
+async def test_signature_outlives_certificate_while_timestamps_are_renewed(
     desk, authorities, tmp_path, monkeypatch
 ):
-    """The certificate is revoked after one year and ends after two, the stamp's after ten."""
+    """The signer's certificate is revoked in year 1 and expires in year 2; the TSA's in 10."""
     unsigned, expected, stamping = desk
     done = await add_signature(unsigned, expected, stamping, 0, authorities.key("scribe"))
 
@@ -177,7 +183,7 @@ async def test_a_signature_outlives_its_certificate_as_long_as_stamps_are_renewe
 
     # OpenSSL follows the same chain back: each link at the time that the next one vouches for.
     monkeypatch.chdir(tmp_path)
-    roots = (pem.armor("CERTIFICATE", authorities.key(one).certificate) for one in ("root", "ca"))
+    roots = (pem.armor("CERTIFICATE", authorities.key(ca).certificate) for ca in ("root", "ca"))
     (tmp_path / "roots").write_bytes(b"".join(roots))
 
     def holds(link, years: int) -> bool:
@@ -190,5 +196,5 @@ async def test_a_signature_outlives_its_certificate_as_long_as_stamps_are_renewe
         return not subprocess.run(f"openssl {how} {rest}".split(), capture_output=True).returncode
 
     links = PdfFileReader(BytesIO(renewed.pdf)).embedded_signatures
-    assert [holds(*one) for one in zip(links, (0, 9, 25), strict=True)] == [True] * 3
-    assert [holds(one, 25) for one in links] == [False, False, True]
+    assert [holds(*args) for args in zip(links, (0, 9, 25), strict=True)] == [True] * 3
+    assert [holds(link, 25) for link in links] == [False, False, True]

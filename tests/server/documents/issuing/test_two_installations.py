@@ -1,4 +1,4 @@
-"""From the secretary's draft to the officer's findings, over HTTP between two installations."""
+"""Documents from drafting to the officer's findings, between two real installations."""
 
 import json
 import shutil
@@ -41,10 +41,10 @@ from voting.signing import PrivateKey
 
 
 def levels(document) -> list[str]:
-    return [one["level"] for one in document["versions"][0]["findings"]]
+    return [finding["level"] for finding in document["versions"][0]["findings"]]
 
 
-async def test_submitted_returned_corrected_signed_accepted_and_all_of_it_after_a_restore(
+async def test_signed_documents_reach_committee_and_are_resent_after_restore(
     pair, authorities, tmp_path
 ):
     cell, committee = pair
@@ -106,12 +106,12 @@ async def test_submitted_returned_corrected_signed_accepted_and_all_of_it_after_
     await committee.start()
     await tended(later(cell, seconds=5))
     await tended(committee.services)
-    found = by_name(await officer.get(RECEIVED))
-    assert levels(found["resolution"]) == ["note", "ok"]
-    assert levels(found["minutes"]) == ["unchecked", "ok"]  # the cell's roots are not its own
+    received = by_name(await officer.get(RECEIVED))
+    assert levels(received["resolution"]) == ["note", "ok"]
+    assert levels(received["minutes"]) == ["unchecked", "ok"]  # it lacks the cell's roots
     authorities.trusted(committee.config.signing.trust_dir)
     (minutes,) = by_name(await officer.post(f"{RECEIVED}/minutes/1/check"))["minutes"]["versions"]
-    first, second, _ = (one["sentence"] for one in minutes["findings"])
+    first, second, _ = (finding["sentence"] for finding in minutes["findings"])
     assert (SCRIBE in first, "do CA Thử cấp" in first) == (True, True)
     assert (CHAIR in second, "chi bộ cấp, không độc lập" in second) == (True, True)
     assert (await officer.get(f"{minutes['url']}.pdf")).content.startswith(signed)
@@ -150,17 +150,18 @@ async def test_submitted_returned_corrected_signed_accepted_and_all_of_it_after_
     assert (await committee.services.database.read(receipts.format_receipt_number, 3)).startswith(
         "BN 0003/"
     )
-    kept = files["resolution-v2.json"], files["resolution-v2.pdf"]
-    assert [one.level for one in offline_check.verify_signed_document(*kept, in_years(40))] == [
-        "note"
-    ]
+    stored = files["resolution-v2.json"], files["resolution-v2.pdf"]
     assert [
-        one.level for one in offline_check.verify_signed_document(kept[0], kept[1] + b" ", NOW)
+        finding.level for finding in offline_check.verify_signed_document(*stored, in_years(40))
+    ] == ["note"]
+    assert [
+        finding.level
+        for finding in offline_check.verify_signed_document(stored[0], stored[1] + b" ", NOW)
     ] == ["broken"]
     await officer.aclose()
 
 
-async def test_who_may_not_write_or_sign_is_told_why_and_nothing_changes(pair):
+async def test_invalid_edit_or_signing_is_refused_without_effect(pair):
     cell, _ = pair
     chair, deputy, scribe, member = await reported(cell)
     ok(await scribe.issue("notice", more="Bản đầu"))
@@ -198,7 +199,7 @@ async def test_who_may_not_write_or_sign_is_told_why_and_nothing_changes(pair):
     assert code(await scribe.sign("minutes")) == "step_up_needed"
 
 
-async def test_the_committee_believes_no_record_and_reminders_go_to_whose_turn_it_is(pair):
+async def test_next_signer_is_reminded_and_committee_verifies_document_records(pair):
     cell, committee = pair
     chair, _, scribe, member = await reported(cell)
     services = replace(later(cell, hours=13), config=replace(cell.config, demo=True))
@@ -206,7 +207,7 @@ async def test_the_committee_believes_no_record_and_reminders_go_to_whose_turn_i
         await send_due_reminders(services)
     assert (await scribe.notices()).count("ký biên bản, nghị quyết. Hạn") == 1
     due = await services.database.read(messages.due, "sms", services.clock(), 9)
-    rows = [await services.database.read(messages.get_message, one) for one in due]
+    rows = [await services.database.read(messages.get_message, id_) for id_ in due]
     assert sorted(map(address, rows)) == ["0900000101", "0900000103"]
     assert link_to("", rows[0]) == f"/phien/{SESSION}/ky"
     await send_due_reminders(later(cell, days=3))
@@ -245,7 +246,7 @@ async def test_the_committee_believes_no_record_and_reminders_go_to_whose_turn_i
     assert ("Nghị quyết, bản số 1" in said(verdict, "broken"), tasks) == (True, ["broken"])
 
 
-async def test_a_summons_is_numbered_among_the_notices_before_anybody_meets(cell_side):
+async def test_summons_is_issued_with_notice_number_before_session(cell_side):
     chair, *_ = await people_of(cell_side, meeting_of(cell_side))
     assert list(await chair.documents()) == ["summons"]
     ok(await chair.issue("summons", prepare="Mang theo <b>thẻ</b>"))
@@ -256,7 +257,7 @@ async def test_a_summons_is_numbered_among_the_notices_before_anybody_meets(cell
     assert cell_side.services.keys.seal.public.verify(sealed["record"], sealed["signature"])
 
 
-async def test_a_personal_key_opens_with_its_password_only(cell_side):
+async def test_personal_signing_key_unlocks_only_with_its_password(cell_side):
     services, actor = cell_side.services, Actor("p01", NOW, str)
     key = await unlock_personal_key(services, actor, CHAIR, "hòa bình 1954")
     assert key.private not in (await services.database.read(store.key_of, "p01")).locked
@@ -268,7 +269,7 @@ async def test_a_personal_key_opens_with_its_password_only(cell_side):
     ).private != key.private
 
 
-async def test_the_worker_stamps_anew_in_time_or_says_that_it_cannot(
+async def test_worker_renews_expiring_timestamp_or_notifies_administrator(
     pair, authorities, monkeypatch
 ):
     cell, committee = pair
@@ -296,4 +297,4 @@ async def test_the_worker_stamps_anew_in_time_or_says_that_it_cannot(
         await tended(replace(services, clock=lambda: then))
     renewed = (await issued_files(committee.services, SESSION))["report-v1.pdf"]
     assert renewed.startswith(first)
-    assert [one.count(b"/DocTimeStamp") for one in (first, renewed)] == [1, 2]
+    assert [pdf.count(b"/DocTimeStamp") for pdf in (first, renewed)] == [1, 2]

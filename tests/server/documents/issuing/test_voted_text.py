@@ -1,4 +1,4 @@
-"""A document says what the session decided, word for word, and sets all later text apart."""
+"""Documents print voted text verbatim, and print text added later in a separate frame."""
 
 import io
 from dataclasses import replace
@@ -65,32 +65,32 @@ def spaced(words: str) -> str:
 
 
 def pages_of(pdf: bytes) -> list[str]:
-    return [spaced(one.get_textpage().get_text_range()) for one in pypdfium2.PdfDocument(pdf)]
+    return [spaced(page.get_textpage().get_text_range()) for page in pypdfium2.PdfDocument(pdf)]
 
 
 def word_text(document) -> str:
     body = opened(io.BytesIO(render_docx(document, START))).element.body
-    return spaced(" ".join(one.text for one in body.xpath(".//w:p")))
+    return spaced(" ".join(paragraph.text for paragraph in body.xpath(".//w:p")))
 
 
-def test_pdf_and_docx_print_the_adopted_version_and_nothing_is_accused(held, course):
+def test_pdf_and_docx_print_adopted_text_verbatim(held, course):
     issue = version_of(course, {})
     record, pdf = issued(course, issue)
     for printed in (" ".join(pages_of(pdf)), word_text(draft_document(course, issue))):
         assert spaced(VOTED) in printed
         assert ("500.000" in printed, FRAME in printed) == (False, False)
-    found = compare_with_log(record, pdf, lines(held.entries))
-    assert (found.level, found.sentence) == ("ok", say("issuing.found.verbatim"))
+    finding = compare_with_log(record, pdf, lines(held.entries))
+    assert (finding.level, finding.sentence) == ("ok", say("issuing.found.verbatim"))
 
 
-def test_a_vote_on_one_point_gives_no_decision_and_is_not_in_the_notice(course):
+def test_amendment_vote_yields_no_decision_document_or_notice_entry(course):
     assert [name for name in issuable_names(course) if name.startswith("decision")] == []
     assert (
         LABOUR not in render_html(draft_document(course, version_of(course, {}, "notice"))).decode()
     )
 
 
-def test_a_resolution_passed_beside_the_draft_is_printed_with_its_own_result():
+def test_additional_resolution_is_printed_with_own_vote_result():
     m = meeting()
     m.append(circulate(m.state, "p01", "i2", SECTIONED), "p01")
     adopt(m.gather().open().roll_call().to_items().to_vote())
@@ -101,7 +101,7 @@ def test_a_resolution_passed_beside_the_draft_is_printed_with_its_own_result():
     assert "đạt 60%. Trồng cây. Hội nghị biểu quyết thông qua với 3/5" in printed
 
 
-def test_tasks_that_nobody_voted_on_stand_apart_from_those_of_the_adopted_text():
+def test_unvoted_tasks_are_printed_apart_from_adopted_tasks():
     m = meeting()
     m.append(circulate(m.state, "p01", "i2", SECTIONED), "p01")
     adopt(m.gather().open().roll_call().to_items().to_vote())
@@ -112,8 +112,8 @@ def test_tasks_that_nobody_voted_on_stand_apart_from_those_of_the_adopted_text()
     course = fold_history(m.to_close().entries)
     notice = draft_document(course, version_of(course, {}, "notice"))
     for document in (notice, sealed_document("report", course)):
-        tables = (one for one in document.blocks if isinstance(one, Table))
-        tasks = {one.head[0]: [row[0] for row in one.rows] for one in tables}
+        tables = (block for block in document.blocks if isinstance(block, Table))
+        tasks = {table.head[0]: [row[0] for row in table.rows] for table in tables}
         assert tasks["Việc trong nghị quyết đã thông qua"] == ["Mua ống nước"]
         assert tasks["Việc giao kỳ này, không qua biểu quyết"] == [LEVY, "Thu tiền"]
     minutes = word_text(sealed_document("minutes", course))
@@ -121,7 +121,7 @@ def test_tasks_that_nobody_voted_on_stand_apart_from_those_of_the_adopted_text()
     assert "Thu tiền. Hạn: 20/12/2026. Giao thêm sau biểu quyết ở mục 2." in minutes
 
 
-def test_the_officer_is_told_all_that_was_typed_among_the_recipients(held, course):
+def test_text_typed_in_recipients_field_is_shown_to_officer(held, course):
     recipients = "Ban công tác Mặt trận và các đoàn thể của bản\n" * 6 + LEVY
     record, pdf = issued(course, version_of(course, {"recipients": recipients}))
     assert LEVY in compare_with_log(record, pdf, lines(held.entries)).sentence
@@ -133,15 +133,15 @@ def without_draft(wording: int) -> Meeting:
     return m.voted(p01="approve", p02="approve", p03="approve").to_close()
 
 
-def test_every_place_of_every_kind_is_printed_in_the_frame_only(held):
+def test_text_added_after_session_is_printed_only_inside_frame(held):
     kinds = set()
     for m in (held, without_draft(1), without_draft(e.WORDING), classified().closed()):
         course = fold_history(m.entries)
         for name in set(issuable_names(course)) - {"minutes", "report"}:
-            places = [one.key for one in editable_texts(course, name) if one.key != "recipients"]
+            places = [text.key for text in editable_texts(course, name) if text.key != "recipients"]
             issue = version_of(course, dict.fromkeys(places, IMITATION), name, version=2)
             document = draft_document(course, replace(issue, reason=LEVY))
-            inside = [one for one in document.blocks if isinstance(one, Aside)]
+            inside = [block for block in document.blocks if isinstance(block, Aside)]
             outside = replace(document, blocks=tuple(set(document.blocks) - set(inside)))
             assert LEVY not in " ".join(lines_of(outside)), name
             assert repr(inside).count(LEVY) == len(places) + 1, name
@@ -149,7 +149,7 @@ def test_every_place_of_every_kind_is_printed_in_the_frame_only(held):
     assert kinds == {"resolution", "conclusion", "decision", "notice", "attendance", "tally"}
 
 
-def test_the_frame_has_its_heading_on_every_page_also_for_an_old_session():
+def test_added_text_frame_repeats_heading_on_every_page():
     m = without_draft(1)
     course = fold_history(m.entries)
     issue = version_of(course, {"plan": f"{IMITATION}\n" * 12})
@@ -160,18 +160,18 @@ def test_the_frame_has_its_heading_on_every_page_also_for_an_old_session():
     document = draft_document(course, issue)
     assert LEVY not in word_text(document).partition(FRAME)[0]
     assert f'<section class="later"><h2>{FRAME}' in render_html(document).decode()
-    found = compare_with_log(record, pdf, lines(m.entries))
-    assert (found.level, "in riêng trong khung" in found.sentence) == ("ok", True)
+    finding = compare_with_log(record, pdf, lines(m.entries))
+    assert (finding.level, "in riêng trong khung" in finding.sentence) == ("ok", True)
 
 
-def test_a_new_session_cannot_be_printed_as_earlier_releases_did():
+def test_new_session_cannot_use_legacy_unframed_layout():
     old, new = (fold_history(without_draft(n).entries) for n in (1, e.WORDING))
     for course, framed in ((old, False), (new, True)):
         issue = replace(version_of(course, {"plan": LEVY}), set_apart=False)
         assert (FRAME in repr(draft_document(course, issue))) == framed
 
 
-def test_a_correction_that_no_frame_states_does_not_excuse_an_old_sessions_resolution():
+def test_unprinted_correction_of_legacy_resolution_fails_verification():
     m = without_draft(1)
     course = fold_history(m.entries)
     issue = replace(version_of(course, {"decided.m1": LEVY}, version=2), set_apart=False)
@@ -179,17 +179,17 @@ def test_a_correction_that_no_frame_states_does_not_excuse_an_old_sessions_resol
     assert compare_with_log(*issued(course, issue, pages), lines(m.entries)).level == "broken"
 
 
-def test_the_resolution_of_release_0_2_0_is_made_again_byte_for_byte():
+def test_release_0_2_0_resolution_is_reproduced_byte_for_byte():
     release = Path(__file__).parents[3] / "releases/0.2.0"
     log = unpack_report((release / "report.zip").read_bytes()).files[LOG]
     record = Record.from_signed_json((release / "documents/resolution-v1.json").read_bytes())
     with in_wording(1):
         document = document_of(record, fold_history(parse_log_entries(log)))
-        made = render_pdf(document, record.issued_at)
-    assert made == (release / "documents/resolution-v1.pdf").read_bytes()[: record.unsigned_size]
+        pdf = render_pdf(document, record.issued_at)
+    assert pdf == (release / "documents/resolution-v1.pdf").read_bytes()[: record.unsigned_size]
 
 
-def test_a_declared_correction_is_stated_in_the_document_and_is_only_a_note(held, course):
+def test_declared_correction_is_printed_and_verifies_with_note(held, course):
     issue = version_of(course, {THIRD_POINT: CANAL.replace("Mên", "Mến")}, version=2)
     record, pdf = issued(course, issue)
     for printed in (" ".join(pages_of(pdf)), word_text(draft_document(course, issue))):
@@ -197,33 +197,31 @@ def test_a_declared_correction_is_stated_in_the_document_and_is_only_a_note(held
         assert "Hà Thị Mến sửa chưa xong trong ba tuần. [đã sửa sau hội nghị]" in body
         assert "Sửa hình thức ở điểm 3 phần II: “Mên” thành “Mến”." in frame
         assert f"Nguyên văn tại hội nghị: “{CANAL}”" in frame
-    found = compare_with_log(record, pdf, lines(held.entries))
-    assert found.level == "note"
-    assert "Lý do: Sai chính tả. Ở điểm 3 phần II: “Mên” thành “Mến”." in found.sentence
+    finding = compare_with_log(record, pdf, lines(held.entries))
+    assert finding.level == "note"
+    assert "Lý do: Sai chính tả. Ở điểm 3 phần II: “Mên” thành “Mến”." in finding.sentence
 
 
 @pytest.mark.parametrize(
     ("words", "version", "why"),
     [(CANAL.replace("ba", "sáu"), 2, "con số"), (CANAL.replace("Mên", "Mến"), 1, "bản mới")],
 )
-def test_a_correction_that_the_cell_should_have_refused_is_a_fault(
-    held, course, words, version, why
-):
-    made = issued(course, version_of(course, {THIRD_POINT: words}, version=version))
-    found = compare_with_log(*made, lines(held.entries))
-    assert (found.level, "điểm 3 phần II" in found.sentence) == ("broken", True)
-    assert why in found.sentence
+def test_disallowed_correction_fails_verification(held, course, words, version, why):
+    sent = issued(course, version_of(course, {THIRD_POINT: words}, version=version))
+    finding = compare_with_log(*sent, lines(held.entries))
+    assert (finding.level, "điểm 3 phần II" in finding.sentence) == ("broken", True)
+    assert why in finding.sentence
 
 
 def swapped(document, before: str, after: str):
-    def block(one):
-        if isinstance(one, Table):
-            rows = (tuple(cell.replace(before, after) for cell in row) for row in one.rows)
-            return replace(one, rows=tuple(rows))
-        if hasattr(one, "runs"):
-            runs = (replace(run, text=run.text.replace(before, after)) for run in one.runs)
-            return replace(one, runs=tuple(runs))
-        return replace(one, text=one.text.replace(before, after))
+    def block(original):
+        if isinstance(original, Table):
+            rows = (tuple(cell.replace(before, after) for cell in row) for row in original.rows)
+            return replace(original, rows=tuple(rows))
+        if hasattr(original, "runs"):
+            runs = (replace(run, text=run.text.replace(before, after)) for run in original.runs)
+            return replace(original, runs=tuple(runs))
+        return replace(original, text=original.text.replace(before, after))
 
     subject = document.subject.replace(before, after)
     return replace(document, subject=subject, blocks=tuple(map(block, document.blocks)))
@@ -242,16 +240,16 @@ def swapped(document, before: str, after: str):
         ("conclusion", "Đã thông qua", "Đã bác bỏ", "ở kết luận mục 2."),
     ],
 )
-def test_pages_that_differ_from_the_vote_are_a_fault_that_names_the_place(
+def test_pdf_differing_from_vote_fails_verification_with_location(
     held, course, name, before, after, named
 ):
     issue = version_of(course, {}, name)
-    made = issued(course, issue, swapped(draft_document(course, issue), before, after))
-    found = compare_with_log(*made, lines(held.entries))
-    assert (found.level, named in found.sentence) == ("broken", True), found.sentence
+    sent = issued(course, issue, swapped(draft_document(course, issue), before, after))
+    finding = compare_with_log(*sent, lines(held.entries))
+    assert (finding.level, named in finding.sentence) == ("broken", True), finding.sentence
 
 
-def test_text_that_the_check_cannot_read_is_never_called_altered():
+def test_unextractable_pdf_text_is_not_reported_as_altered():
     odd = with_part(SECTIONED, Part("pipe", "point", "Lắp ống ½ ﬁ 5 m² \u0301 שלום 3 " * 40))
     long = replace(odd.tasks[0], text="Mua ống nước, " * 70)
     m = adopted(
@@ -259,11 +257,11 @@ def test_text_that_the_check_cannot_read_is_never_called_altered():
         replace(odd, tasks=tuple(replace(long, id=f"t{n}", person=None) for n in range(4))),
     )
     course = fold_history(m.entries)
-    found = compare_with_log(*issued(course, version_of(course, {})), lines(m.entries))
-    assert found.level in ("ok", "unchecked")
+    finding = compare_with_log(*issued(course, version_of(course, {})), lines(m.entries))
+    assert finding.level in ("ok", "unchecked")
 
 
-def test_a_stored_version_that_was_changed_after_the_vote_is_named(held):
+def test_draft_altered_in_log_after_vote_is_detected(held):
     other = with_part(current(held), Part("levy", "point", LEVY.replace("500", "900")))
 
     def rewritten(with_hash: bool) -> list[str]:

@@ -1,4 +1,4 @@
-"""A document's words are read from its pages however they are set, and only those that show."""
+"""Extracting a PDF's visible text, in any layout, and comparing it with the document."""
 
 import io
 from dataclasses import replace
@@ -26,7 +26,7 @@ def document():
 
 
 @pytest.mark.parametrize("layout", ["", OTHER_LAYOUT])
-def test_layout_and_what_people_type_do_not_count(document, layout):
+def test_pdf_text_comparison_ignores_layout_and_special_characters(document, layout):
     typed = "wifi flash 5 m² ½ “đủ” – ₫ № → • 🙂 α Я a\u2011b " + "2025-2030 " * 30
     broken = replace(TABLE, rows=(("1", "một hai " * 130, "một hai " * 150), *TABLE.rows))
     document = replace(document, blocks=(paragraph(typed, "Điều 1."), broken, paragraph("Hết.")))
@@ -50,12 +50,12 @@ def test_layout_and_what_people_type_do_not_count(document, layout):
         '#show "38": it => it + box(circle(radius: 4pt, stroke: luma(180)))',
     ],
 )
-def test_what_is_hidden_or_drawn_is_not_read(document, rules):
+def test_pdf_with_hidden_or_overdrawn_text_is_rejected(document, rules):
     with pytest.raises(SignatureFault, match="disguised"):
         extract_visible_text(set_otherwise(document, rules))
 
 
-def test_a_face_whose_letters_look_like_others_is_not_read(document):
+def test_pdf_font_with_false_unicode_mapping_is_rejected(document):
     writer = IncrementalPdfFileWriter(file := io.BytesIO(set_otherwise(document, "")))
     fonts = writer.find_page_for_modification(0)[1].get_object()["/Font"]
     for name in fonts:
@@ -79,7 +79,7 @@ def test_a_face_whose_letters_look_like_others_is_not_read(document):
         ("#set page(foreground: move(dy: 300pt)[Đã hủy])", "Đảng viên 01", False),
     ],
 )
-def test_what_is_changed_moved_or_added_is_named(document, rules, passage, gone):
+def test_changed_moved_or_added_pdf_text_is_located(document, rules, passage, gone):
     printed = extract_visible_text(set_otherwise(document, rules))
     assert (first_difference(document, printed), lacks_words(document, printed, VOTED)) == (
         passage,
@@ -87,7 +87,7 @@ def test_what_is_changed_moved_or_added_is_named(document, rules, passage, gone)
     )
 
 
-async def test_a_signature_may_lie_over_its_signers_title_and_no_other_words(document, authorities):
+async def test_signature_box_may_cover_only_signers_title(document, authorities):
     line = document.right.lines[-1]
     document = replace(document, right=replace(document.right, lines=(line,)))
     unsigned = set_otherwise(document, "")

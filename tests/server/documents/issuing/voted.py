@@ -28,13 +28,13 @@ SECTIONED = replace(
 
 
 def due_soon(m: Meeting, text: ResolutionText) -> ResolutionText:
-    """With deadlines 17 days after that meeting, on whichever day it is held."""
+    """Returns the resolution text with its task deadlines set 17 days after the meeting."""
     due = (m.now + timedelta(days=17)).date().isoformat()
-    return replace(text, tasks=tuple(replace(one, due=one.due and due) for one in text.tasks))
+    return replace(text, tasks=tuple(replace(task, due=task.due and due) for task in text.tasks))
 
 
 def adopted(m: Meeting, text: ResolutionText = SECTIONED) -> Meeting:
-    """The levy is amended by a vote of its own, version 2 is adopted, the session closes."""
+    """Runs a session that amends the draft by vote, adopts version 2 and closes."""
     m.append(circulate(m.state, "p01", "i2", due_soon(m, text)), "p01")
     m.gather().open().roll_call().to_items().to_vote()
     decide(amend(m).give("p01", "put-amendment", amendment="a1"), passes=True)
@@ -51,7 +51,7 @@ def version_of(
 def issued(
     course: SessionHistory, issue: VersionInput, printed: Document | None = None
 ) -> tuple[Record, bytes]:
-    """As a cell's server would send it; a dishonest one has `printed` other pages."""
+    """Returns a document's record and PDF as a cell sends them; `printed` forges the pages."""
     pdf, (seq, head) = (
         render_pdf(printed or draft_document(course, issue), issue.at),
         source_log_head(course),
