@@ -1,4 +1,4 @@
-"""What the demo's cell has done between its past sessions: dates, dues, notices, opinions."""
+"""Demo data from between sessions: admission dates, dues, notices, opinions and replies."""
 
 from datetime import date, datetime, timedelta
 
@@ -22,27 +22,29 @@ ABSENCE = "Đưa mẹ đi khám ở bệnh viện tỉnh"
 
 
 def store_replies(conn: Connection, session_id: str, now: datetime) -> None:
-    """Most will come, and one asks to be absent. The eldest's reply is left to the visitor."""
-    rows = [one for one in convening.summonses(conn, session_id) if one.name != ELDEST]
-    *coming, absent = sorted(rows, key=lambda one: one.name != SECRETARY)[:-SILENT]
-    for one in (*coming, absent):
-        reply, reason = ("absent", ABSENCE) if one is absent else ("coming", "")
-        summonses.reply(conn, session_id, one.member_id, reply, reason, "")
-        convening.mark_summons_seen(conn, session_id, one.member_id, now)
+    """Stores demo replies to a summons: most attend, one is absent, the eldest has none yet."""
+    rows = [row for row in convening.summonses(conn, session_id) if row.name != ELDEST]
+    *coming, absent = sorted(rows, key=lambda row: row.name != SECRETARY)[:-SILENT]
+    for row in (*coming, absent):
+        reply, reason = ("absent", ABSENCE) if row is absent else ("coming", "")
+        summonses.reply(conn, session_id, row.member_id, reply, reason, "")
+        convening.mark_summons_seen(conn, session_id, row.member_id, now)
 
 
 def store_between_sessions(conn: Connection, cell_id: str, now: datetime, months: int) -> None:
     members = people.current_members(conn, cell_id)
-    by = next(str(member.account_id) for member in members if member.name == SECRETARY)
-    for place, member in enumerate(members):
-        admitted_on = _admission(member.name, member.kind, place, now.date())
+    secretary_id = next(str(member.account_id) for member in members if member.name == SECRETARY)
+    for index, member in enumerate(members):
+        admitted_on = _admission(member.name, member.kind, index, now.date())
         official_on = months_after(admitted_on, 12) if member.kind == "official" else None
         dates = {"admitted_on": admitted_on, "official_on": official_on}
         people.change_member(conn, member.id, dates)
-        for back in range(1 if place >= len(members) - UNPAID else 0, months + 1):
-            year, month = divmod(now.year * 12 + now.month - 1 - back, 12)
+        for months_ago in range(1 if index >= len(members) - UNPAID else 0, months + 1):
+            year, month = divmod(now.year * 12 + now.month - 1 - months_ago, 12)
             if (year, month + 1) >= (admitted_on.year, admitted_on.month):
-                paid = dues.DuesMarkRow(member.id, f"{year}-{month + 1:02}", "paid", by, now)
+                paid = dues.DuesMarkRow(
+                    member.id, f"{year}-{month + 1:02}", "paid", secretary_id, now
+                )
                 dues.put_mark(conn, paid)
     cell = people.cell_by_id(conn, cell_id)
     assert cell is not None
@@ -55,10 +57,10 @@ def store_between_sessions(conn: Connection, cell_id: str, now: datetime, months
     opinions.create(conn, opinions.CellOpinionRow(new_id(), members[-1].id, QUESTION, now))
 
 
-def _admission(name: str, kind: str, place: int, today: date) -> date:
-    """Probation is about to end, and so is the eldest's fifty-second year in the Party."""
+def _admission(name: str, kind: str, index: int, today: date) -> date:
+    """Picks a demo admission date: probation nearly over, or 52 years ago for the eldest."""
     if kind != "official":
-        return today - timedelta(days=345 - place)
+        return today - timedelta(days=345 - index)
     if name == ELDEST:
         return today - timedelta(days=52 * 365)
-    return today - timedelta(days=800 + 400 * place)
+    return today - timedelta(days=800 + 400 * index)

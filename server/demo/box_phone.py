@@ -19,7 +19,7 @@ Motion = dict[str, Any]  # as the view has it
 
 
 class BoxPhone:
-    """Each method takes a motion of the view; by default the one that the view shows now."""
+    """A simulated phone in a secret ballot. Methods default to the view's current motion."""
 
     def __init__(self, member: HeadlessMember, random: belenios.Random = os.urandom) -> None:
         self.member, self.random = member, random
@@ -28,7 +28,7 @@ class BoxPhone:
         self.credentials: dict[str, str] = {}
 
     async def serve(self, opens: bool = True) -> None:
-        """Does what the view asks of a board member now. `opens`: it presses to open the box."""
+        """Does a counting board member's pending work: key rounds and, if `opens`, decryption."""
         view = self.member.view
         for motion in view["motions"]:
             box = motion.get("box")
@@ -41,17 +41,17 @@ class BoxPhone:
 
     async def status(self, motion: Motion | None = None) -> dict[str, Any]:
         box = (motion or self.member.view["motion"])["box"]["id"]
-        found: dict[str, Any] = await self._get(f"boxes/{box}")
-        return found
+        status: dict[str, Any] = await self._get(f"boxes/{box}")
+        return status
 
     async def make_key(self, motion: Motion | None = None) -> None:
-        """Runs the rounds until the key is in the log. The whole board must do so at once."""
+        """Runs key generation until the key is logged. The whole board must do so concurrently."""
         motion = motion or self.member.view["motion"]
         while await self.key_round(motion) != "done":  # noqa: ASYNC110
             await asyncio.sleep(POLL_SECONDS)
 
     async def key_round(self, motion: Motion | None = None) -> str:
-        """Sends this phone's message of the present round if it is due. Returns that round."""
+        """Sends this phone's key generation message if it is due; returns the current round."""
         motion = motion or self.member.view["motion"]
         status = await self.status(motion)
         if status["round"] != "done" and self.member.view["me"] in status["waiting"]:
@@ -81,11 +81,13 @@ class BoxPhone:
         return {"round": status["round"], "payload": payload, "device": key.key_id}
 
     def read(self, motion: Motion, status: dict[str, Any]) -> belenios.Box:
-        """The election, checked against the requested slip."""
-        at = self._address(motion)
-        slip = _event(status["entries"], e.BoxRequested, at.box).slip
-        about = belenios.description(at.installation, at.session, at.motion, motion["hash"])
-        return belenios.read_box(at.box, about, slip, status["election"], status["trustees"])
+        """Parses the election's parameters and checks them against the requested slip."""
+        address = self._address(motion)
+        slip = _event(status["entries"], e.BoxRequested, address.box).slip
+        about = belenios.description(
+            address.installation, address.session, address.motion, motion["hash"]
+        )
+        return belenios.read_box(address.box, about, slip, status["election"], status["trustees"])
 
     async def election(self, motion: Motion | None = None) -> belenios.Box:
         motion = motion or self.member.view["motion"]
@@ -102,17 +104,22 @@ class BoxPhone:
         return await self.member.cast_encrypted(ballot, motion["box"]["id"], encrypted)
 
     async def vote(self, marks: belenios.Marks, motion: Motion | None = None) -> dict[str, Any]:
-        """One mark for each row: its column or None. With surplus names 0 keeps, None strikes."""
+        """Encrypts and casts a ballot with one mark for each row: its column, or None.
+
+        With more names than seats, 0 keeps a name and None strikes it out.
+        """
         return await self.send(await self.encrypt(marks, motion), motion)
 
     async def share(self, motion: Motion | None = None) -> dict[str, Any]:
-        """This phone's signed share of the sum that it adds up itself."""
+        """Sums the encrypted ballots and returns this phone's signed partial decryption."""
         motion = motion or self.member.view["motion"]
         box, key = await self.election(motion), self.member.key
         listed = await self._get(f"boxes/{box.id}/ballots")
         counted = _event(listed["entries"], e.BoxClosed, box.id).counted
         by_hash = {belenios.digest(text): text for text in listed["ballots"].values()}
-        tally = await asyncio.to_thread(belenios.add_up, box, [by_hash[one] for _, one in counted])
+        tally = await asyncio.to_thread(
+            belenios.add_up, box, [by_hash[hash_] for _, hash_ in counted]
+        )
         part, digest = self.parts[box.id], belenios.digest(tally)
         share = await asyncio.to_thread(belenios.make_share, box, tally, part, self.random)
         me = self.member.view["me"]
@@ -120,7 +127,7 @@ class BoxPhone:
         return {"share": share, "tally": digest, "device": key.key_id, "signature": signature}
 
     async def open_box(self, motion: Motion | None = None) -> dict[str, Any]:
-        """Sends the share, after the cell's server has given its own."""
+        """Sends this phone's decryption share, after the cell's server has sent its own."""
         motion = motion or self.member.view["motion"]
         body = await self.share(motion)
         while e.CELL_TRUSTEE in (status := await self.status(motion))["waiting"]:
@@ -144,17 +151,21 @@ class BoxPhone:
 
 
 def box_motion(view: dict[str, Any], stage: str) -> Motion | None:
-    """The motion whose box is at that stage."""
-    boxed = (one for one in view["motions"] if one.get("box") and one["state"] != "void")
-    return next((one for one in boxed if one["box"]["stage"] == stage), None)
+    """Returns the first motion whose ballot box is at that stage, if any."""
+    boxed = (
+        motion for motion in view["motions"] if motion.get("box") and motion["state"] != "void"
+    )
+    return next((motion for motion in boxed if motion["box"]["stage"] == stage), None)
 
 
 def agreed_marks(slip: Slip) -> list[int | None]:
-    """Elects the first names or takes the first column, so that one round decides the vote."""
+    """Returns marks for the first names or the first column, so that one round decides."""
     chosen = slip.seats if slip.columns == ("votes",) else slip.rows
     return [0 if row < chosen else None for row in range(slip.rows)]
 
 
 def _event(entries: list[dict[str, Any]], kind: Any, box: str) -> Any:
-    bodies = (json.loads(one["body"])["data"] for one in entries if one["type"] == kind.TYPE)
-    return e.from_data(kind.TYPE, next(data for data in bodies if data["box"] == box))
+    payloads = (
+        json.loads(entry["body"])["data"] for entry in entries if entry["type"] == kind.TYPE
+    )
+    return e.from_data(kind.TYPE, next(data for data in payloads if data["box"] == box))

@@ -44,7 +44,7 @@ class SimulatedChair(SimulatedMember):
         return 0.2
 
     def speaks(self, member: HeadlessMember) -> bool:
-        """The chair puts the question aloud."""
+        """Returns whether the chair is speaking, which it does just after a vote opens."""
         motion = member.view["motion"]
         is_open = motion is not None and motion["state"] == "open"
         return is_open and seconds_since(motion["opened_at"]) < 2 * VOICE_SECONDS
@@ -102,12 +102,12 @@ class SimulatedChair(SimulatedMember):
 
 
 def id_of(person: FictionalPerson, view: dict[str, Any]) -> str:
-    """The person's pseudonym in this session."""
+    """Returns the person's pseudonymous id in this session."""
     return str({row["name"]: row["id"] for row in view["people"]}[person.name])
 
 
 def _input_for(command: str, view: dict[str, Any]) -> dict[str, Any]:
-    """What a human chair would enter in the command's dialog."""
+    """Returns the values that a human chair would enter in the command's dialog."""
     inputs: dict[str, dict[str, Any]] = {
         "name-secretary": {"person": id_of(MINUTE_TAKER, view)},
         "put-draft": {"seconds": VOTE_SECONDS, "why_unheard": "Mời phát biểu ở mục sau."},

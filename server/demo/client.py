@@ -24,7 +24,7 @@ BUSY = (429, 503)
 
 @asynccontextmanager
 async def acting_as(config: Config, person: FictionalPerson) -> AsyncIterator[Account]:
-    """The person's account. Its requests have no timeout, because the machine may be slow."""
+    """Signs in as a demo person. Requests have no timeout, because the machine may be slow."""
     url = config.public_url
     # The demo talks only to itself: no proxy, and with --lan a certificate of its own.
     async with httpx.AsyncClient(
@@ -63,7 +63,7 @@ async def poll(
 
 
 def next_code(config: Config, phone: str) -> tuple[int, str]:
-    """The time step and value of the person's next unused one-time code."""
+    """Returns the time step and value of the person's next unused one-time code."""
     with closing(Database(config.database_url)) as database, database.engine.connect() as conn:
         account = people.account_by_phone(conn, phone)
         assert account is not None

@@ -33,7 +33,7 @@ T = TypeVar("T")
 
 
 class DemoFailed(Exception):
-    """The message is for whoever started the demo."""
+    """A failure of the demo, with a message for the terminal."""
 
 
 class Director:
@@ -44,7 +44,7 @@ class Director:
         self._sample: asyncio.Task[SessionWatch] | None = None
 
     def start(self, work: Coroutine[Any, Any, Any]) -> asyncio.Task[Any]:
-        """Runs it in the background until `stop`. A failure is logged."""
+        """Runs a coroutine in the background until `stop`, and logs its failure."""
         task = spawn(work)
         self._tasks.add(task)
         task.add_done_callback(self._tasks.discard)
@@ -64,7 +64,7 @@ class Director:
             self.start(self._sign_and_accept(session_id))
 
     async def _sign_and_accept(self, session_id: str) -> None:
-        """Keeps an abandoned tour off the secretary's and the officer's task lists."""
+        """Signs and accepts an abandoned tour's documents, so that it leaves no open tasks."""
         await follow_up.sign_documents(self.cell.config, session_id, TOUR_CAST)
         await follow_up.accept_dossiers(self.committee.config, [session_id])
 
@@ -111,7 +111,7 @@ class Director:
     async def _short_session(
         self, cast: Sequence[FictionalPerson], chair: SimulatedChair
     ) -> AsyncIterator[SessionWatch]:
-        """A new session that the cast attends. It is broken off if it is left unfinished."""
+        """Convenes a session that the cast attends, and ends it after the block if unfinished."""
         config = self.cell.config
         members = [
             chair
@@ -142,13 +142,13 @@ class Director:
             await follow_up.confirm(self.committee.config, session.id, cast)
 
     async def sample_session(self) -> SessionWatch:
-        """The session that simulated people hold alone, once the committee has checked it."""
+        """Holds the fully simulated sample session once; returns it after the committee's check."""
         if self._sample is None or (self._sample.done() and self._sample.exception()):
             self._sample = self.start(_unless_stuck(self._complete_sample()))
         return await asyncio.shield(self._sample)
 
     async def _complete_sample(self) -> SessionWatch:
-        """Every step skips what is done, so that a later start finishes an interrupted one."""
+        """Takes the sample session through to its verdict, skipping steps already done."""
         session = await self._closed_sample() or await self._hold_sample()
         async with acting_as(self.committee.config, OFFICER) as officer:
             dossier = await follow_up.wait_for_dossier(officer, session.id)
@@ -212,7 +212,7 @@ async def directing(cell: Config, committee: Config) -> AsyncIterator[Director]:
 
 
 def _open_sessions(conn: Connection) -> dict[str, str]:
-    """By id, the titles of the sessions that can be joined online now."""
+    """Maps the id of each session that can be joined online now to its title."""
     cells = [cell.id for cell in people.cells(conn)]
     return {
         session.id: session.title

@@ -23,7 +23,7 @@ ELECTION: dict[str, Any] = {
 
 
 async def enter_ruling(administrator: Account, issuer: str) -> None:
-    """Each installation judges by its own rules, so both administrators enter it."""
+    """Enters the ruling that allows online secret ballots; both installations need it."""
     today = datetime.now(VIETNAM).date()
     since = (today - timedelta(days=1)).isoformat()
     await administrator.post(

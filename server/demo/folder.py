@@ -1,4 +1,4 @@
-"""The demo's data folder: one demo uses it at a time, and an interrupted first start is redone."""
+"""The demo's data folder, locked by one demo at a time, and the log file of all its processes."""
 
 import fcntl
 import shutil
@@ -9,7 +9,7 @@ from pathlib import Path
 from server.demo import log_file
 from server.ops.launch import CannotStart
 
-MARK = "demo"  # a file that says: everything beside me is invented and may be wiped
+MARK = "demo"  # marks a folder whose data is fictional and may be wiped
 UNSEEDED = "unseeded"  # exists from the beginning of the first start until its data is complete
 INSTALLATIONS = ("cell", "committee")
 ONCE = "once"  # the subfolder of `chibo demo --once`

@@ -16,7 +16,7 @@ from voting.signing import PrivateKey, statement_hash, to_base64url
 
 
 async def sign_documents(cell: Config, session_id: str, cast: Collection[FictionalPerson]) -> None:
-    """The minute-taker and then the chair sign what they owe, if they are in the cast."""
+    """Signs a session's documents as minute-taker, then as chair, if they are simulated."""
     path = f"/api/sessions/{session_id}"
     async with acting_as(cell, CHAIR) as secretary:
         await poll(partial(secretary.get, f"{path}/issued"), lambda issued: not issued["sealing"])
@@ -49,7 +49,7 @@ async def wait_for_dossier(officer: Account, session_id: str) -> Any:
 
 
 async def confirm(committee: Config, session_id: str, cast: Collection[FictionalPerson]) -> None:
-    """Each member confirms the session to the committee, on a device that the officer enrolled."""
+    """Enrols each simulated member's device and confirms the session to the committee."""
 
     def own_cells(register: Any) -> list[Any]:
         return [c for c in register["cells"] if c["name"] == CELL["name"] and c["changed_at"]]
@@ -99,9 +99,9 @@ class WitnessDevice:
         challenge = (await self.api.get("/api/confirmations/challenge"))["challenge"]
         body = {"challenge": challenge, "proof": self._proof("read", challenge)}
         own = await self.api.post("/api/confirmations/own", member_id=self.member_id, **body)
-        for asked in own["statements"]:
-            if asked["statement"]["session_id"] == session_id and not asked["answer"]:
-                answer = {"id": asked["id"], "shown": statement_hash(asked["statement"])}
+        for request in own["statements"]:
+            if request["statement"]["session_id"] == session_id and not request["answer"]:
+                answer = {"id": request["id"], "shown": statement_hash(request["statement"])}
                 answer |= {"answer": "confirmed", "about": "", "words": ""}
                 proof = self._proof("answer", answer)
                 await self.api.post("/api/confirmations/by-device", **answer, proof=proof)
@@ -115,7 +115,7 @@ async def fetch_recording(officer: Account, session_id: str) -> int:
 
 
 async def final_verdict(officer: Account, session_id: str) -> Any:
-    """The verdict, once the signed documents have arrived and the recording was sampled."""
+    """Returns the verdict once the signed documents have arrived and sampling is done."""
     path = f"/api/officer/sessions/{session_id}"
 
     def all_arrived(issued: Any) -> bool:
@@ -130,7 +130,7 @@ async def final_verdict(officer: Account, session_id: str) -> Any:
 
 
 async def accept_dossiers(committee: Config, session_ids: Sequence[str]) -> None:
-    """The officer accepts those that nobody has reviewed yet."""
+    """Accepts these sessions' unreviewed dossiers as the demo's officer."""
     async with acting_as(committee, OFFICER) as officer:
         for session_id in session_ids:
             dossier = await wait_for_dossier(officer, session_id)

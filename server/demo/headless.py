@@ -24,13 +24,13 @@ from voting.ballot import Ballot
 from voting.signing import PrivateKey, statement_hash, to_base64url
 
 BEAT_SECONDS = 4.0
-JOIN_SECONDS = 60.0  # a guard: many come at once when an application starts
+JOIN_SECONDS = 60.0  # generous: many members join at once when an application starts
 RETRY_SECONDS = 0.3
 RETRIES = 200  # for a minute: an application that was killed may take that long on a busy machine
 
 
 class ServerRefused(Exception):
-    """The application refused: `status`, stable `code`, and the sentence a reader would see."""
+    """An error response of the application: HTTP status, stable code and message."""
 
     def __init__(self, status: int, code: str, message: str) -> None:
         super().__init__(f"{status} {code}: {message}")
@@ -38,7 +38,7 @@ class ServerRefused(Exception):
 
 
 class Account:
-    """A signed-in person. `host` is the name asked for when it is not that of `base_url`."""
+    """One person's HTTP client for the API. `host` overrides the host name of `base_url`."""
 
     def __init__(
         self, base_url: str, host: str | None = None, *, http: httpx.AsyncClient | None = None
@@ -50,7 +50,7 @@ class Account:
         self.me: dict[str, Any] = {}
 
     async def sign_in(self, phone: str, password: str, code: Callable[[], str]) -> None:
-        """`code()` gives the current one-time code of the second factor."""
+        """Signs in with a password and the one-time code that `code()` returns."""
         await self.post("/api/sign-in/password", phone=phone, password=password)
         self.me = await self.post("/api/sign-in/factor", kind="totp", code=code())
 
@@ -58,7 +58,7 @@ class Account:
         return _json_or_raise(await self.http.get(path))
 
     async def post(self, path: str, **body: Any) -> Any:
-        """POSTs the keywords as JSON; none at all sends no body."""
+        """POSTs the keyword arguments as JSON, or an empty request if there are none."""
         return await self.request("POST", path, json=body or None)
 
     async def request(self, method: str, path: str, **options: Any) -> Any:
@@ -67,7 +67,7 @@ class Account:
         return _json_or_raise(await self.http.request(method, path, headers=headers, **options))
 
     def cookies(self) -> str:
-        return "; ".join(f"{each.name}={each.value}" for each in self.http.cookies.jar)
+        return "; ".join(f"{cookie.name}={cookie.value}" for cookie in self.http.cookies.jar)
 
     async def close(self) -> None:
         await self.http.aclose()
@@ -92,7 +92,7 @@ class HeadlessMember:
         self.key = PrivateKey.generate()
         self.view: dict[str, Any] = {}
         self.watch = LogVerifier.for_session(session_id, account.me["installation"])
-        self.broken: HistoryChanged | None = None  # nothing is signed or believed any more
+        self.broken: HistoryChanged | None = None  # once set, further commands and waits fail
         self.microphone = self.camera = False
         self._counter = 0
         self._previous: str | None = None
@@ -126,7 +126,7 @@ class HeadlessMember:
     async def until(self, holds: Callable[[dict[str, Any]], bool], seconds: float) -> None:
         """Waits until the view satisfies `holds`.
 
-        Raises TimeoutError with the stage seen; HistoryChanged when the log does not hold.
+        Raises TimeoutError with the stage seen; HistoryChanged if the log fails verification.
         """
         async with self._changed:
             try:
@@ -135,14 +135,14 @@ class HeadlessMember:
             except TimeoutError:
                 stage = self.view.get("stage", "no view")
                 raise TimeoutError(f"not reached within {seconds} s; stage {stage}") from None
-        self._unbroken()
+        self._raise_if_broken()
 
-    def _unbroken(self) -> None:
+    def _raise_if_broken(self) -> None:
         if self.broken:
             raise self.broken
 
     async def command(self, name: str, **body: Any) -> dict[str, Any]:
-        """Gives one command; the same `command_id` is used if the connection breaks.
+        """Sends a session command, retrying with the same `command_id`.
 
         Raises HistoryChanged when the answer is not signed by the installation.
         """
@@ -152,8 +152,8 @@ class HeadlessMember:
         return await self.send(f"commands/{name}", subject, body)
 
     async def send(self, path: str, subject: str | None, body: dict[str, Any]) -> dict[str, Any]:
-        """Posts the same body until it is answered; with `subject`, by a signed acknowledgement."""
-        self._unbroken()
+        """Posts a request with retries; with `subject`, verifies the signed acknowledgement."""
+        self._raise_if_broken()
         for _ in range(RETRIES):
             try:
                 answer = await self.account.post(f"{self.path}/{path}", **body)
@@ -185,7 +185,7 @@ class HeadlessMember:
         )
 
     def ballot(self, choice: str, motion: dict[str, Any] | None = None) -> Ballot:
-        """The next ballot this device would sign for the motion in view."""
+        """Builds this device's next ballot, by default for the current motion."""
         motion = motion or self.view["motion"]
         head = self.view["head"]
         return Ballot(
@@ -214,7 +214,7 @@ class HeadlessMember:
         return ack
 
     async def cast_encrypted(self, ballot: Ballot, box: str, encrypted: str) -> dict[str, Any]:
-        """Like `cast`, for a ballot whose choice is the hash of `encrypted`."""
+        """Signs and sends an encrypted ballot; `ballot.choice` is the hash of `encrypted`."""
         statement = ballot.to_statement()
         body = {"ballot": encrypted, "statement": statement, "signature": self.key.sign(statement)}
         ack = await self.send(f"boxes/{box}/ballots", ballot.ballot_hash, body)
@@ -273,7 +273,7 @@ class HeadlessMember:
                     return
                 case other:
                     raise ValueError(f"unknown live message {other}")
-            await self._know(self.view["witnessed"])
+            await self._refresh_keys(self.view["witnessed"])
             try:
                 self.watch.verify_update(
                     message["headers"], self.view["head"], self.view["witnessed"]
@@ -282,8 +282,8 @@ class HeadlessMember:
                 self.broken = self.broken or fault
             self._changed.notify_all()
 
-    async def _know(self, witnessed: dict[str, Any] | None) -> None:
-        """A committee may change its key while the session runs: then it is asked for again."""
+    async def _refresh_keys(self, witnessed: dict[str, Any] | None) -> None:
+        """Refetches the committee's keys when a countersignature uses an unknown one."""
         if witnessed and not self.watch.knows_key(witnessed["key_id"]):
             with contextlib.suppress(httpx.TransportError, ServerRefused):
                 self.watch.update_keys(await self.account.get("/api/installation"))

@@ -1,4 +1,4 @@
-"""A year of sessions of a fictional neighbouring cell, for `chibo demo --history`."""
+"""Past sessions for the demo: a neighbouring cell's year (`--history`), and their signatures."""
 
 import asyncio
 import random
@@ -43,7 +43,7 @@ MONTHS = 12
 
 
 async def seed_history(config: Config) -> None:
-    """Stores the sessions once. A start that was interrupted leaves the signing to the next."""
+    """Stores the neighbouring cell's past sessions once, and adds any missing signatures."""
     async with opened(config) as services:
         for session_id in await asyncio.to_thread(_stored_sessions, services):
             await sign_documents(services, session_id)
@@ -60,41 +60,49 @@ def _stored_sessions(services: CoreServices) -> list[str]:
 
 def _session_ids(conn: Connection) -> list[str]:
     cell_id = people.cell_named(conn, NEIGHBOUR["name"]) or ""
-    return [one.id for one in convening.sessions_for(conn, "", [cell_id])]
+    return [session.id for session in convening.sessions_for(conn, "", [cell_id])]
 
 
 def simulate_sessions(
     keys: Keyring, now: datetime, months: int, pages: str
 ) -> list[SimulatedSession]:
-    """`pages` is the hash of the web bundle that the cell serves."""
-    cell_id, found = new_id(), list[SimulatedSession]()
-    for back in range(months, 0, -1):
-        year, month = divmod(now.year * 12 + now.month - 1 - back, 12)
-        at, matter = datetime(year, month + 1, 3, 19, tzinfo=VIETNAM), MATTERS[back % len(MATTERS)]
-        tasks = _assigned_tasks(found[-1]) if found else ()
-        one = SimulatedSession(_convened(keys, cell_id, at, matter, tasks, pages), at)
-        _hold(one, matter, random.Random(back))
-        found.append(one)
-    return found
+    """Simulates one session for each past month. `pages` is the web bundle's hash."""
+    cell_id, sessions = new_id(), list[SimulatedSession]()
+    for months_ago in range(months, 0, -1):
+        year, month = divmod(now.year * 12 + now.month - 1 - months_ago, 12)
+        at, matter = (
+            datetime(year, month + 1, 3, 19, tzinfo=VIETNAM),
+            MATTERS[months_ago % len(MATTERS)],
+        )
+        tasks = _assigned_tasks(sessions[-1]) if sessions else ()
+        session = SimulatedSession(_convened(keys, cell_id, at, matter, tasks, pages), at)
+        _hold(session, matter, random.Random(months_ago))
+        sessions.append(session)
+    return sessions
 
 
 def store_sessions(conn: Connection, sessions: list[SimulatedSession]) -> None:
     cell_id = sessions[0].state.convened.cell_id
     people.create_cell(conn, {**NEIGHBOUR, "id": cell_id, "created_at": sessions[0].now})
     for n, line in enumerate(sessions[0].state.convened.roster):
-        who = {
+        member = {
             "id": line.member_id,
             "name": line.name,
             "phone": str(800_001 + n),
             "kind": "official",
         }
-        people.create_member(conn, {**who, "cell_id": cell_id, "created_at": sessions[0].now})
-    for one in sessions:
-        state = one.state
-        row = {"id": one.id, "cell_id": cell_id, "title": state.convened.title, "mode": "in_room"}
+        people.create_member(conn, {**member, "cell_id": cell_id, "created_at": sessions[0].now})
+    for session in sessions:
+        state = session.state
+        row = {
+            "id": session.id,
+            "cell_id": cell_id,
+            "title": state.convened.title,
+            "mode": "in_room",
+        }
         times = dict.fromkeys(("starts_at", "created_at"), state.starts_at)
         convening.create_session(conn, {**row, **times, "stage": "convened"})
-        one.store_log(conn)
+        session.store_log(conn)
 
 
 def _assigned_tasks(before: SimulatedSession) -> tuple[e.TaskLine, ...]:
@@ -174,23 +182,23 @@ def _convened(
     )
 
 
-def _hold(one: SimulatedSession, matter: str, chance: random.Random) -> None:
-    came = list(one.state.members)[: chance.choice((9, 11, 11, 12, 12, 12))]
-    one.open(came)
-    one.run_command(CHAIR, "start-item", item="i1")
-    for task in one.state.convened.tasks:
-        outcome, result = ("done", "") if chance.random() < 0.85 else ("dropped", "Thiếu kinh phí")
-        one.run_command(SECRETARY, "review-task", task=task.id, outcome=outcome, result=result)
-    for person in chance.sample(came, chance.randint(4, 8)):
-        one.now += timedelta(minutes=chance.randint(14, 22))
-        text = chance.choice(OPINIONS).format(matter)
-        one.run_command(SECRETARY, "note", item="i1", person=person, text=text)
-    one.run_command(CHAIR, "open-vote", motion="m1")
-    one.count_hands("m1", dict.fromkeys(came, "approve"))
-    one.run_command(CHAIR, "finish-item", item="i1")
-    due = f"{one.now + timedelta(days=20):%F}"
+def _hold(session: SimulatedSession, matter: str, rng: random.Random) -> None:
+    present = list(session.state.members)[: rng.choice((9, 11, 11, 12, 12, 12))]
+    session.open(present)
+    session.run_command(CHAIR, "start-item", item="i1")
+    for task in session.state.convened.tasks:
+        outcome, result = ("done", "") if rng.random() < 0.85 else ("dropped", "Thiếu kinh phí")
+        session.run_command(SECRETARY, "review-task", task=task.id, outcome=outcome, result=result)
+    for person in rng.sample(present, rng.randint(4, 8)):
+        session.now += timedelta(minutes=rng.randint(14, 22))
+        text = rng.choice(OPINIONS).format(matter)
+        session.run_command(SECRETARY, "note", item="i1", person=person, text=text)
+    session.run_command(CHAIR, "open-vote", motion="m1")
+    session.count_hands("m1", dict.fromkeys(present, "approve"))
+    session.run_command(CHAIR, "finish-item", item="i1")
+    due = f"{session.now + timedelta(days=20):%F}"
     for part in ("Lập kế hoạch", "Kiểm tra việc"):
-        one.run_command(
-            CHAIR, "give-task", person=chance.choice(came), text=f"{part} {matter}", due=due
+        session.run_command(
+            CHAIR, "give-task", person=rng.choice(present), text=f"{part} {matter}", due=due
         )
-    one.close()
+    session.close()

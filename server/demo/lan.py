@@ -75,8 +75,10 @@ def _make_authority(folder: Path) -> None:
 
 
 def _make_certificate(folder: Path, host: str) -> None:
-    loaded = serialization.load_pem_private_key((folder / "authority.key").read_bytes(), None)
-    assert isinstance(loaded, ec.EllipticCurvePrivateKey)
+    authority_key = serialization.load_pem_private_key(
+        (folder / "authority.key").read_bytes(), None
+    )
+    assert isinstance(authority_key, ec.EllipticCurvePrivateKey)
     authority = x509.load_pem_x509_certificate((folder / "authority.pem").read_bytes())
     key = ec.generate_private_key(ec.SECP256R1())
     names: list[x509.GeneralName] = [
@@ -96,12 +98,12 @@ def _make_certificate(folder: Path, host: str) -> None:
         .add_extension(
             x509.AuthorityKeyIdentifier.from_issuer_subject_key_identifier(issuer), critical=False
         )
-        .sign(loaded, hashes.SHA256())
+        .sign(authority_key, hashes.SHA256())
     )
     write_secret(folder / "server.key", _pem(key))
     chain = [certificate, authority]
     (folder / "server.pem").write_bytes(
-        b"".join(one.public_bytes(serialization.Encoding.PEM) for one in chain)
+        b"".join(cert.public_bytes(serialization.Encoding.PEM) for cert in chain)
     )
 
 

@@ -1,4 +1,4 @@
-"""Log verification for headless members: hash chain, signed heads and signed acks.
+"""Log verification for headless members: hash chain, signed heads, acks and key rotations.
 
 These are the same checks as a browser makes, with the keys received at sign-in.
 """
@@ -17,7 +17,7 @@ COVERED = ("seq", "prev", "type", "time", "actor", "payload_hash")
 
 
 class HistoryChanged(Exception):
-    """The log is not what this device has seen, or not signed as it should be."""
+    """The session log contradicts what this device saw earlier, or has a bad signature."""
 
 
 def _signed_time(text: str) -> str:
@@ -31,15 +31,15 @@ class LogVerifier:
     session: str
     seal: PublicKey
     witness: PublicKey | None  # the upper committee's key
-    former: tuple[PublicKey, ...] = ()  # those before it: what they signed stands
-    awaiting: tuple[PublicKey, ...] = ()  # after it, taken by the installation, not yet here
+    former: tuple[PublicKey, ...] = ()  # its earlier keys, whose signatures stay valid
+    awaiting: tuple[PublicKey, ...] = ()  # newer keys that this device has not confirmed yet
     accepted: KeyDescription | None = None  # the installation's acceptance of the last of these
     headers: list[dict[str, Any]] = field(default_factory=list)  # consecutive, without repeats
     answers: dict[int, str] = field(default_factory=dict)  # hashes promised for future entries
 
     @classmethod
     def for_session(cls, session: str, installation: Mapping[str, Any]) -> "LogVerifier":
-        """A verifier that pins the keys of `installation`, as `/api/me` returns it."""
+        """Creates a verifier that pins the keys of `installation`, as `/api/me` returns it."""
         witness_key = installation["witness"]
         witness = PublicKey.from_text(witness_key["spki"]) if witness_key else None
         seal = PublicKey.from_text(installation["seal"]["spki"])
@@ -61,14 +61,14 @@ class LogVerifier:
         witness_key = installation["witness"]
         if witness_key is None or self.witness is None:
             return
-        way = follow_key_changes(self.witness, witness_key, [self.seal])
-        gone = dict.fromkeys((*self.former, *way.before, self.witness, *way.signed))
-        self.witness = (self.witness, *way.signed)[-1]
-        self.former = tuple(key for key in gone if key != self.witness)
-        self.awaiting, self.accepted = way.accepted, way.word
+        chain = follow_key_changes(self.witness, witness_key, [self.seal])
+        known = dict.fromkeys((*self.former, *chain.before, self.witness, *chain.signed))
+        self.witness = (self.witness, *chain.signed)[-1]
+        self.former = tuple(key for key in known if key != self.witness)
+        self.awaiting, self.accepted = chain.accepted, chain.word
 
     def confirm(self, typed: str) -> bool:
-        """Takes the accepted key if its fingerprint is what somebody heard from the committee."""
+        """Trusts the committee's new key if the typed fingerprint matches; returns success."""
         if not self.awaiting or not self.witness:
             return False
         if normalise_typed_code(typed) != normalise_typed_code(fingerprint(self.awaiting[-1].spki)):
@@ -110,8 +110,8 @@ class LogVerifier:
 
     def _known(self, seq: int) -> str | None:
         first = self.headers[0]["seq"] if self.headers else seq + 1
-        place = seq - first
-        return self.headers[place]["hash"] if 0 <= place < len(self.headers) else None
+        index = seq - first
+        return self.headers[index]["hash"] if 0 <= index < len(self.headers) else None
 
     def _line(self, header: dict[str, Any]) -> None:
         seq, last = header["seq"], self.headers[-1] if self.headers else None
@@ -140,11 +140,11 @@ class LogVerifier:
         if self._known(head["seq"]) != head["hash"]:
             raise HistoryChanged(f"the head at line {head['seq']} is of another log")
 
-    def _countersigned(self, told: Mapping[str, Any], keys: tuple[PublicKey, ...]) -> None:
+    def _countersigned(self, signed: Mapping[str, Any], keys: tuple[PublicKey, ...]) -> None:
         statement = {"purpose": "countersignature", "session": self.session}
-        statement |= {name: told[name] for name in ("seq", "head", "received_at")}
-        key = next((key for key in keys if key.key_id == told["key_id"]), None)
-        if key is None or not key.verify(statement, told["signature"]):
-            raise HistoryChanged(f"the countersignature of line {told['seq']} is forged")
-        if self._known(told["seq"]) not in (None, told["head"]):
-            raise HistoryChanged(f"the committee has another line {told['seq']}")
+        statement |= {name: signed[name] for name in ("seq", "head", "received_at")}
+        key = next((key for key in keys if key.key_id == signed["key_id"]), None)
+        if key is None or not key.verify(statement, signed["signature"]):
+            raise HistoryChanged(f"the countersignature of line {signed['seq']} is forged")
+        if self._known(signed["seq"]) not in (None, signed["head"]):
+            raise HistoryChanged(f"the committee has another line {signed['seq']}")

@@ -18,7 +18,7 @@ DRAIN_SECONDS = 1.0  # an orphaned subprocess can hold the pipe open for ever
 
 @contextmanager
 def logging_to(path: Path, max_bytes: int = MAX_BYTES) -> Iterator[TextIO]:
-    """A pipe for all processes to write to. Only its reader touches the file, so it can rotate."""
+    """Yields a pipe for all processes' logs, which one thread copies to a rotating file."""
     file = RotatingFileHandler(path, maxBytes=max_bytes, backupCount=1, encoding="utf-8")
     read_end, write_end = os.pipe()
     reader = threading.Thread(target=_copy, args=(read_end, file), name="log", daemon=True)
@@ -40,7 +40,7 @@ def _copy(read_end: int, file: logging.Handler) -> None:
 
 
 def _is_routine(line: str) -> bool:
-    """What is not a line of our JSON log, such as a traceback, is never routine."""
+    """Returns whether a line is a JSON log entry of level debug or info."""
     try:
         return json.loads(line)["level"] in ("debug", "info")
     except (ValueError, KeyError, TypeError):

@@ -24,7 +24,7 @@ def voice_of(person: FictionalPerson) -> Path:
 
 
 def portrait_of(person: FictionalPerson, data_dir: Path) -> Path:
-    """The person's video loop, which is drawn on first use."""
+    """Returns the path of the person's video loop, generating it on first use."""
     path = data_dir / "synthetic" / f"{person.slug}.video"
     if not path.exists():
         path.parent.mkdir(exist_ok=True)

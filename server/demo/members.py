@@ -77,7 +77,7 @@ class SimulatedMember:
         return self._random.uniform(0.4, 1.2)
 
     def speaks(self, member: HeadlessMember) -> bool:
-        """Whoever has the floor speaks, and the minute-taker presents each report."""
+        """Returns whether this member has the floor or, as minute-taker, presents a report."""
         view = member.view
         if view["floor"]:
             return bool(view["floor"]["person"] == view["me"])
@@ -85,7 +85,7 @@ class SimulatedMember:
         return self.person == MINUTE_TAKER and kind == "report" and seconds < VOICE_SECONDS + 1
 
     async def act(self, phone: BoxPhone) -> None:
-        """Does what the member's screen asks for now."""
+        """Takes the member's next action: checks in, votes, or asks for or leaves the floor."""
         await phone.serve()
         member = phone.member
         view = member.view
@@ -106,7 +106,7 @@ class SimulatedMember:
 
 
 def current_item(member: HeadlessMember) -> tuple[str, float]:
-    """The kind of the current agenda item, and the seconds since it began."""
+    """Returns the current agenda item's kind and the seconds since it began."""
     for item in member.view["items"]:
         if item["state"] == "current":
             return item["item"]["kind"], seconds_since(item["started_at"])

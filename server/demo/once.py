@@ -23,7 +23,7 @@ class Results:
 
 
 async def download(committee: Config, session_id: str, folder: Path) -> Results:
-    """Saves what the officer can download."""
+    """Downloads a session's report, recording and dossier as the officer."""
     path = f"/api/officer/sessions/{session_id}"
     report, dossier = folder / "report.pdf", folder / "dossier.zip"
     await asyncio.to_thread(folder.mkdir)
@@ -77,7 +77,7 @@ async def _download_film(officer: Account, path: str, file: Path) -> bool:
 
 
 def _extract_recording(dossier: Path, folder: Path) -> Path:
-    """Without ffmpeg: the WebM segments of each camera and microphone."""
+    """Extracts the WebM segments from a dossier, for when no film can be made."""
     folder.mkdir()
     with zipfile.ZipFile(dossier) as archive:
         for name in archive.namelist():

@@ -19,7 +19,7 @@ from server.store.database import Connection
 
 @dataclass(frozen=True, slots=True)
 class FictionalPerson:
-    """One person; `slug` stands before `.localhost` in their address."""
+    """A person in the demo, who uses the host name `<slug>.localhost`."""
 
     slug: str
     name: str
@@ -103,14 +103,14 @@ EXTRAS = PEOPLE[4:20]  # may be simulated in other sessions; the first four are 
 
 
 def other_installation_url(host: str, kind: str, other_url: str) -> str | None:
-    """The URL at the other installation if `host` belongs to one of its people."""
+    """Returns the other installation's URL if `host` belongs to one of its demo people."""
     slug = host.partition(".")[0]
-    theirs = any(person.slug == slug and person.installation != kind for person in PEOPLE)
-    return address(slug, other_url) + "/" if theirs and other_url else None
+    elsewhere = any(person.slug == slug and person.installation != kind for person in PEOPLE)
+    return address(slug, other_url) + "/" if elsewhere and other_url else None
 
 
 def address(slug: str, base_url: str) -> str:
-    """`http://chung.localhost:8000`; on a network (--lan) all share the one address."""
+    """Returns a demo person's URL, like `http://chung.localhost:8000`; --lan has only one."""
     parts = urlsplit(base_url)
     if parts.hostname != "localhost":
         return base_url
@@ -118,7 +118,7 @@ def address(slug: str, base_url: str) -> str:
 
 
 async def demo_people_now(services: Services, now: datetime, only_here: bool) -> models.DemoPeople:
-    """Everybody, each with the code that they can use next."""
+    """Lists the demo's people, each with their next usable one-time code."""
     shown = await services.database.read(_local_people, services, now)
     if not only_here:
         shown += await _peer_people(services.config.demo_other_url)
@@ -147,16 +147,16 @@ def _local_people(conn: Connection, services: Services, now: datetime) -> list[m
 
 
 def _messages(conn: Connection, person: FictionalPerson, public_url: str) -> list[str]:
-    """With links that lead to their own address."""
-    shown, base = [], address(person.slug, public_url)
+    """Returns a demo person's latest SMS and e-mail texts, with links to their own host."""
+    texts, base = [], address(person.slug, public_url)
     for message in messages.sent_lately(conn, person.phone):
-        written = wording.sms_text if message.way == "sms" else wording.email_body
-        shown.append(written(message.kind, message.starts_at, link_to(base, message)))
-    return shown
+        render = wording.sms_text if message.way == "sms" else wording.email_body
+        texts.append(render(message.kind, message.starts_at, link_to(base, message)))
+    return texts
 
 
 async def _peer_people(other_url: str) -> list[models.DemoPerson]:
-    """Those of the pair's other installation, as it shows them; none while it is down."""
+    """Fetches the other demo installation's people; returns none while it is down."""
     if not other_url:
         return []
     try:
@@ -168,10 +168,10 @@ async def _peer_people(other_url: str) -> list[models.DemoPerson]:
 
 
 def _next_code(conn: Connection, services: Services, phone: str, now: datetime) -> tuple[str, int]:
-    """The first code that will still be taken, and for how many seconds."""
+    """Returns a person's next usable one-time code and the seconds that it stays valid."""
     account = people.account_by_phone(conn, phone)
-    held = factors.confirmed(conn, account.id) if account else []
-    row = next((factor for factor in held if factor.kind == "totp"), None)
+    confirmed = factors.confirmed(conn, account.id) if account else []
+    row = next((factor for factor in confirmed if factor.kind == "totp"), None)
     if row is None:
         return "", 0
     step = max(codes.totp_step(now), row.counter + 1)

@@ -13,15 +13,15 @@ from server.store.federation.dispatch_envelopes import sign_dispatch
 
 
 def issue_permit(cell: Config, committee: Config, cell_id: str, officer: str) -> None:
-    """Stores it on both sides: waiting for the cell to fetch it would delay every start."""
-    above, below = Keyring.open(committee.keys_dir), Keyring.open(cell.keys_dir)
+    """Stores the authorisation to meet online at both installations, to save waiting for it."""
+    committee_keys, cell_keys = Keyring.open(committee.keys_dir), Keyring.open(cell.keys_dir)
     now = datetime.now(UTC)
     today = now.astimezone(VIETNAM).date()
     envelope = sign_dispatch(
-        above,
+        committee_keys,
         now,
         kind="permit",
-        receiver=below.installation_id,
+        receiver=cell_keys.installation_id,
         cell_id=cell_id,
         issuer=committee.name,
         by=officer,
@@ -30,6 +30,6 @@ def issue_permit(cell: Config, committee: Config, cell_id: str, officer: str) ->
         until=today + timedelta(days=335),
     )
     with closing(Database(committee.database_url)) as database:
-        database.write_blocking(dispatches.put, below.installation_id, envelope, now)
+        database.write_blocking(dispatches.put, cell_keys.installation_id, envelope, now)
     with closing(Database(cell.database_url)) as database:
-        database.write_blocking(accept_dispatch, below, envelope, now)
+        database.write_blocking(accept_dispatch, cell_keys, envelope, now)

@@ -2,7 +2,7 @@
 
 from datetime import date, timedelta
 
-# Each: who writes it, on which part from 0, and the words.
+# Author, index of the resolution's part, and text.
 COMMENTS = (
     ("tam", 3, "Nhiều hộ còn khó khăn. Đề nghị cho góp 2 ngày công thay tiền."),
     ("mai", 5, "Còn hai hộ neo đơn ở cuối bản, đề nghị thăm cả 8 hộ."),
@@ -10,7 +10,7 @@ COMMENTS = (
 
 
 def typed_resolution(day: date) -> str:
-    """For a session on that day."""
+    """Returns the text of the demo's draft resolution for a session on that day."""
     soon, later = day + timedelta(days=14), day + timedelta(days=45)
     return f"""
 NGHỊ QUYẾT
