@@ -78,9 +78,9 @@ def default_part(item: pytest.Item) -> str:
 
 
 def row_of(name: str) -> str:
-    """The most specific row of the table that covers a test or file, or an empty string."""
+    """Returns the most specific row of tiers.toml that covers a test or file, or ""."""
     name = name.removeprefix("tests/")
-    prefixes = [name[: found.start()] for found in re.finditer(r"/|::|\[|$", name)]
+    prefixes = [name[: match.start()] for match in re.finditer(r"/|::|\[|$", name)]
     return next((prefix for prefix in reversed(prefixes) if prefix in SECTION_OF_ROW), "")
 
 
@@ -92,7 +92,7 @@ def part_of(item: pytest.Item) -> str:
 
 
 def possible_parts(file: Path) -> set[str]:
-    """The parts in which a file can have tests, as far as is known without importing it."""
+    """Returns the suite parts that a file's tests may belong to, without importing it."""
     name = str(file.relative_to(TESTS))
     sections = {section for row, section in SECTION_OF_ROW.items() if row.startswith(f"{name}::")}
     sections.add(SECTION_OF_ROW.get(row_of(name), "default"))
@@ -105,7 +105,7 @@ def possible_parts(file: Path) -> set[str]:
 
 
 def pytest_ignore_collect(collection_path: Path, config: pytest.Config) -> bool | None:
-    """Saves importing the files that cannot hold a test of the selected parts."""
+    """Skips collecting files that cannot contain a test of the selected parts."""
     selected = config.getoption("part")
     if not selected or not collection_path.is_relative_to(TESTS):
         return None
@@ -115,9 +115,9 @@ def pytest_ignore_collect(collection_path: Path, config: pytest.Config) -> bool 
 
 @pytest.hookimpl(optionalhook=True, tryfirst=True)
 def pytest_xdist_auto_num_workers(config: pytest.Config) -> int | None:
-    """With `--numprocesses auto`, a slice gets the number of processes that the table gives it."""
+    """Returns the selected parts' process count from tiers.toml for `--numprocesses auto`."""
     sections = (TABLE.get(part, {}) for part in config.getoption("part") or ())
-    return min((each["processes"] for each in sections if "processes" in each), default=None)
+    return min((table["processes"] for table in sections if "processes" in table), default=None)
 
 
 def pytest_itemcollected(item: pytest.Function) -> None:
@@ -145,7 +145,7 @@ def pytest_runtest_setup(item: pytest.Item) -> None:
 
 @pytest.hookimpl(wrapper=True)
 def pytest_runtest_protocol(item: pytest.Item) -> Generator[None, object, object]:
-    """A test without declared needs sees only the basic programs; starting another fails."""
+    """Lets a test without declared needs start only the basic programs."""
     with pytest.MonkeyPatch.context() as patch:
         if default_part(item) == "unit":
             patch.setenv("PATH", item.config.stash[BASIC_PATH])

@@ -1,4 +1,4 @@
-"""A secretary and a member live through December and January. It takes the guide's pictures."""
+"""Browser test of two months of a cell's work. It also takes the guide's screenshots."""
 
 import re
 from pathlib import Path
@@ -25,7 +25,7 @@ PROGRESS = "Đã được 3 hộ, còn <2> hộ & đang hỏi"
 QUESTION = "Bao giờ lắp xong ống nước?"
 
 
-async def test_two_months_as_secretary_and_member(tmp_path: Path) -> None:
+async def test_secretary_and_member_complete_two_monthly_cycles(tmp_path: Path) -> None:
     async with months_from(tmp_path, "2026-12-03T19:27") as months:
         await everybody_signs_in(months)
         await decembers_session(months)
@@ -55,7 +55,7 @@ async def everybody_signs_in(months: Months) -> None:
 
 
 async def hold_session(months: Months, at: dict[str, Hook]) -> None:
-    """Sen takes part at her screen. `at` is what else happens before the chair's steps."""
+    """Runs a session in which Sen uses a browser. `at` maps the chair's steps to hooks."""
     sen = months[SEN]
 
     async def checks_in(chair: HeadlessMember) -> None:
@@ -93,7 +93,7 @@ async def decembers_session(months: Months) -> None:
         await months.photograph(CHAIR, "chu-tri-bieu-quyet")
 
     async def at_the_conclusion(leader: HeadlessMember) -> None:
-        her = next(one["id"] for one in leader.view["people"] if one["name"] == SEN)
+        her = next(row["id"] for row in leader.view["people"] if row["name"] == SEN)
         await leader.command("give-task", person=her, text=TASK, due="2026-12-20")
         await secretary.page.goto(f"{secretary.person.url}/phien/{leader.session_id}/thu-ky")
         await secretary.page.get_by_label("Nội dung ghi chép").fill("Cần lắp ống trước Tết.")
@@ -159,7 +159,7 @@ async def she_reads_the_resolution_and_reports(months: Months) -> None:
 
 
 async def january_is_convened_and_shared(months: Months) -> str:
-    """Returns the shared link. 3 January 2027 is a Sunday."""
+    """Convenes January's session and returns the shared link. 3 January 2027 is a Sunday."""
     chair = months[CHAIR]
     await months.go_on_to("2026-12-28T09:00")
     await signs_in_again(chair)
@@ -238,7 +238,7 @@ async def januarys_session(months: Months, link: str) -> None:
 
     async def tasks_came_back(leader: HeadlessMember) -> None:
         assert TASK in str(leader.view["work"])
-        absent = next(one for one in leader.view["people"] if one["name"] == ABSENT)
+        absent = next(row for row in leader.view["people"] if row["name"] == ABSENT)
         assert "Đi khám bệnh" in str(absent)
 
     await hold_session(months, {"conclude": tasks_came_back})

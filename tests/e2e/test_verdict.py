@@ -1,4 +1,4 @@
-"""Falsified sessions on the officer's own screen: each warning is there without unfolding."""
+"""Browser tests that the officer's dossier page plainly warns about falsified sessions."""
 
 from collections.abc import Callable, Iterable, Mapping
 from dataclasses import replace
@@ -40,11 +40,11 @@ async def reported(
     in_room: Iterable[str] = (),
     **settings: Any,
 ) -> None:
-    """Seven voters. The committee follows the session, and gets its report and recording."""
+    """Plays a session of seven voters and delivers its report and recording to the committee."""
     world, seal = World(*pair, Random(1)), Keyring.open(pair[0].config.keys_dir).seal
     first = convened(7, 0, seal=seal, starts_at=AN_HOUR_AGO, **settings)
     m = world.m = Session(replace(first, web_bundle=world.m.state.convened.web_bundle))
-    m.gather(*(one for one in ALL if one not in in_room))
+    m.gather(*(voter for voter in ALL if voter not in in_room))
     world.recorder = Recorder(pair[0], m, world.chance)
     for person in heard:
         world.recorder.publish(person)
@@ -64,7 +64,7 @@ async def reported(
 
 
 async def in_register(pair: Pair, **names: str) -> None:
-    """A month ago. Each member has an address of their own, as far as anybody can tell."""
+    """Enters the cell's roster in the committee's register, dated a month ago."""
     members = [
         RosterMember(
             id=f"member{n}",
@@ -81,7 +81,7 @@ async def in_register(pair: Pair, **names: str) -> None:
 
 
 async def officer_reads(pair: Pair, name: str, expected: Mapping[str, list[str]]) -> None:
-    """`expected`: by question, the headline and then words of the sentences."""
+    """Asserts that the dossier page shows each question's `expected` headline and phrases."""
     async with chromium() as browser, await pair[1].officer() as client:
         officer = await seated(browser, client, DESKTOP)
         await officer.page.goto(f"/ho-so/{SESSION}")
@@ -94,7 +94,7 @@ async def officer_reads(pair: Pair, name: str, expected: Mapping[str, list[str]]
         assert officer.troubles + officer.complaints == []
 
 
-async def test_a_session_played_alone_by_a_namesake_with_its_own_rules(pair: Pair) -> None:
+async def test_officer_is_warned_of_solo_session_with_altered_rules(pair: Pair) -> None:
     await in_register(pair, p06="Lò Văn Sáu", p07="Vi Thị Bảy")
     namesake = {"c2": "Chi bo ban Thu"}
     await pair[1].services.database.write(dispatches.put_cells, "installation1", namesake)
@@ -112,7 +112,7 @@ async def test_a_session_played_alone_by_a_namesake_with_its_own_rules(pair: Pai
     await officer_reads(pair, "alone", {LAWFUL: lawful, **UNCHANGED, WITNESSES: alone})
 
 
-async def test_a_replaced_ballot_after_three_were_put_out(pair: Pair) -> None:
+async def test_officer_is_warned_of_replaced_ballot_and_removed_members(pair: Pair) -> None:
     def vote(m: Meeting) -> None:
         for person in people(5, 7):
             m.give("p01", "remove", person=person, reason="Gây mất trật tự")
@@ -124,7 +124,7 @@ async def test_a_replaced_ballot_after_three_were_put_out(pair: Pair) -> None:
     await officer_reads(pair, "replaced", {LAWFUL: lawful, **UNCHANGED, WITNESSES: replaced})
 
 
-async def test_hands_of_members_who_were_said_to_be_far_away(pair: Pair) -> None:
+async def test_officer_is_warned_of_in_room_hands_from_distant_members(pair: Pair) -> None:
     room = ["p02", *people(4, 7)]
 
     def vote(m: Meeting) -> None:
@@ -138,7 +138,7 @@ async def test_hands_of_members_who_were_said_to_be_far_away(pair: Pair) -> None
     await officer_reads(pair, "hands", {LAWFUL: lawful, **UNCHANGED, WITNESSES: hands})
 
 
-async def test_a_lost_vote_repeated_and_confirmed_by_the_operator_for_all(
+async def test_officer_is_warned_of_overturned_vote_despite_link_confirmations(
     pair: Pair, office: PostOffice
 ) -> None:
     def vote(m: Meeting) -> None:

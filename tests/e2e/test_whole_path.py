@@ -1,4 +1,4 @@
-"""The whole path as people walk it: three browsers, headless members, a recorder that dies."""
+"""End-to-end test of a session with three browsers, headless members and a recorder crash."""
 
 import io
 import json
@@ -41,7 +41,7 @@ PLAYING = """() => [...document.querySelectorAll('video')].some(
 
 @dataclass(slots=True)
 class Meeting:
-    """Everybody of one session."""
+    """All participants of the session: three in browsers and the `quiet` headless ones."""
 
     stack: Stack
     chair: Screen
@@ -61,7 +61,7 @@ class Meeting:
         await self.quiet[SECRETARY].until(holds, seconds)
 
     async def up_to_date(self) -> None:
-        """What the chair's screen has shown is in `view` too."""
+        """Waits until `view` has caught up with the server's log."""
         member = self.quiet[SECRETARY]
         head = (await member.account.get(f"{member.path}/view"))["head"]["seq"]
         await self.until(lambda view: view["head"]["seq"] >= head)
@@ -80,9 +80,7 @@ def stack(tmp_path_factory: pytest.TempPathFactory, site: dict[str, str]) -> Ite
     running.stop()
 
 
-async def test_one_lawful_session_from_sign_in_to_verified_report(
-    stack: Stack, tmp_path: Path
-) -> None:
+async def test_session_runs_from_sign_in_to_verified_report(stack: Stack, tmp_path: Path) -> None:
     async with gathered(stack, tmp_path) as meeting:
         await opening(meeting)
         await roll_call(meeting)
@@ -161,7 +159,7 @@ async def opening(meeting: Meeting) -> None:
         await screen.picture(f"03-device-check-{name}-phone")
         await screen.press("Tôi đã sẵn sàng")
     await meeting.sen.sees("Chủ trì chưa khai mạc")
-    await meeting.until(lambda view: sum(each["camera"] for each in view["people"]) == 7)
+    await meeting.until(lambda view: sum(row["camera"] for row in view["people"]) == 7)
     await meeting.chair.enter_as_chair()
     await meeting.chair.sees("Chuẩn bị khai mạc")
     await meeting.chair.picture("04-before-opening-desktop")
@@ -301,7 +299,7 @@ async def the_officer_looks(meeting: Meeting) -> None:
 
 
 async def the_rest_is_fetched(officer: Screen) -> None:
-    """Opening a dossier waits for a part of a long recording only; the officer asks for more."""
+    """Has the officer verify the rest of a long recording, and waits for the verdict intact."""
     more = officer.button("Kiểm tiếp bản ghi")
     answer = officer.page.get_by_role("region", name="Còn nguyên vẹn?")
     await expect(answer).to_be_visible()
@@ -311,7 +309,7 @@ async def the_rest_is_fetched(officer: Screen) -> None:
 
 
 def recorded_files_are_true(export: bytes, unpacked: Path) -> None:
-    """ffprobe reads every segment; the flasher's flash and beep begin together."""
+    """Asserts that the exported segments have the right length and audio-video sync."""
     with zipfile.ZipFile(io.BytesIO(export)) as archive:
         archive.extractall(unpacked)
     folder = unpacked / "recording"
@@ -356,11 +354,11 @@ def with_one_byte_changed(export: bytes, name: str, path: Path) -> None:
         zipfile.ZipFile(io.BytesIO(export)) as source,
         zipfile.ZipFile(path, "w") as target,
     ):
-        for each in source.infolist():
-            data = bytearray(source.read(each))
-            if each.filename == name:
+        for entry in source.infolist():
+            data = bytearray(source.read(entry))
+            if entry.filename == name:
                 data[len(data) // 2] ^= 1
-            target.writestr(each, bytes(data))
+            target.writestr(entry, bytes(data))
 
 
 def verify(path: Path) -> subprocess.CompletedProcess[str]:

@@ -1,5 +1,4 @@
-"""A session whose chair speaks without a pause, and a member all of whose traffic, media, HTTP and
-WebSockets, passes through one relay."""
+"""Sets up a session with a speaking chair and a member behind a relay that can throttle."""
 
 import asyncio
 import base64
@@ -49,7 +48,7 @@ RECORD = """async ([rate, seconds]) => {
 
 @dataclass(frozen=True, slots=True)
 class Session:
-    """`members` have no screen; the first of them is the chair's second device."""
+    """The relayed session's participants. `members` are headless, the chair's client first."""
 
     members: list[HeadlessMember]
     chair: Screen
@@ -58,7 +57,7 @@ class Session:
     spoken: speech.Signal
 
     async def call_roll(self) -> None:
-        """From the waiting room to the first item."""
+        """Opens the session, calls the roll and advances to the first agenda item."""
         leader, *others = self.members
         await start_roll_call(leader, others[0].view["me"])
         await everyone(others, "check_in")
@@ -69,14 +68,14 @@ class Session:
             await press_next(leader)
 
     async def understood(self, seconds: float) -> float:
-        """STOI of what the member hears from now on."""
+        """Records what the member hears and returns its intelligibility score (STOI)."""
         pcm = await self.member.page.evaluate(RECORD, [speech.RATE, seconds])
         heard = speech.from_pcm(base64.b64decode(pcm))
         return await asyncio.to_thread(speech.understood, self.spoken, heard) or 0.0
 
 
 def _film(path: Path) -> None:
-    """Enough motion to fill the bitrate of the camera's layers."""
+    """Writes a test video with enough motion to fill the camera layers' bitrate."""
     source = "testsrc2=size=960x540:rate=12:duration=2,scroll=h=0.01,hue=H=3*t"
     subprocess.run(["ffmpeg", "-v", "error", "-f", "lavfi", "-i", source, str(path)], check=True)
 
@@ -84,7 +83,7 @@ def _film(path: Path) -> None:
 async def phone_behind(
     line: Relay, stack: Stack, signalling: int, leaving: AsyncExitStack, path: str = ""
 ) -> Screen:
-    """Sen's phone, not yet signed in, in a browser that has no other way to the server."""
+    """Opens a member's phone browser, signed out, whose traffic all goes through the relay."""
     enter = leaving.enter_async_context
     rules = [
         f"MAP *:{port} 127.0.0.1:{await enter(shared_tcp(port, line.up, line.down))}"
@@ -99,7 +98,10 @@ async def phone_behind(
 
 @asynccontextmanager
 async def behind_relay(stack: Stack, signalling: int, media: int) -> AsyncIterator[Session]:
-    """Takes the engine's ports. The member is at the device check, and her line is still good."""
+    """Yields a session whose member waits at the device check behind an unthrottled relay.
+
+    `signalling` and `media` are the engine's ports.
+    """
     voice, film = stack.data / "speech.wav", stack.data / "camera.y4m"
     spoken = speech.make(voice)
     _film(film)

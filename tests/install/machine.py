@@ -22,13 +22,13 @@ ENVIRONMENT = {
 
 
 class Machine:
-    """`bare_machine` starts it."""
+    """Runs shell commands in the Debian container that `bare_machine` starts."""
 
     def __init__(self, init: int) -> None:
         self.init = init  # its systemd, by the number that it has here
 
     def run(self, command: str, status: int = 0) -> str:
-        """What a shell in the folder of the files printed, errors included."""
+        """Runs a shell command in /mnt/files, checks its exit status and returns its output."""
         done = subprocess.run(
             [*inside(self.init), "sh", "-c", f"cd /mnt/files && {command}"],
             env=ENVIRONMENT,
@@ -41,17 +41,17 @@ class Machine:
         return done.stdout
 
     def until(self, command: str, holds: Callable[[str], bool]) -> str:
-        """Asks again and again, whatever the status; the output that will do."""
+        """Repeats a command until its output satisfies `holds`, and returns that output."""
         deadline = time.monotonic() + PATIENCE
-        while not holds(said := self.run(f"{command} || true")):
-            assert time.monotonic() < deadline, f"{command}:\n{said[-4000:]}"
+        while not holds(output := self.run(f"{command} || true")):
+            assert time.monotonic() < deadline, f"{command}:\n{output[-4000:]}"
             time.sleep(0.5)
-        return said
+        return output
 
 
 @contextmanager
 def bare_machine(files: Path) -> Iterator[Machine]:
-    """Its /mnt has these files and the libraries; nothing that it writes is kept."""
+    """Boots a disposable Debian container with `files` and the libraries under /mnt."""
     command = ["systemd-nspawn", "--quiet", "--boot", "--register=no", "--keep-unit"]
     command += ["--private-network", "--volatile=overlay", f"--directory={BUILD / 'debian'}"]
     command += [f"--bind-ro={files}:/mnt/files", f"--bind-ro={BUILD / 'libraries'}:/mnt/libraries"]
@@ -68,14 +68,14 @@ def bare_machine(files: Path) -> Iterator[Machine]:
 
 
 def booted(container: int) -> int:
-    """Waits for the systemd of the container; its number."""
+    """Waits until the container's systemd has started and returns its process id."""
     deadline = time.monotonic() + PATIENCE
     while True:
         assert time.monotonic() < deadline, "the machine did not start"
         for init in children(container)[:1]:
             state = [*inside(init), "systemctl", "is-system-running"]
-            said = subprocess.run(state, capture_output=True, text=True).stdout.strip()
-            if said in ("running", "degraded"):
+            output = subprocess.run(state, capture_output=True, text=True).stdout.strip()
+            if output in ("running", "degraded"):
                 return init
         time.sleep(0.2)
 

@@ -1,4 +1,4 @@
-"""Runs what compose.yaml names, by this machine's programs, and prints what `chibo check` finds.
+"""Runs compose.yaml's services from local binaries and prints the output of `chibo check`.
 
     unshare --net --mount --pid --fork --mount-proc python -m tests.install.services FOLDER
 
@@ -27,7 +27,7 @@ CHIBO = [sys.executable, "-P", "-m", "server.cli"]
 def main(folder: Path) -> None:
     text = (PACKAGING / "compose.yaml").read_text("utf-8")
     values = VALUES | {"BLOB_URL": (folder / "chibo/blobs").as_uri()}
-    text = re.sub(r"\$\{(\w+)(?::\?[^}]*)?\}", lambda found: values[found[1]], text)
+    text = re.sub(r"\$\{(\w+)(?::\?[^}]*)?\}", lambda match: values[match[1]], text)
     services = yaml.safe_load(text)["services"]
     os.environ["PATH"] += f":{BUILD}:{Path(program('postgres')).parent}"
     os.environ["HOME"] = str(folder)
@@ -72,7 +72,7 @@ def make_network(folder: Path) -> None:
 
 
 def make_database(folder: Path) -> str:
-    """As the entry point of the image does."""
+    """Initialises a PostgreSQL data folder as its container image does. Returns the path."""
     data, password = folder / "postgres", folder / "password"
     data.mkdir()
     shutil.chown(data, "postgres")
@@ -83,7 +83,7 @@ def make_database(folder: Path) -> str:
 
 
 def with_certificate(command: str, folder: Path) -> str:
-    """Caddy's, with a certificate of ours: there is nobody here to ask for one."""
+    """Adapts Caddy's start command to use a test certificate, since no CA is reachable."""
     certificate, key = Authority(folder).issue(VALUES["DOMAIN"])
     os.environ["SSL_CERT_FILE"] = str(folder / "root.pem")
     example = (PACKAGING / "Caddyfile").read_text("utf-8")

@@ -1,5 +1,4 @@
-"""The container files, without a container engine: the image's steps on a bare Debian, and the
-services of compose.yaml by this machine's programs."""
+"""Tests the Dockerfile and compose.yaml without a container engine."""
 
 import shutil
 import subprocess
@@ -16,7 +15,7 @@ ROOT = BUILD.parent
 APART = ["unshare", "--net", "--mount", "--pid", "--fork", "--mount-proc", "--kill-child"]
 
 
-def test_the_steps_of_the_image_make_a_program_that_runs(tmp_path: Path) -> None:
+def test_dockerfile_steps_install_working_program(tmp_path: Path) -> None:
     (tmp_path / "build").mkdir()
     (wheel,) = BUILD.glob("chibo-*.whl")
     shutil.copy(wheel, tmp_path / "build")
@@ -33,7 +32,7 @@ def test_the_steps_of_the_image_make_a_program_that_runs(tmp_path: Path) -> None
         assert "/healthz" in machine.run("runuser -u chibo -- /opt/chibo/bin/chibo openapi")
 
 
-def test_the_services_of_the_compose_file_make_an_installation() -> None:
+def test_compose_services_form_working_installation() -> None:
     with tempfile.TemporaryDirectory() as folder:
         Path(folder).chmod(0o755)  # PostgreSQL is a user of its own
         command = [*APART, sys.executable, "-m", "tests.install.services", folder]

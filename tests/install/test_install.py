@@ -1,5 +1,4 @@
-"""The manual's installation commands, typed on a machine that has nothing; then a newer version,
-and the way back."""
+"""Tests the manual's installation commands, an upgrade and a rollback on a bare Debian."""
 
 import json
 import shutil
@@ -48,13 +47,13 @@ print(made.pdf[:4], b"LiberationSerif" in made.pdf, docx.docx_text(made.docx).bl
 """
 
 
-def well(said: str) -> bool:
-    return "nghe lại được tiếng của mình" in said
+def well(output: str) -> bool:
+    return "nghe lại được tiếng của mình" in output
 
 
 @pytest.fixture(scope="module")
 def files(tmp_path_factory: pytest.TempPathFactory) -> Path:
-    """What its administrator brings: the script, two versions, and a certificate."""
+    """A folder with the install script, two versions of the wheel, a certificate and probes."""
     folder = tmp_path_factory.mktemp("files")
     for path in ("server/packaging", "build", "later"):
         (folder / path).mkdir(parents=True)
@@ -87,7 +86,7 @@ def machine(files: Path) -> Iterator[Machine]:
 
 @pytest.fixture(scope="module")
 def served(machine: Machine) -> Machine:
-    """After the manual's commands, the last of which finds nothing to mend."""
+    """The test machine after all of the manual's installation commands have succeeded."""
     for command in install_commands():
         if "chibo check" in command:
             machine.until("journalctl -u chibo", lambda log: "Sẵn sàng" in log)
@@ -95,7 +94,7 @@ def served(machine: Machine) -> Machine:
     return machine
 
 
-def test_what_the_manual_says_makes_a_server(served: Machine) -> None:
+def test_documented_install_commands_start_server(served: Machine) -> None:
     log = served.run("journalctl -u chibo -o cat")
     assert "/mot-lan?dau-tien#" in log
     assert "native code" in log
@@ -104,7 +103,7 @@ def test_what_the_manual_says_makes_a_server(served: Machine) -> None:
 
 
 def under_the_unit(machine: Machine, script: str, *, without: str = "^Restart") -> str:
-    """What the script prints when the installed unit starts it instead of the server."""
+    """Runs a script in a copy of the installed systemd unit and returns its output."""
     machine.run(
         f"install -m 644 {script} paper.docx /opt && rm -rf /var/lib/chibo/probe /run/said"
         " && install -d -o chibo /var/lib/chibo/probe"
@@ -118,36 +117,36 @@ def under_the_unit(machine: Machine, script: str, *, without: str = "^Restart") 
     return machine.run("systemctl start probe 2> /dev/null; cat /run/said")
 
 
-def test_under_the_unit_a_word_file_is_converted_in_isolation(served: Machine) -> None:
+def test_word_conversion_is_sandboxed_under_systemd_unit(served: Machine) -> None:
     assert under_the_unit(served, "probe.py") == json.dumps(confinement_probe.POSSIBLE) + "\n"
     assert under_the_unit(served, "convert.py") == "b'%PDF' True Mỗi người góp năm nghìn đồng.\n"
     assert "✓ Có LibreOffice và Tesseract" in served.run("chibo check")
 
 
-def test_under_a_unit_that_forbids_the_sandbox_nothing_is_converted(served: Machine) -> None:
+def test_conversion_is_refused_when_systemd_unit_blocks_sandbox(served: Machine) -> None:
     assert "office_not_isolated" in under_the_unit(served, "convert.py", without="landlock")
 
 
-def test_the_manual_is_where_it_says(served: Machine) -> None:
+def test_manual_is_installed_at_documented_path(served: Machine) -> None:
     folder = "/usr/local/share/doc/chibo/docs/operating"
     assert f"`{folder}`" in served.run(f"runuser -u nobody -- cat {folder}/vi/README.md")
 
 
-def test_a_wheel_that_was_copied_by_half_changes_nothing(served: Machine) -> None:
+def test_installer_refuses_truncated_wheel(served: Machine) -> None:
     half = "head -c 100000 build/*.whl > /tmp/half.whl && sh server/packaging/install.sh"
-    said = served.run(f"{half} /tmp/half.whl", status=1)
-    assert "không nguyên vẹn" in said
-    assert "Traceback" not in said
+    output = served.run(f"{half} /tmp/half.whl", status=1)
+    assert "không nguyên vẹn" in output
+    assert "Traceback" not in output
 
 
-def test_what_ends_is_started_again(served: Machine) -> None:
+def test_systemd_restarts_killed_server(served: Machine) -> None:
     before = served.run(MAIN)
     served.run("systemctl kill --kill-whom=main -s KILL chibo")
     served.until(MAIN, lambda now: now not in ("0\n", before))
     served.until("chibo check", well)
 
 
-def test_a_newer_version_waits_for_the_session_and_there_is_a_way_back(served: Machine) -> None:
+def test_upgrade_waits_for_open_session_and_can_be_rolled_back(served: Machine) -> None:
     first, later = (f"sh server/packaging/install.sh {place}/*.whl" for place in ("build", "later"))
     packages = "/opt/chibo/current/lib/python3.11/site-packages"
     served.run(f"mkdir {packages}/vietasr")  # as release 0.2.0 installed its speech model

@@ -1,4 +1,4 @@
-"""An engine of its own for each file, and the browsers' page."""
+"""Fixtures for interop tests: a media engine per test file, and the browser test page."""
 
 from collections.abc import Iterator
 
@@ -9,7 +9,7 @@ from tests.interop.engine_rig import EngineProcess, page_server, running_engine
 
 @pytest.fixture(scope="module")
 def engine() -> Iterator[EngineProcess]:
-    """One process that serves with the usual settings."""
+    """A running media engine process with default settings."""
     with running_engine() as process:
         yield process
 

@@ -40,7 +40,7 @@ CHROMIUM_ARGUMENTS = [
 
 @dataclass
 class EngineProcess:
-    """`python -c run(...)` on free ports; the media ports stay the same over a restart."""
+    """The media engine as a subprocess on free ports, which stay the same across a restart."""
 
     settings: dict[str, str] = field(default_factory=dict)
     port: int = field(default_factory=free_port)
@@ -76,7 +76,7 @@ class EngineProcess:
         raise AssertionError("the engine did not become ready")
 
     def stop(self) -> float:
-        """Ends it politely; returns the seconds it took."""
+        """Terminates the engine gracefully and returns how many seconds that took."""
         assert self.process is not None
         began = time.monotonic()
         self.process.terminate()
@@ -102,7 +102,7 @@ def running_engine(address: str = "127.0.0.1", **settings: str) -> Iterator[Engi
 
 @contextlib.contextmanager
 def running_workers(**settings: str) -> Iterator[EngineProcess]:
-    """An engine of two workers that both serve."""
+    """Starts a media engine with two workers and waits until both are ready."""
     with running_engine(CHIBO_MEDIA_WORKERS="2", **settings) as engine:
         deadline = time.monotonic() + PATIENCE
         while len(rooms_by_worker(engine)) < 2:
@@ -120,14 +120,14 @@ def children(pid: int) -> list[int]:
 
 
 def worker_pids(engine: EngineProcess) -> list[int]:
-    """In the order of their indexes, if none has been replaced."""
+    """Returns the engine's worker process ids, in index order unless one was replaced."""
     assert engine.process is not None
     (nursery,) = children(engine.process.pid)
     return sorted(children(nursery))
 
 
 def samples(engine: EngineProcess, name: str) -> list[float]:
-    """A metric's values, worker by worker."""
+    """Returns a metric's value for each engine worker."""
     page = httpx.get(engine.http + "/metrics").text
     return [float(line.split()[-1]) for line in page.splitlines() if line.startswith(name + "{")]
 
@@ -137,11 +137,11 @@ def rooms_by_worker(engine: EngineProcess) -> list[int]:
 
 
 def livekit_client() -> Path:
-    """The browser build of livekit-client that the web application uses."""
+    """Returns the path of the livekit-client browser build that the web application uses."""
     for place in CLIENT_PLACES:
-        found = ROOT / place / "livekit-client/dist/livekit-client.umd.js"
-        if found.exists():
-            return found
+        path = ROOT / place / "livekit-client/dist/livekit-client.umd.js"
+        if path.exists():
+            return path
     raise AssertionError("livekit-client is not installed: run npm install in web/")
 
 
@@ -155,13 +155,13 @@ def page_server() -> Iterator[str]:
 
     class Handler(http.server.BaseHTTPRequestHandler):
         def do_GET(self) -> None:
-            found = files.get(self.path.partition("?")[0])
-            self.send_response(200 if found else 404)
-            if found:
-                self.send_header("Content-Type", found[1])
+            file = files.get(self.path.partition("?")[0])
+            self.send_response(200 if file else 404)
+            if file:
+                self.send_header("Content-Type", file[1])
             self.end_headers()
-            if found:
-                self.wfile.write(found[0].read_bytes())
+            if file:
+                self.wfile.write(file[0].read_bytes())
 
         def log_message(self, format: str, *args: object) -> None:
             pass

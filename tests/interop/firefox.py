@@ -35,7 +35,7 @@ PREFERENCES = {
 
 
 class FirefoxPage:
-    """One tab. `evaluate` waits for promises and answers what JSON can hold, as Playwright does."""
+    """A Firefox tab with a Playwright-like `evaluate` that awaits promises and returns JSON."""
 
     def __init__(self, send: Callable[..., Awaitable[Any]], context: str) -> None:
         self._send = send
@@ -50,7 +50,7 @@ class FirefoxPage:
         await self._send("browsingContext.close", context=self._context)
 
     async def evaluate(self, expression: str, arg: Any = None) -> Any:
-        """Raises AssertionError with the page's error. `arg` calls a function expression."""
+        """Evaluates JavaScript, or calls it with `arg`. Raises AssertionError if it throws."""
         called = f"({expression})({json.dumps(arg)})" if arg is not None else expression
         wrapped = (
             "(async () => { const value = await eval("
@@ -85,7 +85,7 @@ class Firefox:
                 waiter.set_result(message)
 
     async def send(self, method: str, **parameters: object) -> Any:
-        """One BiDi command. Raises AssertionError if the browser refuses it."""
+        """Sends a BiDi command and returns its result. Raises AssertionError if it is refused."""
         number = next(self._numbers)
         waiter = self._waiting[number] = asyncio.get_running_loop().create_future()
         command = {"id": number, "method": method, "params": parameters}
@@ -152,9 +152,9 @@ async def firefox(**preferences: object) -> AsyncIterator[Firefox]:
 
 async def _address(stderr: asyncio.StreamReader) -> str:
     while line := (await stderr.readline()).decode(errors="replace"):
-        found = re.search(r"WebDriver BiDi listening on (ws://\S+)", line)
-        if found:
-            return found[1]
+        match = re.search(r"WebDriver BiDi listening on (ws://\S+)", line)
+        if match:
+            return match[1]
     raise AssertionError("Firefox ended before it listened")
 
 

@@ -1,4 +1,4 @@
-"""A real S3 server of its own for tests: one folder, one bucket, one port."""
+"""Runs a private MinIO (S3) server with one bucket for tests."""
 
 import subprocess
 import time
@@ -17,7 +17,7 @@ START_SECONDS = 90.0
 
 
 class Minio:
-    """`start` may follow `stop`: the data and the port stay."""
+    """A MinIO server process that keeps its data and port across a restart."""
 
     def __init__(self, folder: Path) -> None:
         assert PROGRAM.exists(), f"{PROGRAM} is missing: make build/minio (needs micromamba or Go)"

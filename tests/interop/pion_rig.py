@@ -15,14 +15,14 @@ PROGRAM = ROOT / "build/pion-client"
 
 
 def run(*command: str | Path) -> str:
-    """A program's output and error text. Raises AssertionError if it fails."""
+    """Runs a program and returns its stdout and stderr. Raises AssertionError if it fails."""
     done = subprocess.run([str(word) for word in command], capture_output=True, text=True)
     assert done.returncode == 0, done.stderr
     return done.stdout + done.stderr
 
 
 def media(folder: Path) -> tuple[Path, Path]:
-    """Twenty seconds of moving picture and of a tone, as the pion client publishes them."""
+    """Generates 20-second video and audio files for the pion client to publish."""
     picture, sound = folder / "picture.ivf", folder / "sound.ogg"
     ffmpeg = ("ffmpeg", "-v", "error", "-f", "lavfi")
     vp8 = ("-c:v", "libvpx", "-b:v", "200k", "-g", "10", "-deadline", "realtime")
@@ -33,7 +33,7 @@ def media(folder: Path) -> tuple[Path, Path]:
 
 
 class PionClient:
-    """A participant; `folder` gets one file per track it received, complete once it `leave`s."""
+    """A pion (Go WebRTC) participant that saves received tracks in `folder` until it leaves."""
 
     def __init__(
         self,
@@ -58,7 +58,7 @@ class PionClient:
         )
 
     def say(self, text: str) -> None:
-        """Sends a data packet to all."""
+        """Sends a data packet to all participants."""
         assert self._process.stdin is not None
         self._process.stdin.write(text + "\n")
         self._process.stdin.flush()
@@ -84,15 +84,15 @@ class PionClient:
         self._log.close()
 
     def decoded_frames(self, identity: str) -> int:
-        """Pictures of that participant which a decoder got out of the file."""
+        """Returns the number of decodable video frames received from a participant."""
         entries = ("-show_entries", "stream=nb_read_frames", "-of", "csv=p=0")
         path = self.folder / f"{identity}-video.ivf"
         return int(run("ffprobe", "-v", "error", "-count_frames", *entries, path).strip())
 
     def loudness(self, identity: str) -> float:
-        """The loudest sample of that participant's decoded sound in dBFS."""
+        """Returns the peak level, in dBFS, of the audio received from a participant."""
         path = self.folder / f"{identity}-audio.ogg"
         text = run("ffmpeg", "-i", path, "-af", "volumedetect", "-f", "null", "-")
-        found = re.search(r"max_volume: (\S+) dB", text)
-        assert found, text[-500:]
-        return float(found[1])
+        match = re.search(r"max_volume: (\S+) dB", text)
+        assert match, text[-500:]
+        return float(match[1])

@@ -1,4 +1,4 @@
-"""Participants on the LiveKit Python SDK that show, play, watch and listen; and headless ones."""
+"""Test participants that publish and receive media with the LiveKit Python SDK."""
 
 from __future__ import annotations
 
@@ -49,7 +49,7 @@ class Watcher:
 
 
 class Speaker(Watcher):
-    """A participant that shows a changing grey and plays a tone."""
+    """A participant that publishes a video of changing grey and an audio tone."""
 
     async def publish(self, video: bool = True, simulcast: bool = False) -> None:
         self._sound = rtc.AudioSource(48000, 1)

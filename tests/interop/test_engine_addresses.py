@@ -1,4 +1,4 @@
-"""Real sockets: IPv6 beside IPv4, an announced address, and a client whose address changes."""
+"""Tests the engine with IPv6, an announced address and clients whose address changes."""
 
 from __future__ import annotations
 
@@ -36,44 +36,44 @@ def clients(
 ) -> dict[str, tuple[HeadlessClient, Counter]]:
     synthetic.portrait(folder / "card", "Lan", 120, seconds=2)
     card = assets.read(folder / "card")
-    made = {}
+    by_name = {}
     for name, url in urls.items():
         counter = Counter()
         client = HeadlessClient(url, token(name, room), counter)
         client.publish_video(card)
-        made[name] = (client, counter)
-    return made
+        by_name[name] = (client, counter)
+    return by_name
 
 
 async def test_ipv6_and_ipv4_clients_meet_in_one_room(tmp_path: Path) -> None:
     with running_engine(CHIBO_MEDIA_HOST="::", CHIBO_MEDIA_NODE_IP="::1,127.0.0.1") as engine:
         six = f"ws://[::1]:{engine.port}"
-        made = clients(tmp_path, "both", {"lan": six, "minh": engine.url, "hoa": six})
-        for client, _ in made.values():
+        members = clients(tmp_path, "both", {"lan": six, "minh": engine.url, "hoa": six})
+        for client, _ in members.values():
             await client.start()
-        for name, (_, counter) in made.items():
-            for other in set(made) - {name}:
+        for name, (_, counter) in members.items():
+            for other in set(members) - {name}:
                 await until(lambda c=counter, o=other: c.packets.get(o, 0) > 10, 60)
-        for client, _ in made.values():
+        for client, _ in members.values():
             await client.stop()
 
 
-async def test_an_engine_on_the_ipv6_loopback_alone_serves_it(tmp_path: Path) -> None:
+async def test_engine_bound_to_ipv6_loopback_forwards_media(tmp_path: Path) -> None:
     engine = EngineProcess({"CHIBO_MEDIA_HOST": "::1"}, address="[::1]")
     engine.start()
     try:
-        made = clients(tmp_path, "six", {"lan": engine.url, "minh": engine.url})
-        for client, _ in made.values():
+        members = clients(tmp_path, "six", {"lan": engine.url, "minh": engine.url})
+        for client, _ in members.values():
             await client.start()
-        await until(lambda: made["minh"][1].packets.get("lan", 0) > 10, 60)
-        for client, _ in made.values():
+        await until(lambda: members["minh"][1].packets.get("lan", 0) > 10, 60)
+        for client, _ in members.values():
             await client.stop()
     finally:
         engine.stop()
 
 
 class Router:
-    """A router with port forwarding: clients know its address, the engine sees it as theirs."""
+    """A simulated NAT router that forwards UDP between the clients and the engine."""
 
     def __init__(self, port: int) -> None:
         self._engine = ("127.0.0.1", port)
@@ -100,7 +100,7 @@ class Router:
         self._outside.sendto(self._inside[client].recv(2048), client)
 
     def move(self) -> None:
-        """All clients get new addresses and ports, as when a phone changes its network."""
+        """Gives all clients new source addresses and ports, as when a phone changes network."""
         self._source = OTHER
         for sock in self._inside.values():
             self._close(sock)
@@ -126,10 +126,10 @@ async def browser() -> AsyncIterator[BrowserContext]:
 
 
 @pytest.mark.browser
-async def test_media_go_on_when_everybodys_address_changes(
+async def test_media_continues_after_client_addresses_change(
     browser: BrowserContext, tmp_path: Path
 ) -> None:
-    """Chromium and a headless member behind a router whose address is the announced one."""
+    """The clients reach the engine through a NAT router at its announced address."""
     synthetic.portrait(tmp_path / "card", "Lan", 120, seconds=2)
     synthetic.hum(tmp_path / "hum", seconds=2)
     port = free_port()

@@ -1,4 +1,4 @@
-"""An unmodified livekit-client in Chromium behind a line that becomes narrow, and wide again."""
+"""Tests livekit-client in Chromium under limited bandwidth and packet loss."""
 
 from __future__ import annotations
 
@@ -28,7 +28,7 @@ TRIES = 4
 
 @dataclass(frozen=True, slots=True)
 class Watched:
-    """ "lan" speaks into a camera, "minh" watches; all of his packets pass the line."""
+    """The page of a viewer, "minh", and the relay that carries all of his packets."""
 
     minh: Page
     line: Relay
@@ -51,7 +51,7 @@ async def watching() -> AsyncIterator[Watched]:
 
 
 @pytest.mark.browser
-async def test_a_squeeze_shrinks_the_picture_and_its_end_brings_it_back() -> None:
+async def test_video_resolution_drops_and_recovers_with_bandwidth() -> None:
     async with watching() as room:
         await until_full(room.minh)
         (during,) = await watch(room.minh, room.line, [SQUEEZED])
@@ -67,7 +67,7 @@ async def test_a_squeeze_shrinks_the_picture_and_its_end_brings_it_back() -> Non
 
 
 @pytest.mark.browser
-async def test_repetitions_come_with_the_loss_and_are_understood() -> None:
+async def test_packet_loss_enables_decodable_audio_redundancy() -> None:
     async with watching() as room:
         minh = room.minh
         await page_until(minh, sees_and_hears("lan"))

@@ -95,7 +95,7 @@ async def test_two_pages_see_and_hear_each_other(
         assert await minh.evaluate("secured()") == ["server", "SRTP_AEAD_AES_256_GCM"]
 
 
-async def test_late_joiner_gets_more_tracks_than_its_first_offer_has_sections(
+async def test_late_joiner_gets_more_tracks_than_initial_sdp_sections(
     engine: EngineProcess, page_url: str, browser: BrowserContext, tmp_path: Path
 ) -> None:
     synthetic.portrait(tmp_path / "card", "Lan", 120, seconds=2)
@@ -132,7 +132,7 @@ async def test_late_joiner_gets_more_tracks_than_its_first_offer_has_sections(
         await member.stop()
 
 
-async def test_pictures_and_sound_come_over_tcp_where_udp_is_blocked(
+async def test_media_uses_tcp_when_udp_is_blocked(
     engine: EngineProcess, page_url: str, browser: BrowserContext
 ) -> None:
     lan = await joined(browser, page_url, engine, "tcp", "lan", tcp_only=True)
@@ -170,7 +170,7 @@ async def test_mute_unsubscribe_and_unpublish_reach_the_other_side(
 
 
 @pytest.mark.parametrize("codec", ["vp8", "h264"])
-async def test_a_viewer_gets_the_layer_it_asks_for(
+async def test_viewer_gets_requested_simulcast_layer(
     open_engine: EngineProcess, page_url: str, browser: BrowserContext, codec: str
 ) -> None:
     room = f"layers-{codec}"
@@ -186,7 +186,7 @@ async def test_a_viewer_gets_the_layer_it_asks_for(
     assert await minh.evaluate("received().then(r => r.lan.lost)") == 0
 
 
-async def test_a_publisher_pauses_the_layers_that_nobody_takes(
+async def test_publisher_pauses_layers_without_subscribers(
     engine: EngineProcess, page_url: str, browser: BrowserContext
 ) -> None:
     lan = await joined(
@@ -208,7 +208,7 @@ async def test_a_publisher_pauses_the_layers_that_nobody_takes(
 
 
 @pytest.mark.parametrize("single", [True, False], ids=["single", "dual"])
-async def test_media_goes_on_after_the_signalling_socket_was_lost(
+async def test_media_continues_after_signalling_reconnect(
     engine: EngineProcess, page_url: str, browser: BrowserContext, single: bool
 ) -> None:
     room = f"resume-{single}"
@@ -225,7 +225,7 @@ async def test_media_goes_on_after_the_signalling_socket_was_lost(
         assert not await page.evaluate("events.some(e => e.name === 'participantDisconnected')")
 
 
-async def test_pages_find_back_by_themselves_after_the_engine_was_killed(
+async def test_browsers_reconnect_after_engine_is_killed(
     page_url: str, browser: BrowserContext
 ) -> None:
     with running_engine() as engine:
@@ -244,7 +244,7 @@ async def test_pages_find_back_by_themselves_after_the_engine_was_killed(
         assert engine.stop() < 10
 
 
-async def test_pages_of_a_killed_worker_find_back_and_others_notice_nothing(
+async def test_killed_workers_clients_reconnect_without_disturbing_other_rooms(
     page_url: str, browser: BrowserContext
 ) -> None:
     with running_workers() as engine:
@@ -269,7 +269,7 @@ async def test_pages_of_a_killed_worker_find_back_and_others_notice_nothing(
 
 
 @pytest.mark.parametrize("single", [True, False], ids=["single", "dual"])
-async def test_sound_is_sent_with_its_repetitions_and_heard_without(
+async def test_audio_redundancy_is_stripped_for_lossless_receiver(
     engine: EngineProcess, page_url: str, browser: BrowserContext, single: bool
 ) -> None:
     room = f"red-{single}"
@@ -291,7 +291,7 @@ async def test_sound_is_sent_with_its_repetitions_and_heard_without(
 
 
 @pytest.mark.parametrize("codec", ["h264", "vp9", "av1"])
-async def test_other_codecs_pass_where_they_are_enabled(
+async def test_h264_vp9_and_av1_are_forwarded_when_enabled(
     open_engine: EngineProcess, page_url: str, browser: BrowserContext, codec: str
 ) -> None:
     await joined(browser, page_url, open_engine, codec, "lan", codec=codec)

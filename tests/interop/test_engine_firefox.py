@@ -42,7 +42,7 @@ async def joined(
 
 
 @pytest.mark.parametrize("single", [True, False], ids=["single", "dual"])
-async def test_firefox_sends_and_gets_pictures_and_sound_on_one_machine(
+async def test_firefox_sends_and_receives_audio_and_video(
     engine: EngineProcess, page_url: str, browser: Firefox, single: bool
 ) -> None:
     room = f"fox-{single}"
@@ -58,7 +58,7 @@ async def test_firefox_sends_and_gets_pictures_and_sound_on_one_machine(
         await page.evaluate("room.disconnect()")
 
 
-async def test_media_come_by_udp_though_tcp_answers_sooner(
+async def test_media_prefers_udp_even_when_tcp_responds_sooner(
     page_url: str, browser: Firefox, tmp_path: Path
 ) -> None:
     """Firefox nominates both ways; TCP's check is the later one if UDP's answers take 50 ms."""

@@ -1,5 +1,4 @@
-"""The whole engine is killed under its supervisor, as in `chibo serve`: everybody has picture and
-sound again, with one process and with workers under a control process, whose memory dies too."""
+"""Tests that media recovers after the supervised engine is killed, with 1 or 2 workers."""
 
 from __future__ import annotations
 
@@ -25,7 +24,7 @@ VIEWERS = 3
 
 
 class Viewer(QuietHandler):
-    """Notes when each kind of packet last came."""
+    """A client handler that records when the last audio and video packets arrived."""
 
     def __init__(self) -> None:
         self.last: dict[str, float] = {}
@@ -58,7 +57,7 @@ async def supervised(port: int, workers: str) -> AsyncIterator[Child]:
 
 
 @pytest.mark.parametrize("workers", ["1", "2"])
-async def test_media_flows_again_after_the_engine_was_killed(tmp_path: Path, workers: str) -> None:
+async def test_media_resumes_after_engine_is_killed(tmp_path: Path, workers: str) -> None:
     card, hum = tmp_path / "card", tmp_path / "hum"
     synthetic.portrait(card, "An", 120, seconds=2)
     synthetic.hum(hum, seconds=2)

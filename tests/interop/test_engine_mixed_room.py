@@ -1,6 +1,6 @@
-"""Every kind of client in one room: everybody sees and hears everybody.
+"""Tests that all kinds of client exchange audio and video in one room.
 
-There are few headless members: they share one Python process, which is late before the engine is.
+Headless members are few, because their shared Python process saturates before the engine.
 """
 
 from __future__ import annotations
@@ -52,7 +52,7 @@ async def page_perceives(page: Scripted, others: set[str]) -> None:
 
 
 async def pion_receives(client: PionClient, others: set[str], text: str) -> None:
-    """The data packet, and enough media of everybody to judge the files once it has left."""
+    """Waits until the pion client has the data packet and enough media from all `others`."""
     deadline = asyncio.get_running_loop().time() + PATIENCE
     wanted = {f"{who}/{kind}" for who in others for kind in ("audio", "video")}
     report = await client.report()
@@ -89,7 +89,9 @@ def headless(engine: EngineProcess, folder: Path) -> dict[str, tuple[HeadlessCli
 
 
 @pytest.mark.timeout(300)
-async def test_everybody_sees_and_hears_everybody(engine: EngineProcess, tmp_path: Path) -> None:
+async def test_all_client_types_exchange_audio_and_video(
+    engine: EngineProcess, tmp_path: Path
+) -> None:
     files = media(tmp_path)
     everybody = {*REAL, *SPEAKING}
     members = headless(engine, tmp_path)

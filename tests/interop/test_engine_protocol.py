@@ -1,4 +1,4 @@
-"""What a user of the protocol notices: choices, rights, data, reasons, tokens, resumes."""
+"""Tests the LiveKit protocol: subscriptions, permissions, data, tokens and resuming."""
 
 from __future__ import annotations
 
@@ -61,7 +61,7 @@ async def page_in(
 
 
 @pytest.mark.parametrize("single", [True, False], ids=["single", "dual"])
-async def test_tracks_are_taken_by_choice_of_the_client_or_of_the_server(
+async def test_client_and_server_can_both_change_subscriptions(
     engine: EngineProcess,
     service: api.LiveKitAPI,
     page_url: str,
@@ -92,7 +92,7 @@ async def test_tracks_are_taken_by_choice_of_the_client_or_of_the_server(
         await page.close()
 
 
-async def test_a_disabled_track_rests_and_a_size_chooses_its_layer(
+async def test_requested_size_selects_layer_and_disabled_track_pauses(
     engine: EngineProcess, page_url: str, chromium: Browser
 ) -> None:
     lan = await page_in(chromium, page_url, engine, "settings", "lan", width=640, height=360)
@@ -115,10 +115,10 @@ async def test_a_disabled_track_rests_and_a_size_chooses_its_layer(
         await page.close()
 
 
-async def test_a_resume_gives_every_connection_new_ice_credentials(
+async def test_resume_renews_ice_credentials_of_every_connection(
     engine: EngineProcess, page_url: str, chromium: Browser
 ) -> None:
-    """The network may have changed: both transports of dual mode must find their way anew."""
+    """The network may have changed, so both transports of dual mode must restart ICE."""
     lan = await page_in(chromium, page_url, engine, "restart", "lan", single=False)
     minh = await page_in(chromium, page_url, engine, "restart", "minh", single=False)
     for page in (lan, minh):
@@ -140,7 +140,7 @@ async def test_a_resume_gives_every_connection_new_ice_credentials(
         await page.close()
 
 
-async def test_own_name_metadata_and_attributes_change_only_with_the_right(
+async def test_updating_own_metadata_requires_permission(
     engine: EngineProcess,
 ) -> None:
     lan, minh = Watcher(), Watcher()
@@ -161,7 +161,9 @@ async def test_own_name_metadata_and_attributes_change_only_with_the_right(
         await member.close()
 
 
-async def test_data_is_lossy_or_reliable_and_for_all_or_for_some(engine: EngineProcess) -> None:
+async def test_data_packets_support_lossy_reliable_and_targeted_delivery(
+    engine: EngineProcess,
+) -> None:
     people = {name: Watcher() for name in ("lan", "minh", "hoa")}
     got: dict[str, list[tuple[bytes, str]]] = {name: [] for name in people}
     for name, member in people.items():
@@ -190,10 +192,10 @@ async def test_data_is_lossy_or_reliable_and_for_all_or_for_some(engine: EngineP
         await member.close()
 
 
-async def test_a_revoked_publisher_is_cut_off_though_it_goes_on_sending(
+async def test_revoked_publishers_packets_are_not_forwarded(
     engine: EngineProcess, service: api.LiveKitAPI, tmp_path: Path
 ) -> None:
-    """The headless client ignores the news; nothing of what it sends may be passed on."""
+    """The headless client ignores the revocation and keeps sending."""
     synthetic.portrait(tmp_path / "card", "Lan", 120, seconds=2)
     counter = Counter()
     watcher = HeadlessClient(engine.url, token("minh", "revoked"), counter)
@@ -222,7 +224,7 @@ async def test_a_revoked_publisher_is_cut_off_though_it_goes_on_sending(
 
 
 async def silent(counter: Counter, identity: str) -> None:
-    """Waits until what was already on the wire has arrived, if no more comes."""
+    """Waits until no more packets arrive from that participant."""
     for _ in range(20):
         before = counter.packets[identity]
         await asyncio.sleep(0.5)
@@ -231,7 +233,7 @@ async def silent(counter: Counter, identity: str) -> None:
     raise AssertionError(f"{identity} never fell silent")
 
 
-async def test_everybody_is_told_why_it_is_over(
+async def test_disconnect_events_carry_reason(
     engine: EngineProcess, service: api.LiveKitAPI
 ) -> None:
     lan, minh = Watcher(), Watcher()
@@ -259,7 +261,7 @@ async def heard(socket: ClientConnection, kind: str) -> SignalResponse:
                 return message
 
 
-async def test_a_fresh_token_comes_at_once_and_whenever_rights_change(
+async def test_token_is_refreshed_on_join_and_permission_change(
     engine: EngineProcess, service: api.LiveKitAPI
 ) -> None:
     first = token("lan", "tokens")
@@ -290,7 +292,7 @@ async def test_a_fresh_token_comes_at_once_and_whenever_rights_change(
         await heard(socket, "pong")
 
 
-async def test_a_publisher_chooses_who_may_take_its_tracks_and_may_change_its_mind(
+async def test_publisher_can_restrict_and_reallow_subscribers(
     engine: EngineProcess,
 ) -> None:
     lan, minh, hoa = Speaker(), Watcher(), Watcher()

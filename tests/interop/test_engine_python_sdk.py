@@ -27,7 +27,7 @@ async def test_early_and_late_joiners_see_and_hear_each_other(engine: EngineProc
         await member.close()
 
 
-async def test_twenty_five_participants_get_twelve_pictures_each(
+async def test_twenty_five_participants_receive_twelve_video_tracks(
     engine: EngineProcess, tmp_path: Path
 ) -> None:
     synthetic.portrait(tmp_path / "card", "Lan", 120, seconds=2)
@@ -56,7 +56,7 @@ async def test_twenty_five_participants_get_twelve_pictures_each(
     await late.close()
 
 
-async def test_a_hidden_recorder_is_seen_by_nobody_and_gets_restricted_tracks(
+async def test_hidden_recorder_is_invisible_and_receives_restricted_tracks(
     engine: EngineProcess,
 ) -> None:
     lan, minh, recorder = Speaker(), Watcher(), Watcher()

@@ -1,4 +1,4 @@
-"""What the recorder keeps of a browser that repeats its sound in every packet (RFC 2198)."""
+"""Tests recording a browser that sends redundant audio (RFC 2198) under packet loss."""
 
 from __future__ import annotations
 
@@ -24,7 +24,7 @@ LOST = 0.2  # of the packets on the way to the engine and back
 
 
 def sound(directory: Path, line: Timeline) -> speech.Signal:
-    """All recorded sound, decoded; every file of it must be sound."""
+    """Returns all recorded audio decoded, asserting that every segment decodes fully."""
     decoded = b""
     for track in line.tracks:
         for segment in track.segments:
@@ -40,7 +40,7 @@ def sound(directory: Path, line: Timeline) -> speech.Signal:
 
 @pytest.mark.browser
 @pytest.mark.parametrize("name", list(ENGINES))
-async def test_speech_that_a_browser_repeats_is_recorded_plain_and_whole(
+async def test_redundant_audio_is_recorded_intelligibly_under_packet_loss(
     name: str, tmp_path: Path
 ) -> None:
     spoken = speech.make(tmp_path / "speech.wav")

@@ -23,7 +23,7 @@ async def service(engine: EngineProcess) -> AsyncIterator[api.LiveKitAPI]:
 async def join(
     engine: EngineProcess, room: str, identity: str, **grants: object
 ) -> tuple[rtc.Room, list[tuple[str, object]]]:
-    """A participant and the events it saw."""
+    """Joins a room and returns the client and the list that collects its events."""
     client = rtc.Room()
     seen: list[tuple[str, object]] = []
     for name in (
@@ -55,7 +55,7 @@ async def microphone(client: rtc.Room) -> rtc.LocalTrackPublication:
 async def is_refused(
     service: api.LiveKitAPI, room: str, publishing: Coroutine[object, object, object]
 ) -> None:
-    """The Python SDK waits in vain for an answer; what counts is that nobody sees a track."""
+    """Asserts that publishing fails or times out, and that the room lists no track."""
     with pytest.raises((TimeoutError, rtc.participant.PublishTrackError)):
         await asyncio.wait_for(publishing, 0.7)
     listed = await service.room.list_participants(api.ListParticipantsRequest(room=room))
@@ -67,23 +67,23 @@ def names(seen: list[tuple[str, object]]) -> list[str]:
 
 
 async def test_rooms_are_created_listed_and_deleted(service: api.LiveKitAPI) -> None:
-    made = await service.room.create_room(
+    created = await service.room.create_room(
         api.CreateRoomRequest(name="alpha", metadata="one", max_participants=7)
     )
-    assert made.sid.startswith("RM_")
-    assert made.metadata == "one"
+    assert created.sid.startswith("RM_")
+    assert created.metadata == "one"
     known = ["audio/opus", "audio/red", "video/VP8"]
-    assert [codec.mime for codec in made.enabled_codecs] == known
+    assert [codec.mime for codec in created.enabled_codecs] == known
     again = await service.room.create_room(api.CreateRoomRequest(name="alpha"))
-    assert again.sid == made.sid
+    assert again.sid == created.sid
     listed = await service.room.list_rooms(api.ListRoomsRequest(names=["alpha"]))
-    assert [room.sid for room in listed.rooms] == [made.sid]
+    assert [room.sid for room in listed.rooms] == [created.sid]
     await service.room.delete_room(api.DeleteRoomRequest(room="alpha"))
     listed = await service.room.list_rooms(api.ListRoomsRequest(names=["alpha"]))
     assert not listed.rooms
 
 
-async def test_participants_are_listed_and_a_hidden_one_only_here(
+async def test_hidden_participant_is_listed_only_by_room_service(
     engine: EngineProcess, service: api.LiveKitAPI
 ) -> None:
     lan, seen = await join(engine, "people", "lan")
@@ -97,10 +97,10 @@ async def test_participants_are_listed_and_a_hidden_one_only_here(
     assert rooms.rooms[0].active_recording
     assert not lan.remote_participants
     assert "participant_connected" not in names(seen)
-    one = await service.room.get_participant(
+    participant = await service.room.get_participant(
         api.RoomParticipantIdentity(room="people", identity="lan")
     )
-    assert one.identity == "lan"
+    assert participant.identity == "lan"
     with pytest.raises(api.TwirpError) as caught:
         await service.room.get_participant(
             api.RoomParticipantIdentity(room="people", identity="nobody")
@@ -110,7 +110,7 @@ async def test_participants_are_listed_and_a_hidden_one_only_here(
     await recorder.disconnect()
 
 
-async def test_a_removed_participant_is_told_so_and_a_revoked_token_is_no_use(
+async def test_removed_participant_is_disconnected_and_token_is_revoked(
     engine: EngineProcess, service: api.LiveKitAPI
 ) -> None:
     lan, seen = await join(engine, "expulsion", "lan")
@@ -129,7 +129,7 @@ async def test_a_removed_participant_is_told_so_and_a_revoked_token_is_no_use(
     await lan.disconnect()
 
 
-async def test_a_mute_by_the_server_reaches_publisher_and_subscribers_but_no_unmute(
+async def test_server_can_mute_track_but_not_unmute_it(
     engine: EngineProcess, service: api.LiveKitAPI
 ) -> None:
     lan, _ = await join(engine, "muting", "lan")
@@ -155,7 +155,7 @@ async def test_a_mute_by_the_server_reaches_publisher_and_subscribers_but_no_unm
     await minh.disconnect()
 
 
-async def test_revoked_publishing_rights_stop_the_track_at_once(
+async def test_revoking_publish_permission_stops_track(
     engine: EngineProcess, service: api.LiveKitAPI
 ) -> None:
     lan, _mine = await join(engine, "rights", "lan")
@@ -183,7 +183,7 @@ async def test_only_granted_sources_may_be_published(
     await lan.disconnect()
 
 
-async def test_data_goes_to_those_named_and_from_nobody_without_the_right(
+async def test_data_reaches_only_named_recipients_and_needs_permission(
     engine: EngineProcess, service: api.LiveKitAPI
 ) -> None:
     lan, from_lan = await join(engine, "data", "lan")
@@ -236,7 +236,7 @@ async def test_metadata_of_room_and_participant_reach_everybody(
     await minh.disconnect()
 
 
-async def test_a_second_join_of_the_same_identity_replaces_the_first(
+async def test_second_join_with_same_identity_replaces_first(
     engine: EngineProcess,
 ) -> None:
     first, seen = await join(engine, "twice", "lan")
@@ -267,7 +267,7 @@ async def test_a_second_join_of_the_same_identity_replaces_the_first(
         ),
     ],
 )
-async def test_wrong_calls_get_the_right_twirp_error(
+async def test_invalid_calls_return_matching_twirp_error(
     engine: EngineProcess,
     headers: dict[str, str],
     method: str,
@@ -296,7 +296,7 @@ async def test_wrong_calls_get_the_right_twirp_error(
         assert (await answer.json())["code"] == code
 
 
-async def test_json_answers_use_the_proto_names(engine: EngineProcess) -> None:
+async def test_json_responses_use_protobuf_field_names(engine: EngineProcess) -> None:
     grants = api.VideoGrants(room_create=True)
     bearer = api.AccessToken(KEY, SECRET).with_grants(grants).to_jwt()
     async with (

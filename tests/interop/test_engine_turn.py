@@ -1,4 +1,4 @@
-"""Clients that nothing but a relay lets through: real coturn, over UDP, TCP and TLS."""
+"""Tests clients that can connect only through a real TURN server, over UDP, TCP and TLS."""
 
 from __future__ import annotations
 
@@ -40,7 +40,7 @@ TURN_SECRET = "shared-with-coturn"
 
 @contextlib.contextmanager
 def coturn(folder: Path) -> Iterator[str]:
-    """A TURN server on loopback; yields its addresses as the engine's setting wants them."""
+    """Runs coturn on loopback and yields its URLs in the format of the engine's setting."""
     plain, tls = free_port(), free_port()
     certificate, key = folder / "cert.pem", folder / "key.pem"
     new = ("openssl", "req", "-x509", "-newkey", "rsa:2048", "-nodes", "-days", "2")
@@ -103,7 +103,7 @@ async def joined(
 
 
 @pytest.mark.parametrize("way", ["udp", "tcp", "tls"])
-async def test_media_pass_through_the_relay(
+async def test_media_passes_through_turn_relay(
     engine: EngineProcess, chromium: Browser, way: str
 ) -> None:
     with page_server() as url:
@@ -124,7 +124,7 @@ async def test_media_pass_through_the_relay(
 
 
 async def allocates(port: int, username: str, password: str) -> bool:
-    """Whether the TURN server on that port relays for these credentials."""
+    """Returns whether the TURN server on that port accepts these credentials."""
     try:
         transport, _ = await turn.create_turn_endpoint(
             asyncio.DatagramProtocol,
@@ -138,7 +138,7 @@ async def allocates(port: int, username: str, password: str) -> bool:
     return True
 
 
-async def test_the_relay_serves_only_credentials_that_are_ours_and_fresh(
+async def test_turn_relay_refuses_forged_and_expired_credentials(
     engine: EngineProcess,
 ) -> None:
     async with connect(f"{engine.url}/rtc?access_token={token('lan', 'r')}") as socket:

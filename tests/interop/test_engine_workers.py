@@ -1,4 +1,4 @@
-"""Rooms on two workers: spread, seen as one engine, and hurt only by their own worker's death."""
+"""Tests an engine with two workers: room placement, RoomService and failure isolation."""
 
 from __future__ import annotations
 
@@ -47,7 +47,7 @@ SILENCE = 2.0  # four times what a room may notice of another's worker, if the m
 
 
 class Watcher:
-    """Notes when packets came and whether the connection was ever lost. A client's handler."""
+    """A client handler that records packet arrival times and disconnections."""
 
     def __init__(self) -> None:
         self.last: dict[str, float] = {}  # by identity
@@ -79,7 +79,7 @@ class Watcher:
 async def meeting(
     engine: EngineProcess, room: str, assets: tuple[Path, Path]
 ) -> AsyncIterator[Watcher]:
-    """A publisher with picture and sound and a watcher who receives both."""
+    """Joins a publisher of audio and video and a subscriber to a room; yields the subscriber."""
     watcher = Watcher()
     member = SyntheticMember(
         engine.url, token("an", room), video=assets[0], audio=assets[1], muted=False
@@ -118,13 +118,13 @@ async def service(engine: EngineProcess) -> AsyncIterator[api.RoomService]:
 
 
 def worker_with_a_room(engine: EngineProcess) -> int:
-    """The pid of the only worker that has one."""
+    """Returns the process id of the only worker that hosts a room."""
     (index,) = (index for index, count in enumerate(rooms_by_worker(engine)) if count)
     return worker_pids(engine)[index]
 
 
 def memory(pid: int) -> str:
-    """Resident, and the part that is this process's own or its share of what is shared."""
+    """Describes a process's resident (RSS) and proportional (PSS) memory."""
     sizes = dict(
         line.split()[:2] for line in Path(f"/proc/{pid}/smaps_rollup").read_text().splitlines()[1:]
     )
@@ -139,7 +139,7 @@ def runs(pid: int) -> bool:
         return False
 
 
-async def test_rooms_are_spread_and_room_service_sees_them_all(
+async def test_rooms_are_spread_over_workers_and_all_listed(
     engine: EngineProcess, service: api.RoomService, assets: tuple[Path, Path]
 ) -> None:
     async with contextlib.AsyncExitStack() as stack:
@@ -162,7 +162,7 @@ async def test_rooms_are_spread_and_room_service_sees_them_all(
         assert "north" not in [room.name for room in listed.rooms]
 
 
-async def test_a_killed_worker_takes_only_its_own_rooms_along(
+async def test_killed_worker_interrupts_only_its_own_rooms(
     engine: EngineProcess, assets: tuple[Path, Path]
 ) -> None:
     async with contextlib.AsyncExitStack() as stack:
@@ -187,7 +187,7 @@ async def test_a_killed_worker_takes_only_its_own_rooms_along(
         assert spared.longest < max(SILENCE, outage / 3)
 
 
-async def test_what_room_service_decided_holds_after_the_worker_was_killed(
+async def test_room_service_changes_survive_worker_kill(
     engine: EngineProcess, service: api.RoomService, assets: tuple[Path, Path]
 ) -> None:
     await service.create_room(
@@ -250,7 +250,7 @@ async def _until_async(condition: object, seconds: float = BOUND) -> None:
         await asyncio.sleep(0.02)
 
 
-async def test_no_process_outlives_a_killed_control_process(engine: EngineProcess) -> None:
+async def test_workers_exit_when_control_process_is_killed(engine: EngineProcess) -> None:
     assert engine.process is not None
     family = [*children(engine.process.pid), *worker_pids(engine)]
     assert len(family) == 3
@@ -258,45 +258,43 @@ async def test_no_process_outlives_a_killed_control_process(engine: EngineProces
     await until(lambda: not any(runs(pid) for pid in family), BOUND)
 
 
-async def test_everybody_is_told_to_come_back_when_the_engine_stops(
+async def test_engine_shutdown_tells_clients_to_reconnect(
     engine: EngineProcess,
 ) -> None:
     assert engine.process is not None
     family = [*children(engine.process.pid), *worker_pids(engine)]
-    lines = [
+    sockets = [
         await connect(f"{engine.url}/rtc?access_token={token('an', room)}")
         for room in ("north", "south")
     ]
-    for line in lines:
-        await line.recv()
+    for connection in sockets:
+        await connection.recv()
     assert samples(engine, "chibo_media_participants") == [1, 1]
     engine.process.terminate()
-    for line in lines:
+    for connection in sockets:
         async with asyncio.timeout(BOUND):
-            said = [SignalResponse.FromString(bytes(data)) async for data in line]
-        assert said[-1].leave.reason == DisconnectReason.SERVER_SHUTDOWN
-        assert said[-1].leave.action == LeaveRequest.RECONNECT
+            messages = [SignalResponse.FromString(bytes(data)) async for data in connection]
+        assert messages[-1].leave.reason == DisconnectReason.SERVER_SHUTDOWN
+        assert messages[-1].leave.action == LeaveRequest.RECONNECT
     assert await asyncio.to_thread(engine.process.wait, BOUND) == 0
     assert not any(runs(pid) for pid in family)
 
 
-async def test_control_tells_of_a_worker_that_was_overloaded(
+async def test_health_check_reports_overloaded_worker(
     engine: EngineProcess, assets: tuple[Path, Path]
 ) -> None:
     async with meeting(engine, "north", assets), httpx.AsyncClient() as http:
 
-        async def told() -> str | None:
+        async def overload_header() -> str | None:
             return (await http.get(f"{engine.http}/healthz")).headers.get(overload.HEADER)
 
-        assert await told() is None
+        assert await overload_header() is None
         async with starved(worker_with_a_room(engine), 0.6):
-            await _until_async(told)
-        assert int(await told()) < 5
+            await _until_async(overload_header)
+        assert int(await overload_header()) < 5
 
 
-async def test_a_worker_that_hangs_is_replaced(
-    engine: EngineProcess, assets: tuple[Path, Path]
-) -> None:
+async def test_hung_worker_is_replaced(engine: EngineProcess, assets: tuple[Path, Path]) -> None:
     async with meeting(engine, "north", assets) as hit:
         os.kill(worker_with_a_room(engine), signal.SIGSTOP)
         await until(lambda: bool(hit.closed), 2 * BOUND)
@@ -304,7 +302,7 @@ async def test_a_worker_that_hangs_is_replaced(
         await until(lambda: hit.since(lost), BOUND)
 
 
-async def test_a_worker_without_its_port_is_missed_by_nobody_and_without_any_there_is_no_engine(
+async def test_engine_starts_if_at_least_one_worker_binds_its_port(
     assets: tuple[Path, Path],
 ) -> None:
     base = free_port()
@@ -324,13 +322,13 @@ async def test_a_worker_without_its_port_is_missed_by_nobody_and_without_any_the
 
 
 def resident(pid: int) -> int:
-    """Bytes."""
+    """Returns a process's resident memory in bytes."""
     status = Path(f"/proc/{pid}/status").read_text()
     return int(status.partition("VmRSS:")[2].split()[0]) << 10
 
 
 async def status_of(engine: EngineProcess, head: bytes) -> int:
-    """The status of the answer to these bytes, 0 if the connection just ends."""
+    """Sends raw bytes and returns the HTTP status, or 0 if the connection closes without one."""
     reader, writer = await asyncio.open_connection("127.0.0.1", engine.port)
     try:
         writer.write(head)
@@ -380,7 +378,9 @@ async def test_hostile_requests_are_refused(engine: EngineProcess) -> None:
     assert rooms_by_worker(engine) == [0, 0]
 
 
-async def test_slow_heads_keep_nobody_out_and_cost_little(engine: EngineProcess) -> None:
+async def test_slow_request_headers_neither_block_clients_nor_exhaust_memory(
+    engine: EngineProcess,
+) -> None:
     assert engine.process is not None
     before = resident(engine.process.pid)
     slow = []
@@ -412,7 +412,9 @@ def certificate(folder: Path) -> tuple[Path, Path]:
     return made
 
 
-async def test_tls_ends_at_control_and_floods_are_still_cut_off(tmp_path: Path) -> None:
+async def test_control_process_terminates_tls_and_flooding_client_is_disconnected(
+    tmp_path: Path,
+) -> None:
     cert, key = certificate(tmp_path)
     settings = {"CHIBO_MEDIA_WORKERS": "2", "CHIBO_MEDIA_TLS_CERT": str(cert)}
     trusting = ssl.create_default_context(cafile=str(cert))
@@ -427,8 +429,8 @@ async def test_tls_ends_at_control_and_floods_are_still_cut_off(tmp_path: Path) 
                 for _ in range(3000):
                     await line.send(ping)
             async with asyncio.timeout(BOUND):
-                said = [SignalResponse.FromString(bytes(data)) async for data in line]
-            assert said[-1].WhichOneof("message") == "leave"
+                messages = [SignalResponse.FromString(bytes(data)) async for data in line]
+            assert messages[-1].WhichOneof("message") == "leave"
         async with httpx.AsyncClient(verify=trusting) as client:
             answers = [await client.get(f"https://localhost:{engine.port}/healthz") for _ in "ab"]
             assert [answer.text for answer in answers] == ["ok", "ok"]

@@ -1,4 +1,4 @@
-"""Recordings in a real bucket that refuses, is slow, and loses what it was given."""
+"""Tests recordings in a real S3 bucket that refuses requests, stalls or loses uploads."""
 
 import http.client
 import threading
@@ -32,7 +32,7 @@ __all__ = ["cell_side", "committee", "minio", "pair"]
 
 
 class Front(ThreadingHTTPServer):
-    """Stands before the bucket. `fault` is refusing, slow, losing, or none."""
+    """A proxy to the bucket that injects `fault`: "refusing", "slow", "losing" or none."""
 
     def __init__(self, behind: int) -> None:
         super().__init__(("127.0.0.1", 0), Passing)
@@ -55,8 +55,8 @@ class Passing(BaseHTTPRequestHandler):
         elif not (fault == "losing" and upload):
             bucket = http.client.HTTPConnection("127.0.0.1", self.server.behind)
             bucket.request(self.command, self.path, body, dict(self.headers))
-            given = bucket.getresponse()
-            status, headers, data = given.status, given.getheaders(), given.read()
+            response = bucket.getresponse()
+            status, headers, data = response.status, response.getheaders(), response.read()
             bucket.close()
             self.server.uploaded += [self.path.rpartition("/")[2]] if upload else []
         self.send_response_only(status)
@@ -81,14 +81,14 @@ def front(minio: Minio, monkeypatch: pytest.MonkeyPatch) -> Iterator[Front]:
 
 
 async def alarmed(cell: Installation) -> bool:
-    """After one step of a worker that has just begun, and some minutes."""
+    """Runs one upload step and returns whether an alarm would be raised six minutes later."""
     await SegmentUploader(cell.services).step()
     now = cell.services.clock() + timedelta(minutes=6)
     waits = await cell.services.database.read(key_values.get, "upload_waits")
     return bool(evaluate_alarms(HealthStatus(upload_waits=waits and waits[1]), now))
 
 
-async def test_nothing_is_lost_to_a_bad_bucket_and_what_it_loses_later_is_named(
+async def test_recording_survives_bucket_faults_and_later_loss_is_reported(
     front: Front, pair: Pair, tmp_path: Path, monkeypatch: pytest.MonkeyPatch
 ):
     cell = pair[0]
@@ -135,5 +135,5 @@ async def test_nothing_is_lost_to_a_bad_bucket_and_what_it_loses_later_is_named(
         await worked(cell, secretary, LEADER)
         await handed_over(pair)
         assert "1 tệp ở máy của chi bộ đã thiếu" in await worked(cell, secretary, LEADER)
-    left = [one["path"] for one in bucket.store.list().collect()]
+    left = [entry["path"] for entry in bucket.store.list().collect()]
     assert left == [f"{SESSION}/manifest.jsonl"]

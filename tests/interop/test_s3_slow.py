@@ -1,4 +1,4 @@
-"""A real bucket behind a slow or dead line. One second here stands for twenty."""
+"""Tests S3 storage over a slow or dead connection. One second here stands for twenty."""
 
 import asyncio
 import random
@@ -19,7 +19,7 @@ NAME = "film/part"
 
 
 class Line:
-    """A relay whose connections share one rate. It passes nothing once `budget` is used up."""
+    """A rate-limited TCP relay that drops everything after `budget` bytes."""
 
     def __init__(self, port: int) -> None:
         self.port, self.budget, self.turn = port, 10**9, asyncio.Lock()
@@ -55,7 +55,7 @@ async def line(minio: Minio, monkeypatch: pytest.MonkeyPatch) -> AsyncIterator[L
 
 
 @pytest.mark.parametrize("size", [4 * 2**20, 11 * 2**20], ids=["one part", "three parts"])
-async def test_a_steady_transfer_succeeds_however_long_it_takes(line: Line, size: int) -> None:
+async def test_slow_steady_transfer_does_not_time_out(line: Line, size: int) -> None:
     blobs, data = S3Blobs("s3://chibo/slow", SILENCE), random.Random(1).randbytes(size)
     await blobs.put(NAME, data)
     assert await blobs.get(NAME) == data
@@ -63,7 +63,7 @@ async def test_a_steady_transfer_succeeds_however_long_it_takes(line: Line, size
 
 @pytest.mark.parametrize("budget", [0, 500_000], ids=["from the start", "midway"])
 @pytest.mark.parametrize("act", ["put", "put_if_absent", "get"])
-async def test_a_silent_bucket_fails_soon(line: Line, budget: int, act: str) -> None:
+async def test_unresponsive_bucket_times_out_quickly(line: Line, budget: int, act: str) -> None:
     blobs, data = S3Blobs("s3://chibo/dead", SILENCE), bytes(2**20)
     if act == "get":
         await blobs.put(NAME, data)

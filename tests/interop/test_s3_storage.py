@@ -1,4 +1,4 @@
-"""The whole application on a real bucket and PostgreSQL, and what happens when the bucket goes."""
+"""Tests the application on a real S3 bucket and PostgreSQL, including a bucket outage."""
 
 from collections.abc import AsyncIterator, Awaitable, Callable
 from pathlib import Path
@@ -32,11 +32,13 @@ def keys(minio: Minio, monkeypatch: pytest.MonkeyPatch) -> None:
 
 
 @pytest.mark.parametrize("holds", CONTRACT, ids=lambda f: f.__name__)
-async def test_in_a_bucket(holds: Callable[[Blobs], Awaitable[None]]) -> None:
+async def test_s3_bucket_meets_blob_store_contract(
+    holds: Callable[[Blobs], Awaitable[None]],
+) -> None:
     await holds(open_blobs(BUCKET))
 
 
-async def test_a_write_that_follows_a_refused_one_is_not_lost() -> None:
+async def test_write_after_refused_overwrite_is_not_lost() -> None:
     """MinIO closes the connection on which it refused to overwrite."""
     blobs = open_blobs(BUCKET)
     for n in range(150):
@@ -53,7 +55,7 @@ async def test_a_write_that_follows_a_refused_one_is_not_lost() -> None:
         ("AWS_REGION", "us-east-1", "s3://no-such-bucket/cell"),
     ],
 )
-async def test_a_store_that_refuses_us_is_told_apart_from_a_missing_file(
+async def test_denied_storage_access_is_distinguished_from_missing_file(
     monkeypatch: pytest.MonkeyPatch, tmp_path: Path, name: str, value: str, url: str
 ) -> None:
     monkeypatch.setenv(name, value)
@@ -88,7 +90,7 @@ async def site(tmp_path: Path, postgres_url: str) -> AsyncIterator[Site]:
         yield made
 
 
-async def test_convene_read_and_play_on_a_bucket_and_postgresql(
+async def test_documents_and_recordings_work_on_s3_and_postgresql(
     site: Site, minio: Minio, pdf: Callable[..., bytes], media: dict[str, bytes]
 ) -> None:
     await site.person("0911000000", "Quản trị", "administrator")
@@ -142,7 +144,7 @@ async def test_convene_read_and_play_on_a_bucket_and_postgresql(
 
 
 async def record(site: Site, session_id: str, media: dict[str, bytes]) -> Recorded:
-    """An opened session with one second of picture that the recorder has finished."""
+    """Opens the session and writes a finished one-second video recording for it."""
     log, now = site.services.session.log, site.clock()
 
     def opened(_state: Any, _now: Any) -> list[e.Event]:
@@ -152,7 +154,7 @@ async def record(site: Site, session_id: str, media: dict[str, bytes]) -> Record
     disk = SessionDisk(site.config.recording_dir, session_id, session_id)
     disk.open()
     assert state.waiting_at is not None
-    made = Recorded(disk, state.waiting_at, media)
-    made.segment("TR_cam1", 0, "p01", "camera", 0)
+    recorded = Recorded(disk, state.waiting_at, media)
+    recorded.segment("TR_cam1", 0, "p01", "camera", 0)
     disk.end(True)
-    return made
+    return recorded

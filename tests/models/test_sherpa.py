@@ -1,4 +1,4 @@
-"""CHIBO_SCRIBE_DIR, with sherpa-onnx itself and trained weights."""
+"""Tests loading a speech model from CHIBO_SCRIBE_DIR with the real sherpa-onnx."""
 
 from itertools import pairwise
 from pathlib import Path
@@ -31,42 +31,40 @@ def ears(folder: Path) -> ModelLoader:
     return ears_of(folder)
 
 
-def test_a_recording_is_written_down_by_the_folders_model(
-    ears: ModelLoader, tmp_path: Path
-) -> None:
+def test_configured_speech_model_transcribes_recording(ears: ModelLoader, tmp_path: Path) -> None:
     disk = SessionDisk(tmp_path, "s1", "s1")
     disk.open()
     speak(disk, "p04", np.r_[clip(), silence(1)], BEGIN)
     book = Notebook(disk.directory)
     catch_up(book, ears)
-    ((_, said),) = book.said
-    assert SAID in said.text
+    ((_, utterance),) = book.said
+    assert SAID in utterance.text
     assert book.texts[0].recogniser == "sherpa-onnx vi"
-    assert len(said.sure) == len(said.text.split())
-    assert min(said.sure) < 80 < max(said.sure)
+    assert len(utterance.sure) == len(utterance.text.split())
+    assert min(utterance.sure) < 80 < max(utterance.sure)
     assert ears.configured_recogniser().recognise(silence(0.2), ["Lường Thị Sen"]) == []
 
 
-def test_captions_come_from_the_folders_model_and_only_grow(
-    ears: ModelLoader, tmp_path: Path
-) -> None:
+def test_configured_model_produces_append_only_captions(ears: ModelLoader, tmp_path: Path) -> None:
     disk = SessionDisk(tmp_path, "s1", "s1")
     disk.open()
     captioning, seen = LiveCaptioner(disk.directory, ears.local_recogniser, ["Sức Đập vào"]), []
     for now in speaking(disk, "p04", np.r_[silence(1), clip(), silence(2)], BEGIN):
         if captioning.process_new_audio(now * 10**6):
-            seen.append(" ".join(one.text for one in captioning.lines.values()))
+            seen.append(" ".join(line.text for line in captioning.lines.values()))
     captioning.close()
     assert len(seen) > 1
     assert all(later.startswith(f"{earlier} ") for earlier, later in pairwise(seen))
     assert seen[-1].count(SAID) == 1
 
 
-def test_phrases_are_favoured_and_never_logged(
+def test_hint_phrases_bias_recognition_and_are_not_logged(
     ears: ModelLoader, capfd: pytest.CaptureFixture[str]
 ) -> None:
     def heard(*phrases: str) -> str:
-        return " ".join(one.text for one in ears.configured_recogniser().recognise(clip(), phrases))
+        return " ".join(
+            word.text for word in ears.configured_recogniser().recognise(clip(), phrases)
+        )
 
     assert "sức đập vào" not in heard()
     assert "sức đập vào" in heard("Sức Đập vào", "Mục 1/2: #3 @4", "会议", "12")
@@ -81,7 +79,7 @@ def test_phrases_are_favoured_and_never_logged(
         ("tokens.txt", "decoder.onnx"),
     ],
 )
-def test_a_wrong_file_is_a_trouble_to_tell_of(
+def test_wrong_model_file_raises_model_unavailable(
     folder: Path, tmp_path: Path, name: str, instead: str
 ) -> None:
     for file in folder.iterdir():

@@ -1,4 +1,4 @@
-"""The embedded model's trained weights in the shape of a transducer, as sherpa-onnx loads it.
+"""Converts the embedded speech model into a transducer that sherpa-onnx can load.
 
 The encoder does all the hearing and the decoder adds nothing. `python -m tests.models.transducer
 FOLDER` writes one for CHIBO_SCRIBE_DIR; it is no better than the model it is made of.
@@ -76,7 +76,7 @@ def write(folder: Path) -> Path:
         flat=[1, -1, VOCABULARY_SIZE],
         later=[0, 1, 0, 0, -1, 0],
     )
-    (body,) = (one.attribute[0].g for one in encoder.graph.node if one.op_type == "Loop")
+    (body,) = (node.attribute[0].g for node in encoder.graph.node if node.op_type == "Loop")
     body.node.extend(inner.node)
     body.initializer.extend(inner.initializer)
     decoder = _model(DECODER, nothing=np.zeros((2, VOCABULARY_SIZE), np.float32))
@@ -84,11 +84,13 @@ def write(folder: Path) -> Path:
     folder.mkdir(exist_ok=True)
     for model in (encoder, decoder, _model(JOINER)):
         onnx.save(model, folder / f"{model.graph.name}.onnx")
-    listed = (
+    tokens = (
         read_exported_array(library, "vietasr_asr_vocab").decode().splitlines()[:VOCABULARY_SIZE]
     )
-    (folder / "tokens.txt").write_text("".join(f"{one}\n" for one in listed), "utf-8")
-    (folder / "bpe.vocab").write_text("".join(f"{one.split()[0]}\t-1\n" for one in listed), "utf-8")
+    (folder / "tokens.txt").write_text("".join(f"{token}\n" for token in tokens), "utf-8")
+    (folder / "bpe.vocab").write_text(
+        "".join(f"{token.split()[0]}\t-1\n" for token in tokens), "utf-8"
+    )
     return folder
 
 
@@ -100,11 +102,11 @@ def _model(text: str, **constants: object) -> onnx.ModelProto:
 
 
 def _bands() -> np.ndarray:
-    """From the mel bands of sherpa-onnx, which end at 7,600 Hz, to the model's."""
-    theirs, ours = (
+    """Returns the matrix that maps sherpa-onnx's mel bands (up to 7,600 Hz) to the model's."""
+    source, target = (
         np.linspace(np.log1p(20 / 700), np.log1p(top / 700), 82)[1:-1] for top in (7600, 8000)
     )
-    return np.array([np.interp(ours, theirs, row) for row in np.eye(80)], np.float32)
+    return np.array([np.interp(target, source, row) for row in np.eye(80)], np.float32)
 
 
 if __name__ == "__main__":

@@ -35,7 +35,7 @@ class OpenIdProvider:
         self._process.communicate()
 
     def issue_with(self, **claims: Any) -> None:
-        """Later ID tokens are properly signed, but have these claims."""
+        """Makes the provider put these claims into later, validly signed ID tokens."""
         self._control(claims=claims)
 
     def rotate_key(self) -> None:
@@ -49,7 +49,7 @@ class OpenIdProvider:
         return httpx.post(f"{self.issuer}/test", json=body, trust_env=False, verify=False).json()
 
     def authorise(self, url: str, login: str, *, otp: bool = False) -> dict[str, str]:
-        """The parameters with which the provider sends the browser back."""
+        """Signs in at the provider and returns the query parameters of its redirect back."""
         form = {"login": login} | ({"otp": "on"} if otp else {})
         with httpx.Client(trust_env=False, verify=False) as http:
             while url.startswith(self.issuer):
@@ -63,7 +63,7 @@ class OpenIdProvider:
 
 @contextmanager
 def openid_provider(*origins: str) -> Iterator[OpenIdProvider]:
-    """With the client `chibo`, whose pages are at these origins."""
+    """Runs a test OpenID provider with a client `chibo` that redirects to these origins."""
     provider = OpenIdProvider(origins)
     try:
         yield provider
