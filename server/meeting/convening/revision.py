@@ -11,6 +11,7 @@ from server.store.meeting.rows import AgendaItemRow, SessionRow
 
 
 def session_revision(session: SessionRow, agenda: Sequence[AgendaItemRow]) -> str:
+    """Returns a hash of the session's editable fields, to detect concurrent edits."""
     heading = (session.title, session.starts_at.timestamp(), session.place, session.mode)
     return revision_of(heading, session.kind, session.participants, list(map(astuple, agenda)))
 

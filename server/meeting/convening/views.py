@@ -40,7 +40,7 @@ from voting.electorate import Exclusion, barred_from_attending
 
 
 async def session_detail(call: Call, session_id: str, state: State | None) -> m.SessionDetail:
-    """A session as its caller sees it. `state` is the fold of a convened one, None of a draft."""
+    """Returns the session's details as the caller may see them; `state` is None for a draft."""
     at_once = call.services.config.sessions_at_once
     return await call.services.database.read(
         _detail, session_id, call.principal, call.now, state, at_once
@@ -55,7 +55,7 @@ def _detail(
     state: State | None,
     at_once: int,
 ) -> m.SessionDetail:
-    """Leaders see every summons and what stands in the way; a member sees their own summons."""
+    """Builds a session's details. Leaders see every summons, a member only their own."""
     session = store.session_by_id(conn, session_id)
     if session is None:
         raise NotFound()
@@ -99,7 +99,7 @@ def _since_convening(conn: Connection, state: State | None, i_lead: bool) -> dic
         "rescheduled": [_move(state, move) for move in state.moves],
         "withdrawn": [_withdrawal(state, gone) for gone in state.withdrawn],
         "roster_changed": members_changed_since(prepared, state) if prepared else [],
-        "amended": [amendment_sentence(one) for one in state.amendments] if i_lead else [],
+        "amended": [amendment_sentence(change) for change in state.amendments] if i_lead else [],
         "to_amend": pending.changes,
         "amend_obstacle": pending.obstacle,
     }
@@ -168,7 +168,7 @@ def attachment_views(rows: Sequence[ReadDocument]) -> list[Document]:
 def session_list_item(
     row: ListedSession, known: tuple[str, str | None], viewer: Principal
 ) -> m.SessionListed:
-    """`known`: the committee's receipt of the report and its answer to it, if any, as JSON."""
+    """Builds a session list entry. `known` is the committee's receipt and answer, as JSON."""
     receipt, answer = known
     return m.SessionListed.from_row(
         row,
@@ -180,14 +180,14 @@ def session_list_item(
 
 
 def _summons(row: NamedSummons, news: Sequence[MessageRow], now: datetime) -> m.Summons:
-    theirs = [one for one in news if one.member_id == row.member_id]
-    sent = [one.sent_at for one in theirs if one.sent_at]
-    why = dict.fromkeys(one.error for one in theirs if one.error)
-    timely = [one for one in theirs if not is_too_late(one.kind, one.starts_at, now)]
-    unconfirmed = " ".join(one.error for one in timely if one.state == "unknown")
+    own = [mail for mail in news if mail.member_id == row.member_id]
+    sent = [mail.sent_at for mail in own if mail.sent_at]
+    errors = dict.fromkeys(mail.error for mail in own if mail.error)
+    timely = [mail for mail in own if not is_too_late(mail.kind, mail.starts_at, now)]
+    unconfirmed = " ".join(mail.error for mail in timely if mail.state == "unknown")
     return m.Summons.from_row(
         row,
         unconfirmed=unconfirmed,
         reached_at=max(sent, default=None),
-        not_reached="" if sent else " ".join(why),
+        not_reached="" if sent else " ".join(errors),
     )

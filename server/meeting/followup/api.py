@@ -34,32 +34,32 @@ async def show_calendar(call: Call) -> m.CellCalendar:
         rules = rules_of_cell(conn, cell_id, call.actor.today)
         congress = next_congress(sittings, rules, call.actor.today)
         tasks = [task.line for task in open_tasks(conn, cell_id)]
-        current = {one.id for one in people.current_members(conn, cell_id)}
+        current = {member.id for member in people.current_members(conn, cell_id)}
         return m.CellCalendar(
             duties=[*calendar_duties(sittings, rules, call.now), *congress],
             tasks=tasks,
             orphaned=[task.id for task in tasks if task.member_id not in current],
-            petitions=[one for _, one in reversed(list_petitions(conn, cell_id))],
+            petitions=[petition for _, petition in reversed(list_petitions(conn, cell_id))],
         )
 
     return await call.services.database.read(read)
 
 
 async def list_calendars(call: Call) -> m.Calendars:
-    """Of the cells that the officer may see whole."""
+    """Lists the duties of each cell that the officer may fully see, most missed first."""
 
     def read(conn: Connection) -> list[m.CellDuties]:
         today = call.actor.today
         scope = assignments.access_scope(conn, call.principal.account_id or "", today)
-        book, held = RuleBook(conn), defaultdict[Cell, list[CalendarSession]](list)
+        book, by_cell = RuleBook(conn), defaultdict[Cell, list[CalendarSession]](list)
         for row in store.followed_sessions(conn, scope, _since(call)):
-            held[row.peer_id, row.cell_id].append(_calendar_session(row))
+            by_cell[row.peer_id, row.cell_id].append(_calendar_session(row))
         return [
             m.CellDuties(
                 peer_id=cell[0],
                 cell_id=cell[1],
                 name=name,
-                duties=calendar_duties(held[cell], book.of_cell(cell, today), call.now),
+                duties=calendar_duties(by_cell[cell], book.of_cell(cell, today), call.now),
             )
             for cell, name in assignments.cells_where(conn, scope, scope.covers_cell).items()
         ]
@@ -68,13 +68,13 @@ async def list_calendars(call: Call) -> m.Calendars:
     await audit_log.log_cross_session_access(
         call, "tabled", say("course.calendar")
     )  # it names absentees
-    cells.sort(key=lambda one: title_order(one.name))
-    cells.sort(key=lambda one: -sum(duty.urgency == "missed" for duty in one.duties))
+    cells.sort(key=lambda cell: title_order(cell.name))
+    cells.sort(key=lambda cell: -sum(duty.urgency == "missed" for duty in cell.duties))
     return m.Calendars(cells=cells)
 
 
 def _since(call: Call) -> datetime:
-    """Further back than the calendar shows, to know that the cell met here before."""
+    """Returns the query's start: twice the calendar's span ago, to detect earlier sessions."""
     return call.now - timedelta(days=2 * 31 * MONTHS_BACK)
 
 

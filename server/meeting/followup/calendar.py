@@ -43,12 +43,12 @@ def calendar_duties(
     sittings: Sequence[CalendarSession], rules: RuleSet, now: datetime
 ) -> list[Duty]:
     today = now.astimezone(VIETNAM).date()
-    ordered = sorted(sittings, key=lambda one: one.starts_at)
-    closed = [one for one in ordered if one.stage == "closed"]
-    ahead = [one for one in ordered if one.stage not in ENDED and one.day >= today]
+    ordered = sorted(sittings, key=lambda session: session.starts_at)
+    closed = [session for session in ordered if session.stage == "closed"]
+    ahead = [session for session in ordered if session.stage not in ENDED and session.day >= today]
     # One that was called off before it opened has no roll.
-    broken_off = [one for one in ordered if one.stage in BROKEN_OFF and one.roll]
-    first = min([today, *(one.day for one in closed)])
+    broken_off = [session for session in ordered if session.stage in BROKEN_OFF and session.roll]
+    first = min([today, *(session.day for session in closed)])
     months = range(max(_month(first), _month(today) - MONTHS_BACK), _month(today) + 1)
     return [
         *_monthly([*closed, *ahead], broken_off, months, rules, today),
@@ -61,23 +61,23 @@ def calendar_duties(
 def next_congress(
     sittings: Sequence[CalendarSession], rules: RuleSet, today: date
 ) -> Iterator[Duty]:
-    """Reckoned from the last one that was held here, however long ago."""
-    held = [one.day for one in sittings if (one.kind, one.stage) == ("congress", "closed")]
-    if not held:
+    """Yields when the next congress is due, counted from the last one held here."""
+    days = [row.day for row in sittings if (row.kind, row.stage) == ("congress", "closed")]
+    if not days:
         return
-    due = _month(max(held)) + rules.number("election.term_months")
+    due = _month(max(days)) + rules.number("election.term_months")
     leeway, late = rules.number("election.term_leeway_months"), _month(today) - due
     months = {"earliest": due - leeway, "due": due, "latest": due + leeway}
     month_texts = {name: f"{month % 12 + 1:02}/{month // 12}" for name, month in months.items()}
     yield Duty(
         topic="congress",
         urgency="missed" if late > leeway else "due" if late >= -leeway else "met",
-        sentence=say("ballots.congress", last=f"{max(held):%d/%m/%Y}", **month_texts),
+        sentence=say("ballots.congress", last=f"{max(days):%d/%m/%Y}", **month_texts),
     )
 
 
 def _month(day: date) -> int:
-    """Counted from the year 0, so that a third of it counts quarters."""
+    """Returns the number of months since the year 0; dividing by 3 gives the quarter."""
     return day.year * 12 + day.month - 1
 
 
@@ -95,26 +95,26 @@ def _monthly(
     rules: RuleSet,
     today: date,
 ) -> Iterator[Duty]:
-    """Next month and this one; of those before, only the exceptions."""
+    """Yields the monthly session duty for this and next month, and past months' exceptions."""
     usual, last = rules.number("session.regular_day"), rules.number("session.last_regular_day")
     for month in (months.stop, *reversed(months)):
         due, over = date(month // 12, month % 12 + 1, usual), month < _month(today)
         off = day_off(due, rules)
         params = {"month": f"{due:%m/%Y}", "usual": usual, "last": last, "off": off}
-        within = [one for one in held if _month(one.day) == month]
-        found = next((one for one in within if one.kind in MONTHLY), None)
-        begun = [one for one in broken_off if _month(one.day) == month and one.kind in MONTHLY]
+        within = [row for row in held if _month(row.day) == month]
+        session = next((row for row in within if row.kind in MONTHLY), None)
+        begun = [row for row in broken_off if _month(row.day) == month and row.kind in MONTHLY]
         late = over or (month == _month(today) and today.day > last)
-        if found is not None:
-            done = found.stage == "closed"
-            what = say(f"course.duty.{'held' if done else 'convened'}", day=f"{found.day:%d/%m}")
-            what += say("course.duty.by_groups") if found.kind == "group" else ""
-            if found.day.day > last:
-                yield _duty("month", "missed", "late_day", found, **params, what=what)
+        if session is not None:
+            done = session.stage == "closed"
+            what = say(f"course.duty.{'held' if done else 'convened'}", day=f"{session.day:%d/%m}")
+            what += say("course.duty.by_groups") if session.kind == "group" else ""
+            if session.day.day > last:
+                yield _duty("month", "missed", "late_day", session, **params, what=what)
             elif not over:
-                key = "usual_day" if found.day == due else "moved" if off else "other_day"
-                yield _duty("month", "met" if done else "due", key, found, **params, what=what)
-        elif unknown := next((one for one in within if not one.kind), None):
+                key = "usual_day" if session.day == due else "moved" if off else "other_day"
+                yield _duty("month", "met" if done else "due", key, session, **params, what=what)
+        elif unknown := next((row for row in within if not row.kind), None):
             yield _duty("month", "due", "unreported", **params, day=f"{unknown.day:%d/%m}")
         elif begun:
             day = f"{begun[-1].day:%d/%m}"
@@ -129,7 +129,7 @@ def _monthly(
 
 def _themes(closed: Sequence[CalendarSession], months: range, rules: RuleSet) -> Iterator[Duty]:
     least, this = rules.number("session.thematic_per_quarter"), months[-1] // 3
-    held = Counter(_month(one.day) // 3 for one in closed if one.kind in THEMATIC)
+    held = Counter(_month(session.day) // 3 for session in closed if session.kind in THEMATIC)
     whole = {month // 3 for month in months if month % 3 == 0}
     for quarter in sorted(whole | {this}, reverse=True):
         params = {"quarter": quarter % 4 + 1, "year": quarter // 4, "n": held[quarter]}
@@ -145,20 +145,20 @@ def _absences(closed: Sequence[CalendarSession], rules: RuleSet, today: date) ->
     running: dict[str, int] = {}
     names: dict[str, str] = {}
     missed, attended = defaultdict[str, set[int]](set), defaultdict[str, set[int]](set)
-    for one in closed:
-        if (roll := one.roll) is None or one.kind not in MONTHLY:
+    for session in closed:
+        if (roll := session.roll) is None or session.kind not in MONTHLY:
             continue
         # A group's roll says nothing of those who belong to another group.
-        others = {} if one.kind in REGULAR else running
+        others = {} if session.kind in REGULAR else running
         running = {who: n for who, n in others.items() if who not in roll.came} | {
             who: running.get(who, 0) + 1 for who in roll.absent
         }
         names |= {who: absent.name for who, absent in roll.absent.items()}
-        if one.day.year == today.year:
+        if session.day.year == today.year:
             for who in roll.came:
-                attended[who].add(one.day.month)
+                attended[who].add(session.day.month)
             for who in (who for who, absent in roll.absent.items() if not absent.excused):
-                missed[who].add(one.day.month)
+                missed[who].add(session.day.month)
     for who, name in names.items():
         months = sorted(missed[who] - attended[who])
         if len(months) >= rules.number("absence.months_per_year"):
@@ -171,13 +171,13 @@ def _absences(closed: Sequence[CalendarSession], rules: RuleSet, today: date) ->
 
 
 def _reports(sittings: Sequence[CalendarSession], rules: RuleSet, now: datetime) -> Iterator[Duty]:
-    for one in sittings:
-        if one.stage != "closed" and one.roll is None:
+    for session in sittings:
+        if session.stage != "closed" and session.roll is None:
             continue
-        ended = one.roll.ended_at if one.roll else one.starts_at
+        ended = session.roll.ended_at if session.roll else session.starts_at
         due = ended + timedelta(days=rules.number("report.deadline_days"))
-        params = {"title": one.title, "due": stamp_vi(due)}
-        if not one.received:
-            yield _duty("report", "missed" if now > due else "due", "unreceived", one, **params)
+        params = {"title": session.title, "due": stamp_vi(due)}
+        if not session.received:
+            yield _duty("report", "missed" if now > due else "due", "unreceived", session, **params)
         elif now <= due:
-            yield _duty("report", "due", "to_post", one, **params)
+            yield _duty("report", "due", "to_post", session, **params)

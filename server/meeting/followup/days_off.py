@@ -15,7 +15,7 @@ SATURDAY = 5
 
 
 def day_off(day: date, rules: RuleSet) -> str | None:
-    """What makes it a day off, in words; None for a working day."""
+    """Returns why the day is a day off, in words, or None for a working day."""
     if name := _public_holidays(day.year).get(day):
         return say("days_off.holiday", name=name)
     if day in rules.days("session.added_days_off"):

@@ -32,12 +32,12 @@ def _day(row: EndedSessionEntry) -> str:
 
 
 def open_tasks(conn: Connection, cell_id: str) -> list[GivenTask]:
-    """The one due first stands first."""
+    """Returns the cell's unfinished tasks, earliest deadline first."""
     return [task for task in given_tasks(conn, cell_id) if task.outcome == "open"]
 
 
 def given_tasks(conn: Connection, cell_id: str) -> list[GivenTask]:
-    """Also those that a session has settled. The one due first stands first."""
+    """Returns all the cell's tasks, including done and dropped ones, earliest deadline first."""
     rows = store.log_entries(conn, cell_id, ("task-given", "task-withdrawn", "task-reviewed"))
     people = store.summoned_members(conn, cell_id) if rows else {}
     tasks: dict[str, GivenTask] = {}
@@ -77,7 +77,10 @@ def given_tasks(conn: Connection, cell_id: str) -> list[GivenTask]:
 def tasks_for(
     conn: Connection, session: CellSession, members: Collection[str]
 ) -> tuple[e.TaskLine, ...]:
-    """The committee reviews its own tasks, a monthly session all others, a group its members'."""
+    """Returns the open tasks that this session must review.
+
+    The cell's committee reviews its own, a monthly session all others, a group its members'.
+    """
     kind = session.kind
     if kind not in (*REGULAR, "committee", "group"):
         return ()
@@ -90,13 +93,13 @@ def tasks_for(
 
 
 def list_petitions(conn: Connection, cell_id: str) -> list[tuple[str, PetitionListed]]:
-    """Each with the kind of its session, the oldest first."""
+    """Lists the cell's petitions, oldest first, each with the kind of its session."""
     answers = answers_to_petitions(conn, cell_id)
-    found: dict[tuple[str, str], tuple[str, PetitionListed]] = {}
+    petitions: dict[tuple[str, str], tuple[str, PetitionListed]] = {}
     for row in store.log_entries(conn, cell_id, ("petition-made", "petition-withdrawn")):
         session, event = row.session_id, event_of(row)
         if isinstance(event, e.PetitionWithdrawn):
-            found.pop((session, event.petition), None)
+            petitions.pop((session, event.petition), None)
         elif isinstance(event, e.PetitionMade):
             listed = PetitionListed(
                 id=f"{session}:{event.id}",
@@ -104,21 +107,21 @@ def list_petitions(conn: Connection, cell_id: str) -> list[tuple[str, PetitionLi
                 made_on=_day(row),
                 answer=answers.get((session, event.id), ""),
             )
-            found[session, event.id] = row.kind, listed
-    return list(found.values())
+            petitions[session, event.id] = row.kind, listed
+    return list(petitions.values())
 
 
 def answers_for(conn: Connection, session: CellSession) -> tuple[e.AnswerLine, ...]:
-    """Those that no minutes have been read with yet; the committee's go to the committee."""
+    """Returns the answers to petitions not yet read out, for this kind of session."""
     kind, cell_id = session.kind, session.cell_id
     if kind not in (*REGULAR, "committee"):
         return ()
     answers = [
-        e.AnswerLine(id=one.id, text=one.text, answer=one.answer)
-        for made_in, one in list_petitions(conn, cell_id)
-        if one.answer and (made_in == "committee") == (kind == "committee")
+        e.AnswerLine(id=petition.id, text=petition.text, answer=petition.answer)
+        for made_in, petition in list_petitions(conn, cell_id)
+        if petition.answer and (made_in == "committee") == (kind == "committee")
     ]
     rows = store.log_entries(conn, cell_id, ("convened",)) if answers else ()
-    held = (event_of(row) for row in rows if row.stage == "closed")
-    read = {line for first in held if isinstance(first, e.Convened) for line in first.answers}
+    convenings = (event_of(row) for row in rows if row.stage == "closed")
+    read = {line for first in convenings if isinstance(first, e.Convened) for line in first.answers}
     return tuple(line for line in answers if line not in read)

@@ -16,7 +16,7 @@ class Absent(Model):
 
 
 class Roll(Model):
-    """People by their id at the cell. Who need not or may not come is not absent."""
+    """A session's attendance by member id. Exempt or barred members are not listed as absent."""
 
     kind: str
     ended_at: datetime
@@ -29,12 +29,14 @@ def roll_of(state: State) -> Roll:
     return Roll(
         kind=state.convened.kind,
         ended_at=state.ended_at or state.time,
-        came=[one.line.member_id for one in members if one.attended],
+        came=[member.line.member_id for member in members if member.attended],
         absent={
-            one.line.member_id: Absent(
-                name=one.line.name, excused=one.attendance is Attendance.ABSENT_REASON
+            member.line.member_id: Absent(
+                name=member.line.name, excused=member.attendance is Attendance.ABSENT_REASON
             )
-            for one in members
-            if one.attendance in marked and not one.attended and not not_expected(one.standing)
+            for member in members
+            if member.attendance in marked
+            and not member.attended
+            and not not_expected(member.standing)
         },
     )

@@ -34,7 +34,7 @@ async def live(call: Call, socket: WebSocket) -> None:
 
 
 async def show_chain(call: Call) -> m.ChainView:
-    """All headers; the entry at `seen_seq` of any ballot must be among them."""
+    """Returns the headers of all log entries and the signed head, for clients to verify."""
     session, session_id = session_service(call.services), call.path["session_id"]
     lines = await session.log.entries(session_id)
     state = await session.state(session_id)
@@ -50,7 +50,7 @@ async def show_draft_version(call: Call) -> DraftTextShown:
     """One version of an item's draft resolution, with its difference from the one before."""
     state = await session_service(call.services).state(call.path["session_id"])
     draft = state.draft_of(call.path["item_id"])
-    numbers = {str(one.number): one.number for one in draft.versions} if draft else {}
+    numbers = {str(version.number): version.number for version in draft.versions} if draft else {}
     if draft is None or call.path["version"] not in numbers:
         raise NotFound("draft_version_unknown")
     return version_view(state, draft, numbers[call.path["version"]])
@@ -64,7 +64,7 @@ async def certify_device(call: Call[m.DeviceKeyBody]) -> m.DeviceCertificate:
 
 
 def command_handler(command: str) -> Handler:
-    """The handler of that command's route."""
+    """Builds the HTTP handler that executes the named session command."""
 
     async def give_command(call: Call[Command]) -> m.Ack:
         session, session_id = session_service(call.services), call.path["session_id"]
@@ -95,7 +95,7 @@ def _media(call: Call, session_id: str, identity: str) -> m.MediaToken:
 
 
 async def remind(call: Call[m.ReminderBody]) -> Done:
-    """Asks one member's devices to tell their owner that the vote waits for them."""
+    """Reminds one connected member that they have not voted yet."""
     body = call.body
     services, session_id = call.services, call.path["session_id"]
     me = await services.session.person(session_id, call.principal)

@@ -20,12 +20,12 @@ async def list_matters(call: Call) -> MatterOffers:
 
 async def propose_kind(call: Call[MotionWords]) -> KindProposed:
     body = call.body
-    found = read(body.text)
-    return KindProposed(decision=found.kind, words=found.words)
+    guess = read(body.text)
+    return KindProposed(decision=guess.kind, words=guess.words)
 
 
 async def show_sheet(call: Call) -> Response:
-    """The photograph of that hash, to whoever sees its figures."""
+    """Returns the photograph of a tally sheet, if the caller may see its count."""
     session, session_id = session_service(call.services), call.path["session_id"]
     me = await session.person(session_id, call.principal)
     for motion in (await session.state(session_id)).motions.values():

@@ -37,27 +37,26 @@ def load_view_contexts(conn: Connection, states: list[State]) -> list[ViewContex
     people, documents = connected_people(conn, ids), _documents(conn, ids)
     certified, reminded = store.certified_sign_ins(conn, ids), presence.last_reminders(conn, ids)
     excuses, without_part = store.excuses(conn, ids), cell_boxes.without_part(conn, ids)
-    found = []
+    contexts = []
     for state, last in zip(states, store.last_checkpoints(conn, ids), strict=True):
-        one, ended = state.session, state.stage in ENDED
-        found.append(
+        key, ended = state.session, state.stage in ENDED
+        contexts.append(
             ViewContext(
-                people=people[one],
+                people=people[key],
                 recorder=recorder_facts(last.body, last.received_at) if last else None,
-                documents=tuple(documents[one]),
-                delivery=_delivery(conn, one) if ended else DeliveryFacts(),
-                certified=frozenset(certified[one]),
-                reminded={} if ended else reminded[one],
-                excuses={} if ended else excuses[one],
-                without_part=frozenset() if ended else without_part[one],
+                documents=tuple(documents[key]),
+                delivery=_delivery(conn, key) if ended else DeliveryFacts(),
+                certified=frozenset(certified[key]),
+                reminded={} if ended else reminded[key],
+                excuses={} if ended else excuses[key],
+                without_part=frozenset() if ended else without_part[key],
             )
         )
-    return found
+    return contexts
 
 
 def changes_since_convening(conn: Connection, state: State) -> tuple[tuple[str, ...], bool]:
-    """Names of members whom the roster now counts differently than the summons, and whether the
-    permit that it cites has been revoked."""
+    """Returns who changed status since the summons, and whether its authorisation is revoked."""
     if state.convened.rehearsal:
         return (), False
     revocation = permits.revocation_of(conn, state.convened.cell_id, state.authorisation.number)
@@ -70,7 +69,7 @@ def last_recorder_facts(conn: Connection, session_id: str) -> RecorderFacts | No
 
 
 def recorder_facts(statement: str, received_at: datetime) -> RecorderFacts:
-    """A statement of the recorder as the law reads it."""
+    """Parses the recorder's checkpoint into the facts that commands are checked against."""
     parsed = json.loads(statement)
     tracks = tuple(
         TrackFact(person_of(t["participant"]), t["source"], t["muted"], t["fresh"])
@@ -88,10 +87,10 @@ def person_of(identity: str) -> str:
 def connected_people(
     conn: Connection, session_ids: list[str]
 ) -> dict[str, dict[str, PersonConnection]]:
-    """By session and person."""
-    found: dict[str, dict[str, PersonConnection]] = {one: {} for one in session_ids}
-    for device in presence.devices(conn, found):
-        people = found[device.session]
+    """Returns each connected person's device count and media state, by session and person."""
+    by_session: dict[str, dict[str, PersonConnection]] = {key: {} for key in session_ids}
+    for device in presence.devices(conn, by_session):
+        people = by_session[device.session]
         seen = people.get(device.person, _NOT_CONNECTED)
         lines = {seen.line, device.line}
         people[device.person] = PersonConnection(
@@ -100,16 +99,16 @@ def connected_people(
             seen.microphone or device.microphone,
             seen.camera or device.camera,
         )
-    return found
+    return by_session
 
 
 def _documents(conn: Connection, session_ids: list[str]) -> dict[str, list[DocumentShown]]:
     pages: dict[str, dict[str, int]] = {}
     for mark in store.read_marks(conn, session_ids):
         pages.setdefault(mark.document_id, {})[mark.member_id] = mark.last_page
-    found: dict[str, list[DocumentShown]] = {one: [] for one in session_ids}
+    by_session: dict[str, list[DocumentShown]] = {key: [] for key in session_ids}
     for row in store.documents(conn, session_ids):
-        found[row.session_id].append(
+        by_session[row.session_id].append(
             DocumentShown(
                 id=row.id,
                 item_id=row.item_id,
@@ -122,7 +121,7 @@ def _documents(conn: Connection, session_ids: list[str]) -> dict[str, list[Docum
                 last_pages=pages.get(row.id, {}),
             )
         )
-    return found
+    return by_session
 
 
 def _delivery(conn: Connection, session_id: str) -> DeliveryFacts:
@@ -142,8 +141,8 @@ def room_code(keys: Keyring, session_id: str, now: datetime, steps_ago: int = 0)
 
 def is_room_code_valid(keys: Keyring, session_id: str, code: str, now: datetime) -> bool:
     """Whether the code is that of this half minute or, for slow typists, the last."""
-    given = "".join(c for c in code if c.isdecimal())
-    return given in (room_code(keys, session_id, now, ago) for ago in (0, 1))
+    digits = "".join(c for c in code if c.isdecimal())
+    return digits in (room_code(keys, session_id, now, ago) for ago in (0, 1))
 
 
 def recently_witnessed(state: State, now: datetime) -> bool:

@@ -65,7 +65,7 @@ async def create_pairing_code(call: Call) -> m.RoomPairing:
 
 
 async def _require_chair_or_secretary(call: Call) -> tuple[State, str]:
-    """The session, for its chair or secretary. Raises Unlawful for anybody else."""
+    """Returns the state and the caller's pseudonym. Raises Unlawful unless chair or secretary."""
     session = session_service(call.services)
     person = await session.person(call.path["session_id"], call.principal)
     state = await session.state(call.path["session_id"])

@@ -40,8 +40,8 @@ from server.store.meeting import sessions as store
 from signaling.shared.tasks import spawn
 
 TICK_SECONDS = 0.5  # seconds
-CONTEXT_EVERY_TICKS = 2  # turns
-LEASES_EVERY_TICKS = 5  # turns
+CONTEXT_EVERY_TICKS = 2
+LEASES_EVERY_TICKS = 5
 LEASES_OVERDUE = 3.5  # seconds after which leases are renewed out of schedule
 ROSTER_EVERY = 4.0  # seconds, until the opening: leaders change it by hand
 ROSTERS_PER_SECOND = 2  # of sessions that nothing blocks; the opening always compares afresh
@@ -73,7 +73,7 @@ class SessionSubscription:
 
 @dataclass(slots=True)
 class _ObservedContext:
-    around: ViewContext
+    context: ViewContext
     clock: tuple[object, ...]  # what the passing of time alone has changed
     roster_at: float = 0.0  # monotonic: when it was last compared with the convening
 
@@ -95,13 +95,13 @@ class SessionHub:
         self._versions: dict[str, int] = {}  # of the views of watched sessions
         self._tasks: list[asyncio.Task[None]] = []
         self._renewed = 0.0  # monotonic
-        self._told = False  # by others of what they append
+        self._told = False  # whether other processes' appends are notified
         self._active = asyncio.Event()  # clear while idle
         self._active.set()
         self._woken = False  # during the current tick
         self.unwatched: Callable[[str], None] = lambda _session_id: None
         self.serving_since = clock()
-        self.lapsed: Callable[[str], Awaitable[None]] = _no_op  # has nobody to preside any more
+        self.lapsed: Callable[[str], Awaitable[None]] = _no_op  # called for a leaderless session
 
     def start(self) -> None:
         parts = (self._run, self._listen, self._keep_leases)
@@ -166,7 +166,7 @@ class SessionHub:
         seen = self._seen.get(session_id)
         if seen is None or session_id not in self._watches:
             seen = await self._gather(session_id)
-        return seen.around
+        return seen.context
 
     async def gather_now(self, session_id: str) -> None:
         """Reloads the view context now, without waiting for the next tick."""
@@ -199,7 +199,7 @@ class SessionHub:
         state = await self.log.state(session_id)
         if state.stage in ENDED:
             return
-        decide = await self._database.read_batched(_signs, session_id)
+        decide = await self._database.read_batched(_event_deciders, session_id)
         if decide(state, self._clock()):
             await self.log.append(session_id, SYSTEM, None, self._clock(), decide)
         state = self.log.cached(session_id) or state
@@ -237,7 +237,7 @@ class SessionHub:
             await asyncio.sleep(max(0.05, TICK_SECONDS - (time.monotonic() - started)))
 
     def _may_idle(self) -> bool:
-        """Whether nobody is connected, and we would learn at once of a session that begins."""
+        """Whether polling may pause: nobody is connected, and a new session would wake the hub."""
         notified = self._database.sqlite or self._told
         return notified and not (self._woken or self._watches or self._devices)
 
@@ -267,7 +267,10 @@ class SessionHub:
             await self.log.refresh_stale(list(self._watches))
 
     async def _turn(self, turn: int) -> bool:
-        """One tick. Returns True if it asked the database and no session is going on."""
+        """Runs one tick of polling and lease renewal.
+
+        Returns True if it found no active session.
+        """
         watched = list(self._watches)
         if watched and (turn % POLL_HEADS_EVERY_TICKS == 0 or not self._told):
             await self.log.refresh_stale(watched)
@@ -276,14 +279,14 @@ class SessionHub:
         if turn % LEASES_EVERY_TICKS == 0:
             await self._renew_all()
             if active_ids := await self._database.write(_active_sessions):
-                await self._look_at_all(sorted(active_ids))
+                await self._reconcile_all(sorted(active_ids))
             return not active_ids
         return False
 
-    async def _look_at_all(self, session_ids: list[str]) -> None:
-        """Checks all sessions in one read; any that needs an event is read again."""
+    async def _reconcile_all(self, session_ids: list[str]) -> None:
+        """Reads all sessions' presence at once, and reconciles those that need a log event."""
         states = await self.log.states(session_ids)
-        signs = await self._database.read(_signs, session_ids)
+        signs = await self._database.read(_event_deciders, session_ids)
         now = self._clock()
         for state, decide in zip(states, signs, strict=True):
             if decide(state, now) or leaderless_timeout_events(state, self.serving_since, now):
@@ -330,26 +333,28 @@ class SessionHub:
 
     async def _gather_all(self, session_ids: list[str]) -> None:
         """Loads all contexts in one read; separate reads would each queue behind ballots."""
-        states = [self.log.cached(one) or await self.log.state(one) for one in session_ids]
+        states = [self.log.cached(key) or await self.log.state(key) for key in session_ids]
         known = dict(self._seen)
-        found = await self._database.read(load_view_contexts, states)
-        for state, around in zip(states, found, strict=True):
+        contexts = await self._database.read(load_view_contexts, states)
+        for state, context in zip(states, contexts, strict=True):
             before = known.get(state.session)
             if self._seen.get(state.session) is before:  # else something newer is there by now
-                after = await self._note(self.log.cached(state.session) or state, around)
+                after = await self._complete_context(
+                    self.log.cached(state.session) or state, context
+                )
                 if before is None or _visible_context(after) != _visible_context(before):
                     self.notify_subscribers(state.session)
 
     async def _gather(self, session_id: str) -> _ObservedContext:
         state = self.log.cached(session_id) or await self.log.state(session_id)
-        found = await self._database.read_batched(load_view_contexts, state)
-        return await self._note(state, found)
+        context = await self._database.read_batched(load_view_contexts, state)
+        return await self._complete_context(state, context)
 
-    async def _note(self, state: State, found: ViewContext) -> _ObservedContext:
+    async def _complete_context(self, state: State, stored: ViewContext) -> _ObservedContext:
         now = self._clock()
-        (changed, revoked), roster_at = await self._recounted(state)
-        around = replace(
-            found,
+        (changed, revoked), roster_at = await self._opening_obstacles(state)
+        context = replace(
+            stored,
             changed=changed,
             permit_revoked=revoked,
             upper_connected=recently_witnessed(state, now),
@@ -357,19 +362,19 @@ class SessionHub:
             room_code=self._room_code(state, now),
         )
         seen = _ObservedContext(
-            around, _time_dependent_state(state, around.facts(), now), roster_at
+            context, _time_dependent_state(state, context.facts(), now), roster_at
         )
         if state.session in self._watches:
             self._seen[state.session] = seen
         return seen
 
-    async def _recounted(self, state: State) -> tuple[tuple[tuple[str, ...], bool], float]:
-        """What has changed since the convening and blocks the opening."""
+    async def _opening_obstacles(self, state: State) -> tuple[tuple[tuple[str, ...], bool], float]:
+        """Returns the cached roster and authorisation changes, and when they were checked."""
         if state.stage not in GATHERING:
             return ((), False), 0.0
         last, now = self._seen.get(state.session), time.monotonic()
         if last is not None:
-            known = last.around.changed, last.around.permit_revoked
+            known = last.context.changed, last.context.permit_revoked
             spread = 0 if any(known) else len(self._watches) / ROSTERS_PER_SECOND
             if now - last.roster_at < max(ROSTER_EVERY, spread):
                 return known, last.roster_at
@@ -383,13 +388,13 @@ class SessionHub:
 
 def _visible_context(seen: _ObservedContext) -> tuple[object, ...]:
     """The part of the context that views show: no checkpoint time, no disk space."""
-    recorder_status = seen.around.recorder
+    recorder_status = seen.context.recorder
     drawn = (recorder_status.state, len(recorder_status.tracks)) if recorder_status else None
-    return (replace(seen.around, recorder=None), drawn, seen.clock)
+    return (replace(seen.context, recorder=None), drawn, seen.clock)
 
 
 def _time_dependent_state(state: State, facts: ExternalFacts, now: datetime) -> tuple[object, ...]:
-    """What on a screen changes with time alone: the recorder, the chair, the hour."""
+    """Returns the view's values that change with time alone, to detect when to refresh it."""
     obstacle = recording.recording_obstacle(state, facts, now)
     turns = tuple(
         at is not None and now >= at
@@ -407,13 +412,13 @@ async def _no_op(_session_id: str) -> None:
 
 
 def _roster_changes(conn: Connection, states: list[State]) -> list[tuple[tuple[str, ...], bool]]:
-    """Compares each session once, however many of its members arrive together."""
+    """Returns each state's roster changes since the convening, querying each session once."""
     newest = {state.session: state for state in states}
-    found = {one: changes_since_convening(conn, state) for one, state in newest.items()}
-    return [found[state.session] for state in states]
+    changes = {key: changes_since_convening(conn, state) for key, state in newest.items()}
+    return [changes[state.session] for state in states]
 
 
-def _signs(
+def _event_deciders(
     conn: Connection, session_ids: list[str]
 ) -> list[Callable[[State, datetime], list[system.Event]]]:
     """For each session, a function that derives log events from its leases and last checkpoint."""

@@ -15,7 +15,7 @@ STEPS, STEP_SECONDS = 4, 3.0
 async def hold_while_idle(
     call: Call[Any], still_connected: Callable[[], None] | None = None
 ) -> None:
-    """With `?wait=1`, returns when a session begins, the client leaves, or the time is up.
+    """With `?wait=1`, waits until a session begins, the client leaves, or the time is up.
 
     `still_connected` is called after each step that the client has waited.
     """

@@ -96,8 +96,8 @@ def recorder_token(config: Config, session_id: str) -> str:
 
 def _token(config: Config, identity: str, grants: api.VideoGrants, life: timedelta) -> str:
     token = api.AccessToken(config.livekit_api_key, config.livekit_api_secret.value)
-    made: str = token.with_identity(identity).with_grants(grants).with_ttl(life).to_jwt()
-    return made
+    jwt: str = token.with_identity(identity).with_grants(grants).with_ttl(life).to_jwt()
+    return jwt
 
 
 @dataclass(frozen=True, slots=True)
@@ -109,18 +109,18 @@ class AuthorisedDevices:
 
 
 def load_authorised_devices(
-    conn: Connection, asked: list[tuple[str, datetime]]
+    conn: Connection, requests: list[tuple[str, datetime]]
 ) -> list[AuthorisedDevices]:
-    """For each (session, time)."""
-    ids = [session_id for session_id, _ in asked]
-    active = sessions.active_sign_ins(conn, ids, max(now for _, now in asked))
+    """Loads the devices allowed in the media room, for each (session id, time)."""
+    ids = [session_id for session_id, _ in requests]
+    active = sessions.active_sign_ins(conn, ids, max(now for _, now in requests))
     rooms = sessions.paired_rooms(conn, *ids)
     return [
         AuthorisedDevices(
-            frozenset(f"{person}.{device_id_of(sign_in_id)}" for person, sign_in_id in active[one]),
-            {row.id: row.person for row in rooms if row.session_id == one},
+            frozenset(f"{person}.{device_id_of(sign_in_id)}" for person, sign_in_id in active[key]),
+            {row.id: row.person for row in rooms if row.session_id == key},
         )
-        for one in ids
+        for key in ids
     ]
 
 
@@ -183,8 +183,7 @@ class MediaReconciler:
         changed: Callable[[str | None], None],
         wait_while_idle: Callable[[float], Awaitable[None]],
     ) -> None:
-        """`changed` is called with the session whose listing differs, None when the engine goes
-        down or comes back."""
+        """Takes `changed`, a callback for changed tracks (session id) or engine health (None)."""
         self._changed, self._wait_while_idle = changed, wait_while_idle
         self._config = config
         self._database = database
@@ -216,13 +215,13 @@ class MediaReconciler:
 
     def unmuted_sources(self, session_id: str) -> frozenset[tuple[str, str]]:
         """The unmuted (person, camera or microphone) pairs, if the last listing is fresh."""
-        at, found = self._published.get(session_id, (None, frozenset[tuple[str, str]]()))
+        at, sources = self._published.get(session_id, (None, frozenset[tuple[str, str]]()))
         fresh = at is not None and self._clock() - at <= LISTING_TTL
-        return found if fresh else frozenset()
+        return sources if fresh else frozenset()
 
     def apply_entries(self, session_id: str, entries: Iterable[Entry]) -> None:
         """Triggers a reconciliation at once if these log entries affect the media room."""
-        for event in (one.logged().event for one in entries if one.type in _ENGINE_TYPES):
+        for event in (entry.logged().event for entry in entries if entry.type in _ENGINE_TYPES):
             if isinstance(event, e.Muted | e.AllMuted):
                 self._orders.append((session_id, event))
             self._now.set()
@@ -233,7 +232,7 @@ class MediaReconciler:
                 await self._wait_while_idle(IDLE_INTERVAL)
             self._now.clear()
             try:
-                await self._look()
+                await self._reconcile_all()
                 self._reached(True, "")
             except Exception as error:  # the engine may be down; it is asked again
                 self._reached(False, type(error).__name__)
@@ -249,7 +248,7 @@ class MediaReconciler:
         log.warning("media_engine", reached=reached, reason=reason)
         self._changed(None)
 
-    async def _look(self) -> None:
+    async def _reconcile_all(self) -> None:
         if self._api is None:
             self._http = _http(self._config.livekit_internal_url)
             self._api = api.LiveKitAPI(
@@ -266,17 +265,18 @@ class MediaReconciler:
         self._refused &= names
         ordered = sorted(names)
         for start in range(0, len(ordered), ROOMS_AT_ONCE):
-            looks = (
-                self._look_at(self._api, one) for one in ordered[start : start + ROOMS_AT_ONCE]
+            jobs = (
+                self._try_reconcile(self._api, room)
+                for room in ordered[start : start + ROOMS_AT_ONCE]
             )
-            for error in await asyncio.gather(*looks, return_exceptions=True):
+            for error in await asyncio.gather(*jobs, return_exceptions=True):
                 if error is not None:
                     raise error
 
-    async def _look_at(self, engine: api.LiveKitAPI, room: str) -> None:
+    async def _try_reconcile(self, engine: api.LiveKitAPI, room: str) -> None:
         try:
             with contextlib.suppress(NotFound):  # rooms of other applications are left alone
-                await self._keep(engine, room, await self._log.state(room))
+                await self._reconcile_room(engine, room, await self._log.state(room))
         except api.ServerError as error:
             # The engine answers, so the other rooms can still be reconciled.
             if room not in self._refused:
@@ -285,7 +285,7 @@ class MediaReconciler:
         else:
             self._refused.discard(room)
 
-    async def _keep(self, engine: api.LiveKitAPI, session_id: str, state: State) -> None:
+    async def _reconcile_room(self, engine: api.LiveKitAPI, session_id: str, state: State) -> None:
         if state.stage in ENDED and self._recorder_done(state):
             await engine.room.delete_room(api.DeleteRoomRequest(room=session_id))
             return
@@ -372,7 +372,7 @@ def _ignore_departed_participant() -> Iterator[None]:
 
 
 def _switch(source: int) -> str:
-    """The switch that a track source belongs to; empty for a shared screen."""
+    """Returns "camera" or "microphone" for a track source, or "" for a shared screen."""
     if source == api.TrackSource.CAMERA:
         return "camera"
     return "microphone" if source == api.TrackSource.MICROPHONE else ""

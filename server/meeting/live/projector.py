@@ -32,7 +32,7 @@ class HallPicture(Model):
 
 
 async def show_projection(call: Call) -> Projection:
-    """`?known=SEQ` leaves out a view that the caller has."""
+    """Returns the projector view, omitted if `?known=SEQ` shows that the caller is up to date."""
     known = call.request.query_params.get("known", "")
     return await _projection(call, call.path["session_id"], known)
 
@@ -64,7 +64,7 @@ async def _projection(call: Call, session_id: str, known: str) -> Projection:
 
 
 async def _shown_paper(call: Call[HallPaperBody]) -> str:
-    """The hall device gets only the paper that the chair is showing to everybody."""
+    """Returns the requested attachment's id. Raises NotFound unless the chair is showing it."""
     state = await paired_session(call, call.body.key)
     if state.shown is None or state.shown.document != call.body.document:
         raise NotFound

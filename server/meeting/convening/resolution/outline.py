@@ -39,7 +39,7 @@ class _Typed:
 
 
 def read_outline(blocks: Sequence[Block], roster: Mapping[str, str], today: date) -> Outline:
-    """`roster` gives the members' names by id; `today` is the day of the session."""
+    """Parses blocks into a draft. `roster` has names by id; `today` is the session's day."""
     frame = split_frame(blocks)
     lines: list[Line] = []
     rows: list[TaskRow] = []
@@ -47,13 +47,13 @@ def read_outline(blocks: Sequence[Block], roster: Mapping[str, str], today: date
     for block in frame.body:
         if isinstance(block, Line):
             lines.append(block)
-        elif found := read_tasks(block, roster, today):
-            rows += found
+        elif task_rows := read_tasks(block, roster, today):
+            rows += task_rows
         else:
             lines += _table_lines(block)
             notes.append(say("draft_import.table", begins=_first_words(block.text)))
     typed = list(_classified(lines))
-    parts = tuple(Part(f"p{n}", one.kind, one.text) for n, one in enumerate(typed, 1))
+    parts = tuple(Part(f"p{n}", part.kind, part.text) for n, part in enumerate(typed, 1))
     tasks = tuple(
         DraftTask(f"t{n}", row.person, row.text, row.due.isoformat() if row.due else None)
         for n, row in enumerate(rows, 1)
@@ -66,18 +66,19 @@ def read_outline(blocks: Sequence[Block], roster: Mapping[str, str], today: date
 
 
 def _table_lines(table: Table) -> list[Line]:
-    """A table of one column is only a frame around its paragraphs."""
+    """Flattens a table into lines: one per row, or one per paragraph if it has one column."""
     if all(len(row) == 1 for row in table.rows):
         return [Line(line) for line in table.text.split("\n") if line]
     return [Line(line) for line in table.lines]
 
 
 def _classified(lines: Sequence[Line]) -> Iterator[_Typed]:
-    """Roman numerals make the sections; without them capital letters do, or else heading styles.
+    """Classifies each line as a section, a point or a paragraph.
 
-    A list that starts again at 1 within a point belongs to that point, and keeps its marks.
+    Sections are marked by Roman numerals, else capital letters, else heading styles. A list that
+    restarts at 1 within a point belongs to that point, and keeps its marks.
     """
-    marks = (mark for mark in (_ROMAN, _CAPITAL) if any(mark.match(one.text) for one in lines))
+    marks = (mark for mark in (_ROMAN, _CAPITAL) if any(mark.match(line.text) for line in lines))
     section_mark = next(marks, None)
     last, stop = 0, ""  # of the section's last point
     inner, inner_stop = 0, ""  # of the list within it
@@ -107,11 +108,11 @@ def _is_heading(line: Line) -> bool:
 
 
 def _renumbered(typed: Sequence[_Typed], parts: Sequence[Part]) -> list[str]:
-    """One note that names the labels which differ from the typed numbers."""
+    """Returns a note listing the parts whose computed number differs from the typed one."""
     changes = [
-        say("draft_import.number", old=one.number, new=label[:-1], begins=_first_words(one.text))
-        for one, label in zip(typed, labels(parts).values(), strict=True)
-        if one.number and label[:-1] != one.number
+        say("draft_import.number", old=part.number, new=label[:-1], begins=_first_words(part.text))
+        for part, label in zip(typed, labels(parts).values(), strict=True)
+        if part.number and label[:-1] != part.number
     ]
     return [say("draft_import.renumbered", changes="; ".join(changes))] if changes else []
 

@@ -1,4 +1,4 @@
-"""HTTP handlers for what a draft resolution starts from. None of them stores anything."""
+"""HTTP handlers that import or suggest a draft resolution's text, without storing it."""
 
 from collections.abc import Iterator, Sequence
 from dataclasses import replace
@@ -42,7 +42,7 @@ async def import_text(call: Call[m.PastedDraftBody]) -> m.ImportedDraft:
 
 
 async def import_file(call: Call) -> m.ImportedDraft:
-    """A text document, as the form's field `file`."""
+    """Parses an uploaded text document into a preview of a draft resolution."""
     assert isinstance(call.request, Request)
     try:
         with translate_os_errors():
@@ -81,7 +81,7 @@ async def _session_and_roster(call: Call) -> tuple[CellSession, dict[str, str]]:
     database = call.services.database
     session = await database.read(find_session, call.path["session_id"])
     people = await database.read(draft_people, session, await state_of(call))
-    return session, {one.id: one.name for one in people if one.summoned}
+    return session, {person.id: person.name for person in people if person.summoned}
 
 
 def _usual_title(day: date) -> str:
@@ -89,7 +89,7 @@ def _usual_title(day: date) -> str:
 
 
 async def list_sources(call: Call) -> m.DraftSources:
-    """What the last session left undecided, the last adopted resolution, and the template."""
+    """Lists texts to start a draft from: undecided drafts, the last resolution, the template."""
     session, roster = await _session_and_roster(call)
     earlier = await call.services.database.read(drafts.ended_sessions, session, SESSIONS_BACK)
     sources: list[m.DraftSource] = []
@@ -97,7 +97,7 @@ async def list_sources(call: Call) -> m.DraftSources:
         if row.kind != session.kind and (row.kind in PARTIAL or session.kind in PARTIAL):
             continue  # another body's
         sources += left_by(row, await call.services.session.state(row.id), roster)
-        if any(one.kind == "adopted" for one in sources):
+        if any(source.kind == "adopted" for source in sources):
             break
     day = vietnamese_day(session.starts_at)
     body = read_outline(pasted_blocks(say("draft_template.body")), {}, day).text
@@ -109,9 +109,9 @@ async def list_sources(call: Call) -> m.DraftSources:
 
 
 def left_by(row: SessionRow, state: State, roster: dict[str, str]) -> Iterator[m.DraftSource]:
-    """Its adopted texts, and its other drafts if it ended early."""
+    """Yields an earlier session's adopted resolutions, and its drafts if it ended early."""
     ids = member_ids(state)
-    adopted = {one.item: with_persons(one.text, ids) for one in adopted_texts(state)}
+    adopted = {passed.item: with_persons(passed.text, ids) for passed in adopted_texts(state)}
     drafted = {} if row.stage == "closed" else logged_texts(state)
     for item_id, text in (drafted | adopted).items():
         text = with_persons(text, {member_id: member_id for member_id in roster})
@@ -125,5 +125,5 @@ def left_by(row: SessionRow, state: State, roster: dict[str, str]) -> Iterator[m
 
 
 def _without_deadlines(text: ResolutionText) -> ResolutionText:
-    """Its tasks are the cell's already; with a deadline they would be given a second time."""
+    """Clears the tasks' deadlines, so that reusing the text does not assign them again."""
     return replace(text, tasks=tuple(replace(task, due=None) for task in text.tasks))

@@ -45,7 +45,7 @@ class TaskRow:
 
 
 def read_tasks(table: Table, roster: Mapping[str, str], today: date) -> list[TaskRow] | None:
-    """None if it is no table of tasks. `roster` gives names by id; `today` is the session's day."""
+    """Parses a table into tasks with assignee and deadline; None if it is no task table."""
     headings = [one_line(cell) for cell in table.rows[0]]
     kinds = [_column_kind(heading) for heading in headings]
     rows = [[one_line(cell) for cell in row] for row in table.rows[1:] if any(row)]
@@ -72,10 +72,10 @@ def _task(
     )
     notes = []
     name, *more = _AFTER_NAME.split(_without_address(who), maxsplit=1)
-    found = _members_named(name, roster)
-    person = found[0] if len(found) == 1 and not _names_somebody(more, roster) else None
+    matches = _members_named(name, roster)
+    person = matches[0] if len(matches) == 1 and not _names_somebody(more, roster) else None
     if person is None and who:
-        notes.append(say(f"draft_import.{'several' if found else 'nobody'}", who=who))
+        notes.append(say(f"draft_import.{'several' if matches else 'nobody'}", who=who))
     elif person and canonical_spelling(name) != canonical_spelling(roster[person]):
         notes.append(say("draft_import.taken_for", who=who, name=roster[person]))
     if person is None or more:
@@ -100,7 +100,7 @@ def _without_address(who: str) -> str:
 
 
 def _members_named(name: str, roster: Mapping[str, str]) -> list[str]:
-    """Those whose name is, or ends with, these words."""
+    """Returns the ids of the members whose name is, or ends with, `name`."""
     wanted = f" {canonical_spelling(name)}"
     return [id_ for id_, full in roster.items() if f" {canonical_spelling(full)}".endswith(wanted)]
 
@@ -108,20 +108,20 @@ def _members_named(name: str, roster: Mapping[str, str]) -> list[str]:
 def _names_somebody(texts: Sequence[str], roster: Mapping[str, str]) -> bool:
     """Whether the words after a name may be a second person, and not the first one's office."""
     words = {canonical_spelling(word) for text in texts for word in re.findall(r"\w+", text)}
-    given = {canonical_spelling(name).rpartition(" ")[2] for name in roster.values()}
-    return bool(words & given) or any(map(_ADDRESS.search, texts))
+    given_names = {canonical_spelling(name).rpartition(" ")[2] for name in roster.values()}
+    return bool(words & given_names) or any(map(_ADDRESS.search, texts))
 
 
 def _day(text: str, today: date) -> date | None:
-    found = _DAY.fullmatch(text)
-    if found is None:
+    match = _DAY.fullmatch(text)
+    if match is None:
         return None
     try:
-        if found["iso"]:
-            return date.fromisoformat(found["iso"])
-        month, day = int(found["month"]), int(found["day"])
-        if found["year"]:
-            return date(int(found["year"]), month, day)
+        if match["iso"]:
+            return date.fromisoformat(match["iso"])
+        month, day = int(match["month"]), int(match["day"])
+        if match["year"]:
+            return date(int(match["year"]), month, day)
         due = date(today.year + ((month, day) < (today.month, today.day)), month, day)
     except ValueError:
         return None

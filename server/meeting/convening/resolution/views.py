@@ -35,7 +35,7 @@ def find_session(conn: Connection, session_id: str) -> CellSession:
 def draft_people(
     conn: Connection, session: CellSession, state: State | None
 ) -> list[m.DraftPerson]:
-    """Whom a task can name, in roster order."""
+    """Lists the members who can be named in a draft's task, in roster order."""
     if state is None:
         prepared = load_preparation(conn, session)
         return [
@@ -44,34 +44,37 @@ def draft_people(
         ]
     return [
         m.DraftPerson(
-            id=one.line.member_id,
-            name=one.line.name,
+            id=member.line.member_id,
+            name=member.line.name,
             summoned=person in state.members
-            and not barred_from_attending(one.standing, state.rules),
+            and not barred_from_attending(member.standing, state.rules),
         )
-        for person, one in {**state.former, **state.members}.items()
+        for person, member in {**state.former, **state.members}.items()
     ]
 
 
 def prepared_drafts(
     conn: Connection, session_id: str, viewer: Principal, state: State | None
 ) -> m.PreparedDrafts:
-    """Leaders, chair and session secretary see all comments; everybody else sees their own."""
+    """Returns a session's draft resolutions with the comments that the viewer may see.
+
+    Leaders, chair and session secretary see all comments; others see their own.
+    """
     session, items = find_session(conn, session_id), convening.agenda(conn, session_id)
     texts = logged_texts(state) if state else drafts.texts(conn, session_id)
     person = state.person_of(viewer.member_id or "") if state else None
     i_lead = leads(viewer, session.cell_id)
     sees_all = i_lead or bool(state and person and person in (state.chair, state.secretary))
     comments = [
-        one
-        for one in drafts.comments(conn, session_id)
-        if sees_all or one.member_id == viewer.member_id
+        row
+        for row in drafts.comments(conn, session_id)
+        if sees_all or row.member_id == viewer.member_id
     ]
     shown = []
     for item in items:
         text = texts.get(item.id)
-        its = [_comment(one, text, viewer) for one in comments if one.item_id == item.id]
-        if text or its:
+        remarks = [_comment(row, text, viewer) for row in comments if row.item_id == item.id]
+        if text or remarks:
             draft = m.PreparedDraft(
                 item_id=item.id,
                 item_number=item.number,
@@ -79,7 +82,7 @@ def prepared_drafts(
                 revision=draft_revision(text),
                 text=text,
                 labels=labels(text.parts) if text else {},
-                comments=its,
+                comments=remarks,
             )
             shown.append(draft)
     named = {task.person for text in texts.values() for task in text.tasks}
@@ -87,7 +90,7 @@ def prepared_drafts(
     before_opening = state is None or (gathering and state.convened.under_law(2))
     return m.PreparedDrafts(
         drafts=shown,
-        people=[one for one in draft_people(conn, session, state) if i_lead or one.id in named],
+        people=[who for who in draft_people(conn, session, state) if i_lead or who.id in named],
         free_items=[item_id for item_id in resolution_items(items) if item_id not in texts],
         may_edit=i_lead and before_opening and session.kind not in PARTIAL,
         may_comment=gathering and person is not None,
@@ -98,7 +101,7 @@ def quote_of(text: ResolutionText | None, part_id: str) -> str | None:
     """The words that a comment is about; None if the draft has no such part or task."""
     if text is None:
         return None
-    words = {one.id: one.text for rows in (text.parts, text.tasks) for one in rows}
+    words = {row.id: row.text for rows in (text.parts, text.tasks) for row in rows}
     return "" if part_id == m.WHOLE else words.get(part_id)
 
 
