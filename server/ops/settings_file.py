@@ -32,7 +32,7 @@ _PLAIN = re.compile(r"[A-Za-z0-9_./:@%+,=?&~\-]*")
 
 
 class BadSettings(Exception):
-    """A sentence with the file and the line."""
+    """A setting cannot be parsed. The message names the file and line, or the argument."""
 
 
 @dataclass(frozen=True, slots=True)
@@ -49,7 +49,7 @@ class Entry:
 
 
 def apply(env: MutableMapping[str, str], named: str | None, *, by_default: bool) -> Path | None:
-    """Adds the settings of the file to `env`, where what is there already wins.
+    """Loads the settings file into `env`, without overriding variables that are already set.
 
     `named` is the file of the command line. Without one, and without CHIBO_SETTINGS, the usual
     file is read if it is there and the command wants it. Processes started from here inherit
@@ -66,7 +66,7 @@ def apply(env: MutableMapping[str, str], named: str | None, *, by_default: bool)
 
 
 def override_warnings(file: Path, env: Mapping[str, str]) -> list[str]:
-    """A sentence for each setting of the file that `env` overrides. None gives a value."""
+    """Returns a warning for each file setting that `env` overrides, without showing values."""
     return [
         say("settings.overridden", name=name, file=file)
         for name, value in read(file).items()
@@ -75,14 +75,14 @@ def override_warnings(file: Path, env: Mapping[str, str]) -> list[str]:
 
 
 def _should_read(file: Path, env: Mapping[str, str]) -> bool:
-    """A service's user may be given the settings by systemd, and not the right to read them."""
+    """Checks if the file is to be read: not if missing, or unreadable and passed in by systemd."""
     if not os.path.exists(file):
         return False
     return os.access(file, os.R_OK) or not env.get("CHIBO_DATA")
 
 
 def read(file: Path) -> dict[str, str]:
-    """Raises BadSettings or OSError."""
+    """Returns the file's settings by name. Raises BadSettings or OSError."""
     return {
         entry.name: entry.value
         for entry in parse_entries(decode_text(file.read_bytes(), file), file)
@@ -90,7 +90,7 @@ def read(file: Path) -> dict[str, str]:
 
 
 def decode_text(data: bytes, file: Path) -> str:
-    """The text with line ends of one kind. Raises BadSettings if it is not Unicode."""
+    """Decodes a file by its BOM and normalises newlines. Raises BadSettings if not Unicode."""
     encoding = next((name for mark, name in MARKS if data.startswith(mark)), "utf-8")
     try:
         text = data.decode(encoding)
@@ -101,7 +101,7 @@ def decode_text(data: bytes, file: Path) -> str:
 
 
 def parse_entries(text: str, file: Path) -> Iterator[Entry]:
-    """Raises BadSettings for the first line that is no setting, or none of ours."""
+    """Yields the settings in the text. Raises BadSettings for a malformed or unknown one."""
     for number, line in enumerate(text.split("\n")):
         line = line.strip(INVISIBLE)
         if not line or line[0] in "#;":
@@ -116,28 +116,28 @@ def parse_entries(text: str, file: Path) -> Iterator[Entry]:
 
 
 def parse_assignments(words: Iterable[str]) -> dict[str, str]:
-    """`NAME=value` of the command line, which a shell has unquoted. Raises BadSettings."""
-    found: dict[str, str] = {}
+    """Parses `NAME=value` command-line arguments into settings. Raises BadSettings."""
+    settings: dict[str, str] = {}
     for number, word in enumerate(words, 1):
         word = word.strip(INVISIBLE + "\r\n")
         try:
             if "\n" in word or "\r" in word:
-                found |= _lines(word)
+                settings |= _lines(word)
             elif word:
                 name, value = _setting(word, _as_typed)
-                found[name] = value
+                settings[name] = value
         except _Refused as refusal:
             message = say(f"argument.{refusal.code}", number=number, **refusal.more)
             raise BadSettings(message) from None
-    return found
+    return settings
 
 
 def _lines(text: str) -> dict[str, str]:
-    """A whole file in one argument will do; one value over several lines could not be written."""
+    """Parses a multi-line argument as a settings file. One value may not span several lines."""
     try:
         return {
-            one.name: one.value
-            for one in parse_entries(decode_text(text.encode(), DEFAULT), DEFAULT)
+            entry.name: entry.value
+            for entry in parse_entries(decode_text(text.encode(), DEFAULT), DEFAULT)
         }
     except BadSettings:
         raise _Refused("lines") from None
@@ -163,20 +163,20 @@ def _setting(line: str, value_of: Callable[[str], str]) -> tuple[str, str]:
 
 
 def _as_typed(text: str) -> str:
-    """Only one pair of quotes around the whole is no part of the value."""
+    """Returns the value as typed, unquoted only if one pair of quotes encloses all of it."""
     return _value(text) if _WRAPPED.fullmatch(text) else text
 
 
 def _value(text: str) -> str:
-    """What systemd makes of the text after the equals sign.
+    """Unquotes and unescapes a setting's value as systemd does.
 
     Quotes count where the value begins, and again after a closing one. Systemd lets a value go on
     in the next line and takes a comment behind it for a part of it; we refuse both.
     """
-    found, quote, begun, escaped = "", "", False, False
+    value, quote, begun, escaped = "", "", False, False
     for at, char in enumerate(text):
         if escaped:
-            found += char if not quote or char in '"\\`$' else "\\" + char
+            value += char if not quote or char in '"\\`$' else "\\" + char
             escaped = False
         elif char == "\\" and quote != "'":
             escaped, begun = True, True
@@ -184,28 +184,28 @@ def _value(text: str) -> str:
             if char == quote:
                 quote, begun = "", False
             else:
-                found += char
+                value += char
         elif char in "'\"" and not begun:
             quote = char
         elif char == "#" and text[at - 1 : at] in tuple(INVISIBLE):
             raise _Refused("comment")
         elif begun or char not in INVISIBLE:
-            found += char
+            value += char
             begun = True
     if quote or escaped:
         raise _Refused("open_end")
-    return found
+    return value
 
 
 def quote_value(value: str) -> str:
-    """The value as both this and systemd read it back."""
+    """Quotes a value, if needed, so that both this module and systemd read it back unchanged."""
     if _PLAIN.fullmatch(value):
         return value
     return '"' + re.sub(r'(["\\`$])', r"\\\1", value) + '"'
 
 
 def apply_changes(text: str, changes: Mapping[str, str | None], file: Path) -> str:
-    """The file's text with these settings set, or taken out where None; all else stays as it is."""
+    """Returns the file's text with these settings changed, or removed where the value is None."""
     lines: list[str | None] = list(text.split("\n"))
     left = {name: value for name, value in changes.items() if value is not None}
     for entry in parse_entries(text, file):

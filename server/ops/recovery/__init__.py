@@ -1,1 +1,1 @@
-"""A cell that was restored from a backup fetches back what its upper committee holds."""
+"""Recovery after a restore from backup: fetches lost data back from the upper committee."""

@@ -1,7 +1,4 @@
-"""The outbox kind that ends a restored installation's wait for its revocations.
-
-It runs whenever a comparison of everything begins, so after a restore of either side.
-"""
+"""The outbox kind that re-synchronises access revocations after a restore of either side."""
 
 from collections.abc import Callable, Sequence
 from datetime import date, datetime
@@ -27,6 +24,7 @@ MAX_GUESSES = 5000  # rosters: any 3 departures from 30 members, or 2 from 99
 
 
 def access_check_kind(link_to: Callable[[Peer], Link]) -> Kind[str]:
+    """Returns the outbox kind that re-synchronises revocations after either side is restored."""
     return Kind(
         "access_check",
         _pending,
@@ -61,30 +59,30 @@ async def _check(link: Link, restart: str) -> None:
 
 
 async def _follow_register(link: Link, *, lists_departures: bool) -> None:
-    """Repeats the departures that have no revocation, because either side had an older release."""
+    """Reapplies departures from the committee's register that an older release did not record."""
     database, now = link.services.database, link.services.clock()
     registered = await link.get(ROSTERS_PATH, RostersHeld)
     for cell_id in await database.read(routing.cells_of_committee, link.peer.id, vietnam_day(now)):
-        held = registered.cells.get(cell_id)
+        roster = registered.cells.get(cell_id)
         known = await database.read(last_entries, link.peer.id, cell_id)
-        if held is None or held.entries <= known.get(link.peer.id, 0):
+        if roster is None or roster.entries <= known.get(link.peer.id, 0):
             continue
         if lists_departures:
-            left = (await link.get(f"{ROSTERS_PATH}/{cell_id}/departures", Departures)).members
+            departed = (await link.get(f"{ROSTERS_PATH}/{cell_id}/departures", Departures)).members
         else:
-            missing = await database.read(_missing_from, cell_id, held.digest)
-            left = dict.fromkeys(missing, vietnam_day(now))
-        await database.write(_depart, cell_id, left, now)
+            missing = await database.read(_missing_from, cell_id, roster.digest)
+            departed = dict.fromkeys(missing, vietnam_day(now))
+        await database.write(_depart, cell_id, departed, now)
 
 
 def _members_in_backup(conn: Connection, cell_id: str) -> set[str]:
-    """The current members, except those who were entered or came back after the restore."""
+    """Returns the ids of the cell's current members, except those added since the restore."""
     last, members = restores.own(conn)[-1:], people.current_members(conn, cell_id)
     return {row.id for row in members if not last or row.created_at < last[0].restored_at}
 
 
 def _missing_from(conn: Connection, cell_id: str, digest: str) -> Sequence[str]:
-    """The members without whom the roster has this digest, which is all that 0.3.0 reveals."""
+    """Searches for the members whose removal gives this roster digest; 0.3.0 reveals no more."""
     roster, ids = build_roster(conn, cell_id), _members_in_backup(conn, cell_id)
     guesses = (left for count in range(len(ids)) for left in combinations(sorted(ids), count))
     for left in islice(guesses, MAX_GUESSES):

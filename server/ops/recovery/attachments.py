@@ -22,7 +22,7 @@ from server.store.meeting.rows import DocumentRow
 
 
 async def _fetch(link: Link, session_id: str, sha256: str) -> None:
-    """Takes only a file whose hash is in our own log. Two agenda items may share it."""
+    """Fetches a lost attachment, if our log has its hash. Two agenda items may share it."""
     services = link.services
     entries = await services.database.read(events.entries_after, session_id, 0)
     logged = (await in_thread_pool(fold_history, entries)).state.documents

@@ -1,4 +1,4 @@
-"""Tells the people of a restored installation what waits, what came back and what is lost."""
+"""Notifies administrators and leaders about the progress and losses of a restore."""
 
 from collections import defaultdict
 from collections.abc import Iterable, Sequence
@@ -20,7 +20,7 @@ CODE = "restored"
 def tell(
     conn: Connection, now: datetime, sentences: Sequence[str], cells: Iterable[str] | None = None
 ) -> None:
-    """Tells the administrators, and the leaders of these cells or of all."""
+    """Sends a restore notice to the administrators and the leaders of these cells, or of all."""
     tell_administrators(conn, now, sentences)
     tell_leaders(conn, now, sentences, register.cell_ids(conn) if cells is None else cells)
 
@@ -32,19 +32,19 @@ def tell_administrators(conn: Connection, now: datetime, sentences: Sequence[str
 def tell_leaders(
     conn: Connection, now: datetime, sentences: Sequence[str], cells: Iterable[str]
 ) -> None:
-    """Those who are not told as administrators."""
-    leaders = {one for cell_id in cells for one in accounts.leaders_of(conn, cell_id)}
+    """Sends a restore notice to the cells' leaders, except those who are administrators."""
+    leaders = {leader for cell_id in cells for leader in accounts.leaders_of(conn, cell_id)}
     _replace(conn, now, sentences, leaders - set(accounts.administrator_ids(conn)))
 
 
 def _replace(conn: Connection, now: datetime, sentences: Sequence[str], people: set[str]) -> None:
-    """One notice for each of them, in place of any earlier one about a restore."""
+    """Sends each account a restore notice that replaces any earlier one."""
     params = {"backup": hour_vi(restores.own(conn)[-1].backup_at), "what": " ".join(sentences)}
     accounts.replace_notices(conn, CODE, sorted(people), params, now)
 
 
 def send_checklist(conn: Connection, now: datetime, backup_at: datetime, is_cell: bool) -> str:
-    """Tells those in charge what no other installation can give back. Returns the checklist."""
+    """Sends staff and leaders the list of what to redo by hand after a restore, and returns it."""
     people = {*accounts.administrator_ids(conn), *assignments.officers(conn)}
     for cell_id in register.cell_ids(conn):
         people.update(accounts.leaders_of(conn, cell_id))
@@ -55,15 +55,15 @@ def send_checklist(conn: Connection, now: datetime, backup_at: datetime, is_cell
 
 
 def tell_reapplied(conn: Connection, now: datetime, outcomes: Sequence[Outcome]) -> None:
-    """Names whose access has ended again. A leader learns only of their own cell."""
+    """Reports whose access was revoked again after a restore. Leaders see only their own cell."""
     administrators = accounts.administrator_ids(conn)
     by_recipient = defaultdict[str, list[Outcome]](list)
     for outcome in outcomes:
         leaders = (accounts.leaders_of(conn, cell_id) for cell_id in outcome.cell_ids)
         for account_id in set(administrators).union(*leaders):
             by_recipient[account_id].append(outcome)
-    for account_id, theirs in by_recipient.items():
-        notify_accounts(conn, "revoked_again", [account_id], {"what": describe(theirs)}, now)
+    for account_id, own in by_recipient.items():
+        notify_accounts(conn, "revoked_again", [account_id], {"what": describe(own)}, now)
 
 
 def describe(outcomes: Sequence[Outcome]) -> str:
@@ -71,8 +71,8 @@ def describe(outcomes: Sequence[Outcome]) -> str:
     for outcome in outcomes:
         names[outcome.what].add(outcome.name)
     return " ".join(
-        say(f"recovery.again.{what}", names=shorten(", ".join(sorted(named)), 500))
-        for what, named in names.items()
+        say(f"recovery.again.{what}", names=shorten(", ".join(sorted(people)), 500))
+        for what, people in names.items()
     )
 
 

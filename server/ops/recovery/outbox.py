@@ -54,8 +54,8 @@ class Recovery:
     async def _recover(self, to: Peer, restores: list[Restore]) -> None:
         services = self.services
         # The oldest says how far back to list; of very many, those in the middle are left out.
-        told = [restores[0], *restores[1:][1 - MAX_RESTORES :]]
-        body = Restores(restores=[_sign(services.keys, one) for one in told])
+        declared = [restores[0], *restores[1:][1 - MAX_RESTORES :]]
+        body = Restores(restores=[_sign(services.keys, restore) for restore in declared])
         try:
             held = await self.client.post_model(address(to), PATH, body, HeldSinceBackup)
         except PeerRefused as refusal:
@@ -63,12 +63,12 @@ class Recovery:
                 raise
             await self._compare_with_older(to)
             raise RetryLater(say("recovery.older")) from None
-        failed = [one.title for one in held.sessions if not await self._fetch(to, one)]
+        failed = [row.title for row in held.sessions if not await self._fetch(to, row)]
 
         def settle(conn: Connection) -> None:
             for certificate in held.destroyed:
                 _destroy_again(conn, services, certificate)
-            back = sum(store.is_recovered(conn, one.session_id) for one in held.sessions)
+            back = sum(store.is_recovered(conn, row.session_id) for row in held.sessions)
             answer, now = RestoreAnswer(True, back, failed, held.unreported), services.clock()
             store.record_answer(conn, to.id, answer, now)
             cells = routing.cells_of_committee(conn, to.id, vietnam_day(now))
@@ -78,7 +78,7 @@ class Recovery:
         await services.database.write(settle)
 
     async def _fetch(self, to: Peer, held: HeldSession) -> bool:
-        """False if the committee's copy is unusable, which asking again would not change."""
+        """Recovers one session. Returns False if the committee's copy is permanently unusable."""
 
         async def fetch(sha256: str) -> bytes:
             return await self.client.fetch(address(to), f"{PATH}/{held.session_id}/{sha256}")
@@ -94,17 +94,17 @@ class Recovery:
         return True
 
     async def _compare_with_older(self, to: Peer) -> None:
-        """An older committee returns nothing, but may show that it holds nothing which we lack."""
+        """Checks if data was lost, with a committee whose release cannot send anything back."""
         database, now = self.services.database, self.services.clock()
         if to.id in self._told_older or not await database.read(store.numbers_wait):
             return
         try:
-            theirs = await self.client.get(address(to), HOLDINGS_PATH, Holdings)
+            remote = await self.client.get(address(to), HOLDINGS_PATH, Holdings)
         except PeerRefused as refusal:
             if not refusal.is_unknown_route:
                 raise
-            theirs = None
-        await database.write(_after_comparing, now, to, theirs)
+            remote = None
+        await database.write(_after_comparing, now, to, remote)
         self._told_older.add(to.id)
 
 
@@ -114,12 +114,12 @@ def _sign(keys: Keyring, restore: Restore) -> SignedRestore:
     return SignedRestore(**times, signature=keys.seal.sign(statement))
 
 
-def _after_comparing(conn: Connection, now: datetime, to: Peer, theirs: Holdings | None) -> None:
+def _after_comparing(conn: Connection, now: datetime, to: Peer, remote: Holdings | None) -> None:
     sessions = subjects.reported_sessions(conn, to.id)
-    ours = {row.sha256 for row in holdings.acknowledged(conn, to.id, sessions)}
-    ours |= {row.sha256 for row in issuing.delivered(conn, issuing.OURS, to.id)}
+    local = {row.sha256 for row in holdings.acknowledged(conn, to.id, sessions)}
+    local |= {row.sha256 for row in issuing.delivered(conn, issuing.OURS, to.id)}
     cells = routing.cells_of_committee(conn, to.id, vietnam_day(now))
-    if theirs is not None and {*theirs.reports, *theirs.documents} <= ours:
+    if remote is not None and {*remote.reports, *remote.documents} <= local:
         store.record_answer(conn, to.id, RestoreAnswer(complete=False), now)
         notices.tell(conn, now, [say("recovery.nothing_missing")], cells)
     else:
@@ -136,7 +136,7 @@ def _explain(error: PeerError) -> str:
 
 
 def _destroy_again(conn: Connection, services: CoreServices, certificate: dict[str, Any]) -> None:
-    """The backup may hold a recording that was destroyed since. The worker deletes it again."""
+    """Marks a recording as destroyed if that happened after the backup, so it is deleted."""
     if certificate_fault(certificate) or certificate["seal"]["spki"] not in services.keys.spkis:
         return
     if not retention.destroyed(conn, certificate["statement"]["session"]):
@@ -145,21 +145,21 @@ def _destroy_again(conn: Connection, services: CoreServices, certificate: dict[s
 
 def _outcome_of_all(conn: Connection) -> list[str]:
     answers = store.answers(conn)
-    silent = [one.name for one in peers.committees(conn) if one.id not in answers]
+    silent = [peer.name for peer in peers.committees(conn) if peer.id not in answers]
     waiting = [say("recovery.silent", names=shorten("; ".join(silent), 300))] if silent else []
     return [*_outcome(list(answers.values())), *waiting]
 
 
 def _outcome(answers: Sequence[RestoreAnswer]) -> list[str]:
-    back = sum(one.recovered for one in answers)
-    failed = [title for one in answers for title in one.failed]
-    unreported = [title for one in answers for title in one.unreported]
-    found = [say("recovery.came_back", count=back) if back else say("recovery.asked")]
+    count = sum(answer.recovered for answer in answers)
+    failed = [title for answer in answers for title in answer.failed]
+    unreported = [title for answer in answers for title in answer.unreported]
+    sentences = [say("recovery.came_back", count=count) if count else say("recovery.asked")]
     if failed:
-        found.append(say("recovery.failed", titles="; ".join(failed)))
+        sentences.append(say("recovery.failed", titles="; ".join(failed)))
     if unreported:
-        found.append(say("recovery.unreported", titles="; ".join(unreported)))
-    return found
+        sentences.append(say("recovery.unreported", titles="; ".join(unreported)))
+    return sentences
 
 
 def _settled_restores(conn: Connection, scope: Scope) -> Held:
@@ -173,7 +173,7 @@ def _declared_restores(conn: Connection, scope: Scope) -> Held:
 
 
 async def _declare_again(link: Link, _subject: str, restored_at: str) -> None:
-    """Without the statement, a restored committee would blame us for what our restore lost."""
+    """Resends our restore statement to a restored committee, so our data loss stays explained."""
     for restore in await link.services.database.read(store.own):
         if to_text(restore.restored_at) == restored_at:
             body = Restores(restores=[_sign(link.services.keys, restore)])

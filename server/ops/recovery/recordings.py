@@ -1,6 +1,6 @@
-"""The replica with which a restored cell gets back the recordings that its committee holds.
+"""Fetches a restored cell's lost recordings and attachments back from its committee.
 
-The manifest counts only if our own recorder signed its end, and a file only with its hash there.
+A manifest is accepted only if our recorder signed its end, and a segment only if it lists its hash.
 """
 
 import hashlib
@@ -47,7 +47,7 @@ log = structlog.get_logger()
 
 @dataclass(frozen=True, slots=True)
 class _Verified:
-    """Our recorder's statements about the returned manifest."""
+    """The verified statements of our recorder about a manifest that the committee sent back."""
 
     checkpoints: list[RecorderStatement]
     end: RecorderStatement
@@ -66,7 +66,7 @@ def _unwanted(conn: Connection, scope: Scope) -> Held:
 
 
 async def _fetch(link: Link, session_id: str, _item: str) -> None:
-    """An interrupted fetch skips the files that have arrived."""
+    """Fetches a lost recording from the committee, skipping files that are already here."""
     services = link.services
     held = await link.get(f"{PATH}/{session_id}", HeldRecording)
     recorder = await in_thread_pool(enrolled_key, services.config.recorder_spki_file)
@@ -78,13 +78,13 @@ async def _fetch(link: Link, session_id: str, _item: str) -> None:
         await read_supplement_list(services, session_id)
     ):
         await folder.put(f"{session_id}/{supplement.NAME}", late)
-    missing, theirs = [], set(held.files)
+    missing, available = [], set(held.files)
     with suppress(NotFound):  # a recording without any segment
         index = await in_thread_pool(load_manifest_index, recording_directory(services, session_id))
         for name, record in index.files.items():
             if await _is_here(link, session_id, record):
                 continue
-            if name in theirs and (data := await _download(link, session_id, record)):
+            if name in available and (data := await _download(link, session_id, record)):
                 await folder.put(f"{session_id}/segments/{name}", data)
             else:
                 missing.append(record["file"])
@@ -122,7 +122,7 @@ async def _is_here(link: Link, session_id: str, record: Record) -> bool:
 
 
 async def _download(link: Link, session_id: str, record: Record) -> bytes:
-    """Empty if the committee's copy is gone or altered."""
+    """Downloads a recording segment. Returns b"" if the committee's copy is gone or altered."""
     if await link.services.database.read(sessions.running):
         raise RetryLater(say("outbox.error.after_session"))
     name = quote(segment_basename(record), safe="")

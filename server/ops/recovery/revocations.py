@@ -1,4 +1,4 @@
-"""Keeps each installation's revocations at its peers, and applies those that come back.
+"""Replicates access revocations to peers, and reapplies those lost in a restore.
 
 A record is encrypted under its author's master key, so a peer can neither read nor forge it.
 Both sides take records alike: one that decrypts is our own, and any other is held for the peer.
@@ -38,7 +38,7 @@ def _encrypt(keys: Keyring, row: RevocationRow) -> str:
 
 
 def _decrypt(keys: Keyring, month: str, record_id: str, encrypted: str) -> RevocationRow | None:
-    """None for a peer's record, and for ours of a kind that only a later release knows."""
+    """Decrypts our own revocation. Returns None for a peer's, or a kind from a later release."""
     try:
         plain = keys.decrypt(bytes.fromhex(encrypted), f"revocation/{month}/{record_id}")
         return _JSON.validate_json(plain)
@@ -66,18 +66,18 @@ def _take(
 
 
 def _offer(
-    conn: Connection, keys: Keyring, peer_id: str, month: str, theirs: Collection[str] | None
+    conn: Connection, keys: Keyring, peer_id: str, month: str, remote: Collection[str] | None
 ) -> MonthsRevocations:
-    """Without records until we know which ids the peer holds."""
-    ours = store.shared_ids(conn, peer_id, month)
-    lacking = [] if theirs is None else sorted(ours.difference(theirs))[:BATCH]
+    """Returns a month's revocation ids and a batch of the records the peer is known to lack."""
+    local = store.shared_ids(conn, peer_id, month)
+    lacking = [] if remote is None else sorted(local.difference(remote))[:BATCH]
     records = store.held(conn, peer_id, month, lacking)
     records |= {row.id: _encrypt(keys, row) for row in store.own(conn, month, lacking)}
-    return MonthsRevocations(month=month, ids=sorted(ours), records=records)
+    return MonthsRevocations(month=month, ids=sorted(local), records=records)
 
 
 async def exchange_revocations(call: Call[MonthsRevocations]) -> MonthsRevocations:
-    """Takes the caller's records of one month, and returns some that it lacks. Idempotent."""
+    """Stores a peer's revocations of one month and returns a batch that it lacks. Idempotent."""
     database, keys, sent = call.services.database, call.services.keys, call.body
     peer_id = call.principal.peer_id or ""
     if sent.records:
@@ -86,32 +86,32 @@ async def exchange_revocations(call: Call[MonthsRevocations]) -> MonthsRevocatio
 
 
 async def compare_revocations(call: Call[RevocationDigests]) -> RevocationDigests:
-    """Equal digests tell a restored committee that the caller has nothing more to return."""
+    """Returns our monthly revocation digests. A match ends a restore's wait for this peer."""
     database, peer_id = call.services.database, call.principal.peer_id or ""
-    ours = await database.read(store.all_digests, peer_id)
-    if ours == call.body.months:
+    digests = await database.read(store.all_digests, peer_id)
+    if digests == call.body.months:
         await database.write(restore_waits.record_answer, peer_id, call.now)
-    return RevocationDigests(months=ours)
+    return RevocationDigests(months=digests)
 
 
 async def _exchange_month(link: Link, month: str, _digest: str = "") -> None:
-    database, keys, theirs = link.services.database, link.services.keys, None
+    database, keys, remote_ids = link.services.database, link.services.keys, None
     for _ in range(MAX_MONTHLY // BATCH + 2):
-        offer = await database.read(_offer, keys, link.peer.id, month, theirs)
-        if offer.ids == theirs:
+        offer = await database.read(_offer, keys, link.peer.id, month, remote_ids)
+        if offer.ids == remote_ids:
             return
         answer = await link.post(PATH, offer, MonthsRevocations)
         await database.write(_take, keys, link.peer.id, answer, link.services.clock())
-        theirs = answer.ids
+        remote_ids = answer.ids
 
 
 async def exchange_all(link: Link) -> bool:
-    """Returns whether both sides held the same already."""
-    ours = await link.services.database.read(store.all_digests, link.peer.id)
-    theirs = await link.post(f"{PATH}/digests", RevocationDigests(months=ours), RevocationDigests)
-    for month in sorted({month for month, _ in ours.items() ^ theirs.months.items()}):
+    """Synchronises all revocations with a peer. Returns True if they were already in sync."""
+    local = await link.services.database.read(store.all_digests, link.peer.id)
+    remote = await link.post(f"{PATH}/digests", RevocationDigests(months=local), RevocationDigests)
+    for month in sorted({month for month, _ in local.items() ^ remote.months.items()}):
         await _exchange_month(link, month)
-    return ours == theirs.months
+    return local == remote.months
 
 
 REVOCATIONS = Replica(

@@ -1,6 +1,6 @@
-"""Puts one session back from the sealed reports and signed documents that the committee returns.
+"""Recovers a session from the sealed reports and signed documents that the committee returns.
 
-Only what bears this installation's own signature is taken. Every step can be repeated.
+Accepts only data signed by this installation. Every step is idempotent.
 """
 
 from collections.abc import Awaitable, Callable, Sequence
@@ -56,7 +56,7 @@ Fetch = Callable[[str], Awaitable[bytes]]  # a file of the session, by its SHA-2
 
 
 class NotOurs(Exception):
-    """What came is not what this installation signed, or contradicts a report that it has."""
+    """Recovered data was not signed by this installation, or contradicts a local report."""
 
 
 @dataclass(frozen=True, slots=True)
@@ -68,14 +68,14 @@ class _Version:
 async def recover_report(
     services: CoreServices, committee_id: str, held: HeldSession, fetch: Fetch
 ) -> bool:
-    """Returns whether the log had to be put back. Raises NotOurs.
+    """Restores a session's log and reports from the committee; False if not needed.
 
-    The worker then continues as after any close: it logs the seal, sends the report, gets the
-    same receipt and asks for the decision.
+    Raises NotOurs. The worker then continues as after any close: it logs the seal, sends the
+    report, gets the same receipt and asks for the decision.
     """
     session_id, read = held.session_id, services.database.read
-    ours = await read(events.entries_after, session_id, 0)
-    sealed = {one.sha256 for one in _events(ours) if isinstance(one, e.ReportSealed)}
+    local = await read(events.entries_after, session_id, 0)
+    sealed = {event.sha256 for event in _events(local) if isinstance(event, e.ReportSealed)}
     if held.reports[-1] in sealed:
         return False
     if sealed - set(held.reports):
@@ -86,19 +86,19 @@ async def recover_report(
     ]
     entries = await in_thread_pool(parse_log_entries, versions[-1].package.files[LOG])
     state = (await in_thread_pool(fold_history, entries)).state
-    common = sum(one.hash == other.hash for one, other in zip(ours, entries, strict=False))
-    if common < min(len(ours), len(entries)):  # the restored server has written on meanwhile
-        aside = f"set-aside/{session_id}-{ours[-1].hash}.jsonl"
-        await services.blobs.put(aside, log_as_jsonl(ours[common:]))
+    common = sum(own.hash == other.hash for own, other in zip(local, entries, strict=False))
+    if common < min(len(local), len(entries)):  # the restored server has written on meanwhile
+        aside = f"set-aside/{session_id}-{local[-1].hash}.jsonl"
+        await services.blobs.put(aside, log_as_jsonl(local[common:]))
     for version in versions:
         number = version.package.manifest.get("version", 1)
         await services.blobs.put(package_blob(session_id, number), version.data)
     files = await store_report_files(services, session_id, number, versions[-1].package)
-    logged = {one.id for one in state.documents}
-    for one in await read(convening.documents, session_id, None):
-        if one.id not in logged:  # it was withdrawn, and so destroyed, after the backup
-            await services.blobs.clear(attachment_folder(one.id))
-            await services.database.write(convening.delete_document, one.id)
+    logged = {document.id for document in state.documents}
+    for document in await read(convening.documents, session_id, None):
+        if document.id not in logged:  # it was withdrawn, and so destroyed, after the backup
+            await services.blobs.clear(attachment_folder(document.id))
+            await services.database.write(convening.delete_document, document.id)
 
     def write(conn: Connection) -> None:
         recovery.put_session(conn, state, services.clock())
@@ -118,10 +118,10 @@ async def recover_report(
 
 
 def _events(entries: Sequence[Entry]) -> list[e.Event]:
-    """Those about the numbering and delivery of reports."""
+    """Returns the log's events about the numbering and delivery of reports."""
     types = (e.DocumentsNumbered, e.ReportSealed, e.ReportReceived, e.ReportReviewed)
-    names = {one.TYPE for one in types}
-    return [one.logged().event for one in entries if one.type in names and one.body]
+    names = {cls.TYPE for cls in types}
+    return [entry.logged().event for entry in entries if entry.type in names and entry.body]
 
 
 def _verify_report(services: CoreServices, session_id: str, sha256: str, data: bytes) -> _Version:
@@ -141,30 +141,30 @@ def _put_earlier_deliveries(
     committee_id: str,
     entries: Sequence[Entry],
 ) -> None:
-    """The outbox's rows of returned versions, whose receipts and decisions are in the log."""
+    """Rebuilds the outbox rows of earlier report versions from logged receipts and reviews."""
     session_id, logged = entries[0].session, _events(entries)
-    receipts = {one.sha256: one for one in logged if isinstance(one, e.ReportReceived)}
-    reviews = {one.sha256: one for one in logged if isinstance(one, e.ReportReviewed)}
+    receipts = {event.sha256: event for event in logged if isinstance(event, e.ReportReceived)}
+    reviews = {event.sha256: event for event in logged if isinstance(event, e.ReportReviewed)}
     recovery.forget_reports(conn, session_id)
-    for version, (sha256, got) in enumerate(receipts.items(), 1):
+    for version, (sha256, logged_receipt) in enumerate(receipts.items(), 1):
         message_id, review = services.new_id(), reviews.get(sha256)
-        same = {"session_id": session_id, "sha256": sha256}
-        receipt = ReportReceipt.model_validate(e.to_data(got) | same)
-        queued = min(from_text(got.received_at), services.clock() - timedelta(seconds=1))
+        ids = {"session_id": session_id, "sha256": sha256}
+        receipt = ReportReceipt.model_validate(e.to_data(logged_receipt) | ids)
+        queued = min(from_text(logged_receipt.received_at), services.clock() - timedelta(seconds=1))
         about = message_id, committee_id, "report", session_id, queued
         outbox.queue(conn, *about, sha256=sha256, blob=package_blob(session_id, version))
         outbox.acknowledge(conn, message_id, receipt.model_dump_json())
         outbox.finish(conn, message_id)
         if review:
-            status = ReportStatus.model_validate(e.to_data(review) | same)
+            status = ReportStatus.model_validate(e.to_data(review) | ids)
             report_store.put_review(conn, message_id, status.model_dump_json())
 
 
 async def recover_documents(services: CoreServices, held: HeldSession, fetch: Fetch) -> int:
-    """Returns how many versions were put back. Raises NotOurs."""
+    """Restores a session's missing signed documents and returns their count. Raises NotOurs."""
     session_id, read = held.session_id, services.database.read
     known = {row.sha256 for row in await read(issuing.versions, issuing.OURS, session_id)}
-    if not (missing := [one for one in held.documents if one not in known]):
+    if not (missing := [sha256 for sha256 in held.documents if sha256 not in known]):
         return 0
     course = await in_thread_pool(fold_history, await read(events.entries_after, session_id, 0))
     count = 0
@@ -187,10 +187,10 @@ async def recover_documents(services: CoreServices, held: HeldSession, fetch: Fe
 def _verify_document(services: CoreServices, session_id: str, sealed: bytes, pdf: bytes) -> Record:
     try:
         signed, record = Sealed.model_validate_json(sealed), Record.from_signed_json(sealed)
-        ours = any(key.verify(signed.record, signed.signature) for key in services.keys.public_keys)
+        own = any(key.verify(signed.record, signed.signature) for key in services.keys.public_keys)
     except (ValueError, VotingError):
         raise NotOurs from None
-    if not (ours and record.session == session_id and record.matches_pdf(pdf)):
+    if not (own and record.session == session_id and record.matches_pdf(pdf)):
         raise NotOurs
     return record
 
@@ -198,7 +198,7 @@ def _verify_document(services: CoreServices, session_id: str, sealed: bytes, pdf
 def _is_wanted(
     conn: Connection, services: CoreServices, course: SessionHistory, record: Record
 ) -> bool:
-    """Not if it was destroyed here, or may have been since the backup; nor if ours is as signed."""
+    """Checks if a document needs recovering: not if fully signed here, destroyed or expired."""
     for row in issuing.versions(conn, issuing.OURS, record.session):
         if (row.name, row.version) == (record.name, record.version):
             return Record.from_signed_json(row.sealed).next_signer is not None
@@ -207,14 +207,14 @@ def _is_wanted(
     today = services.clock().astimezone(VIETNAM).date()
     rules = rules_of_cell(conn, course.state.convened.cell_id, today)
     terms = retention_schedule(rules, course.state.starts_at)
-    expired = any(one.kind == "documents" and one.until and one.until < today for one in terms)
+    expired = any(term.kind == "documents" and term.until and term.until < today for term in terms)
     return not expired and not disposals.destroyed(conn, record.session, "documents")
 
 
 async def _other_forms(
     services: CoreServices, course: SessionHistory, record: Record
 ) -> dict[str, bytes]:
-    """The page and the Word file, which the committee does not hold."""
+    """Rebuilds a document's HTML and DOCX versions, which the committee does not store."""
     if record.name not in IN_SEALED_REPORT:
         return await in_thread_pool(_render, course, record)
     data = await services.blobs.get(package_blob(record.session, record.version))
@@ -231,13 +231,13 @@ def _render(course: SessionHistory, record: Record) -> dict[str, bytes]:
 
 
 async def _state(services: CoreServices, record: Record, pdf: bytes) -> dict[str, object]:
-    """The columns of a delivered document. Its time stamp is renewed, since its end is unknown."""
+    """Returns a recovered document's status columns, scheduling a time stamp renewal."""
     now, settings = services.clock(), services.config.signing
-    found = await signing_queue(
+    checks = await signing_queue(
         verify_signatures, record, pdf, now, settings.trust_dir, True, settings.revocation_cache
     )
     renew_at = now if settings.stamp_url else now + timedelta(days=365)
-    findings = [{"level": one.level, "sentence": one.sentence} for one in found]
+    findings = [{"level": check.level, "sentence": check.sentence} for check in checks]
     return {"findings": findings, "look_at": renew_at, "send_at": None, "received_at": now}
 
 
@@ -256,7 +256,7 @@ def _put_document(
 
 
 def _keep_number(conn: Connection, course: SessionHistory, record: Record) -> None:
-    """Those of minutes, resolution and report are in the log."""
+    """Registers a recovered document's number, unless the session's log already has it."""
     kind = "notice" if record.name == "summons" else kind_of(record.name)
     if record.number and kind not in dict(course.state.numbers):
         cell_id = course.state.convened.cell_id

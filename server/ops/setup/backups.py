@@ -14,7 +14,7 @@ from server.ops.setup.finding import FAULT, CheckResult, fault, good, note
 from server.ops.setup.timeouts import run_with_timeout
 
 ANSWERS = 10.0  # seconds; backups are often on another machine's disk
-# What chibo.service may not write, or has a private one of, whatever the rights are.
+# Folders that are read-only or private for chibo.service, whatever their permissions.
 KEPT_FROM_SERVICE = ("/boot", "/etc", "/home", "/root", "/tmp", "/usr", "/var/tmp")
 
 
@@ -33,16 +33,16 @@ def check_backups(config: Config) -> Iterator[CheckResult]:
 
 
 def _folder(folder: Path, user: str) -> CheckResult:
-    there = next(each for each in (folder, *folder.parents) if os.path.exists(each))
+    nearest = next(path for path in (folder, *folder.parents) if os.path.exists(path))
     params = {"folder": folder, "user": user, "quoted": shlex.quote(str(folder))}
-    if not there.is_dir():
-        return fault("backup_no_folder", file=there)
-    if os.statvfs(there).f_flag & os.ST_RDONLY:
+    if not nearest.is_dir():
+        return fault("backup_no_folder", file=nearest)
+    if os.statvfs(nearest).f_flag & os.ST_RDONLY:
         return fault("backup_read_only", **params)
     if closed := _inaccessible_parent(folder, user):
         return fault("closed_above", name="CHIBO_BACKUP_DIR", path=folder, above=closed, user=user)
-    if not all(machine.has_permission(user, right, there) for right in "wx"):
-        return fault("backup_unwritable" if there == folder else "backup_unmakable", **params)
+    if not all(machine.has_permission(user, right, nearest) for right in "wx"):
+        return fault("backup_unwritable" if nearest == folder else "backup_unmakable", **params)
     if machine.has_service() and any(map(folder.is_relative_to, KEPT_FROM_SERVICE)):
         return note("backup_kept_from_service", **params)  # unless somebody changed the unit
     return good("backup_folder", **params)
@@ -69,6 +69,6 @@ def _passphrase(file: Path, user: str) -> CheckResult:
 
 
 def _inaccessible_parent(path: Path, user: str) -> Path | None:
-    """The first folder on the way that this user cannot enter: no right below it would help."""
-    folders = filter(os.path.isdir, reversed(path.parents))
-    return next((each for each in folders if not machine.has_permission(user, "x", each)), None)
+    """Returns the topmost parent folder of the path that the user cannot enter, if any."""
+    dirs = filter(os.path.isdir, reversed(path.parents))
+    return next((parent for parent in dirs if not machine.has_permission(user, "x", parent)), None)

@@ -42,11 +42,11 @@ MACHINE_ALARMS = ("disk_full", "disk_low", "certificate_", "trust_file_bad")
 
 
 def check_machine(config: Config) -> Iterator[CheckResult]:
-    """The checks that apply both before the server starts and while it runs."""
+    """Checks DNS, certificates, clock, disks and signing, whether or not the server runs."""
     yield _name(config)
     user = machine.service_user(config.data_dir)
-    for one in served_certificates(config):
-        yield from _certificate(one, user, datetime.now(UTC))
+    for certificate in served_certificates(config):
+        yield from _certificate(certificate, user, datetime.now(UTC))
     if not machine.is_clock_synchronised():
         yield note("clock", now=stamp_vi(datetime.now(UTC)))
     if (
@@ -62,15 +62,15 @@ def check_machine(config: Config) -> Iterator[CheckResult]:
 
 
 def check_settings_file(file: Path, environ: Mapping[str, str]) -> Iterator[CheckResult]:
-    """Values in use that are not what their lines show. Never the value: it may be a password.
+    """Reports settings whose value is altered by unquoting, without printing the value.
 
-    Systemd reads such a line as we do, so it is neither refused nor read otherwise.
+    Systemd reads such a line the same way, so it is not refused.
     """
-    last = {one.name: one for one in parse_entries(decode_text(file.read_bytes(), file), file)}
-    for one in last.values():
-        if one.altered and environ.get(one.name) == one.value:
-            found = fault if one.name in SECRETS else note  # those must be right to the letter
-            yield found("altered", file=file, line=one.line + 1, name=one.name)
+    last = {row.name: row for row in parse_entries(decode_text(file.read_bytes(), file), file)}
+    for entry in last.values():
+        if entry.altered and environ.get(entry.name) == entry.value:
+            report = fault if entry.name in SECRETS else note  # secrets must match exactly
+            yield report("altered", file=file, line=entry.line + 1, name=entry.name)
 
 
 def check_overrides(file: Path, environ: Mapping[str, str]) -> list[CheckResult]:
@@ -78,43 +78,43 @@ def check_overrides(file: Path, environ: Mapping[str, str]) -> list[CheckResult]
 
 
 def _name(config: Config) -> CheckResult:
-    found = machine.resolve_host(config.hostname)
-    if not found:
+    addresses = machine.resolve_host(config.hostname)
+    if not addresses:
         return CheckResult(FAULT, str(Unreachable("no_name", config.public_url)))
-    params = {"host": config.hostname, "addresses": ", ".join(found)}
-    if machine.has_local_address(found):
+    params = {"host": config.hostname, "addresses": ", ".join(addresses)}
+    if machine.has_local_address(addresses):
         return good("name", **params)
     return note("name_elsewhere", own=local_address(), **params)
 
 
 def _data(folder: Path) -> Iterator[CheckResult]:
-    """Root may have left it there, running an earlier version."""
+    """Checks that the service can write its data, which an older version left owned by root."""
     user = machine.service_user(folder)
-    for each in (folder, folder / "chibo.db"):
-        if each.exists() and not machine.has_permission(user, "w", each):
+    for path in (folder, folder / "chibo.db"):
+        if path.exists() and not machine.has_permission(user, "w", path):
             yield fault("data", folder=folder, user=user)
             return
 
 
-def _certificate(one: ServedCertificate, user: str, now: datetime) -> Iterator[CheckResult]:
-    """The files, as the server will read them."""
-    for file in filter(None, (one.cert, one.key)):
+def _certificate(served: ServedCertificate, user: str, now: datetime) -> Iterator[CheckResult]:
+    """Checks that a TLS certificate and its key are valid and readable by the service's user."""
+    for file in filter(None, (served.cert, served.key)):
         if file.exists() and not machine.has_permission(user, "r", file):
             params = {"file": file, "user": user, "name": file.name}
             yield CheckResult(FAULT, say("answer.not_for_service", **params))
             return
-    found = inspect_certificate(one)
-    faults = list(found.faults(now))
+    report = inspect_certificate(served)
+    faults = list(report.faults(now))
     yield from (CheckResult(FAULT, sentence) for _, sentence in faults)
-    if not found.chain:
+    if not report.chain:
         return
-    own = found.chain[0]
-    if not found.issuer_known and not one.host:  # no alarm on loopback, but pairing will fail
-        yield CheckResult(NOTE, say("answer.certificate_unknown_issuer", file=one.cert))
-    if len(found.chain) == 1 and own.issuer != own.subject:
-        yield note("alone", file=one.cert)
-    if own.not_valid_before_utc <= now < own.not_valid_after_utc:
-        yield _check_expiry(own, now)
+    leaf = report.chain[0]
+    if not report.issuer_known and not served.host:  # no alarm on loopback, but pairing will fail
+        yield CheckResult(NOTE, say("answer.certificate_unknown_issuer", file=served.cert))
+    if len(report.chain) == 1 and leaf.issuer != leaf.subject:
+        yield note("alone", file=served.cert)
+    if leaf.not_valid_before_utc <= now < leaf.not_valid_after_utc:
+        yield _check_expiry(leaf, now)
 
 
 def _check_expiry(own: x509.Certificate, now: datetime) -> CheckResult:
@@ -125,7 +125,7 @@ def _check_expiry(own: x509.Certificate, now: datetime) -> CheckResult:
 
 
 def _disks(config: Config) -> Iterator[CheckResult]:
-    """The remaining time is estimated only for the disk that holds the recordings."""
+    """Checks free disk space, and estimates the recording time left on the recordings' disk."""
     data, recordings = config.data_dir, config.recording_dir
     records, inside = config.installation_kind == "cell", recordings.is_relative_to(data)
     yield _disk(data, recorded_on=records and inside)
@@ -146,7 +146,7 @@ def _disk(folder: Path, *, recorded_on: bool) -> CheckResult:
 
 
 def _lasts(free: int) -> str:
-    """By the figures of the chair's and the secretary's screens."""
+    """Formats how much recording time the free bytes allow, at the rate that the screens use."""
     minutes = (free - MIN_DISK_FREE) // (CAMERAS * PER_PERSON_MINUTE)
     unit, count = ("minutes", minutes) if minutes < 180 else ("hours", minutes // 60)
     return say(f"check.lasts_{unit}", count=count, cameras=CAMERAS)
@@ -154,25 +154,25 @@ def _lasts(free: int) -> str:
 
 def check_free_ports(plan: Plan) -> Iterator[CheckResult]:
     """Checks that the ports are free. Call it only while the server is stopped."""
-    for why, sentence in port_problems([plan]).items():
-        if why not in FORBIDDEN or not machine.has_service():  # which may open them
+    for code, sentence in port_problems([plan]).items():
+        if code not in FORBIDDEN or not machine.has_service():  # which may open them
             yield CheckResult(FAULT, sentence)
 
 
-def check_components(config: Config, said: dict[str, Any]) -> Iterator[CheckResult]:
-    """The running installation: its parts, the certificate that it shows, and a room."""
-    for mark, codes in ((FAULT, said.get("why", [])), (NOTE, said.get("warnings", []))):
+def check_components(config: Config, readiness: dict[str, Any]) -> Iterator[CheckResult]:
+    """Checks a running installation's alarms, components and served certificate."""
+    for mark, codes in ((FAULT, readiness.get("why", [])), (NOTE, readiness.get("warnings", []))):
         for code in codes:
             if not code.startswith(MACHINE_ALARMS):
                 yield CheckResult(mark, _alarm(config, code))
-    if set(said["checks"].values()) == {"ok"}:
+    if set(readiness["checks"].values()) == {"ok"}:
         yield good("parts")
     if config.tls:
         yield from _check_served_certificate(config)
 
 
 def _alarm(config: Config, code: str) -> str:
-    """Of which /readyz, being open to all, gives only the code."""
+    """Describes an alarm from its code, which is all that the public /readyz reveals."""
     if code == "backup_none" and config.upkeep.backup_dir:
         return say("check.backup_awaited", folder=config.upkeep.backup_dir)
     if code == "backup_bad" and (problem := read_stored_status(config).backup_problem):
@@ -182,7 +182,7 @@ def _alarm(config: Config, code: str) -> str:
 
 
 def _check_served_certificate(config: Config) -> Iterator[CheckResult]:
-    """A certificate that was renewed on disk, and not loaded by whatever terminates TLS."""
+    """Checks the certificate at the public URL, and notes a renewed one that is not loaded."""
     parts = urlsplit(config.public_url)
     try:
         place = (parts.hostname or "", parts.port or 443)
@@ -199,17 +199,17 @@ def _check_served_certificate(config: Config) -> Iterator[CheckResult]:
         )
         if not codes:
             yield _check_expiry(own, now)
-    elif own not in [cert for one in files for cert in inspect_certificate(one).chain[:1]]:
+    elif own not in [cert for file in files for cert in inspect_certificate(file).chain[:1]]:
         yield note("renewed", until=validation.last_day(own))
 
 
-def check_media_room(config: Config, said: dict[str, Any]) -> CheckResult:
-    """Join and receive audio as a browser would. /readyz says if a session can be held."""
+def check_media_room(config: Config, readiness: dict[str, Any]) -> CheckResult:
+    """Tests that a client can join a room and receive audio, as a browser would."""
     try:
         probe_result = asyncio.run(probe_installation(config))
         message = (
             describe_test(config, probe_result)
-            if said.get("why")
+            if readiness.get("why")
             else ready_message(config, probe_result)
         )
         return CheckResult(GOOD, message.replace("\n", "\n  "))

@@ -39,19 +39,19 @@ def add_flags(command: argparse.ArgumentParser) -> None:
 
 
 def set_up(options: argparse.Namespace) -> int:
-    """Writes the settings file when every answer is valid; 1 if something else is left to fix."""
-    named = getattr(options, "settings", None) or os.environ.get("CHIBO_SETTINGS")
-    file = Path(named or DEFAULT).resolve()
+    """Runs `chibo setup`: asks, writes the settings file, and returns 1 if a check fails."""
+    path = getattr(options, "settings", None) or os.environ.get("CHIBO_SETTINGS")
+    file = Path(path or DEFAULT).resolve()
     text = decode_text(file.read_bytes(), file) if file.exists() else f"# {say('setup.head')}\n"
     before = {entry.name: entry.value for entry in parse_entries(text, file)}
-    more = parse_assignments(options.more)
+    extra = parse_assignments(options.more)
     # The server starts in another folder than this command.
-    more |= {name: os.path.abspath(v) for name, v in more.items() if v and is_path(name)}
-    given = {each.flag: getattr(options, each.flag.replace("-", "_")) for each in QUESTIONS}
+    extra |= {name: os.path.abspath(v) for name, v in extra.items() if v and is_path(name)}
+    flags = {spec.flag: getattr(options, spec.flag.replace("-", "_")) for spec in QUESTIONS}
     ask = _prompt if sys.stdin.isatty() else None
     if ask:
         print(say("setup.intro", file=file))
-    after = {**collect_answers({**before, **more}, given, ask), **more}
+    after = {**collect_answers({**before, **extra}, flags, ask), **extra}
     inherited = dict(os.environ)
     os.environ.update({n: v for n, v in after.items() if n.startswith("SSL_CERT_")})  # as at work
     config = Config.load(after, at_work=False)
@@ -74,15 +74,15 @@ def set_up(options: argparse.Namespace) -> int:
     runs = _is_running(config) or fetch_readiness(config.app_url, ANSWERS) is not None
     if not runs:
         findings += checks.check_free_ports(plan)
-    well = print_findings(findings)
+    passed = print_findings(findings)
     if is_loopback_only(after) and is_here(plan.env.get("CHIBO_MEDIA_HOST") or "localhost"):
         print(say("setup.loopback_only"))
     else:
         print(say("setup.open_ports", ports=firewall_ports(plan)))
     start = start_command(file, runs)
     copy = _restored_copy_hint(config, file, start)
-    print(copy or say("setup.start" if well else "setup.mend", command=start))
-    return 0 if well else 1
+    print(copy or say("setup.start" if passed else "setup.mend", command=start))
+    return 0 if passed else 1
 
 
 def run_offline_checks(config: Config) -> Iterator[CheckResult]:
@@ -105,7 +105,7 @@ def _prompt(question: str, usual: str) -> str:
 
 
 def save(file: Path, text: str, user: str) -> None:
-    """Whole or not at all. It may hold passwords: only root and the server's user can read it."""
+    """Writes the settings file atomically, readable only by root and the server's user."""
     make_folder(file.parent, user, readable=True)
     new = file.with_name(f".{file.name}.new")
     new.unlink(missing_ok=True)
@@ -120,36 +120,36 @@ def save(file: Path, text: str, user: str) -> None:
 
 
 def _share(path: Path, user: str, mode: int) -> None:
-    """Make it owned by root and readable by the server's user."""
-    who = pwd.getpwnam(user)
-    if who.pw_uid != os.geteuid():
-        os.chown(path, -1, who.pw_gid)
+    """Gives the server user's group read access to a path that root owns."""
+    account = pwd.getpwnam(user)
+    if account.pw_uid != os.geteuid():
+        os.chown(path, -1, account.pw_gid)
         path.chmod(mode)
 
 
 def make_folder(folder: Path, user: str, *, readable: bool = False) -> None:
-    """A new folder of the server's user, or one of root's that this user can read."""
-    for each in reversed((folder, *folder.parents)):
-        if each.exists():
+    """Creates a folder owned by the server's user or, with `readable`, only readable by them."""
+    for path in reversed((folder, *folder.parents)):
+        if path.exists():
             continue
-        each.mkdir(mode=0o700)
+        path.mkdir(mode=0o700)
         if readable:
-            _share(each, user, 0o750)
+            _share(path, user, 0o750)
         else:
-            shutil.chown(each, user)
+            shutil.chown(path, user)
 
 
 def print_findings(findings: Iterable[CheckResult]) -> bool:
     """Prints the results as they arrive. True if none is a fault."""
-    well = True
+    passed = True
     for finding in findings:
         print(finding, flush=True)
-        well = well and finding.mark != FAULT
-    return well
+        passed = passed and finding.mark != FAULT
+    return passed
 
 
 def firewall_ports(plan: Plan) -> str:
-    """What a firewall is to let in."""
+    """Returns the TCP and UDP ports to open in the firewall, as text."""
     config, env = plan.config, plan.env
     proxied = config.tls and not config.tls_cert
     tcp = [] if proxied else [str(config.port)]
@@ -178,23 +178,23 @@ def start_command(file: Path, runs: bool) -> str:
 def check(environ: Mapping[str, str], file: Path | None) -> int:
     """Check the machine, and the installation if it runs. Returns 1 if something needs fixing."""
     config = Config.load(environ, at_work=False)
-    well = True
+    ok = True
     if file and file.is_file():
-        well = print_findings(checks.check_settings_file(file, environ))
+        ok = print_findings(checks.check_settings_file(file, environ))
         print_findings(checks.check_overrides(file, environ))
-    well = print_findings(run_offline_checks(config)) and well
-    well = print_findings(peers.check_peers(config, read_stored_status(config))) and well
+    ok = print_findings(run_offline_checks(config)) and ok
+    ok = print_findings(peers.check_peers(config, read_stored_status(config))) and ok
     readiness = fetch_readiness(config.app_url, ANSWERS)
     if readiness is None:
         print_findings(_explain_no_answer(config, environ, file))
         return 1
-    well = print_findings(checks.check_components(config, readiness)) and well
-    (config.keys_dir / "installation.id").read_bytes()  # or `planned` would make new keys
-    well = (
+    ok = print_findings(checks.check_components(config, readiness)) and ok
+    (config.keys_dir / "installation.id").read_bytes()  # fail here rather than create new keys
+    ok = (
         print_findings([checks.check_media_room(plan_from_environment(environ).config, readiness)])
-        and well
+        and ok
     )
-    return 0 if well else 1
+    return 0 if ok else 1
 
 
 def _is_running(config: Config) -> bool:
@@ -218,20 +218,20 @@ def _explain_no_answer(
 
 
 def _restored_copy_hint(config: Config, file: Path | None, start: str) -> str:
-    """What comes before the start of a restored copy; empty for an original."""
-    if (made := read_stored_status(config).copy_of) is None:
+    """Returns take-over instructions if the database is a restored copy, else an empty string."""
+    if (backup_at := read_stored_status(config).copy_of) is None:
         return ""
     take_over = _with_settings("take-over", file)
-    return say("check.copy", made=hour_vi(made), take_over=take_over, command=start)
+    return say("check.copy", made=hour_vi(backup_at), take_over=take_over, command=start)
 
 
 def _with_settings(command: str, file: Path | None) -> str:
-    named = "" if file in (None, DEFAULT) else f" --settings {shlex.quote(str(file))}"
-    return f"chibo {command}{named}"
+    flag = "" if file in (None, DEFAULT) else f" --settings {shlex.quote(str(file))}"
+    return f"chibo {command}{flag}"
 
 
 def send(environ: Mapping[str, str], named: Iterable[str]) -> int:
-    """Test messages alone, whether or not the server runs. 1 if one did not go out."""
+    """Sends test messages, whether or not the server runs. Returns 1 if any fails."""
     return (
         0
         if print_findings(send_check.send_test_messages(Config.load(environ, at_work=False), named))

@@ -36,7 +36,7 @@ AUDIBLE = 30  # -dBov: an engine may not forward silence
 
 @dataclass(frozen=True, slots=True)
 class EchoTestResult:
-    """A successful test.
+    """The result of a successful audio echo test.
 
     `url` is the address used. `instead_of` says why the public one was not.
     """
@@ -65,7 +65,7 @@ async def retry_until_success(config: Config) -> None:
 
 
 def ready_message(config: Config, heard: EchoTestResult) -> str:
-    """For the operator: where it is, and how that was tried."""
+    """Returns the start-up message with the public URL and how it was tested."""
     return f"{say('serve.ready', url=config.public_url)}\n{describe_test(config, heard)}"
 
 
@@ -111,12 +111,12 @@ async def _pages(url: str) -> None:
             verify=tls_context(url) if secure else True, trust_env=False
         ) as http:
             answer = await http.get(f"{url}/healthz", timeout=5)
-            ours = answer.json() == {"status": "ok"}
+            is_chibo = answer.json() == {"status": "ok"}
     except (httpx.TransportError, OSError) as error:
         raise explain(error, url) from error
     except ValueError:
         raise _unexpected_page_error(answer.status_code, url) from None
-    if not ours:
+    if not is_chibo:
         raise _unexpected_page_error(answer.status_code, url)
 
 
@@ -139,8 +139,8 @@ async def run_echo_test(config: Config, url: str) -> None:
     listener = Connection(receiver, [], now_ns(), auto_subscribe=True)
     audio_received = spawn(receiver.heard.wait())
     joined = [
-        spawn(each.run(url, member_token(config, room, name)), handled=(ClientError,))
-        for name, each in (("speaker", speaker), ("listener", listener))
+        spawn(client.run(url, member_token(config, room, name)), handled=(ClientError,))
+        for name, client in (("speaker", speaker), ("listener", listener))
     ]
     try:
         done, _ = await asyncio.wait(
@@ -156,8 +156,8 @@ async def run_echo_test(config: Config, url: str) -> None:
             raise Unreachable("no_sound", url) from error
         raise explain(error, url) from error
     finally:
-        for each in (audio_received, *joined):
-            each.cancel()
+        for unfinished in (audio_received, *joined):
+            unfinished.cancel()
         await asyncio.gather(audio_received, *joined, return_exceptions=True)
 
 

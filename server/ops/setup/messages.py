@@ -14,7 +14,7 @@ LOGS_IN = 25.0  # seconds, all in all; more than a summons waits for one answer
 
 
 def check_mail_server(config: Config) -> Iterator[CheckResult]:
-    """Connects and logs in; sends nothing."""
+    """Checks that the mail server accepts a connection and login. Sends no mail."""
     if (server := config.mail) is None:
         return
     try:
@@ -28,7 +28,7 @@ def check_mail_server(config: Config) -> Iterator[CheckResult]:
 
 
 def check_sms_gateway(config: Config) -> Iterator[CheckResult]:
-    """Only its settings: a gateway cannot be tried without sending a message."""
+    """Checks only the SMS gateway's settings, as a real test would send a message."""
     if config.sms is not None and not config.sms.accepted:
         yield note("sms_any_reply")
 

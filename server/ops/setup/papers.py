@@ -11,7 +11,7 @@ from server.ops.setup.finding import CheckResult, good, note
 
 
 def check_papers() -> Iterator[CheckResult]:
-    """What is missing is no fault: PDF, photographs and the text of a DOCX work without it."""
+    """Checks for LibreOffice, Tesseract and the sandbox. Only warns, as basic formats work."""
     programs = [find_program(kind) for kind in get_args(Kind)]
     tesseract = find_tesseract()
     if not all(programs):

@@ -43,25 +43,25 @@ def check_peers(config: Config, stored: StoredStatus) -> list[CheckResult]:
 
 
 async def _check_all(peers: Sequence[PeerRow], keys: Keyring | None) -> list[CheckResult]:
-    turns = asyncio.Semaphore(AT_ONCE)
+    slots = asyncio.Semaphore(AT_ONCE)
     async with AsyncExitStack() as stack:
         http = await stack.enter_async_context(peer_http_client())
         signing = None
         if keys:
             signing = await stack.enter_async_context(PeerClient(keys, lambda: datetime.now(UTC)))
-        return await asyncio.gather(*(_check(http, signing, peer, turns) for peer in peers))
+        return await asyncio.gather(*(_check(http, signing, peer, slots) for peer in peers))
 
 
 async def _check(
-    http: httpx.AsyncClient, signing: PeerClient | None, peer: PeerRow, turns: asyncio.Semaphore
+    http: httpx.AsyncClient, signing: PeerClient | None, peer: PeerRow, slots: asyncio.Semaphore
 ) -> CheckResult:
     try:
-        async with turns, asyncio.timeout(ANSWERS):
+        async with slots, asyncio.timeout(ANSWERS):
             await probe(http, peer.url)
             if peer.confirmed_at is None:
                 return note("peer_unconfirmed", name=peer.name)
-            if signing and (why := await _refusal(signing, peer)):
-                return fault("peer_away", name=peer.name, why=why)
+            if signing and (reason := await _refusal(signing, peer)):
+                return fault("peer_away", name=peer.name, why=reason)
     except TimeoutError:
         failure = PeerUnavailable("timeout", cause="silent")
     except PeerUnavailable as error:
@@ -70,8 +70,8 @@ async def _check(
         return good("peer", name=peer.name, url=peer.url)
     # A committee keeps working while one of its cells is switched off.
     urgent = peer.kind == "committee" or failure.cause in CERTIFICATE_FAILURES
-    why = explain_unavailable(failure, peer.url).message
-    return (fault if urgent else note)("peer_away", name=peer.name, why=why)
+    reason = explain_unavailable(failure, peer.url).message
+    return (fault if urgent else note)("peer_away", name=peer.name, why=reason)
 
 
 async def _refusal(signing: PeerClient, peer: PeerRow) -> str:

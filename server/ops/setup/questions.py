@@ -28,7 +28,7 @@ OF_HTTPS = ("CHIBO_HOST", "CHIBO_PORT", "CHIBO_TLS_CERT", "CHIBO_TLS_KEY")
 
 
 class BadAnswer(Exception):
-    """A sentence with the next step."""
+    """An answer to a set-up question is invalid. The message says how to correct it."""
 
     def __init__(self, code: str, **params: object) -> None:
         super().__init__(say(f"answer.{code}", **params))
@@ -36,7 +36,7 @@ class BadAnswer(Exception):
 
 @dataclass(frozen=True, slots=True)
 class Question:
-    """`flag` gives the answer on the command line, and is the code of the question's text."""
+    """One question of `chibo setup`. `flag` names both its command-line option and its text."""
 
     flag: str
     setting: str
@@ -44,48 +44,47 @@ class Question:
     usual: Callable[[Settings], str] = lambda _: ""
     asked: Callable[[Settings], bool] = lambda _: True
     needed: bool = False
-    wanted: bool = False  # a person is asked until they say it; who gives flags may leave it out
+    wanted: bool = False  # required when asked interactively, optional as a flag
 
 
 def collect_answers(
-    before: Settings, given: Mapping[str, str | None], ask: Ask | None
+    before: Settings, flags: Mapping[str, str | None], ask: Ask | None
 ) -> dict[str, str]:
-    """The settings after all questions. `given` are flags; without `ask` the rest stays usual.
+    """Returns the settings with each question answered by a flag, by `ask` or by its default.
 
-    Raises BadAnswer for a flag that will not do, or an answer that is needed and not given.
+    Raises BadAnswer for an invalid flag or a missing required answer.
     """
-    found = dict(before)
+    settings = dict(before)
     for question in QUESTIONS:
-        flag = given.get(question.flag)
-        if flag is None and not question.asked(found):
+        flag = flags.get(question.flag)
+        if flag is None and not question.asked(settings):
             continue
-        usual = found.get(question.setting) or question.usual(found)
+        default = settings.get(question.setting) or question.usual(settings)
         if flag is None and ask is not None:
-            value = _ask_until_valid(question, found, usual, ask)
+            value = _ask_until_valid(question, settings, default, ask)
         else:
-            value = _read(question, usual if flag is None else flag, found)
-        found = _with_answer(found, question.setting, value)
-    return found
+            value = _read(question, default if flag is None else flag, settings)
+        settings = _with_answer(settings, question.setting, value)
+    return settings
 
 
-def _ask_until_valid(question: Question, found: Settings, usual: str, ask: Ask) -> str:
-    """Asks until the answer will do."""
+def _ask_until_valid(question: Question, settings: Settings, default: str, ask: Ask) -> str:
     while True:
-        text = ask(say(f"ask.{question.flag}"), usual).strip() or usual
+        text = ask(say(f"ask.{question.flag}"), default).strip() or default
         try:
-            if (value := _read(question, text, found)) or not question.wanted:
+            if (value := _read(question, text, settings)) or not question.wanted:
                 return value
             raise BadAnswer("wanted")
         except BadAnswer as problem:
             print(problem)
 
 
-def _read(question: Question, text: str, found: Settings) -> str:
+def _read(question: Question, text: str, settings: Settings) -> str:
     text = text.strip()
     if text.lower() in NONE:
         text = ""
     if text:
-        return question.read(text, found)
+        return question.read(text, settings)
     if question.needed:
         raise BadAnswer(
             "missing_cert" if question.flag == "cert" else "missing", flag=question.flag
@@ -93,16 +92,16 @@ def _read(question: Question, text: str, found: Settings) -> str:
     return ""
 
 
-def _with_answer(found: Settings, name: str, value: str) -> dict[str, str]:
+def _with_answer(settings: Settings, name: str, value: str) -> dict[str, str]:
     """The settings with this answer, and with the listen addresses that follow from it."""
-    outdated = _outdated_by(found, name, value)
-    new = {key: old for key, old in found.items() if key not in outdated} | {name: value}
+    outdated = _outdated_by(settings, name, value)
+    new = {key: old for key, old in settings.items() if key not in outdated} | {name: value}
     if name == "CHIBO_TRUSTED_PROXIES" and value != BESIDE:
         new.setdefault("CHIBO_HOST", LOOPBACK if not value and is_here(host_of(new)) else "0.0.0.0")
     if name == "CHIBO_PUBLIC_URL" and not _uses_https(new):
         new.setdefault("CHIBO_HOST", LOOPBACK)
         new.setdefault("CHIBO_MEDIA_HOST", LOOPBACK)
-    was_closed, is_closed = is_loopback_only(found), is_loopback_only(new)
+    was_closed, is_closed = is_loopback_only(settings), is_loopback_only(new)
     if name == "CHIBO_HOST" and is_closed and not was_closed:
         new["CHIBO_MEDIA_HOST"] = value
     elif was_closed and not is_closed and is_here(new.get("CHIBO_MEDIA_HOST", "")):
@@ -110,28 +109,28 @@ def _with_answer(found: Settings, name: str, value: str) -> dict[str, str]:
     return new
 
 
-def _outdated_by(found: Settings, name: str, value: str) -> tuple[str, ...]:
-    if name == "CHIBO_TRUSTED_PROXIES" and bool(value) != bool(found.get(name)):
+def _outdated_by(settings: Settings, name: str, value: str) -> tuple[str, ...]:
+    if name == "CHIBO_TRUSTED_PROXIES" and bool(value) != bool(settings.get(name)):
         return OF_HTTPS  # somebody else terminates TLS
     if (
         name == "CHIBO_PUBLIC_URL"
-        and name in found
-        and _uses_https(found) != _uses_https({name: value})
+        and name in settings
+        and _uses_https(settings) != _uses_https({name: value})
     ):
         return (*OF_HTTPS, "CHIBO_TRUSTED_PROXIES")
-    if name == "CHIBO_PUBLIC_URL" and name in found and is_loopback_only(found):
-        goes_public = is_here(host_of(found)) and not is_here(host_of({name: value}))
+    if name == "CHIBO_PUBLIC_URL" and name in settings and is_loopback_only(settings):
+        goes_public = is_here(host_of(settings)) and not is_here(host_of({name: value}))
         return ("CHIBO_HOST",) if goes_public else ()
     return ()
 
 
-def is_loopback_only(found: Settings) -> bool:
+def is_loopback_only(settings: Settings) -> bool:
     """Whether no other machine can connect, neither directly nor through a proxy."""
-    return _is_direct(found) and is_here(found.get("CHIBO_HOST", ""))
+    return _is_direct(settings) and is_here(settings.get("CHIBO_HOST", ""))
 
 
-def _listen_address(text: str, found: Settings) -> str:
-    if text == found.get("CHIBO_HOST"):
+def _listen_address(text: str, settings: Settings) -> str:
+    if text == settings.get("CHIBO_HOST"):
         return text
     try:
         return str(ip_address(text))
@@ -146,7 +145,7 @@ def _kind(text: str, _: Settings) -> str:
 
 
 def _address(text: str, _: Settings) -> str:
-    """What people type: a name alone will do."""
+    """Validates the public URL. A bare host name gets `https://`."""
     url = text if "://" in text else f"https://{text}"
     try:
         public = Config.load({"CHIBO_PUBLIC_URL": url}, at_work=False).public_url
@@ -170,8 +169,8 @@ def _ips(text: str, _: Settings) -> str:
         raise BadAnswer("ip", text=text) from None
 
 
-def _readable(text: str, found: Settings) -> bytes:
-    """The file, if the server too will be able to read it."""
+def _readable(text: str, settings: Settings) -> bytes:
+    """Returns a file's content. Raises BadAnswer unless the server's user can read it too."""
     path = Path(text)
     try:
         data = path.read_bytes()
@@ -179,32 +178,32 @@ def _readable(text: str, found: Settings) -> bytes:
         raise BadAnswer("no_file", file=path) from None
     except OSError as error:
         raise BadAnswer("unreadable", file=path, reason=error.strerror) from None
-    user = machine.service_user(data_folder(found))
+    user = machine.service_user(data_folder(settings))
     if not machine.has_permission(user, "r", path):
         raise BadAnswer("not_for_service", file=path, user=user, name=path.name)
     return data
 
 
-def _certificate(text: str, found: Settings) -> str:
+def _certificate(text: str, settings: Settings) -> str:
     try:
-        own = validation.read_chain(_readable(text, found))[0]
+        own = validation.read_chain(_readable(text, settings))[0]
     except ValueError:
         raise BadAnswer("no_certificate", file=text) from None
-    host = host_of(found)
+    host = host_of(settings)
     for fault in validation.faults(own, host, datetime.now(UTC)):
         raise BadAnswer(f"certificate_{fault}", file=text, **validation.message_params(own, host))
     return os.path.abspath(text)
 
 
-def _key(text: str, found: Settings) -> str:
-    data = _readable(text, found)
-    own = validation.read_chain(Path(found["CHIBO_TLS_CERT"]).read_bytes())[0]
+def _key(text: str, settings: Settings) -> str:
+    data = _readable(text, settings)
+    own = validation.read_chain(Path(settings["CHIBO_TLS_CERT"]).read_bytes())[0]
     try:
         fits = validation.matches_key(own, data)
     except ValueError:
         raise BadAnswer("no_key", file=text) from None
     if not fits:
-        raise BadAnswer("other_key", file=text, certificate=found["CHIBO_TLS_CERT"])
+        raise BadAnswer("other_key", file=text, certificate=settings["CHIBO_TLS_CERT"])
     return os.path.abspath(text)
 
 
@@ -214,45 +213,45 @@ def _port(text: str, _: Settings) -> str:
     return text
 
 
-def _outside(found: Settings) -> str:
-    """The address that the public name has, when it is not this machine's: a router's."""
-    addresses = machine.resolve_host(host_of(found))
+def _outside(settings: Settings) -> str:
+    """Returns the public host name's addresses if they are not local, as behind a NAT router."""
+    addresses = machine.resolve_host(host_of(settings))
     return "" if machine.has_local_address(addresses) else ",".join(addresses)
 
 
 def _letsencrypt_default(file: str) -> Callable[[Settings], str]:
-    """Where Let's Encrypt's client puts them."""
+    """Returns a function that suggests this file in the host's Let's Encrypt folder, if there."""
 
-    def usual(found: Settings) -> str:
-        path = LETSENCRYPT / host_of(found) / file
+    def usual(settings: Settings) -> str:
+        path = LETSENCRYPT / host_of(settings) / file
         return str(path) if os.path.exists(path) else ""
 
     return usual
 
 
-def _is_direct(found: Settings) -> bool:
-    return not found.get("CHIBO_TRUSTED_PROXIES")
+def _is_direct(settings: Settings) -> bool:
+    return not settings.get("CHIBO_TRUSTED_PROXIES")
 
 
-def _uses_https(found: Settings) -> bool:
-    return not found["CHIBO_PUBLIC_URL"].startswith("http://")
+def _uses_https(settings: Settings) -> bool:
+    return not settings["CHIBO_PUBLIC_URL"].startswith("http://")
 
 
-def _own_tls(found: Settings) -> bool:
-    return _is_direct(found) and _uses_https(found)
+def _own_tls(settings: Settings) -> bool:
+    return _is_direct(settings) and _uses_https(settings)
 
 
-def _usual_port(found: Settings) -> str:
-    port = urlsplit(found["CHIBO_PUBLIC_URL"]).port or (443 if _uses_https(found) else 80)
-    return str(port) if _is_direct(found) else "8000"
+def _usual_port(settings: Settings) -> str:
+    port = urlsplit(settings["CHIBO_PUBLIC_URL"]).port or (443 if _uses_https(settings) else 80)
+    return str(port) if _is_direct(settings) else "8000"
 
 
-def host_of(found: Settings) -> str:
-    return urlsplit(found["CHIBO_PUBLIC_URL"]).hostname or ""
+def host_of(settings: Settings) -> str:
+    return urlsplit(settings["CHIBO_PUBLIC_URL"]).hostname or ""
 
 
-def data_folder(found: Settings) -> Path:
-    return Path(found.get("CHIBO_DATA") or DATA)
+def data_folder(settings: Settings) -> Path:
+    return Path(settings.get("CHIBO_DATA") or DATA)
 
 
 QUESTIONS = (
@@ -280,8 +279,8 @@ QUESTIONS = (
         "CHIBO_MEDIA_NODE_IP",
         _ips,
         _outside,
-        lambda found: (
-            found["CHIBO_KIND"] == "cell" and not is_loopback_only(found) and bool(_outside(found))
+        lambda env: (
+            env["CHIBO_KIND"] == "cell" and not is_loopback_only(env) and bool(_outside(env))
         ),
     ),
     Question("backups", "CHIBO_BACKUP_DIR", lambda text, _: os.path.abspath(text)),

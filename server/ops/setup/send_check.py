@@ -1,6 +1,6 @@
-"""Test messages (`chibo check --send`): one to each recipient named.
+"""Checks of outgoing connections, and test messages (`chibo check --send`).
 
-They are neither recorded nor retried.
+Test messages are neither recorded nor retried.
 """
 
 from collections.abc import Iterable, Iterator
@@ -29,13 +29,13 @@ ALARM = "alarm"
 SENDS = 45.0  # seconds for one message, all in all; more than any sender waits for one answer
 
 
-def send_test_messages(config: Config, named: Iterable[str]) -> Iterator[CheckResult]:
-    """Once to each, however often and in whichever spelling they are named."""
-    for way, to in dict.fromkeys(map(_parse_destination, named)):
-        if way == ALARM:
+def send_test_messages(config: Config, destinations: Iterable[str]) -> Iterator[CheckResult]:
+    """Sends one test e-mail, SMS or alarm to each distinct destination."""
+    for channel, to in dict.fromkeys(map(_parse_destination, destinations)):
+        if channel == ALARM:
             yield from _alarms(config)
-        elif way:
-            yield _message(config, way, to)
+        elif channel:
+            yield _message(config, channel, to)
         else:
             yield CheckResult(FAULT, say("trial.nobody", to=to))
 
@@ -52,14 +52,14 @@ def _parse_destination(text: str) -> tuple[str, str]:
 
 def _message(config: Config, way: str, to: str) -> CheckResult:
     try:
-        return (_letter if way == "email" else _short)(config, to)
+        return (_send_email if way == "email" else _send_sms)(config, to)
     except NotSent as error:
         return _failed(to, send_failure(error).text)
     except TimeoutError:
         return _failed(to, say("trial.slow", seconds=round(SENDS)))
 
 
-def _letter(config: Config, to: str) -> CheckResult:
+def _send_email(config: Config, to: str) -> CheckResult:
     if config.mail is None:
         raise NotSent("email_unset")
     params = {"name": config.name, "url": config.public_url}
@@ -69,26 +69,26 @@ def _letter(config: Config, to: str) -> CheckResult:
     return CheckResult(GOOD, say("trial.email_sent", to=to))
 
 
-def _short(config: Config, to: str) -> CheckResult:
-    """With a link, as a summons has: some gateways refuse those."""
+def _send_sms(config: Config, to: str) -> CheckResult:
+    """Sends a test SMS. It contains a link, like a summons, as some gateways refuse links."""
     if config.sms is None:
         raise NotSent("sms_unset")
-    said = run_async_with_timeout(
+    reply = run_async_with_timeout(
         SENDS, sms.send(config.sms, to, say("trial.short", url=config.public_url))
     )
     if not config.sms.accepted:
-        return CheckResult(NOTE, say("trial.sms_answered", to=to, said=said))
+        return CheckResult(NOTE, say("trial.sms_answered", to=to, said=reply))
     return CheckResult(GOOD, say("trial.sms_sent", to=to))
 
 
 def _alarms(config: Config) -> Iterator[CheckResult]:
     # The subject is that of any alarm, with the installation's name: so the name carries the mark.
-    found = receivers(replace(config, name=say("trial.marked", name=config.name)))
-    if not found:
+    targets = receivers(replace(config, name=say("trial.marked", name=config.name)))
+    if not targets:
         yield fault("no_alarms")
     hook = urlsplit(config.upkeep.webhook).hostname  # the rest of the address is its password
-    for one in found:
-        yield _alarm(one, f"webhook {hook}" if one.kind == "webhook" else one.name)
+    for target in targets:
+        yield _alarm(target, f"webhook {hook}" if target.kind == "webhook" else target.name)
 
 
 def _alarm(receiver: AlertReceiver, to: str) -> CheckResult:
@@ -98,17 +98,17 @@ def _alarm(receiver: AlertReceiver, to: str) -> CheckResult:
             receiver.send([AlertNotification("test", "began", datetime.now(UTC), Alarm("test"))]),
         )
     except NotSent as error:
-        why = send_failure(error).text
+        reason = send_failure(error).text
     except TimeoutError:
-        why = say("trial.slow", seconds=round(SENDS))
+        reason = say("trial.slow", seconds=round(SENDS))
     except WebhookRefused as error:
-        why = say("trial.webhook_refused", said=str(error))
+        reason = say("trial.webhook_refused", said=str(error))
     except (httpx.HTTPError, httpx.InvalidURL, OSError, UnicodeError) as error:
         distrusted = certificate_error(error)
-        why = say("trial.webhook_certificate" if distrusted else "trial.webhook_away")
+        reason = say("trial.webhook_certificate" if distrusted else "trial.webhook_away")
     else:
         return CheckResult(GOOD, say("trial.alarm_sent", to=to))
-    return CheckResult(FAULT, say("trial.alarm_failed", to=to, why=why))
+    return CheckResult(FAULT, say("trial.alarm_failed", to=to, why=reason))
 
 
 def _failed(to: str, why: str) -> CheckResult:

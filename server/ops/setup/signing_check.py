@@ -16,7 +16,7 @@ TOKEN_GROUP = "chibo-token"  # of install.sh and the polkit rule
 
 
 def check_signing(settings: SigningSettings, now: datetime) -> Iterator[CheckResult]:
-    """Says nothing where people sign only with their passwords."""
+    """Checks the trust folder, time stamps and token access, each only if it is configured."""
     if any(settings.trust_dir.glob("[!.]*")):
         yield from _check_trust_folder(settings, now)
     if settings.stamp_url:
@@ -30,21 +30,21 @@ def _check_trust_folder(settings: SigningSettings, now: datetime) -> list[CheckR
 
     folder = settings.trust_dir
     report = trust_report.inspect_trust_folder(folder, now)
-    found = [_result(FAULT, "bad_file", file=folder / name) for name in report.bad_files]
-    for one in report.authorities:
-        about = {"name": one.name, "folder": folder}
-        if not one.has_root:
-            found.append(_result(NOTE, "no_root", **about))
-        if one.sha1:
-            code = "sha1_allowed" if one.sha1_allowed else "sha1_refused"
-            found.append(_result(NOTE, code, prefix=ALLOW_SHA1, **about))
+    results = [_result(FAULT, "bad_file", file=folder / name) for name in report.bad_files]
+    for issuer in report.authorities:
+        about = {"name": issuer.name, "folder": folder}
+        if not issuer.has_root:
+            results.append(_result(NOTE, "no_root", **about))
+        if issuer.sha1:
+            code = "sha1_allowed" if issuer.sha1_allowed else "sha1_refused"
+            results.append(_result(NOTE, code, prefix=ALLOW_SHA1, **about))
         if settings.revocation_cache:
             continue
-        if not one.has_list:
-            found.append(_result(NOTE, "no_list", **about))
-        elif one.list_ends and one.list_ends < now:
-            found.append(_result(NOTE, "list_expired", at=stamp_vi(one.list_ends), **about))
-    return found or [_result(GOOD, "folder", folder=folder, count=len(report.authorities))]
+        if not issuer.has_list:
+            results.append(_result(NOTE, "no_list", **about))
+        elif issuer.list_ends and issuer.list_ends < now:
+            results.append(_result(NOTE, "list_expired", at=stamp_vi(issuer.list_ends), **about))
+    return results or [_result(GOOD, "folder", folder=folder, count=len(report.authorities))]
 
 
 def _check_timestamps(settings: SigningSettings, now: datetime) -> Iterator[CheckResult]:
@@ -61,7 +61,7 @@ def _check_timestamps(settings: SigningSettings, now: datetime) -> Iterator[Chec
 
 
 def _may_use_tokens() -> bool:
-    return any(one.gr_name == TOKEN_GROUP and "chibo" in one.gr_mem for one in grp.getgrall())
+    return any(row.gr_name == TOKEN_GROUP and "chibo" in row.gr_mem for row in grp.getgrall())
 
 
 def _result(mark: str, code: str, **params: object) -> CheckResult:

@@ -34,7 +34,7 @@ def check_single_sign_on(config: Config) -> Iterator[CheckResult]:
 
 
 async def _try_provider(settings: SingleSignOnSettings, redirect_uri: str) -> None:
-    """A provider that knows the client refuses an invented code as a code (RFC 6749, 5.2)."""
+    """Tests our OpenID credentials: a made-up code must fail as a bad code (RFC 6749, 5.2)."""
     from server.base.oidc.provider import Provider  # slow to import
 
     provider = Provider(settings)

@@ -19,7 +19,7 @@ YES = ("c", "có", "co", "y", "yes")
 
 
 def check_speech_model(config: Config) -> Iterator[CheckResult]:
-    """Names the voice and recognisers in use. A missing one is no fault."""
+    """Reports the speech synthesis voice and recognisers in use. A missing one is no fault."""
     if voice := voice_in(config.voice.folder):
         name = voice.stem
         yield good("voice", name=name) if piper_program() else note("voice_no_program", name=name)
@@ -41,19 +41,19 @@ def check_speech_model(config: Config) -> Iterator[CheckResult]:
 def offer_speech_model(
     config: Config, file: Path, user: str, ask: Callable[[str, str], str]
 ) -> bool:
-    """Offers the download if there is no model. True if a model was downloaded."""
+    """Offers to download a speech model if there is none. Returns True if it was downloaded."""
     if not config.words.enabled or config.words.captions:
         return False
     if (ask(say("model.offer"), "có").strip().lower() or "có") not in YES:
         return False
     # As the server's user, who must read the files: `chibo setup` runs as root.
-    who = pwd.getpwnam(user)
-    other = who.pw_uid != os.geteuid()
+    account = pwd.getpwnam(user)
+    other = account.pw_uid != os.geteuid()
     done = subprocess.run(
         [sys.executable, "-P", "-m", "server.cli", "model", "fetch", "--settings", str(file)],
-        user=who.pw_uid if other else None,
-        group=who.pw_gid if other else None,
-        extra_groups=os.getgrouplist(user, who.pw_gid) if other else None,
+        user=account.pw_uid if other else None,
+        group=account.pw_gid if other else None,
+        extra_groups=os.getgrouplist(user, account.pw_gid) if other else None,
         check=False,
     )
     return done.returncode == 0
