@@ -1,4 +1,4 @@
-"""A document that chibo makes from lawful text keeps its meaning and passes chibo's own check."""
+"""PDFs made from any valid text keep its meaning and pass the visible-text check."""
 
 import io
 import json
@@ -67,11 +67,11 @@ def with_text(document, *lines: str):
 
 
 def checked(document) -> bytes:
-    made = render_pdf(document, START)
-    printed = extract_visible_text(made)
+    pdf = render_pdf(document, START)
+    printed = extract_visible_text(pdf)
     assert first_difference(document, printed) is None
     assert max(span.right for page in printed for span in page) < RIGHT_MARGIN + 10
-    return made
+    return pdf
 
 
 def copied(pdf: bytes) -> str:
@@ -81,7 +81,7 @@ def copied(pdf: bytes) -> str:
 
 @settings(max_examples=EXAMPLES)
 @given(long=typed, short=typed)
-def test_a_document_with_any_text_in_any_place_passes_the_check(notice, long, short):
+def test_pdf_with_arbitrary_text_passes_visible_text_check(notice, long, short):
     text, title = paragraphs(long), one_line(short)[:200].strip()
     assert paragraphs(text) == text
     name = title[:80]
@@ -100,30 +100,30 @@ def test_a_document_with_any_text_in_any_place_passes_the_check(notice, long, sh
     checked(document)
 
 
-def test_every_character_said_to_be_printable_passes_the_check(notice):
-    every = ["o" + one if is_mark(one) else one for one in sorted(printable_characters())]
+def test_every_printable_character_passes_pdf_text_check(notice):
+    every = ["o" + char if is_mark(char) else char for char in sorted(printable_characters())]
     checked(with_text(notice, " ".join(every)))
 
 
-def test_marks_that_stand_left_of_their_letter_pass_the_check(notice):
+def test_left_shifted_combining_marks_pass_pdf_text_check(notice):
     odd = "i\u0336\u0338 Æy\u0345/1 " * 3
     checked(replace(with_text(notice, odd), subject=odd, addressee=odd))
 
 
-def test_names_signs_and_long_runs_stand_in_pdf_and_docx(notice):
+def test_minority_names_and_symbols_survive_in_pdf_and_docx(notice):
     assert [normalise_name(name) for name in NAMES] == list(NAMES)
     runs = ("a··b", "Ghi chú: " + "…" * 40, "_" * 140, "Ký tên" + " ." * 150)
     document = with_text(notice, *NAMES, "✅ xong ❌ chưa ✓ ✗ ☑ ☐ ⇒ ①", *runs)
     in_pdf = copied(checked(document))
     file = opened(io.BytesIO(render_docx(document, START)))
-    in_docx = "".join("".join(one.text for one in file.paragraphs).split())
+    in_docx = "".join("".join(para.text for para in file.paragraphs).split())
     for words in (*NAMES, "✔ xong ✘ chưa ✓ ✗ ☑ ☐ ⇒ ①", *runs):
         assert "".join(words.split()) in in_pdf
         assert "".join(words.split()) in in_docx
     assert footer_of(document) == document.footer
 
 
-def test_what_the_fonts_lack_leaves_a_mark_and_a_note(notice):
+def test_missing_glyph_gets_placeholder_and_footer_note(notice):
     assert printable("Sơn ស្រី, v\u20d7, ❤️ 1️⃣") == "Sơn □□, v□, ❤ 1"
     assert footer_of(with_text(notice, "v\u20d7")).endswith(say("reports.unprintable"))
 
@@ -136,7 +136,7 @@ def test_what_the_fonts_lack_leaves_a_mark_and_a_note(notice):
         '#show "✘": it => box(it + place(horizon, rect(width: 12pt, height: 14pt, fill: white)))',
     ],
 )
-def test_a_hidden_mark_or_sign_is_found(notice, rules):
+def test_hidden_diacritic_or_symbol_in_pdf_is_detected(notice, rules):
     with pytest.raises(SignatureFault, match="disguised"):
         extract_visible_text(set_otherwise(with_text(notice, "Ênuô̆l ❌"), rules))
 
@@ -144,32 +144,32 @@ def test_a_hidden_mark_or_sign_is_found(notice, rules):
 @pytest.mark.parametrize(
     "rules", ['#show "\u0306": it => move(dy: 6pt, it)', '#show "\u0306": none', '#show "✘": [✔]']
 )
-def test_a_moved_or_changed_mark_or_sign_is_found(notice, rules):
+def test_moved_or_changed_diacritic_or_symbol_is_detected(notice, rules):
     document = with_text(notice, "Ênuô̆l ❌")
     printed = extract_visible_text(set_otherwise(document, rules))
     assert first_difference(document, printed) == "Ênuô̆l ❌"
 
 
-def test_a_title_keeps_the_capital_of_an_abbreviation_or_a_name():
-    for kept in ("UBND xã dự họp", "Hồ Chí Minh với bản", "Tết trồng cây", "Y Dhăm", "HỌP CHI BỘ"):
-        assert within_sentence(kept) == kept
+def test_title_inside_sentence_keeps_capitals_of_names_and_abbreviations():
+    for title in ("UBND xã dự họp", "Hồ Chí Minh với bản", "Tết trồng cây", "Y Dhăm", "HỌP CHI BỘ"):
+        assert within_sentence(title) == title
     assert within_sentence("Sinh hoạt tháng 12") == "sinh hoạt tháng 12"
     assert within_sentence("Bầu Ban chi ủy") == "bầu Ban chi ủy"
 
 
-def test_a_sentence_gets_one_stop():
+def test_full_stop_is_added_only_when_punctuation_is_missing():
     for ended in ("Thu quỹ;", "Gồm:", "Nói: “Làm ngay.”", "Ban | 200 |"):
         assert sentence(ended) == ended
     assert sentence("Thu quỹ (đợt 2)") == "Thu quỹ (đợt 2)."
     assert say("course.minutes.petition", number=1, text="Sửa cầu;") == "(1) Sửa cầu;"
 
 
-def test_an_earlier_session_keeps_its_wording(notice):
+def test_old_wording_version_keeps_old_text_formatting(notice):
     with in_wording(1):
         assert (within_sentence("UBND"), sentence("Thu quỹ;")) == ("uBND", "Thu quỹ;.")
         assert "□xong□chưa" in copied(checked(with_text(notice, "✅ xong ✗ chưa")))
 
 
-def test_the_pages_warn_by_the_same_tables():
-    """`python -m tests.server.documents.characters` writes the file."""
+def test_web_character_table_matches_server():
+    """Regenerate the table with `python -m tests.server.documents.characters`."""
     assert json.loads(Path(characters.FILE).read_text("utf-8")) == characters.tables()

@@ -1,4 +1,4 @@
-"""The signing process as the product starts it, and as the other tests fork it."""
+"""The signing subprocess, both as a new interpreter (production) and forked (tests)."""
 
 from dataclasses import replace
 
@@ -13,7 +13,9 @@ from tests.support.forked_decoders import start_anew
 
 
 @pytest.mark.parametrize("start", ["new interpreter", "fork"])
-def test_it_answers_refuses_and_is_ended_in_time(start: str, monkeypatch: pytest.MonkeyPatch):
+def test_signing_process_reads_pdf_rejects_garbage_and_times_out(
+    start: str, monkeypatch: pytest.MonkeyPatch
+):
     pdf = typeset(b"Minutes", {}, NOW)
     with monkeypatch.context() as patch:
         if start == "new interpreter":

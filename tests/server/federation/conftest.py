@@ -1,4 +1,4 @@
-"""A cell's installation and its upper committee's, running and enrolled."""
+"""Fixtures: a cell's installation and its committee's, running and paired."""
 
 from tests.support.peers import cell_side, committee, pair, province
 

@@ -11,7 +11,7 @@ TEXT = "Giao đồng chí Đảng viên 03 rà soát danh sách, xong trước n
 
 
 async def corrected(cell_side: Installation) -> None:
-    """The secretary writes the addendum, at the end of the log as it now is."""
+    """Appends the secretary's addendum to a returned report to the session's log."""
     entries = await cell_side.events("report-reviewed")
     review = entries[-1].event
     text = e.ReportCorrected(2, review.sha256, TEXT)

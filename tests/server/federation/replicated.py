@@ -1,4 +1,4 @@
-"""For each kind of message: how its data comes about, and how to see that a side has it."""
+"""For each kind of peer message: how to create its data, and how to read it on each side."""
 
 import hashlib
 import json
@@ -41,7 +41,10 @@ Observe = Callable[[Installation], Awaitable[object]]
 
 @dataclass(frozen=True)
 class Case:
-    """`below` and `above` read the data of a side that must get it back after its restore."""
+    """A restore test case for one kind of peer message.
+
+    `above` (committee) and `below` (cell) read the data that the side must get back.
+    """
 
     create: Callable[[Pair], Awaitable[object]]
     above: Observe | None = None
@@ -67,21 +70,21 @@ async def decision(pair: Pair) -> None:
 
 
 async def logged_decisions(cell: Installation) -> object:
-    return [(one.event.state, one.event.note) for one in await cell.events("report-reviewed")]
+    return [(entry.event.state, entry.event.note) for entry in await cell.events("report-reviewed")]
 
 
 async def access_heads(cell: Installation) -> object:
-    held = select(metadata.tables["held_access_head"].c.body)
-    bodies = await cell.services.database.read(lambda conn: conn.scalars(held).all())
-    return [json.loads(body)["head"] for body in bodies]
+    query = select(metadata.tables["held_access_head"].c.body)
+    statements = await cell.services.database.read(lambda conn: conn.scalars(query).all())
+    return [json.loads(body)["head"] for body in statements]
 
 
 async def schedule(pair: Pair) -> None:
     cell, now = pair[0], datetime.now(UTC)
     await cell.hold(meeting_of(cell))
-    named = {"session_id": SESSION, "cell_id": "cell1", "cell_name": "Bản Thử", "title": "Họp"}
+    fields = {"session_id": SESSION, "cell_id": "cell1", "cell_name": "Bản Thử", "title": "Họp"}
     for seq in (1, 2):
-        body = ScheduleBody(**named, starts_at=now + timedelta(seq), stage="convened", seq=seq)
+        body = ScheduleBody(**fields, starts_at=now + timedelta(seq), stage="convened", seq=seq)
         about = f"m{seq}", pair[1].services.keys.installation_id, "schedule", SESSION, now
         await cell.services.database.write(outbox.queue, *about, body=body.model_dump_json())
 
@@ -114,7 +117,7 @@ async def attachment(pair: Pair) -> None:
 
 
 async def reader_of(side: Installation):
-    """A client of somebody who may read the session there, and the session's path."""
+    """Returns an HTTP client that may read the session on that side, and the session's path."""
     if side.config.installation_kind == "committee":
         return await side.officer(), THEIRS
     has_cell = await rows("cell", "id")(side)
@@ -131,7 +134,7 @@ async def attached_files(side: Installation) -> object:
 
 
 async def sound(side: Installation) -> object:
-    """What a player gets. At a committee, call it while the cell is off."""
+    """Returns the audio segments that a player receives. For a committee, stop the cell first."""
     client, base = await reader_of(side)
     async with client:
         tracks = (await client.get(f"{base}/recording")).json().get("tracks", [])

@@ -16,13 +16,13 @@ def keys(side: Installation) -> Keyring:
 
 
 async def tell(to: Installation, installation: str, *changes: Rotation) -> httpx.Response:
-    body = {"installation": installation, "rotations": [asdict(one) for one in changes]}
+    body = {"installation": installation, "rotations": [asdict(change) for change in changes]}
     async with httpx.AsyncClient() as http:
         return await http.post(to.url + "/api/peer/key", json=body)
 
 
 async def new_unsigned_key(side: Installation) -> None:
-    """Its disk is gone with the key files, and nobody had kept them."""
+    """Simulates losing an installation's key files, and restarts it with new keys."""
     await side.stop()
     for name in FILES:
         (side.config.keys_dir / name).unlink()

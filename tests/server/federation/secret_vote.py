@@ -1,4 +1,4 @@
-"""A cell's side of a secret election, with real cryptography. It logs whatever it is told to."""
+"""Simulates a cell's side of a secret election, with real cryptography and no validation."""
 
 from collections.abc import Sequence
 from dataclasses import replace
@@ -22,7 +22,7 @@ RULING = {"online.secret_ballot_allowed": True, "online.barred_contents": ()}
 
 
 class SecretVote:
-    """The steps in order: request, make_key, open, cast, close, share, counted."""
+    """A scripted secret vote. Call request, make_key, open, cast, close, share, counted."""
 
     def __init__(self, m: Meeting, seal: PrivateKey) -> None:
         self.m, self.seal, self.attempt = m, seal, 0
@@ -51,7 +51,7 @@ class SecretVote:
         return self.seal if trustee == "cell" else self.m.keys[trustee]
 
     def make_key(self, committee: str, seats: int = 2) -> tuple[str, str, list[TrusteeSignature]]:
-        """The election, the trustees, and the signatures of cell and board."""
+        """Builds the election key; returns election, trustees and cell and board signatures."""
         parts, slip = self.parts, replace(MATTER.slip, seats=seats)
         about = belenios.description("installation1", "s1", MOTION, "a" * 64)
         trustees = belenios.make_trustees(
@@ -62,14 +62,14 @@ class SecretVote:
         self.signatures = []
         for trustee in ("cell", *BOARD):
             key = self.key_of(trustee)
-            said = self.address.key_statement(election, trustees, trustee, key.key_id)
+            statement = self.address.key_statement(election, trustees, trustee, key.key_id)
             self.signatures.append(
-                TrusteeSignature(trustee=trustee, device=key.key_id, signature=key.sign(said))
+                TrusteeSignature(trustee=trustee, device=key.key_id, signature=key.sign(statement))
             )
         return election, trustees, self.signatures
 
     def open(self, *committee: TrusteeSignature, base: Sequence[str] = VOTERS) -> "SecretVote":
-        signed = tuple(KeySignature(**one.model_dump()) for one in (*self.signatures, *committee))
+        signed = tuple(KeySignature(**sig.model_dump()) for sig in (*self.signatures, *committee))
         rule = self.m.state.motions[MOTION].rule
         return self.log(
             e.BoxKeyed(MOTION, self.id, self.box.election, self.box.trustees, signed),
@@ -89,9 +89,9 @@ class SecretVote:
     def cast(self, person: str, text: str, **change: Any) -> "SecretVote":
         self.texts[belenios.digest(text)] = text
         signed = self.m.ballot(person, belenios.digest(text), MOTION, **change)
-        said, credential = signed["ballot"], belenios.credential_of(text)
+        ballot, credential = signed["ballot"], belenios.credential_of(text)
         return self.log(
-            e.BoxBallot(MOTION, said, signed["signature"], statement_hash(said), credential)
+            e.BoxBallot(MOTION, ballot, signed["signature"], statement_hash(ballot), credential)
         )
 
     def cast_all(self, *people: str) -> "SecretVote":
@@ -109,8 +109,8 @@ class SecretVote:
         return self.log(e.VoteClosed(MOTION, ()), e.BoxClosed(MOTION, self.id, listed))
 
     def share(self, *trustees: str, of: Sequence[tuple[str, str]] = ()) -> "SecretVote":
-        """By default the cell and the board, of the sum of everybody's last ballot."""
-        tally = belenios.add_up(self.box, (self.texts[one] for _, one in of or self.last_ballots()))
+        """Logs trustees' decryption shares; by default cell and board, for all last ballots."""
+        tally = belenios.add_up(self.box, (self.texts[id_] for _, id_ in of or self.last_ballots()))
         digest, owners = belenios.digest(tally), {"cell": 1, BOARD[0]: 3, BOARD[1]: 4}
         for trustee in trustees or owners:
             secret, key = self.parts.secrets[owners[trustee]], self.key_of(trustee)

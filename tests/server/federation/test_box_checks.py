@@ -1,4 +1,4 @@
-"""What the committee's server refuses to count, whatever a cell writes into its log."""
+"""The committee refuses to count a secret vote whose log the cell has manipulated."""
 
 import copy
 from collections.abc import Callable, Iterator
@@ -38,15 +38,15 @@ def vote() -> SecretVote:
 
 
 def payloads(vote: SecretVote) -> list[KeyPayload]:
-    return [KeyPayload(seq=one.seq, salt=one.salt, body=one.body) for one in vote.m.entries]
+    return [KeyPayload(seq=entry.seq, salt=entry.salt, body=entry.body) for entry in vote.m.entries]
 
 
 def judge(vote: SecretVote, shown: list[KeyPayload] | None = None) -> list[str]:
-    headers = [header_of(one) for one in vote.m.entries]
+    headers = [header_of(entry) for entry in vote.m.entries]
     log = read_witnessed(headers, shown or payloads(vote), COUNT_ENTRIES)
     request = checks.read_request(log, "installation1", "s1", vote.id)
     counted = checks.counted_ballots(log, request, vote.box, vote.texts, vote.m.state.rules)
-    tally = belenios.add_up(vote.box, (vote.texts[one] for one in counted))
+    tally = belenios.add_up(vote.box, (vote.texts[digest] for digest in counted))
     checks.other_shares(log, request, vote.box, tally, [vote.seal.public])
     return counted
 
@@ -57,14 +57,14 @@ def refusal(vote: SecretVote, shown: list[KeyPayload] | None = None) -> Refused:
     return caught.value
 
 
-def test_the_last_ballot_of_each_voter_counts(vote: SecretVote) -> None:
+def test_only_last_ballot_of_each_voter_counts(vote: SecretVote) -> None:
     again = vote.encrypted("p01", [None, None, 0])
     counted = judge(vote.open().cast_all().cast("p01", again).close().share())
     assert (len(counted), counted[-1]) == (4, belenios.digest(again))
 
 
 def lawful_votes() -> Iterator[BoxHall]:
-    """Each is closed, and has the shares of cell and board."""
+    """Yields valid closed secret votes that have the cell's and board's decryption shares."""
 
     def shared(m: BoxHall, *marks: belenios.Marks) -> BoxHall:
         return m.opened().marked(*marks).press().shared("cell", *m.box.board)
@@ -80,10 +80,10 @@ def lawful_votes() -> Iterator[BoxHall]:
     yield shared(m, *[APPROVE] * 4)
 
 
-def test_what_the_law_of_a_session_allows_is_counted() -> None:
+def test_committee_counts_every_valid_secret_vote() -> None:
     for m in lawful_votes():
-        shown = [KeyPayload(seq=one.seq, salt=one.salt, body=one.body) for one in m.entries]
-        log = read_witnessed([header_of(one) for one in m.entries], shown, COUNT_ENTRIES)
+        shown = [KeyPayload(seq=row.seq, salt=row.salt, body=row.body) for row in m.entries]
+        log = read_witnessed([header_of(row) for row in m.entries], shown, COUNT_ENTRIES)
         request, box = checks.read_request(log, "installation1", "s1", m.box.id), m.key.public
         checks.require_allowed(log, request, m.state.rules)
         counted = checks.counted_ballots(log, request, box, m.stored, m.state.rules)
@@ -129,8 +129,8 @@ def shrinks_the_base(vote: SecretVote) -> None:
 
 
 def signs_for_a_voter(vote: SecretVote) -> None:
-    theirs, vote.m.keys["p04"] = vote.m.keys["p04"], PrivateKey.generate()
-    vote.open().cast("p04", vote.encrypted("p04", MARKS["p04"]), device=theirs.key_id).close()
+    genuine, vote.m.keys["p04"] = vote.m.keys["p04"], PrivateKey.generate()
+    vote.open().cast("p04", vote.encrypted("p04", MARKS["p04"]), device=genuine.key_id).close()
 
 
 def uses_a_revoked_key(vote: SecretVote) -> None:
@@ -163,9 +163,9 @@ def voids_first(vote: SecretVote) -> None:
 
 
 def logs_another_key(vote: SecretVote) -> None:
-    ours = vote.box
-    vote.box = replace(ours, election=vote.parts.box.election)
-    vote.open().box = ours
+    genuine = vote.box
+    vote.box = replace(genuine, election=vote.parts.box.election)
+    vote.open().box = genuine
     vote.cast_all().close()
 
 
@@ -191,20 +191,20 @@ def logs_another_key(vote: SecretVote) -> None:
         (logs_another_key, "box_key_differs"),
     ],
 )
-def test_nothing_is_counted_for_a_cell_that(
+def test_committee_refuses_to_count_manipulated_secret_vote(
     vote: SecretVote, cell: Callable[[SecretVote], None], code: str
 ) -> None:
     cell(vote)
     assert refusal(vote).code == code
 
 
-def test_a_dropped_or_changed_ballot_is_named(vote: SecretVote) -> None:
+def test_count_refusal_identifies_dropped_or_changed_ballot(vote: SecretVote) -> None:
     seq = vote.open().cast_all("p01").m.state.seq
     vote.cast_all("p02", "p03").close().share()
     whole, digest = payloads(vote), vote.last_ballots()[0][1]
-    dropped = refusal(vote, [one for one in whole if one.seq != seq])
+    dropped = refusal(vote, [row for row in whole if row.seq != seq])
     assert (dropped.code, dropped.params) == ("box_entry_missing", {"seq": seq})
-    other = [one.model_copy(update={"body": one.body.replace(digest, "0" * 64)}) for one in whole]
+    other = [row.model_copy(update={"body": row.body.replace(digest, "0" * 64)}) for row in whole]
     changed = refusal(vote, other)
     assert (changed.code, changed.params) == ("box_entry_differs", {"seq": seq})
     del vote.texts[digest]
@@ -212,10 +212,10 @@ def test_a_dropped_or_changed_ballot_is_named(vote: SecretVote) -> None:
     assert (lost.code, lost.params) == ("box_ballot_missing", {"seq": seq, "ballot": digest})
 
 
-def test_a_member_confirms_having_voted_and_never_a_choice(vote: SecretVote) -> None:
+def test_witness_statement_shows_secret_vote_participation_but_not_choice(vote: SecretVote) -> None:
     vote.open().cast_all("p01", "p02").log(e.VoteVoided(MOTION, "Thiếu phiếu"))
     vote.m.give("p01", "abandon", reason="Mất điện cả bản")
-    one, other, silent = (statement_of(vote.m.state, person) for person in ("p01", "p02", "p05"))
-    assert one.votes == other.votes
-    assert (one.votes[0].own, one.for_link().votes[0].own) == ("secret", "secret")
+    voter, other, silent = (statement_of(vote.m.state, person) for person in ("p01", "p02", "p05"))
+    assert voter.votes == other.votes
+    assert (voter.votes[0].own, voter.for_link().votes[0].own) == ("secret", "secret")
     assert silent.votes[0].own == "none"

@@ -1,4 +1,4 @@
-"""Office files with public words, and with a marker in each place that must not be published."""
+"""Sample office files with a marker word in every place that must not be published."""
 
 import io
 import struct
@@ -51,7 +51,7 @@ def word_file(words: str = "Chi bộ họp ngày mùng ba.") -> bytes:
 
 
 def revised_word_file() -> bytes:
-    """Its tracked deletions span paragraphs, and take an item, a picture and a table's row."""
+    """Builds a DOCX with tracked deletions of paragraphs, a list item, a picture and a row."""
     document, numbers = docx.Document(), count(1)
 
     def deletion() -> Any:
@@ -87,7 +87,7 @@ def revised_word_file() -> bytes:
 
 
 def workbook() -> bytes:
-    """Its first sheet is four times as wide as a page."""
+    """Builds an XLSX with hidden content, whose first sheet is four pages wide."""
     with xlsxwriter.Workbook(file := io.BytesIO(), {"in_memory": True}) as book:
         book.set_properties({"author": SECRET, "title": SECRET})
         sheet, hidden, printed = map(book.add_worksheet, ("Đảng phí", f"{SECRET} lương", "Quỹ"))
@@ -110,7 +110,7 @@ def workbook() -> bytes:
 
 
 def flat(kind: str, body: str, styles: str = "", masters: str = "") -> bytes:
-    """A flat OpenDocument file; `kind` is text, spreadsheet or presentation."""
+    """Builds a flat OpenDocument file; `kind` is text, spreadsheet or presentation."""
     names = " ".join(f'xmlns:{prefix}="{url}"' for prefix, url in NAMESPACES.items())
     return (
         f'<?xml version="1.0" encoding="UTF-8"?><office:document {names} office:version="1.3"'
@@ -149,7 +149,7 @@ def flat_slides() -> bytes:
 
 
 def with_parts(archive: bytes, parts: Mapping[str, bytes]) -> bytes:
-    """The same ZIP archive, with those parts added or replaced."""
+    """Returns a copy of a ZIP archive with the given files added or replaced."""
     with zipfile.ZipFile(io.BytesIO(archive)) as old:
         everything = {name: old.read(name) for name in old.namelist()} | dict(parts)
     with zipfile.ZipFile(file := io.BytesIO(), "w", zipfile.ZIP_DEFLATED, compresslevel=1) as new:
@@ -159,7 +159,7 @@ def with_parts(archive: bytes, parts: Mapping[str, bytes]) -> bytes:
 
 
 def ole_file(streams: Mapping[str, bytes]) -> bytes:
-    """A compound file ([MS-CFB]) with up to three streams, each of eight sectors."""
+    """Builds an OLE compound file ([MS-CFB]) with up to three streams of eight sectors."""
     free, end = 0xFFFFFFFF, 0xFFFFFFFE
 
     def entry(name: str, kind: int, right: int, child: int, start: int, size: int) -> bytes:

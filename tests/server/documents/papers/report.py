@@ -10,12 +10,12 @@ import typst
 
 @cache
 def report_pdf() -> bytes:
-    made: bytes = typst.compile(Path(__file__).with_suffix(".typ").read_bytes())
-    return made
+    pdf: bytes = typst.compile(Path(__file__).with_suffix(".typ").read_bytes())
+    return pdf
 
 
 def scanned(pdf: bytes, turn: int = 0) -> bytes:
-    """The first page as a picture of 200 dpi, a little askew."""
+    """Simulates a scan: returns a PDF of the first page as a slightly skewed 200 dpi image."""
     page = pypdfium2.PdfDocument(pdf)[0].render(scale=200 / 72, grayscale=True).to_pil()
     out = io.BytesIO()
     askew = page.rotate(0.4, resample=3, fillcolor=255)

@@ -1,4 +1,4 @@
-"""A Word file's text, as it reads in Word with all changes accepted."""
+"""Extracting a DOCX file's text as Word shows it with all changes accepted."""
 
 import io
 import zipfile
@@ -54,7 +54,7 @@ NUMBERING = (
 )
 
 
-def test_automatic_numbers_count_and_restart_as_in_word() -> None:
+def test_docx_list_numbers_count_and_restart_as_in_word() -> None:
     places = [(0, 1), (1, 1), (1, 1), (2, 1), (3, 1), (3, 1), (0, 1), (1, 1), (1, 2), (1, 2)]
     body = "".join(p("Việc", numbered(*place)) for place in places)
     labels = [block.label for block in docx_text(word(body, numbering=NUMBERING)).blocks]
@@ -75,14 +75,14 @@ def test_automatic_numbers_count_and_restart_as_in_word() -> None:
         (r("V. I. Lênin đã viết"), "paragraph", ""),
     ],
 )
-def test_typed_numbers_are_labels_but_sums_and_dates_are_not(
+def test_typed_list_numbers_become_labels_but_amounts_do_not(
     typed: str, kind: str, label: str
 ) -> None:
     (block,) = docx_text(word(p(typed))).blocks
     assert (block.kind, block.label) == (kind, label)
 
 
-def test_styles_give_headings_and_bold() -> None:
+def test_docx_styles_become_headings_and_bold_text() -> None:
     styles = (
         '<w:style w:styleId="u2"><w:name w:val="heading 2"/><w:rPr><w:b/></w:rPr></w:style>'
         '<w:style w:styleId="dam"><w:basedOn w:val="u2"/></w:style>'
@@ -95,7 +95,7 @@ def test_styles_give_headings_and_bold() -> None:
     assert [run.text.strip() for run in text.runs if run.bold] == ["9 trên 10"]
 
 
-def test_what_word_does_not_show_is_left_out() -> None:
+def test_hidden_and_deleted_docx_text_is_omitted() -> None:
     field = "".join(
         f'<w:r><w:fldChar w:fldCharType="{mark}"/></w:r>{inside}'
         for mark, inside in (("begin", r("MẬT")), ("separate", r(" công")), ("end", ""))
@@ -120,7 +120,7 @@ def test_what_word_does_not_show_is_left_out() -> None:
     assert lines(data) == ["1. Góp 2 ngày công"]
 
 
-def test_merged_cells_span_and_a_letterhead_is_no_table() -> None:
+def test_merged_table_cells_keep_spans_and_letterhead_becomes_text() -> None:
     head = table([p("CHI BỘ NÀ LÚA"), p("ĐẢNG CỘNG SẢN VIỆT NAM")], [p("Số 1"), p("Ngày 2")])
     tall, wide = '<w:tcPr><w:vMerge w:val="restart"/></w:tcPr>', '<w:gridSpan w:val="2"/>'
     figures = table(
@@ -129,7 +129,7 @@ def test_merged_cells_span_and_a_letterhead_is_no_table() -> None:
         [p("", numbered(1)), p("- 7"), p("18")],
     )
     *frame, last = docx_text(word(head + figures, numbering=NUMBERING)).blocks
-    assert [one.text for one in frame if one.aside][:3] == [
+    assert [block.text for block in frame if block.aside][:3] == [
         *("CHI BỘ NÀ LÚA", "Số 1", "ĐẢNG CỘNG SẢN VIỆT NAM")
     ]
     assert [[(c.text, c.columns, c.rows) for c in row] for row in last.rows] == [
@@ -139,7 +139,7 @@ def test_merged_cells_span_and_a_letterhead_is_no_table() -> None:
     ]
 
 
-def test_footnotes_follow_and_legacy_fonts_become_unicode() -> None:
+def test_footnotes_are_appended_and_legacy_fonts_become_unicode() -> None:
     cited = r("Chi bé ®· häp th\xadêng kú") + '<w:r><w:footnoteReference w:id="2"/></w:r>'
     notes = f'<w:footnote w:id="2">{p("Ngµy 3")}</w:footnote>'
     assert lines(word(p(cited), footnotes=notes)) == ["Chi bộ đã họp thường kỳ[1]", "[1] Ngày 3"]
@@ -157,16 +157,14 @@ def test_footnotes_follow_and_legacy_fonts_become_unicode() -> None:
     ],
     ids=["empty", "cut", "malformed", "deep", "large", "many"],
 )
-def test_damaged_and_oversized_files_are_refused(
-    data: bytes, monkeypatch: pytest.MonkeyPatch
-) -> None:
+def test_damaged_or_oversized_docx_is_refused(data: bytes, monkeypatch: pytest.MonkeyPatch) -> None:
     monkeypatch.setattr(docx, "MAX_PART", 200_000)
     monkeypatch.setattr(docx, "MAX_ELEMENTS", 2000)
     with pytest.raises(UnreadableText):
         docx_text(data)
 
 
-def test_formatting_that_changes_the_meaning_is_written_out() -> None:
+def test_strikethrough_superscript_and_symbols_survive_as_plain_text() -> None:
     struck, raised = "<w:strike/>", '<w:vertAlign w:val="superscript"/>'
     box = '<w:r><w:sym w:font="Wingdings" w:char="F0A8"/></w:r>'
     body = (

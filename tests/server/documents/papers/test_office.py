@@ -1,4 +1,4 @@
-"""Conversion with the real LibreOffice, in the real sandbox."""
+"""Converting office files to PDF with real LibreOffice in the real sandbox."""
 
 import io
 import re
@@ -30,31 +30,33 @@ async def saved_as(folder: Path, data: bytes, suffix: str, target: str) -> bytes
     assert program is not None
     source.write_bytes(data)
     reader = FORMATS[suffix].filter if suffix in FORMATS else ""
-    made = await libreoffice.convert_file(program, source, reader, target, office.LIMITS)
-    assert made is not None
-    return made.read_bytes()
+    saved = await libreoffice.convert_file(program, source, reader, target, office.LIMITS)
+    assert saved is not None
+    return saved.read_bytes()
 
 
-def pages_of(made: office.Converted) -> list[str]:
-    """Their words, after a search for the marker in everything that is published."""
-    pdf = pypdfium2.PdfDocument(made.pdf)
+def pages_of(converted: office.Converted) -> list[str]:
+    """Returns each PDF page's text, after asserting that no output has the secret marker."""
+    pdf = pypdfium2.PdfDocument(converted.pdf)
     pages = [" ".join(page.get_textpage().get_text_range().split()) for page in pdf]
-    everything = [*pages, *pdf.get_metadata_dict().values(), repr(made.text)]
+    everything = [*pages, *pdf.get_metadata_dict().values(), repr(converted.text)]
     everything += [mark.get_title() for mark in pdf.get_toc()]
-    if made.docx:
-        archive = zipfile.ZipFile(io.BytesIO(made.docx))
+    if converted.docx:
+        archive = zipfile.ZipFile(io.BytesIO(converted.docx))
         everything += [archive.read(name).decode(errors="replace") for name in archive.namelist()]
     assert [
-        one[max(0, one.find(SECRET) - 200) :][:300] for one in everything if SECRET in one
+        text[max(0, text.find(SECRET) - 200) :][:300] for text in everything if SECRET in text
     ] == []
-    assert b"/Annot" not in made.pdf
+    assert b"/Annot" not in converted.pdf
     return pages
 
 
 @pytest.mark.parametrize("suffix", ["docx", "doc", "odt", "rtf"])
-async def test_a_text_is_published_as_its_author_sees_it(suffix: str, tmp_path: Path) -> None:
+async def test_text_conversion_omits_comments_deletions_and_hidden_text(
+    suffix: str, tmp_path: Path
+) -> None:
     data = await saved_as(tmp_path, samples.word_file(), "docx", suffix)
-    made = await office.convert(data, tmp_path, 10)
+    output = await office.convert(data, tmp_path, 10)
     lines = [
         "Báo cáo tháng mười",
         "Chi bộ họp ngày mùng ba.",
@@ -63,50 +65,50 @@ async def test_a_text_is_published_as_its_author_sees_it(suffix: str, tmp_path: 
         "Đảng viên gương mẫu",
         "Sinh hoạt định kỳ",
     ]
-    assert pages_of(made) == [" ".join([*lines, "Tổ Số người Tổ một 12"])]
-    *paragraphs, table = docx_text(made.docx or b"").blocks
-    assert ([one.text for one in paragraphs], table.text) == (lines, "Tổ; Số người\nTổ một; 12")
-    assert made.omitted == ["comments", "deletions", "hidden_text"]
+    assert pages_of(output) == [" ".join([*lines, "Tổ Số người Tổ một 12"])]
+    *paragraphs, table = docx_text(output.docx or b"").blocks
+    assert ([block.text for block in paragraphs], table.text) == (lines, "Tổ; Số người\nTổ một; 12")
+    assert output.omitted == ["comments", "deletions", "hidden_text"]
     assert [path.name for path in (tmp_path / "scratch").iterdir()] == [".lock"]
 
 
 @pytest.mark.parametrize("suffix", ["xlsx", "xls", "ods"])
-async def test_a_wide_sheet_is_whole_and_without_what_is_hidden(
+async def test_spreadsheet_conversion_fits_wide_sheet_and_omits_hidden_cells(
     suffix: str, tmp_path: Path
 ) -> None:
-    made = await office.convert(
+    output = await office.convert(
         await saved_as(tmp_path, samples.workbook(), "xlsx", suffix), tmp_path, 10
     )
-    wide, small = pages_of(made)
+    wide, small = pages_of(output)
     assert all(words in wide for words in ("Họ tên Kỳ1 ", "Kỳ28", "Lò Văn An 52.000"))
     assert "Tồn quỹ còn đủ 123.456.789.000" in small
-    letters = pypdfium2.PdfDocument(made.pdf)[0].get_textpage()
+    letters = pypdfium2.PdfDocument(output.pdf)[0].get_textpage()
     _, bottom, _, top = letters.get_charbox(0, loose=True)
     assert top - bottom > 6  # points
-    assert made.text is not None
-    assert [block.kind for block in made.text.blocks][:3] == ["heading", "paragraph", "table"]
-    rows = [[cell.text for cell in row[:2]] for row in made.text.blocks[2].rows]
+    assert output.text is not None
+    assert [block.kind for block in output.text.blocks][:3] == ["heading", "paragraph", "table"]
+    rows = [[cell.text for cell in row[:2]] for row in output.text.blocks[2].rows]
     assert rows == [["Họ tên", "Kỳ1"], ["Lò Văn An", "52.000"]]
-    assert made.omitted == ["comments", "hidden_cells", "hidden_sheets", "unprinted_cells"]
+    assert output.omitted == ["comments", "hidden_cells", "hidden_sheets", "unprinted_cells"]
 
 
 @pytest.mark.parametrize("suffix", ["pptx", "ppt", "odp"])
-async def test_slides_come_without_notes_and_hidden_ones(suffix: str, tmp_path: Path) -> None:
-    made = await office.convert(
+async def test_slide_conversion_omits_notes_and_hidden_slides(suffix: str, tmp_path: Path) -> None:
+    output = await office.convert(
         await saved_as(tmp_path, samples.flat_slides(), "fodp", suffix), tmp_path, 10
     )
-    first, last = pages_of(made)
+    first, last = pages_of(output)
     assert ("Học tập và làm theo" in first, last) == (True, "Xin cảm ơn")
-    assert made.text is not None
-    assert [(block.page, block.text) for block in made.text.blocks] == [
+    assert output.text is not None
+    assert [(block.page, block.text) for block in output.text.blocks] == [
         (1, "Chuyên đề quý bốn"),
         (1, "Học tập và làm theo"),
         (2, "Xin cảm ơn"),
     ]
-    assert made.omitted == ["hidden_slides", "hidden_text", "notes"]
+    assert output.omitted == ["hidden_slides", "hidden_text", "notes"]
 
 
-async def test_slides_with_a_film_are_converted_without_it(tmp_path: Path) -> None:
+async def test_slide_conversion_omits_embedded_video(tmp_path: Path) -> None:
     slides = await saved_as(tmp_path, samples.flat_slides(), "fodp", "odp")
     film = (
         b'<draw:frame svg:width="5cm" svg:height="5cm"><draw:plugin xlink:href="Media/a.mp4"'
@@ -117,24 +119,24 @@ async def test_slides_with_a_film_are_converted_without_it(tmp_path: Path) -> No
     manifest = zipfile.ZipFile(io.BytesIO(slides)).read("META-INF/manifest.xml")
     entry = b'<manifest:file-entry manifest:full-path="Media/a.mp4" manifest:media-type=""/>'
     parts["META-INF/manifest.xml"] = manifest.replace(b"</manifest:m", entry + b"</manifest:m")
-    made = await office.convert(samples.with_parts(slides, parts), tmp_path, 10)
-    assert (pages_of(made)[1], "links" in made.omitted) == ("Xin cảm ơn", True)
+    output = await office.convert(samples.with_parts(slides, parts), tmp_path, 10)
+    assert (pages_of(output)[1], "links" in output.omitted) == ("Xin cảm ơn", True)
 
 
-async def test_deleted_paragraphs_rows_and_pictures_are_gone(tmp_path: Path) -> None:
-    made = await office.convert(samples.revised_word_file(), tmp_path, 10)
-    assert pages_of(made) == ["Đầu trang Câu đầu nối câu cuối. 1. Một 2. Hai Hàng còn"]
-    blocks = docx_text(made.docx or b"").blocks
-    assert [one.labelled_text for one in blocks] == [
+async def test_conversion_removes_tracked_deletions(tmp_path: Path) -> None:
+    output = await office.convert(samples.revised_word_file(), tmp_path, 10)
+    assert pages_of(output) == ["Đầu trang Câu đầu nối câu cuối. 1. Một 2. Hai Hàng còn"]
+    blocks = docx_text(output.docx or b"").blocks
+    assert [block.labelled_text for block in blocks] == [
         "Câu đầu nối câu cuối.",
         "1. Một",
         "2. Hai",
         "Hàng còn",
     ]
-    assert b"/Subtype/Image" not in made.pdf
+    assert b"/Subtype/Image" not in output.pdf
 
 
-async def test_linked_content_is_not_fetched(tmp_path: Path) -> None:
+async def test_conversion_does_not_fetch_linked_content(tmp_path: Path) -> None:
     (text := tmp_path / "other.txt").write_text(SECRET)
     Image.new("RGB", (50, 50), "red").save(picture := tmp_path / "other.png")
     with socket.create_server(("127.0.0.1", 0)) as listener:
@@ -154,36 +156,36 @@ async def test_linked_content_is_not_fetched(tmp_path: Path) -> None:
         saved = zipfile.ZipFile(io.BytesIO(empty)).read("content.xml")
         version = re.compile(rb'office:version="[^"]+"')
         content = version.sub(version.findall(saved)[0], content)
-        made = await office.convert(
+        output = await office.convert(
             samples.with_parts(empty, {"content.xml": content}), tmp_path, 9
         )
         listener.setblocking(False)
         with pytest.raises(BlockingIOError):
             listener.accept()
-    assert (pages_of(made), made.omitted) == (["Ảnh Ảnh cũ"], ["links"])
-    assert b"/Subtype/Image" not in made.pdf
+    assert (pages_of(output), output.omitted) == (["Ảnh Ảnh cũ"], ["links"])
+    assert b"/Subtype/Image" not in output.pdf
 
 
-async def test_a_sound_archive_with_damaged_content_is_refused(tmp_path: Path) -> None:
+async def test_valid_zip_with_damaged_xml_is_refused(tmp_path: Path) -> None:
     data = samples.with_parts(samples.word_file(), {"word/document.xml": b"<w:document><w:bo"})
     with pytest.raises(BadInput, match="office_broken"):
         await office.convert(data, tmp_path, 10)
 
 
-async def test_only_a_text_becomes_docx(tmp_path: Path) -> None:
+async def test_spreadsheet_cannot_be_converted_to_docx(tmp_path: Path) -> None:
     with pytest.raises(BadInput, match="office_not_text"):
         await office.to_docx(samples.workbook(), tmp_path)
 
 
-async def test_a_cell_that_is_struck_through_does_not_read_as_valid(tmp_path: Path) -> None:
+async def test_struck_spreadsheet_cell_is_marked_in_extracted_text(tmp_path: Path) -> None:
     out = io.BytesIO()
     with xlsxwriter.Workbook(out) as book:
         sheet = book.add_worksheet()
         sheet.write(0, 0, "Lò Văn An", book.add_format({"font_strikeout": True}))
         sheet.write_rich_string(0, 1, "10", book.add_format({"font_script": 1}), "3", " cây")
-    made = await office.convert(out.getvalue(), tmp_path, 10)
-    assert made.text is not None
-    assert [block.text for block in made.text.blocks] == ["[gạch bỏ: Lò Văn An]; 10³ cây"]
+    output = await office.convert(out.getvalue(), tmp_path, 10)
+    assert output.text is not None
+    assert [block.text for block in output.text.blocks] == ["[gạch bỏ: Lò Văn An]; 10³ cây"]
 
 
 @pytest.fixture
@@ -192,7 +194,7 @@ def small_disk(tmp_path: Path) -> Iterator[Path]:
         yield folder
 
 
-async def test_a_full_disk_is_not_blamed_on_the_file(small_disk: Path) -> None:
+async def test_conversion_on_full_disk_reports_disk_full(small_disk: Path) -> None:
     (small_disk / "filler").write_bytes(bytes(850_000))
     with pytest.raises(Unavailable, match="disk_full"):
         await office.convert(samples.word_file(), small_disk, 10)

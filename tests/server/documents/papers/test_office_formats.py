@@ -26,7 +26,7 @@ BOF = b"\x09\x08\x10\0" + bytes(16)
     }.items(),
     ids=lambda value: value if isinstance(value, str) else "",
 )
-def test_a_file_is_recognised_by_its_content(name: str, data: bytes) -> None:
+def test_office_format_is_recognised_by_content(name: str, data: bytes) -> None:
     assert recognise(data) == name
 
 
@@ -66,6 +66,6 @@ REFUSED: dict[str, dict[str, Callable[[], bytes]]] = {
 
 
 @pytest.mark.parametrize(("code", "case"), [(c, case) for c in REFUSED for case in REFUSED[c]])
-def test_a_refusal_names_the_cause(code: str, case: str) -> None:
+def test_refused_office_file_gets_specific_error_code(code: str, case: str) -> None:
     with pytest.raises(RejectedOffice, match=f"^{code}$"):
         recognise(REFUSED[code][case]())

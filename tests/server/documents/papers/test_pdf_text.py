@@ -1,4 +1,4 @@
-"""A PDF's text, from its tags or from where its lines stand."""
+"""Extracting a PDF's text from its structure tags or from the positions of its lines."""
 
 import io
 
@@ -30,7 +30,7 @@ def untagged(pdf: bytes) -> bytes:
 
 
 @pytest.mark.parametrize("tagged", [True, False])
-def test_a_party_document_reflows_in_reading_order(tagged: bool) -> None:
+def test_pdf_text_is_extracted_in_reading_order(tagged: bool) -> None:
     text = pdf_text(report_pdf() if tagged else untagged(report_pdf()))
     body = [block for block in text.blocks if not block.aside]
     assert [(b.page, b.kind, b.labelled_text[:20]) for b in body] == OUTLINE
@@ -48,19 +48,19 @@ def test_a_party_document_reflows_in_reading_order(tagged: bool) -> None:
     assert "đi làm ăn xa giúp phần còn lại" in body[7].text
 
 
-def test_a_legacy_font_is_converted_and_a_wrong_encoding_is_not_shown() -> None:
+def test_legacy_font_text_is_converted_and_garbled_text_dropped() -> None:
     legacy = pdf_text(typst.compile("Chi bé ®· häp, c¸c ®ång chÝ ®Òu cã mÆt".encode()))
     assert legacy.blocks[0].text == "Chi bộ đã họp, các đồng chí đều có mặt"
     wrong = pdf_text(typst.compile("Chł bĐż Ŋã hŏpř thŠŧng kŲŵ vłŧ ŋħĩ qŵŷt".encode()))
     assert (wrong.source, wrong.unread) == ("none", [1])
 
 
-def test_a_scan_has_no_text_until_it_is_recognised() -> None:
+def test_scanned_pdf_has_no_text_without_ocr() -> None:
     text = pdf_text(scanned(report_pdf()))
     assert (text.source, text.blocks, text.unread) == ("none", [], [1])
 
 
-def test_a_word_files_blocks_are_placed_on_the_pages_of_its_pdf() -> None:
+def test_docx_paragraphs_get_page_numbers_from_pdf() -> None:
     document, out = docx.Document(), io.BytesIO()
     for line in ("Chi bộ đã hoàn thành 9 trên 10", "II. PHƯƠNG HƯỚNG", "Hết"):
         document.add_paragraph(line)

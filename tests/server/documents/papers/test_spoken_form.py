@@ -1,4 +1,4 @@
-"""What a voice is given to read."""
+"""Preparing a document's text for speech synthesis."""
 
 import pytest
 
@@ -25,11 +25,11 @@ def block(text: str, **more) -> TextBlock:
         ("xem [[điểm 2]]", "xem điểm 2"),
     ],
 )
-def test_abbreviations_dates_and_numerals_are_written_out(written, said):
+def test_abbreviations_dates_and_numerals_are_expanded_for_speech(written, said):
     assert spoken(written).strip() == said
 
 
-def test_the_body_is_read_in_order_without_letterhead_or_ornaments():
+def test_read_aloud_text_skips_letterhead_and_ornaments():
     rows = [[TextCell(text="Việc"), TextCell(text="Hạn")], [TextCell(text="Sửa mương")]]
     blocks = [
         block("ĐẢNG CỘNG SẢN VIỆT NAM", aside=True),
@@ -39,7 +39,7 @@ def test_the_body_is_read_in_order_without_letterhead_or_ornaments():
         block("Còn thiếu ống", label="-"),
         TextBlock(kind="table", rows=rows),
     ]
-    assert [(one.block, one.words) for one in passages(blocks)] == [
+    assert [(passage.block, passage.words) for passage in passages(blocks)] == [
         (1, "Phần 2. Kết quả."),
         (3, "1. Nước sạch."),
         (4, "Còn thiếu ống."),
@@ -48,7 +48,7 @@ def test_the_body_is_read_in_order_without_letterhead_or_ornaments():
 
 
 @pytest.mark.parametrize("text", ["Chi bộ đã họp xong. " * 90, "làm đường " * 200, "a" * 1500])
-def test_a_long_paragraph_is_cut_into_short_passages_that_lose_nothing(text):
-    cut = [one.words for one in passages([block(text)])]
+def test_long_paragraph_is_split_for_speech_without_loss(text):
+    cut = [passage.words for passage in passages([block(text)])]
     assert max(map(len, cut)) <= MAX_PASSAGE + 1
     assert "".join(filter(str.isalpha, "".join(cut))) == "".join(filter(str.isalpha, text))

@@ -1,4 +1,4 @@
-"""The sealed package: same log, same hash; any change shows, by name."""
+"""The signed report package: deterministic hash, tamper detection and size limits."""
 
 import io
 import json
@@ -28,16 +28,16 @@ def closed() -> Meeting:
     return at_vote().voted(p01="approve", p02="approve", p03="approve").to_close()
 
 
-def test_sealing_again_gives_the_same_report(closed: Meeting):
-    one, two = (
+def test_report_package_is_deterministic(closed: Meeting):
+    first, second = (
         build_signed_report("s1", closed.entries, KEY),
         build_signed_report("s1", closed.entries, KEY),
     )
-    assert one.sha256 == two.sha256
-    assert one.files == two.files
+    assert first.sha256 == second.sha256
+    assert first.files == second.files
 
 
-def test_what_comes_after_the_end_does_not_change_the_report(closed: Meeting):
+def test_log_entries_after_close_do_not_change_report(closed: Meeting):
     before = build_signed_report("s1", closed.entries, KEY).sha256
     later = closed.entries[-1]
     more = [
@@ -52,14 +52,14 @@ def test_what_comes_after_the_end_does_not_change_the_report(closed: Meeting):
     assert build_signed_report("s1", more, KEY).sha256 == before
 
 
-def test_a_package_comes_back_as_it_was_packed(closed: Meeting):
+def test_report_package_survives_pack_and_unpack(closed: Meeting):
     package = build_signed_report("s1", closed.entries, KEY)
     back = unpack_report(pack_report(package, KEY.public.spki))
     assert back == package
     verify_report_package(back, [KEY.public])
 
 
-def test_the_manifest_names_head_counts_and_every_file(closed: Meeting):
+def test_report_manifest_lists_log_head_counts_and_files(closed: Meeting):
     manifest = build_signed_report("s1", closed.entries, KEY).manifest
     assert manifest["head"] == {"seq": closed.state.seq, "hash": closed.state.head}
     assert manifest["counts"]["attended"] == 6
@@ -71,12 +71,12 @@ def test_the_manifest_names_head_counts_and_every_file(closed: Meeting):
     assert all(file["pages"] for file in manifest["files"] if file["name"].endswith(".pdf"))
 
 
-def test_the_text_as_it_was_read_out_is_in_the_package(closed: Meeting):
+def test_report_package_includes_minutes_as_read_aloud(closed: Meeting):
     package = build_signed_report("s1", closed.entries, KEY)
     assert package.files["minutes-read.txt"].decode() == closed.state.minutes_text
 
 
-def test_one_changed_byte_is_found_and_named(closed: Meeting):
+def test_tampered_report_file_is_detected_and_named(closed: Meeting):
     package = build_signed_report("s1", closed.entries, KEY)
     for name, data in package.files.items():
         spoiled = replace(package, files={**package.files, name: data[:-1] + b"\x00"})
@@ -90,7 +90,7 @@ def test_one_changed_byte_is_found_and_named(closed: Meeting):
 
 
 @pytest.mark.parametrize("data", [b"", b"PK\x03\x04", b"\x00" * 100])
-def test_what_is_no_package_is_refused(data: bytes):
+def test_non_zip_report_package_is_refused(data: bytes):
     with pytest.raises(PackageUnusable, match="not_zip"):
         unpack_report(data)
 
@@ -108,22 +108,21 @@ def zipped(*files: tuple[str, bytes], comment: bytes = b"") -> bytes:
     ("name", "size"),
     [("manifest.json", 2), ("report.json", 9), ("minutes.pdf", 9), ("log.jsonl", 49)],
 )
-def test_no_file_of_a_package_unpacks_to_more_than_its_kind_needs(name: str, size: int):
-    """A kilobyte of it would be a megabyte here."""
+def test_report_zip_bomb_exceeds_per_file_size_limit(name: str, size: int):
     bomb = zipped(("signature.json", b"{}"), (name, bytes(size << 20)))
     assert len(bomb) < 100_000
     with pytest.raises(PackageUnusable, match="too_large"):
         unpack_report(bomb)
 
 
-def test_all_files_together_are_bounded_too():
+def test_report_over_total_unpacked_size_is_refused():
     files = [(f"{kind}.{form}", bytes(7 << 20)) for kind in KINDS for form in FORMS]
     with pytest.raises(PackageUnusable, match="too_large"):
         unpack_report(zipped(*files, ("log.jsonl", bytes(40 << 20))))
 
 
-def test_a_list_of_very_many_files_is_refused_before_it_is_read():
-    """It takes forty bytes a file in the package, and fifteen times that in memory."""
+def test_zip_with_too_many_entries_is_refused_before_parsing():
+    """An entry takes forty bytes in the archive, but fifteen times that in memory."""
     listed = zipped(*((f"{n}", b"") for n in range(2000)))
     tracemalloc.start()
     try:
@@ -134,8 +133,8 @@ def test_a_list_of_very_many_files_is_refused_before_it_is_read():
         tracemalloc.stop()
 
 
-def test_a_list_of_files_is_not_looked_for_elsewhere_than_at_the_end(closed: Meeting):
-    """A comment, and ZIP64's own records, could hide a longer list than the one that is checked."""
+def test_report_zip_with_comment_or_zip64_is_refused(closed: Meeting):
+    """Either could hide a longer directory of entries than the one that is checked."""
     whole = pack_report(build_signed_report("s1", closed.entries, KEY), KEY.public.spki)
     with pytest.raises(PackageUnusable, match="not_zip"):
         unpack_report(zipped(("manifest.json", b"{}"), comment=b"x" * 30))

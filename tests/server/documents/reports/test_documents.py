@@ -1,4 +1,4 @@
-"""Minutes and report say what the log says, in every form."""
+"""The minutes and the report agree with the session's log, in HTML and PDF."""
 
 import json
 import re
@@ -49,7 +49,7 @@ def facts_of(m: Meeting) -> SessionFacts:
 
 
 def text_of(page: bytes) -> str:
-    """What a reader of the HTML page reads."""
+    """Returns the visible text of an HTML page."""
     body = page.decode().partition("<body>")[2]
     return " ".join(unescape(re.sub(r"<[^>]+>", " ", body)).split())
 
@@ -63,12 +63,12 @@ def pdf_text(data: bytes) -> str:
 
 @settings(max_examples=12, deadline=None)
 @given(choices=st.lists(st.sampled_from(CHOICES), min_size=5, max_size=5))
-def test_the_numbers_of_the_minutes_are_those_of_the_tally(choices: list[str | None]):
+def test_vote_counts_in_minutes_match_tally(choices: list[str | None]):
     m = at_vote(official=5)
     m.voted(**{f"p{n:02}": choice for n, choice in enumerate(choices, 1) if choice}).to_close()
     counted = tally_of(m.state.motions["m1"])
-    told = facts_of(m)
-    vote = told.votes[0]
+    facts = facts_of(m)
+    vote = facts.votes[0]
     assert (vote.approve, vote.disapprove, vote.abstain, vote.not_voted, vote.base) == (
         choices.count("approve"),
         choices.count("disapprove"),
@@ -76,7 +76,7 @@ def test_the_numbers_of_the_minutes_are_those_of_the_tally(choices: list[str | N
         choices.count(None),
         counted.base,
     )
-    words = text_of(render_html(minutes_document(told)))
+    words = text_of(render_html(minutes_document(facts)))
     assert (
         f"tán thành {counted.approve}, không tán thành {counted.disapprove}, "
         f"không có ý kiến {counted.abstain}, không biểu quyết {counted.not_voted}; "
@@ -84,11 +84,11 @@ def test_the_numbers_of_the_minutes_are_those_of_the_tally(choices: list[str | N
     ) in words
     assert f"(cần ít nhất {counted.needed})." in words
     assert ("Nội dung được thông qua." in words) == counted.passed
-    assert f"{counted.approve}/{counted.base}" in text_of(render_html(report_document(told)))
+    assert f"{counted.approve}/{counted.base}" in text_of(render_html(report_document(facts)))
 
 
 def whole() -> Meeting:
-    """A session with something of everything."""
+    """Returns a closed session with absences, notes, a repeated vote and an objection."""
     m = meeting(official=7, probationary=2, exempt=1)
     m.gather("p01", "p02", "p03", "p04", "p05", "p06").open()
     m.give("p01", "start-roll-call")
@@ -114,7 +114,7 @@ def whole() -> Meeting:
     return m.to_close()
 
 
-def test_the_minutes_have_every_field_that_the_rules_ask_for():
+def test_minutes_contain_all_required_fields():
     words = text_of(render_html(minutes_document(facts_of(whole()))))
     for wanted in (
         "ĐẢNG CỘNG SẢN VIỆT NAM",
@@ -146,7 +146,7 @@ def test_the_minutes_have_every_field_that_the_rules_ask_for():
 
 
 def roster(first: Convened, **standings: dict[str, Any]) -> Meeting:
-    """A meeting of those people, some of whom stand otherwise (p05={"suspended": True})."""
+    """Returns a meeting with changed roster fields, as in `p05={"suspended": True}`."""
     lines = (replace(line, **standings.get(line.id, {})) for line in first.roster)
     return Meeting(replace(first, roster=tuple(lines)))
 
@@ -158,23 +158,23 @@ def broken_off(m: Meeting) -> tuple[str, str]:
     )
 
 
-def test_nobody_is_called_absent_who_was_never_called():
+def test_minutes_list_no_absences_without_roll_call():
     for words in broken_off(meeting().gather().open()):
         assert "trước khi điểm danh nên chưa xác định số có mặt" in words
         assert "Có mặt" not in words
         assert "không lý do" not in words
 
 
-def test_a_roll_that_was_broken_off_names_who_was_not_called():
+def test_minutes_list_uncalled_members_after_interrupted_roll_call():
     m = meeting().gather().open().give("p01", "start-roll-call").check_in("p01").check_in("p02")
     m.give("p03", "mark-absent", person="p04", with_reason=False)
-    told, reported = broken_off(m)
-    assert "Có mặt: 2. Vắng có lý do: 0. Vắng không lý do: 1." in told
-    assert "Chưa điểm danh: đồng chí Đảng viên 03; đồng chí Đảng viên 05;" in told
+    minutes, reported = broken_off(m)
+    assert "Có mặt: 2. Vắng có lý do: 0. Vắng không lý do: 1." in minutes
+    assert "Chưa điểm danh: đồng chí Đảng viên 03; đồng chí Đảng viên 05;" in minutes
     assert "3 đồng chí chưa điểm danh." in reported
 
 
-def test_who_was_removed_before_the_roll_is_told_as_removed_not_as_absent():
+def test_member_removed_before_roll_call_is_not_listed_absent():
     m = meeting().gather().give("p01", "remove", person="p05", reason="gây rối").open().roll_call()
     m.to_items().to_vote().voted(p01="approve", p02="approve", p03="approve").to_close()
     words = text_of(render_html(minutes_document(facts_of(m))))
@@ -185,7 +185,7 @@ def test_who_was_removed_before_the_roll_is_told_as_removed_not_as_absent():
     assert faults(m.entries) == []
 
 
-def test_standing_explains_an_absence_and_a_guest_is_told_as_a_guest():
+def test_suspended_or_temporarily_relocated_member_has_excused_absence():
     m = roster(
         convened(official=7, probationary=2),
         p06={"temporary": "here"},
@@ -194,23 +194,23 @@ def test_standing_explains_an_absence_and_a_guest_is_told_as_a_guest():
     )
     m.gather("p01", "p02", "p03", "p04", "p05").open().roll_call().to_items().to_vote()
     m.voted(p01="approve", p02="approve", p03="approve", p04="approve").to_close()
-    told = facts_of(m)
-    assert {a.name[-2:]: a.reason for a in told.absent_with_reason} == {
+    facts = facts_of(m)
+    assert {a.name[-2:]: a.reason for a in facts.absent_with_reason} == {
         "07": "đang sinh hoạt tạm thời ở nơi khác",
         "08": "đang bị đình chỉ sinh hoạt",
     }
-    assert [a.name[-2:] for a in told.absent_without] == ["06", "09"]
+    assert [a.name[-2:] for a in facts.absent_without] == ["06", "09"]
 
 
-def test_a_guest_adds_nothing_to_the_figures_of_the_cell():
+def test_temporary_members_are_excluded_from_cell_attendance_totals():
     """A member on temporary activities counts in the cell they belong to (208-QĐ/TW)."""
     m = roster(convened(official=7), p06={"temporary": "here"}, p07={"temporary": "here"})
     m.gather("p01", "p02", "p03", "p04", "p06").open().roll_call().to_items()
     m.to_vote().voted(p01="approve", p02="approve", p03="approve").to_close()
-    told, read = facts_of(m), m.state.minutes_text
+    facts, read = facts_of(m), m.state.minutes_text
     page, sent = (
-        text_of(render_html(minutes_document(told))),
-        text_of(render_html(report_document(told))),
+        text_of(render_html(minutes_document(facts))),
+        text_of(render_html(report_document(facts))),
     )
     guests = "không tính ở trên và không biểu quyết: 2, có mặt 1."
     for words in (read, page):
@@ -225,15 +225,15 @@ def test_a_guest_adds_nothing_to_the_figures_of_the_cell():
     assert "6 đảng viên của chi bộ, 2 đảng viên từ nơi khác đến" in str(findings.found)
     with in_wording(0):
         assert "Tổng số đảng viên: 8 (chính thức 7, dự bị 1;" in text_of(
-            render_html(minutes_document(told))
+            render_html(minutes_document(facts))
         )
         assert "từ nơi khác đến sinh hoạt tạm thời 2)" in text_of(
-            render_html(report_document(told))
+            render_html(report_document(facts))
         )
 
 
 @pytest.mark.parametrize("voided", [True, False])
-def test_a_matter_put_off_in_the_middle_keeps_all_that_was_done_on_it(voided: bool):
+def test_minutes_keep_notes_and_votes_of_postponed_item(voided: bool):
     m = at_vote().give("p03", "note", item="i2", person="p04", text="Nên lùi hạn")
     m.open_vote().cast("p02", "approve").give("p04", "object", motion="m1", text="Chưa nghe rõ")
     if voided:
@@ -242,8 +242,8 @@ def test_a_matter_put_off_in_the_middle_keeps_all_that_was_done_on_it(voided: bo
         m.give("p01", "close-vote", motion="m1").give("p01", "announce", motion="m1")
     m.give("p01", "postpone-item", item="i2", reason="Chờ cấp trên.")
     draft_read = minutes_to_read_out(m.state)
-    told, _ = broken_off(m)
-    for words in (draft_read, told):
+    minutes, _ = broken_off(m)
+    for words in (draft_read, minutes):
         assert "Nên lùi hạn" in words
         assert ("Mất tiếng." if voided else "1/5") in words
         assert "Chưa nghe rõ" in words
@@ -251,26 +251,26 @@ def test_a_matter_put_off_in_the_middle_keeps_all_that_was_done_on_it(voided: bo
         assert ".." not in words
 
 
-def test_minutes_tell_the_roll_the_agreed_agenda_and_the_recess():
+def test_minutes_record_roll_call_agenda_approval_and_recess():
     m = at_vote(official=7).drop("p07").give("p01", "recess").wait(600).give("p01", "resume")
     began, ended = (t.astimezone(VIETNAM) for t in (m.now - timedelta(seconds=601), m.now))
     assert "Điểm danh xong: có mặt 7/7 đảng viên" in minutes_to_read_out(m.state)
     read = minutes_to_read_out(m.state)
-    told, _ = broken_off(m)
-    for words in (read, told):
+    minutes, _ = broken_off(m)
+    for words in (read, minutes):
         assert f"nghỉ giải lao từ {began:%H giờ %M phút} đến {ended:%H giờ %M phút}." in words
-    assert "Điểm danh xong: có mặt 7/7 đảng viên có quyền biểu quyết." in told
-    assert "Chương trình được thông qua lúc 19 giờ 20 phút." in told
-    told, _ = broken_off(meeting().gather().open().roll_call())
-    assert "Chương trình chưa được thông qua." in told
+    assert "Điểm danh xong: có mặt 7/7 đảng viên có quyền biểu quyết." in minutes
+    assert "Chương trình được thông qua lúc 19 giờ 20 phút." in minutes
+    minutes, _ = broken_off(meeting().gather().open().roll_call())
+    assert "Chương trình chưa được thông qua." in minutes
 
 
-def test_what_was_agreed_is_sealed_word_for_word_and_the_close_adds_only_its_own():
+def test_final_minutes_contain_agreed_text_verbatim_plus_closing():
     m = at_vote(official=7).voted(p01="approve", p02="approve", p03="approve", p04="approve")
     m.give("p03", "note", item="i2", person="p04", text="Nên lùi hạn\nsang tháng Giêng")
     m.to_agreement().wait(300).give("p05", "leave").give("p01", "close")
-    told = fold_ended_log("s1", log_of(m))
-    sealed = [plain(one) for one in minutes_document(told.ended, told.read).blocks]
+    folded = fold_ended_log("s1", log_of(m))
+    sealed = [plain(block) for block in minutes_document(folded.ended, folded.read).blocks]
     agreed = m.state.minutes_text.rstrip("\n").split("\n\n")[1:]
     assert sealed[: len(agreed)] == agreed
     left, closed = sealed[len(agreed) :]
@@ -279,22 +279,22 @@ def test_what_was_agreed_is_sealed_word_for_word_and_the_close_adds_only_its_own
     assert "SHA-256" in closed
 
 
-def test_who_spoke_on_no_item_is_named():
+def test_minutes_name_speakers_outside_agenda_items():
     m = meeting().gather().open().roll_call().give("p01", "give-floor", person="p04")
     m.give("p01", "end-floor").give("p01", "approve-agenda")
     read = minutes_to_read_out(m.state)
-    told, _ = broken_off(m)
-    for words in (read, told):
+    minutes, _ = broken_off(m)
+    for words in (read, minutes):
         assert "Phát biểu ngoài các mục: đồng chí Đảng viên 04." in words
 
 
-def test_the_report_says_why_a_vote_was_voided_and_which_one_counts():
+def test_report_shows_void_reason_and_repeated_vote_result():
     words = text_of(render_html(report_document(facts_of(whole()))))
     assert "Thông qua Nghị quyết tháng 12 (lần 2) 4/7" in words
     assert "đã hủy, lý do: mất tiếng khi đọc dự thảo." in words
 
 
-def test_minutes_tell_who_came_late_and_who_went_and_came_back():
+def test_minutes_record_late_arrivals_departures_and_returns():
     m = meeting().gather("p01", "p02", "p03", "p04").open().roll_call().to_items().to_vote()
     m.wait(600).connect("p05").check_in("p05").give("p04", "leave").wait(600).check_in("p04")
     came, left, back = (
@@ -306,14 +306,14 @@ def test_minutes_tell_who_came_late_and_who_went_and_came_back():
         )
     )
     read = minutes_to_read_out(m.state)
-    told, _ = broken_off(m)
-    for words in (read, told):
+    minutes, _ = broken_off(m)
+    for words in (read, minutes):
         assert f"Đảng viên 05 đến lúc {came:%H giờ %M phút}, sau khi điểm danh xong." in words
         assert f"lúc {left:%H giờ %M phút}, trở lại lúc {back:%H giờ %M phút}." in words
         assert "Đảng viên 02 đến lúc" not in words
 
 
-def test_minutes_that_say_somebody_left_are_read_again_when_they_are_back():
+def test_minutes_must_be_reread_after_member_returns():
     m = at_vote().give("p04", "leave").voted(p01="approve", p02="approve", p03="approve")
     m.give("p01", "finish-item", item="i2").give("p01", "postpone-item", item="i3", reason="Chờ")
     m.give("p01", "conclude", text="").give("p01", "read-minutes").check_in("p04")
@@ -321,7 +321,7 @@ def test_minutes_that_say_somebody_left_are_read_again_when_they_are_back():
     assert m.refused("p01", "agree-minutes", **body).code == "minutes_changed"
 
 
-def test_a_session_past_midnight_has_both_its_days():
+def test_minutes_of_session_past_midnight_show_both_dates():
     m = meeting()
     m.now = START + timedelta(hours=4)
     m.gather().open().roll_call().to_items().to_vote().voted(p01="approve").wait(3600).to_close()
@@ -334,7 +334,7 @@ def test_a_session_past_midnight_has_both_its_days():
         assert "00 giờ 30 phút, ngày 04 tháng 12 năm 2026" in words
 
 
-def test_minutes_name_all_who_presided_and_wrote_and_nobody_who_never_did():
+def test_minutes_name_only_actual_earlier_chairs_and_secretaries():
     m = meeting().alive("p02", "p03", "p04", "p05").wait(11 * 60).give("p02", "take-chair")
     m.give("p02", "open").give("p02", "name-secretary", person="p03")
     m.give("p02", "start-roll-call")
@@ -349,7 +349,7 @@ def test_minutes_name_all_who_presided_and_wrote_and_nobody_who_never_did():
         assert "Trước đó ghi biên bản: đồng chí Đảng viên 03." in words
 
 
-def test_minutes_are_read_again_when_the_chair_passes_on_before_they_are_agreed():
+def test_minutes_must_be_reread_after_chair_handover():
     m = at_vote().voted(p01="approve", p02="approve", p03="approve")
     m.give("p01", "finish-item", item="i2").give("p01", "postpone-item", item="i3", reason="Chờ")
     m.give("p01", "conclude", text="").give("p01", "read-minutes")
@@ -359,7 +359,7 @@ def test_minutes_are_read_again_when_the_chair_passes_on_before_they_are_agreed(
     )
 
 
-def test_a_gap_of_some_seconds_is_told_to_the_second():
+def test_short_recording_gap_is_printed_with_seconds():
     m = at_vote().voted(p01="approve")
     m.recorder_stops().recorder_returns().to_close()
     (gap,) = facts_of(m).recording.gaps
@@ -372,18 +372,18 @@ def test_a_gap_of_some_seconds_is_told_to_the_second():
     assert f"Gián đoạn 1 lần: {span}" in text_of(render_html(report_document(facts_of(m))))
 
 
-def test_a_quoted_motion_leaves_the_stop_to_the_sentence():
-    told = facts_of(whole())
+def test_quoted_motion_loses_its_trailing_full_stop():
+    facts = facts_of(whole())
     items = tuple(
         replace(item, votes=tuple(replace(vote, text="Góp công.") for vote in item.votes))
-        for item in told.items
+        for item in facts.items
     )
-    words = text_of(render_html(minutes_document(replace(told, items=items))))
+    words = text_of(render_html(minutes_document(replace(facts, items=items))))
     assert "“Góp công”. Tính trên" in words
     assert "“Góp công” đã hủy" in words
 
 
-def test_the_report_tells_the_committee_votes_tasks_and_what_seals_the_log():
+def test_report_contains_attendance_tasks_and_log_length():
     m = whole()
     words = text_of(render_html(report_document(facts_of(m))))
     for wanted in (
@@ -398,7 +398,7 @@ def test_the_report_tells_the_committee_votes_tasks_and_what_seals_the_log():
         assert wanted in words, wanted
 
 
-def test_what_people_typed_never_becomes_markup():
+def test_user_text_is_html_escaped_in_minutes():
     page = render_html(minutes_document(facts_of(whole()))).decode()
     assert "<b>hỏng</b>" not in page
     assert "&lt;b&gt;hỏng&lt;/b&gt; &amp; sạt #lở {x}" in page
@@ -406,20 +406,20 @@ def test_what_people_typed_never_becomes_markup():
     assert "http" not in page
 
 
-def test_the_pdf_reads_the_same_as_the_page():
-    told = facts_of(whole())
-    for document in (minutes_document(told), report_document(told)):
-        made = render_pdf(document, told.ended_at)
-        words = pdf_text(made)
+def test_minutes_and_report_pdfs_have_expected_text_and_fonts():
+    facts = facts_of(whole())
+    for document in (minutes_document(facts), report_document(facts)):
+        pdf = render_pdf(document, facts.ended_at)
+        words = pdf_text(pdf)
         assert "<b>hỏng</b> & sạt #lở {x}" in words or document.kind == "report"
         assert document.title in words
         assert document.subject in words
-        assert 1 <= page_count(made) <= 4
-        fonts = set(re.findall(rb"/BaseFont */[A-Z]{6}\+([A-Za-z-]+)", made))
+        assert 1 <= page_count(pdf) <= 4
+        fonts = set(re.findall(rb"/BaseFont */[A-Z]{6}\+([A-Za-z-]+)", pdf))
         assert not fonts or all(font.startswith(b"Tinos") for font in fonts)
 
 
-def test_documents_depend_on_the_log_alone_up_to_its_end():
+def test_minutes_and_report_render_deterministically():
     m = whole()
     once = facts_of(m)
     m.wait(3600)
@@ -431,7 +431,7 @@ def test_documents_depend_on_the_log_alone_up_to_its_end():
         assert render_pdf(document, once.ended_at) == render_pdf(document, again.ended_at)
 
 
-def test_a_session_that_was_broken_off_is_reported_as_such():
+def test_documents_state_that_session_was_abandoned_or_adjourned():
     m = at_vote().give("p01", "abandon", reason="mất điện toàn xã")
     words = text_of(render_html(minutes_document(facts_of(m))))
     assert "không ra nghị quyết, lý do: mất điện toàn xã. Biên bản chưa được thông qua." in words
@@ -440,7 +440,7 @@ def test_a_session_that_was_broken_off_is_reported_as_such():
     assert "chuyển sang 19 giờ 30 phút, ngày 05 tháng 12 năm 2026" in words
 
 
-def test_a_session_that_nobody_could_chair_any_more_says_who_ended_it_and_since_when():
+def test_documents_state_who_ended_leaderless_session():
     m = at_vote().drop("p01", "p02").wait(15 * 60)
     m.give("p03", "end-leaderless", reason="Mất điện cả xã")
     itself = at_vote().drop("p01", "p02").wait(120 * 60)
@@ -451,13 +451,13 @@ def test_a_session_that_nobody_could_chair_any_more_says_who_ended_it_and_since_
         (m, "đồng chí Đảng viên 03, thư ký hội nghị, kết thúc hội nghị"),
         (itself, "hệ thống tự kết thúc hội nghị"),
     ):
-        told = facts_of(broken_off)
+        facts = facts_of(broken_off)
         for words in (
-            text_of(render_html(minutes_document(told))),
-            text_of(render_html(report_document(told))),
+            text_of(render_html(minutes_document(facts))),
+            text_of(render_html(report_document(facts))),
         ):
             assert "không ra nghị quyết" in words
-            assert f"Từ {time_vi(told.leaderless_since)}, ngày 03 tháng 12 năm 2026" in words
+            assert f"Từ {time_vi(facts.leaderless_since)}, ngày 03 tháng 12 năm 2026" in words
             assert who in words
     other = text_of(
         render_html(minutes_document(facts_of(at_vote().give("p01", "abandon", reason="Lũ về"))))
@@ -465,22 +465,22 @@ def test_a_session_that_nobody_could_chair_any_more_says_who_ended_it_and_since_
     assert "quyền chủ trì" not in other
 
 
-def test_who_was_in_the_room_and_then_on_the_line_is_told_with_the_hour():
+def test_minutes_record_switch_between_room_and_online_attendance():
     m = at_vote()
     m.code_good = True
     m.give("p04", "check-in-by-code", code="123456").wait(600).check_in("p04")
     at = time_vi(m.now)
     m.give("p05", "check-in-by-code", code="123456")
     m.give("p01", "abandon", reason="Lũ về")
-    told = facts_of(m)
-    assert (told.attended, told.in_room) == (6, 1)
-    words = text_of(render_html(minutes_document(told)))
+    facts = facts_of(m)
+    assert (facts.attended, facts.in_room) == (6, 1)
+    words = text_of(render_html(minutes_document(facts)))
     assert f"Đồng chí Đảng viên 04 dự tại phòng họp, từ {at} dự trực tuyến." in words
     assert "Đồng chí Đảng viên 05 dự trực tuyến, từ" in words
     assert faults(m.entries) == []
 
 
-def test_a_resolution_that_was_announced_is_not_denied_when_the_session_breaks_off():
+def test_announced_resolution_stands_when_session_is_abandoned():
     m = at_vote().voted(p01="approve", p02="approve", p03="approve")
     m.give("p01", "abandon", reason="Lũ về")
     for words in (
@@ -491,12 +491,12 @@ def test_a_resolution_that_was_announced_is_not_denied_when_the_session_breaks_o
         assert "khi chưa hết chương trình" in words
 
 
-def test_a_running_session_has_no_report():
+def test_running_session_has_no_report():
     with pytest.raises(NotEnded):
         facts_of(at_vote())
 
 
-def test_vietnamese_forms():
+def test_dates_and_percentages_use_vietnamese_format():
     assert date_vi(START) == "ngày 03 tháng 12 năm 2026"
     assert date_vi(START.replace(month=2, day=5)) == "ngày 05 tháng 02 năm 2026"
     assert percent_vi(14, 20) == "70%"
@@ -509,18 +509,18 @@ def test_vietnamese_forms():
 TYPED = "😀 ✓ ❤️ \uf0b7 中文 ລາວ ꪼꪕ ọ̃́ a\u0007b 🇻🇳"
 
 
-def test_whatever_people_type_there_is_a_report():
+def test_unprintable_characters_become_placeholders_in_pdf():
     m = at_vote().give("p02", "reserve-opinion", text=f"Nhất trí {TYPED}")
     m.voted(p01="approve", p02="approve", p03="approve").to_close()
-    told = facts_of(m)
-    document = pypdfium2.PdfDocument(render_pdf(minutes_document(told), told.ended_at))
+    facts = facts_of(m)
+    document = pypdfium2.PdfDocument(render_pdf(minutes_document(facts), facts.ended_at))
     printed = " ".join(page.get_textpage().get_text_range() for page in document)
     assert "Nhất trí □" in " ".join(printed.split())
     assert "Dấu □ thay cho ký hiệu mà bản in không có" in " ".join(printed.split())
-    assert "😀 ✓ ❤️" in render_html(minutes_document(told)).decode()
+    assert "😀 ✓ ❤️" in render_html(minutes_document(facts)).decode()
 
 
-def test_a_document_is_dated_at_the_commune_of_the_body_above():
+def test_document_dateline_uses_commune_name_of_upper_committee():
     date = "ngày 03 tháng 12 năm 2026"
     assert place_date("Đảng ủy xã Mường Tha", START) == f"Mường Tha, {date}"
     assert place_date("Đảng ủy phường 5", START) == f"Phường 5, {date}"
