@@ -65,7 +65,7 @@ PASSED_ON = (
     "LIVEKIT_API_KEY",
     "LIVEKIT_API_SECRET",
 )
-# Settings of one installation that the demo, being two, takes by another name for each.
+# Settings that the demo takes under a separate name for each of its two installations.
 OF_EACH = ("CHIBO_DATABASE_URL", "CHIBO_BLOB_URL")
 REFUSED = (*OF_EACH, "CHIBO_DATABASE_URL_FILE", "CHIBO_KEYS", "CHIBO_RECORDING_DIR")
 
@@ -84,7 +84,7 @@ class Options:
 
 
 def run_demo(options: Options) -> int:
-    """Runs until told to stop, or with `once` to the sample session's end; the exit status."""
+    """Runs the demo until stopped (with `once`, for one session); returns the exit status."""
     root, env = Path(os.environ.get("CHIBO_DATA") or "data/demo").resolve(), dict(os.environ)
     if options.once:  # may run beside another demo
         root, env = root / folder.ONCE, free_ports() | env
@@ -149,7 +149,7 @@ def _start_background_work(director: Director, options: Options) -> None:
 
 
 async def _complete_year(director: Director, with_sample: bool) -> None:
-    """Has the past months accepted and signed. The slow signing waits for the sample session."""
+    """Accepts and signs the demo's past sessions. Signing is slow, so the sample goes first."""
     past = await director.cell.database.read(past_sessions)
     director.start(accept_dossiers(director.committee.config, past))
     if with_sample:
@@ -161,30 +161,30 @@ async def _complete_year(director: Director, with_sample: bool) -> None:
 
 def bypass_proxy(host: str) -> None:
     """Keeps the traffic between the demo's processes away from a proxy in the environment."""
-    given = os.environ.get("no_proxy") or os.environ.get("NO_PROXY")
-    if given != "*":
-        hosts = ",".join(filter(None, (given, host, "localhost", "127.0.0.1")))
+    current = os.environ.get("no_proxy") or os.environ.get("NO_PROXY")
+    if current != "*":
+        hosts = ",".join(filter(None, (current, host, "localhost", "127.0.0.1")))
         os.environ.update(no_proxy=hosts, NO_PROXY=hosts)
 
 
 def free_ports() -> dict[str, str]:
-    """A port that the system has just offered, for each port setting."""
+    """Picks a free port for each port setting."""
     ports = {"CHIBO_MEDIA_WORKERS": "1"}  # each further worker would take the next port
-    with ExitStack() as held:
+    with ExitStack() as stack:
         for name in PORT_SETTINGS:
             kind = socket.SOCK_DGRAM if "UDP" in name else socket.SOCK_STREAM
-            probe = held.enter_context(socket.socket(type=kind))
+            probe = stack.enter_context(socket.socket(type=kind))
             probe.bind(("127.0.0.1", 0))
             ports[name] = str(probe.getsockname()[1])
     return ports
 
 
 def require_free_ports(plans: list[Plan]) -> None:
-    """Like `check_ports`, but in English and with the demo's name for the committee's port."""
+    """Raises CannotStart, in English and naming the demo's setting, if a port is unavailable."""
     refused = [
-        f"{port.replace('CHIBO_PORT', setting)}: {os.strerror(why).lower()}"
+        f"{port.replace('CHIBO_PORT', setting)}: {os.strerror(error_number).lower()}"
         for plan, setting in zip(plans, PORT_SETTINGS, strict=False)
-        for why, ports in unavailable_ports([plan]).items()
+        for error_number, ports in unavailable_ports([plan]).items()
         for port in ports
     ]
     if refused:
@@ -200,21 +200,21 @@ def check_settings(env: Mapping[str, str], fresh: bool) -> None:
     if shared := [name for name in REFUSED if env.get(name)]:
         raise CannotStart(say("demo.shared_setting", names=", ".join(shared)))
     for setting in OF_EACH:
-        given = [url for kind in NAMES if (url := env.get(per_installation_setting(setting, kind)))]
+        urls = [url for kind in NAMES if (url := env.get(per_installation_setting(setting, kind)))]
         names = " và ".join(per_installation_setting(setting, kind) for kind in NAMES)
-        if len(given) == 1 or len(set(given)) < len(given):
+        if len(urls) == 1 or len(set(urls)) < len(urls):
             raise CannotStart(say("demo.one_each", names=names))
-        if fresh and given:
+        if fresh and urls:
             raise CannotStart(say("demo.fresh_elsewhere", names=names))
 
 
 def per_installation_setting(setting: str, kind: str) -> str:
-    """CHIBO_DATABASE_URL of the cell's installation is CHIBO_CELL_DATABASE_URL."""
+    """Returns a setting's name for one installation, e.g. CHIBO_CELL_DATABASE_URL."""
     return setting.replace("CHIBO_", f"CHIBO_{kind.upper()}_")
 
 
 def make_plans(root: Path, env: Mapping[str, str], network: LanAddress | None) -> list[Plan]:
-    """The two installations' settings."""
+    """Builds the launch plans of the cell's and the committee's installations."""
     ports = {
         "cell": int(env.get("CHIBO_PORT") or 8000),
         "committee": int(env.get("CHIBO_COMMITTEE_PORT") or 8001),

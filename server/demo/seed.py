@@ -61,7 +61,7 @@ _Tài liệu hư cấu, chỉ để chạy thử._
 
 
 def items(month: date) -> list[dict[str, Any]]:
-    """An agenda of seven, two of them votes: a decision, and the month's resolution."""
+    """Returns the demo's monthly agenda: seven items, two of them votes."""
     name = f"tháng {month.month}"
     resolution = f"Thông qua Nghị quyết {name}"
     rows: list[tuple[str, str, int, str | None]] = [
@@ -86,13 +86,13 @@ def items(month: date) -> list[dict[str, Any]]:
 
 
 def seed_accounts(config: Config) -> None:
-    """Those of this installation who are not members: administrator and officer."""
-    own = [p for p in PEOPLE if p.installation == config.installation_kind]
+    """Creates the demo accounts of this installation's administrator and officer."""
+    own = [person for person in PEOPLE if person.installation == config.installation_kind]
     _give_accounts(config, [person for person in own if person.kind == "outside"])
 
 
 def update_peer_address(config: Config, other: Config) -> None:
-    """The other installation's address changes with its port, and with --lan."""
+    """Stores the other demo installation's URL, which changes with its port and --lan."""
     peer_id = Keyring.open(other.keys_dir).installation_id
     with closing(Database(config.database_url)) as database:
         database.write_blocking(peers.set_peer_url, peer_id, other.public_url, datetime.now(UTC))
@@ -101,7 +101,7 @@ def update_peer_address(config: Config, other: Config) -> None:
 async def seed_over_http(
     cell: Config, committee: Config, *, year: bool = False, monthly: bool = True
 ) -> None:
-    """Cell, members, authorisation, enrolment and today's session; what is there stays.
+    """Creates the demo's cell, members, pairing, authorisation and today's session if missing.
 
     With `year`, a cell without sessions first gets its past twelve months, and today's session
     has replies and an election. Without `monthly`, today's session is left out.
@@ -143,9 +143,9 @@ async def _cell_with_members(config: Config, administrator: Account) -> str:
         cells = [await administrator.post("/api/cells", **CELL)]
     cell_id = str(cells[0]["id"])
     path = f"/api/cells/{cell_id}/members"
-    there = {member["phone"] for member in (await administrator.get(path))["members"]}
+    phones = {member["phone"] for member in (await administrator.get(path))["members"]}
     for person in PEOPLE:
-        if person.kind == "outside" or person.phone in there:
+        if person.kind == "outside" or person.phone in phones:
             continue
         member = await administrator.post(
             path,
@@ -162,15 +162,15 @@ async def _cell_with_members(config: Config, administrator: Account) -> str:
 
 
 async def _enrol(administrator: Account, cell: Config, committee: Config, cell_id: str) -> None:
-    """Both sides enrol each other. The committee lets the cell meet and vote secretly online."""
+    """Pairs the two installations, and lets the cell meet and vote secretly online."""
     if (await administrator.get("/api/admin/peers"))["peers"]:
         return
     async with acting_as(committee, BY_SLUG["phong"]) as other:
-        for each in (administrator, other):
-            await enter_ruling(each, CELL["committee"])
+        for account in (administrator, other):
+            await enter_ruling(account, CELL["committee"])
         code = (await other.post("/api/admin/peers/code"))["code"]
-        ours = await administrator.post("/api/admin/peers", url=committee.public_url, code=code)
-        await _confirm(administrator, ours)
+        pairing = await administrator.post("/api/admin/peers", url=committee.public_url, code=code)
+        await _confirm(administrator, pairing)
         for peer in (await other.get("/api/admin/peers"))["peers"]:
             await _confirm(other, peer)
     await asyncio.to_thread(issue_permit, cell, committee, cell_id, OFFICER.name)
@@ -182,11 +182,11 @@ async def _confirm(administrator: Account, peer: Any) -> None:
 
 
 async def authorise(secretary: Account, cell_id: str) -> None:
-    """Enters an authorisation on paper, unless the committee's own is there and still valid."""
+    """Records a paper authorisation to meet online, unless the cell has a valid one."""
     path = f"/api/cells/{cell_id}/authorisations"
     today = datetime.now(VIETNAM).date()
-    held = (await secretary.get(path))["authorisations"]
-    if not any(one["valid_until"] >= today.isoformat() for one in held):
+    permits = (await secretary.get(path))["authorisations"]
+    if not any(permit["valid_until"] >= today.isoformat() for permit in permits):
         await secretary.post(
             path,
             issuer=CELL["committee"],
@@ -206,7 +206,7 @@ async def session_of_today(
     listed = (await secretary.get("/api/sessions"))["sessions"]
     now = datetime.now(UTC)
     recent = (now - timedelta(hours=12)).isoformat()
-    if any(one["stage"] not in OVER and one["starts_at"] > recent for one in listed):
+    if any(row["stage"] not in OVER and row["starts_at"] > recent for row in listed):
         return None
     starts = now + LEAD
     local = starts.astimezone(VIETNAM)
@@ -248,7 +248,7 @@ async def put(account: Account, path: str, **body: Any) -> Any:
 
 
 def _give_accounts(config: Config, wanted: list[FictionalPerson]) -> None:
-    """Password and authenticator for whoever has none yet, and roles outside a cell."""
+    """Gives these demo people a password, an authenticator and staff roles if they have none."""
     keys, database = Keyring.open(config.keys_dir), Database(config.database_url)
     try:
         for person in wanted:

@@ -19,7 +19,7 @@ AWAY_LIMIT = timedelta(minutes=1)  # disconnected, as during a reload
 
 
 class SessionWatch:
-    """Everybody who is not in the simulated `cast` counts as a visitor."""
+    """Tracks a session's stage, and whether anybody outside the simulated `cast` attends."""
 
     def __init__(self, database: Database, id: str, cast: Collection[FictionalPerson]) -> None:
         self.id, self._database = id, database

@@ -1,7 +1,7 @@
 """The demo's past sessions, simulated through the session law with the clock set back.
 
 They are held in one room, and so have no recording. The worker seals and reports them like any
-other, and the committee's verdict states truthfully that it did not witness them.
+other, and the committee's verdict states truthfully that it did not countersign them.
 """
 
 import asyncio
@@ -31,7 +31,7 @@ NOTICE = timedelta(days=3)
 
 @asynccontextmanager
 async def opened(config: Config) -> AsyncIterator[CoreServices]:
-    """The installation's database, keys and files, beside its running processes."""
+    """Opens an installation's database, keys and files for the duration of the block."""
     services = await asyncio.to_thread(build_core, config)
     try:
         yield services
@@ -40,7 +40,7 @@ async def opened(config: Config) -> AsyncIterator[CoreServices]:
 
 
 class SimulatedSession:
-    """One session's log. Each command goes through the law."""
+    """Builds a session's log in memory by running commands through the session law."""
 
     def __init__(self, first: e.Convened, starts_at: datetime, session_id: str = "") -> None:
         self.id, self.now = session_id or new_id(), starts_at - NOTICE
@@ -49,10 +49,10 @@ class SimulatedSession:
         ]
         self.state = initial_state(self.id, self.entries[0].logged())
 
-    def run_command(self, actor: str, command: str, **said: Any) -> None:
+    def run_command(self, actor: str, command: str, **fields: Any) -> None:
         self.now += timedelta(seconds=10)
         name = new_id()
-        body = LAWS[command].carries.model_validate({"command_id": name, **said})
+        body = LAWS[command].carries.model_validate({"command_id": name, **fields})
         for event in decide(
             command,
             CommandContext(self.state, body, actor, self.now, ExternalFacts(self.now, True)),
@@ -64,8 +64,8 @@ class SimulatedSession:
         self.entries.append(make_entry(*place, actor, event, command, os.urandom(32)))
         self.state = apply(self.state, self.entries[-1].logged())
 
-    def open(self, came: Sequence[str], excused: Sequence[str] = ()) -> None:
-        """From the summoned time until the agenda is approved."""
+    def open(self, present: Sequence[str], excused: Sequence[str] = ()) -> None:
+        """Opens the session, takes the roll call and approves the agenda."""
         self.now = self.state.starts_at
         self.append(e.SYSTEM, e.WaitingOpened())
         for person in (CHAIR, SECRETARY):
@@ -73,7 +73,7 @@ class SimulatedSession:
         self.run_command(CHAIR, "open")
         self.run_command(CHAIR, "name-secretary", person=SECRETARY)
         self.run_command(CHAIR, "start-roll-call")
-        for person in came:
+        for person in present:
             self.run_command(_entered_by(person), "mark-in-room", person=person)
         for person in excused:
             self.run_command(
@@ -83,7 +83,7 @@ class SimulatedSession:
         self.run_command(CHAIR, "approve-agenda")
 
     def count_hands(self, motion: str, choices: Mapping[str, str]) -> None:
-        """From the open vote to its announced result."""
+        """Enters each member's show of hands, closes the vote and announces the result."""
         for person, choice in choices.items():
             self.run_command(
                 _entered_by(person), "enter-hand", motion=motion, person=person, choice=choice
@@ -92,7 +92,7 @@ class SimulatedSession:
         self.run_command(CHAIR, "announce", motion=motion)
 
     def close(self) -> None:
-        """From the conclusion to the close."""
+        """Concludes, scores the session, agrees the minutes and closes."""
         self.run_command(CHAIR, "conclude", text="Thực hiện như đã biểu quyết.")
         lines = score_sheet(self.state, self.now, {})
         judged = {line.key: line.most for line in lines if not line.whole}
@@ -111,5 +111,5 @@ class SimulatedSession:
 
 
 def _entered_by(person: str) -> str:
-    """Nobody enters their own attendance or hand."""
+    """Returns who records this person's attendance and vote; nobody records their own."""
     return CHAIR if person == SECRETARY else SECRETARY

@@ -1,4 +1,4 @@
-"""What the demo prints about its sample session. It is English, like the README that leads here."""
+"""The demo's terminal output, which is in English like the README."""
 
 import sys
 from contextlib import suppress
@@ -19,7 +19,7 @@ EXPECTED = {
 
 
 def say(line: str) -> None:
-    """A terminal that is gone, or that cannot show Vietnamese, does not stop the demo."""
+    """Prints a line, tolerating a closed terminal or one that cannot show Vietnamese."""
     encoding = sys.stdout.encoding
     with suppress(OSError):
         print(line.encode(encoding, "replace").decode(encoding), flush=True)

@@ -19,6 +19,6 @@ def save(conn: Connection, tour: DemoTour) -> None:
 
 
 def update(conn: Connection, /, tour_id: str, **changes: str) -> None:
-    """Does nothing if a newer request has replaced that tour."""
+    """Updates the stored tour, unless a newer request has replaced it."""
     if (tour := current(conn)) and tour.id == tour_id:
         save(conn, tour.model_copy(update=changes))

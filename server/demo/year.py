@@ -1,4 +1,4 @@
-"""The twelve past monthly sessions of the demo's own cell, for `chibo demo --year`."""
+"""The demo cell's past year (`--year`): twelve sessions, dues, notices and opinions."""
 
 import asyncio
 import random
@@ -60,7 +60,7 @@ OPINIONS = (
 
 
 async def seed_year(config: Config, cell_id: str) -> None:
-    """Does nothing if the cell has a session already."""
+    """Stores twelve past sessions for the demo's cell, unless it already has a session."""
     async with opened(config) as services:
         if await services.database.read(convening.sessions_for, "", [cell_id]):
             return
@@ -75,29 +75,31 @@ async def seed_replies(config: Config, session_id: str) -> None:
 
 
 def past_sessions(conn: Connection) -> list[str]:
-    """The ids of the simulated sessions, oldest first. Only they are older than their cell."""
+    """Lists the ids of simulated past sessions (those older than their cell), oldest first."""
     return [
-        one.id
+        session.id
         for cell in people.cells(conn)
-        for one in reversed(convening.sessions_for(conn, "", [cell.id]))
-        if one.stage == "closed" and one.place == PLACE and one.starts_at < cell.created_at
+        for session in reversed(convening.sessions_for(conn, "", [cell.id]))
+        if session.stage == "closed"
+        and session.place == PLACE
+        and session.starts_at < cell.created_at
     ]
 
 
 def store_year(
     conn: Connection, keys: Keyring, cell_id: str, now: datetime, pages: str, months: int = MONTHS
 ) -> list[str]:
-    """The sessions' ids, the oldest first. `pages` is the hash of the cell's web bundle."""
+    """Simulates and stores monthly sessions; returns their ids. `pages` is the bundle's hash."""
     ids = []
-    for back in range(months, 0, -1):
-        year, month = divmod(now.year * 12 + now.month - 1 - back, 12)
+    for months_ago in range(months, 0, -1):
+        year, month = divmod(now.year * 12 + now.month - 1 - months_ago, 12)
         starts_at = datetime(year, month + 1, 3, 19, 30, tzinfo=VIETNAM)
-        chance = random.Random(back)
+        rng = random.Random(months_ago)
         prepared = _prepare(conn, cell_id, starts_at)
-        one = _convene(conn, keys, prepared, pages)
-        _hold(one, THEMES[month], chance)
-        one.store_log(conn)
-        ids.append(one.id)
+        session = _convene(conn, keys, prepared, pages)
+        _hold(session, THEMES[month], rng)
+        session.store_log(conn)
+        ids.append(session.id)
     store_between_sessions(conn, cell_id, now, months)
     return ids
 
@@ -163,38 +165,40 @@ def _convene(
 ) -> SimulatedSession:
     session = prepared.session
     first = convened_event(prepared, keys, pages)
-    one = SimulatedSession(first, session.starts_at, session.id)
-    for event in first_versions(prepared, CHAIR, one.state):
-        one.append(CHAIR, event)
+    simulated = SimulatedSession(first, session.starts_at, session.id)
+    for event in first_versions(prepared, CHAIR, simulated.state):
+        simulated.append(CHAIR, event)
     rows = [
-        {"member_id": row.id, "person": prepared.pseudonyms[row.id], "sent_at": one.now}
+        {"member_id": row.id, "person": prepared.pseudonyms[row.id], "sent_at": simulated.now}
         for row in prepared.summoned
     ]
     convening.put_summonses(conn, session.id, rows)
-    return one
+    return simulated
 
 
-def _hold(one: SimulatedSession, theme: Theme, chance: random.Random) -> None:
-    everybody = list(one.state.members)
-    excused = chance.sample(everybody[4:], chance.randint(0, 3))
-    came = [person for person in everybody if person not in excused]
-    opening, review, discussion, resolution = (item.id for item in one.state.convened.items)
-    one.open(came, excused)
+def _hold(session: SimulatedSession, theme: Theme, rng: random.Random) -> None:
+    everybody = list(session.state.members)
+    excused = rng.sample(everybody[4:], rng.randint(0, 3))
+    present = [person for person in everybody if person not in excused]
+    opening, review, discussion, resolution = (item.id for item in session.state.convened.items)
+    session.open(present, excused)
     for item in (opening, review, discussion):
-        one.run_command(CHAIR, "start-item", item=item)
-        one.now += timedelta(minutes=15)
+        session.run_command(CHAIR, "start-item", item=item)
+        session.now += timedelta(minutes=15)
         if item == review:
-            for task in one.state.convened.tasks:
-                one.run_command(SECRETARY, "review-task", task=task.id, outcome="done", result="")
+            for task in session.state.convened.tasks:
+                session.run_command(
+                    SECRETARY, "review-task", task=task.id, outcome="done", result=""
+                )
         if item == discussion:
-            for person, opinion in zip(chance.sample(came, len(OPINIONS)), OPINIONS, strict=True):
-                one.now += timedelta(minutes=chance.randint(14, 18))
+            for person, opinion in zip(rng.sample(present, len(OPINIONS)), OPINIONS, strict=True):
+                session.now += timedelta(minutes=rng.randint(14, 18))
                 text = opinion.format(theme.matter)
-                one.run_command(SECRETARY, "note", item=item, person=person, text=text)
-        one.run_command(CHAIR, "finish-item", item=item)
-    one.run_command(CHAIR, "start-item", item=resolution)
-    one.run_command(CHAIR, "put-draft", item=resolution, version=1)
-    voters = [person for person in came if one.state.members[person].line.official]
-    one.count_hands(list(one.state.motions)[-1], dict.fromkeys(voters, "approve"))
-    one.run_command(CHAIR, "finish-item", item=resolution)
-    one.close()
+                session.run_command(SECRETARY, "note", item=item, person=person, text=text)
+        session.run_command(CHAIR, "finish-item", item=item)
+    session.run_command(CHAIR, "start-item", item=resolution)
+    session.run_command(CHAIR, "put-draft", item=resolution, version=1)
+    voters = [person for person in present if session.state.members[person].line.official]
+    session.count_hands(list(session.state.motions)[-1], dict.fromkeys(voters, "approve"))
+    session.run_command(CHAIR, "finish-item", item=resolution)
+    session.close()

@@ -1,4 +1,4 @@
-"""The installation's own certificate authority (CA) and time-stamping key.
+"""The installation's certificate authority (CA), its time-stamping key and people's keys.
 
 It serves people without a token and sites without a time-stamping service. Its keys are
 derived from the master key, so there is nothing more to back up.
@@ -89,14 +89,14 @@ class CertificateAuthority:
 
 
 def _derive_key(keys: Keyring, purpose: bytes) -> ec.EllipticCurvePrivateKey:
-    """FIPS 186-5 A.2.1: more bits than the order has, reduced."""
+    """Derives a P-256 key from the master key, by the method of FIPS 186-5 A.2.1."""
     curve = ec.SECP256R1()
     bits = int("".join(keys.mac("authority", purpose + half) for half in (b"/1", b"/2")), 16)
     return ec.derive_private_key(bits % (curve.group_order - 1) + 1, curve)
 
 
 def _x509_name(name: str) -> x509.Name:
-    """A common name holds 64 bytes; a longer one stands as a given name (RFC 5280, appendix A)."""
+    """Builds a certificate name; over 64 bytes it is a given name instead of a CN (RFC 5280)."""
     kind = NameOID.COMMON_NAME if len(name.encode()) <= 64 else NameOID.GIVEN_NAME
     return x509.Name([x509.NameAttribute(kind, name)])
 

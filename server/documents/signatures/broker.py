@@ -19,6 +19,12 @@ MAX_QUESTION = 256 << 10  # bytes
 
 
 class Broker:
+    """Uses keys and the network for the confined process, which may be hostile.
+
+    It allows one signature if somebody is signing, current time stamps, and revocation data.
+    pyHanko is imported late: that takes a second, and most verifications ask for nothing.
+    """
+
     def __init__(
         self,
         expected: SignatureExpectations,
@@ -30,7 +36,10 @@ class Broker:
         self._revocations: RevocationProxy | None = None
 
     def reply(self, question: list[bytes]) -> list[bytes]:
-        """Raises SignatureFault, or one of PARSE_ERRORS for a question that is not allowed."""
+        """Answers the confined process's request for a signature, stamp or revocation data.
+
+        Raises SignatureFault, or one of PARSE_ERRORS for a request that is not allowed.
+        """
         if sum(map(len, question)) > MAX_QUESTION:
             raise ValueError("too large")
         match question:

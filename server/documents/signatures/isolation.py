@@ -1,4 +1,4 @@
-"""Signs and verifies PDFs in the confined runner. Keys and the network stay with the `broker`.
+"""Signs and verifies PDFs in the confined runner. Keys and the network stay with the `Broker`.
 
 All functions block and may raise SignatureFault: call them through `signing_queue`.
 """
@@ -62,21 +62,21 @@ def sign_pdf(
     else:
         sign = partial(_use_token, key, expected.signers[turn].name)
         held = HeldKey(sign(None))
-    return _run("sign", Broker(expected, by, sign), pdf, expected, _held(by), turn, held)
+    return _run("sign", Broker(expected, by, sign), pdf, expected, _without_secrets(by), turn, held)
 
 
 def timestamp_pdf(
     pdf: bytes, expected: SignatureExpectations, by: TimestampSource, turn: int | None
 ) -> ValidatedPdf:
-    return _run("preserve", Broker(expected, by), pdf, expected, _held(by), turn)
+    return _run("preserve", Broker(expected, by), pdf, expected, _without_secrets(by), turn)
 
 
 def read_visible_text(pdf: bytes, bare: bool = False) -> VisibleText:
     return _answer(_job("subprocess_main", "read", (pdf, bare)))[0].pages
 
 
-def _held(source: TimestampSource) -> TimestampSource:
-    """Without the key, and without the address, which may hold a password."""
+def _without_secrets(source: TimestampSource) -> TimestampSource:
+    """Copies a time stamp source without its key and its URL, which may hold a password."""
     return replace(source, url=source.url and "held", key=HeldKey(source.key.certificate))
 
 
@@ -87,7 +87,7 @@ def _sign_in_memory(key: SoftwareKey, data: bytes) -> bytes:
 
 
 def _use_token(token: Pkcs11Token, name: str, data: bytes | None) -> bytes:
-    """The signature of `data`; for None, the signer's certificate."""
+    """Signs `data` with a PKCS#11 token, or returns the signer's certificate if it is None."""
     # None of our secrets; a token's library may have settings of its own.
     env = {k: v for k, v in os.environ.items() if not k.startswith(("CHIBO_", "LIVEKIT_", "AWS_"))}
     job = _job("token_subprocess", replace(token, module=os.path.abspath(token.module)), name, data)
@@ -96,25 +96,25 @@ def _use_token(token: Pkcs11Token, name: str, data: bytes | None) -> bytes:
 
 
 def _run(
-    task: str, broker: Broker, pdf: bytes, expected: SignatureExpectations, *more: object
+    task: str, broker: Broker, pdf: bytes, expected: SignatureExpectations, *extra: object
 ) -> ValidatedPdf:
     trust_dir = expected.trust_dir.absolute() if expected.trust_dir else None
     cache = HELD_CACHE if expected.revocation_cache else None
-    given = pdf, replace(expected, trust_dir=trust_dir, revocation_cache=cache), *more
+    arguments = pdf, replace(expected, trust_dir=trust_dir, revocation_cache=cache), *extra
     job = replace(
-        _job("subprocess_main", task, given),
+        _job("subprocess_main", task, arguments),
         readable=[file for file in trust_files(trust_dir) if os.path.isfile(file)],
         listable=[trust_dir] if trust_dir else [],
         watch=answering(broker.reply),
     )
-    answer, made = _answer(job)
-    if answer.good_until is None or not made.startswith(pdf):  # signing only appends
+    answer, output = _answer(job)
+    if answer.good_until is None or not output.startswith(pdf):  # signing only appends
         raise SignatureFault("failed")
-    return ValidatedPdf(made, answer.signatures, answer.good_until.astimezone(UTC))
+    return ValidatedPdf(output, answer.signatures, answer.good_until.astimezone(UTC))
 
 
-def _job(module: str, *given: object) -> Job:
-    return Job([f"{__package__}.{module}"], LIMITS, pack([pickle.dumps(given)]), background=False)
+def _job(module: str, *args: object) -> Job:
+    return Job([f"{__package__}.{module}"], LIMITS, pack([pickle.dumps(args)]), background=False)
 
 
 def _answer(job: Job) -> tuple[_Answer, bytes]:
@@ -122,18 +122,18 @@ def _answer(job: Job) -> tuple[_Answer, bytes]:
         finished = run_blocking(job)
         if finished.status != 0:
             raise ChildProcessError(f"exit status {finished.status}")
-        _, head, made = unpack(finished.output)
+        _, head, output = unpack(finished.output)
         answer = _Answer.model_validate_json(head)
         for signature in answer.signatures:
             _TIME.validate_python(datetime.fromisoformat(signature.at))
         fault = SignatureFault(answer.fault, **answer.params)
         sentence = answer.fault and fault.sentence  # raises for a fault that we have no text for
     except (OSError, LimitExceeded, *PARSE_ERRORS) as error:
-        own_words = isinstance(error, OSError | LimitExceeded)  # the others may quote the file
-        log.warning("signing_failed", reason=repr(error) if own_words else type(error).__name__)
+        loggable = isinstance(error, OSError | LimitExceeded)  # the others may quote the file
+        log.warning("signing_failed", reason=repr(error) if loggable else type(error).__name__)
         raise SignatureFault("failed") from None
     if answer.fault == "failed":
         log.warning("signing_failed", reason=answer.cause[:100])
     if sentence:
         raise fault
-    return answer, made
+    return answer, output

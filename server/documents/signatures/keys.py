@@ -33,7 +33,7 @@ def memory_signer(key: SoftwareKey) -> signers.SimpleSigner:
 
 @contextmanager
 def open_signer(key: SoftwareKey | Pkcs11Token | HeldKey, name: str) -> Iterator[signers.Signer]:
-    """Raises SignatureFault."""
+    """Opens a pyHanko signer for a software, token or server-held key. Raises SignatureFault."""
     if isinstance(key, HeldKey):
         certificate = x509.Certificate.load(key.certificate)
         yield _HeldSigner(signing_cert=certificate, cert_registry=SimpleCertificateStore())
@@ -42,11 +42,11 @@ def open_signer(key: SoftwareKey | Pkcs11Token | HeldKey, name: str) -> Iterator
         yield memory_signer(key)
         return
     try:
-        found = list(_certificates(key.module, name))
+        candidates = list(_certificates(key.module, name))
         # A PIN is tried on one token only: a few wrong ones would lock a namesake's.
-        if len({token.slot.slot_id for token, _, _ in found}) != 1:
-            raise SignatureFault("tokens" if found else "no_token", name=name)
-        token, key_id, certificate = max(found, key=lambda one: one[2].not_valid_after)
+        if len({token.slot.slot_id for token, _, _ in candidates}) != 1:
+            raise SignatureFault("tokens" if candidates else "no_token", name=name)
+        token, key_id, certificate = max(candidates, key=lambda entry: entry[2].not_valid_after)
         with token.open(user_pin=key.pin) as session:
             raw = certificate.public_key.algorithm == "ec"  # many tokens do not hash for ECDSA
             yield PKCS11Signer(
@@ -64,7 +64,7 @@ def _certificates(module: str, name: str) -> Iterator[tuple[Any, bytes, x509.Cer
     library: Any = pkcs11.lib(module)
     for token in library.get_tokens(token_flags=pkcs11.TokenFlag.TOKEN_INITIALIZED):
         with token.open() as session:
-            for held in list(session.get_objects({Attribute.CLASS: ObjectClass.CERTIFICATE})):
-                certificate = x509.Certificate.load(held[Attribute.VALUE])
+            for stored in list(session.get_objects({Attribute.CLASS: ObjectClass.CERTIFICATE})):
+                certificate = x509.Certificate.load(stored[Attribute.VALUE])
                 if is_issued_to(certificate, name) and may_sign(certificate):
-                    yield token, held[Attribute.ID], certificate
+                    yield token, stored[Attribute.ID], certificate

@@ -9,7 +9,7 @@ from server.base.texts import say
 
 MAX_SIGNED_BYTES = 16 << 20  # of a signed file, with the revocation lists in it
 HELD_CACHE = Path("held by the server")  # the `revocation_cache` of the confined process
-# These say nothing against a signature: who checks lacks something.
+# These faults mean that validation was incomplete, not that a signature is invalid.
 INCONCLUSIVE_CODES = (
     "untrusted",
     "no_list",
@@ -32,7 +32,7 @@ class SignatureFault(Exception):
 
     @property
     def sentence(self) -> str:
-        hints = (f"signatures.hint.{one}" for one in HINTS if self.params.get(one))
+        hints = (f"signatures.hint.{hint}" for hint in HINTS if self.params.get(hint))
         keys = (f"signatures.fault.{self.code}", *hints)
         return " ".join(say(key, **self.params) for key in keys)
 
@@ -47,7 +47,7 @@ class Signer:
 
 @dataclass(frozen=True, slots=True)
 class SignatureExpectations:
-    """What a file is validated against.
+    """The signers, time and trusted authorities against which a PDF is validated.
 
     Its first `unsigned_size` bytes are the document as issued.
     """
@@ -69,7 +69,7 @@ class SoftwareKey:
 
 @dataclass(frozen=True, slots=True)
 class HeldKey:
-    """Stands for a key in the confined process, which asks the server to use it."""
+    """A placeholder for a key in the confined process, which asks the server to use the key."""
 
     certificate: bytes
 
@@ -99,7 +99,7 @@ class ValidSignature:
     at: str  # ISO, by the time stamp
     stamped_by: str
     stamp_independent: bool
-    sha1_authorities: str = ""  # the names of those that it relies on, by the trust folder's choice
+    sha1_authorities: str = ""  # names of its SHA-1 authorities, which the trust folder allows
 
 
 @dataclass(frozen=True, slots=True)

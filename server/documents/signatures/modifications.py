@@ -19,52 +19,54 @@ ACTIVE = {"/A", "/AA", "/XFA"}
 
 
 def require_only_signatures(reader: PdfFileReader, unsigned: bytes, top: float) -> None:
-    """`top` is how far up on the last page a signature may reach. Raises SignatureFault."""
+    """Raises SignatureFault unless only signatures were added, below `top` on the last page."""
     issued = PdfFileReader(BytesIO(unsigned))
     first, total = issued.xrefs.total_revisions, reader.xrefs.total_revisions
-    begins = [one.xrefs.get_startxref_for_revision(0) for one in (issued, reader)]
+    begins = [file.xrefs.get_startxref_for_revision(0) for file in (issued, reader)]
     if total > MAX_REVISIONS or begins[0] != begins[1] or reader.encrypted:
         raise SignatureFault("changed")
-    ours = {ref.idnum for n in range(first) for ref in issued.xrefs.explicit_refs_in_revision(n)}
+    issued_ids = {
+        ref.idnum for n in range(first) for ref in issued.xrefs.explicit_refs_in_revision(n)
+    }
     for holder, key in ((issued.trailer_view, "/Info"), (issued.root, "/Metadata")):
         if key in holder:
-            ours.discard(holder.get_value_as_reference(key).idnum)
+            issued_ids.discard(holder.get_value_as_reference(key).idnum)
     last_page = issued.find_page_for_modification(-1)[0].idnum
     for revision in range(first, total):
-        then = reader.get_historical_resolver(revision)
+        resolver = reader.get_historical_resolver(revision)
         freed = {ref.idnum for ref in reader.xrefs.refs_freed_in_revision(revision)}
-        if freed & ours or not _same(issued.root, then.root, OF_SIGNING):
+        if freed & issued_ids or not _same(issued.root, resolver.root, OF_SIGNING):
             raise SignatureFault("changed")
         for ref in reader.xrefs.explicit_refs_in_revision(revision):
-            if ref.idnum in ours and ref.idnum != issued.root_ref.idnum:
+            if ref.idnum in issued_ids and ref.idnum != issued.root_ref.idnum:
                 old = issued.get_object(generic.Reference(ref.idnum, 0, issued))
                 is_page = isinstance(old, dict) and old.get("/Type") == "/Page"
-                if ref.generation or not _same(old, then(ref), ("/Annots",) if is_page else ()):
+                if ref.generation or not _same(old, resolver(ref), ("/Annots",) if is_page else ()):
                     raise SignatureFault("changed")
     if ACTIVE & set(_part(reader.root, "/AcroForm")):
         raise SignatureFault("changed")
     for number in range(int(issued.root["/Pages"]["/Count"])):
         page = reader.find_page_for_modification(number)[0]
-        for shown in _part(page.get_object(), "/Annots"):
-            _require_signature(shown.get_object(), top if page.idnum == last_page else None)
+        for annot in _part(page.get_object(), "/Annots"):
+            _require_signature(annot.get_object(), top if page.idnum == last_page else None)
 
 
 def _part(holder: Any, key: str) -> Any:
     return holder.get(key, generic.ArrayObject()).get_object()
 
 
-def _require_signature(shown: Any, top: float | None) -> None:
-    field = shown if "/FT" in shown else _part(shown, "/Parent") or {}
+def _require_signature(annot: Any, top: float | None) -> None:
+    field = annot if "/FT" in annot else _part(annot, "/Parent") or {}
     signature = field.get("/FT") == "/Sig" and "/V" in field
-    if shown.get("/Subtype") != "/Widget" or not signature or ACTIVE & set(shown):
+    if annot.get("/Subtype") != "/Widget" or not signature or ACTIVE & set(annot):
         raise SignatureFault("changed")
-    left, bottom, right, upper = map(float, shown["/Rect"])
+    left, bottom, right, upper = map(float, annot["/Rect"])
     if left != right and bottom != upper and (top is None or max(bottom, upper) > top):
         raise SignatureFault("covers")
 
 
 def _same(old: Any, new: Any, but: Collection[str] = ()) -> bool:
-    """References are compared, not followed: what they point at is compared separately."""
+    """Compares two PDF objects except for the keys in `but`, without following references."""
     if isinstance(old, generic.IndirectObject):
         target = (old.idnum, old.generation)
         return isinstance(new, generic.IndirectObject) and (new.idnum, new.generation) == target

@@ -32,7 +32,7 @@ async def unlock_personal_key(
     """
     account_id, keys = actor.account_id or "", services.keys
     row, context = await services.database.read(store.key_of, account_id), f"signing/{account_id}"
-    if row is not None and _serves(row.certificate, name, actor.now):
+    if row is not None and _is_usable(row.certificate, name, actor.now):
         with suppress(KeysUnusable, InvalidTag):
             locked = keys.decrypt(row.locked, context)
             cipher = await signing_queue(_cipher, password, locked[:SALT])
@@ -47,14 +47,14 @@ async def unlock_personal_key(
     return key
 
 
-def _serves(certificate: bytes, name: str, now: datetime) -> bool:
-    found = x509.load_der_x509_certificate(certificate)
-    lives = found.not_valid_before_utc <= now < found.not_valid_after_utc - SLACK
-    return lives and [part.value for part in found.subject] == [name]
+def _is_usable(certificate: bytes, name: str, now: datetime) -> bool:
+    parsed = x509.load_der_x509_certificate(certificate)
+    valid = parsed.not_valid_before_utc <= now < parsed.not_valid_after_utc - SLACK
+    return valid and [part.value for part in parsed.subject] == [name]
 
 
 def _cipher(password: str, salt: bytes) -> AESGCM:
-    """argon2id as for the password's hash (RFC 9106, second recommended option)."""
+    """Derives a cipher from a password with argon2id (RFC 9106, second recommended option)."""
     return AESGCM(
         hash_secret_raw(normalise_password(password).encode(), salt, 3, 65536, 4, 32, Type.ID)
     )

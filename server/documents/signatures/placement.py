@@ -23,25 +23,27 @@ _MARK = f"""
 
 
 def signature_box(unsigned: bytes, signer: Signer) -> Box:
-    """Under the lowest of their lines in their column. It is looked for on the page, so that
-    minutes sealed by an earlier version are signed as they are. Raises SignatureFault."""
+    """Returns the signature's box, under the lowest `signer.line` in the signer's column.
+
+    Searching the page also works for minutes of earlier releases. Raises SignatureFault.
+    """
     with pypdfium2.PdfDocument(unsigned) as document:
         words = document[len(document) - 1].get_textpage()
-        search, found = words.search(signer.line, match_case=True), []
+        search, positions = words.search(signer.line, match_case=True), []
         while match := search.get_next():
             left, bottom, _, _ = words.get_charbox(match[0])
             right = words.get_charbox(match[0] + match[1] - 1)[2]
             if (left < MIDDLE) == signer.left:
-                found.append((bottom, (left + right) / 2))
-    if not found:
+                positions.append((bottom, (left + right) / 2))
+    if not positions:
         raise SignatureFault("unreadable")
-    bottom, centre = min(found)
+    bottom, centre = min(positions)
     return centre - WIDTH / 2, bottom - GAP - HEIGHT, centre + WIDTH / 2, bottom - GAP
 
 
 def signature_appearance(name: str, at: datetime) -> bytes:
-    """A PDF of the box's size with its face embedded, as PDF/A asks."""
-    from server.documents.render.glyphs import printable  # only who signs needs the typesetter
+    """Renders the visible signature as a small PDF, with its font embedded as PDF/A requires."""
+    from server.documents.render.glyphs import printable  # only signing needs the typesetter
     from server.documents.render.pdf import typeset
 
     lines = [say("signatures.mark"), printable(name), stamp_vi(at)]

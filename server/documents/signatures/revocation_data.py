@@ -14,14 +14,14 @@ from server.documents.signatures.trust_files import PARSE_ERRORS, parse_lists
 
 @dataclass(frozen=True, slots=True)
 class RevocationData:
-    """Well-formed, but not yet authenticated."""
+    """Revocation lists and OCSP responses that are parsed but not yet authenticated."""
 
     lists: list[crl.CertificateList] = field(default_factory=list)
     responses: list[ocsp.OCSPResponse] = field(default_factory=list)
 
     @classmethod
     def parse(cls, data: bytes) -> Self:
-        """Empty unless `data` is lists or a successful OCSP response."""
+        """Parses revocation lists or a successful OCSP response; anything else gives no data."""
         with suppress(*PARSE_ERRORS):
             return cls(parse_lists(data))
         with suppress(*PARSE_ERRORS):
@@ -37,34 +37,34 @@ class RevocationData:
         return bool(self.lists or self.responses)
 
     def responses_about(self, certificate: x509.Certificate) -> list[ocsp.OCSPResponse]:
-        return [one for one in self.responses if certificate.serial_number in _serials(one)]
+        return [reply for reply in self.responses if certificate.serial_number in _serials(reply)]
 
     def about(self, certificates: Iterable[x509.Certificate]) -> "RevocationData":
         wanted = list(certificates)
-        issuers = {one.issuer.hashable for one in wanted}
+        issuers = {cert.issuer.hashable for cert in wanted}
         return RevocationData(
-            [one for one in self.lists if one.issuer.hashable in issuers],
-            [response for one in wanted for response in self.responses_about(one)],
+            [cert_list for cert_list in self.lists if cert_list.issuer.hashable in issuers],
+            [response for cert in wanted for response in self.responses_about(cert)],
         )
 
 
 def embedded_revocation_data(reader: PdfFileReader) -> RevocationData:
-    """From the document security store, and from the signatures, where Adobe and iText put it."""
+    """Collects revocation data from a PDF's security store and signatures (Adobe, iText)."""
     return sum(map(RevocationData.parse, dict.fromkeys(_embedded(reader))), RevocationData())
 
 
 def _embedded(reader: PdfFileReader) -> Iterator[bytes]:
     if "/DSS" in reader.root:
         store = DocumentSecurityStore.read_dss(reader)
-        yield from (one.get_object().data for one in (*store.crls, *store.ocsps))
+        yield from (stream.get_object().data for stream in (*store.crls, *store.ocsps))
     for signature in reader.embedded_regular_signatures:
         for attribute in signature.signer_info["signed_attrs"] or ():
             if attribute["type"].native == "adobe_revocation_info_archival":
                 with suppress(*PARSE_ERRORS):
                     for kind in ("crl", "ocsp"):
-                        yield from (one.dump() for one in attribute["values"][0][kind] or ())
+                        yield from (value.dump() for value in attribute["values"][0][kind] or ())
 
 
 def _serials(response: ocsp.OCSPResponse) -> set[int]:
     answers = response.basic_ocsp_response["tbs_response_data"]["responses"]
-    return {one["cert_id"]["serial_number"].native for one in answers}
+    return {answer["cert_id"]["serial_number"].native for answer in answers}

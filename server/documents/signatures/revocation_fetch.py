@@ -40,7 +40,7 @@ NO_CACHE = Path(os.devnull)  # a cache that holds nothing
 
 
 class _NotFetched(Exception):
-    """The message is the reason, as the signer reads it."""
+    """Revocation data could not be fetched; the message tells the signer why."""
 
 
 def _not_fetched(code: str, **params: object) -> _NotFetched:
@@ -58,7 +58,7 @@ class _Source:
 
     @property
     def addresses(self) -> list[str]:
-        """Authorities move to HTTPS while their certificates still name HTTP."""
+        """The URL and its HTTPS variant, as authorities move while certificates still name HTTP."""
         return list(dict.fromkeys((self.url, "https://" + self.url.partition("://")[2])))
 
 
@@ -69,7 +69,7 @@ class RevocationFetcher:
         self._failures: dict[bytes, str] = {}
 
     def failure(self, certificate: x509.Certificate) -> str:
-        """Why nothing was fetched for it, address by address."""
+        """Returns why fetching a certificate's revocation data failed, for each address."""
         return self._failures.get(certificate.sha256, "")
 
     async def fetch(
@@ -77,7 +77,7 @@ class RevocationFetcher:
         chain: list[x509.Certificate],
         settles: Callable[[RevocationData], Awaitable[bool]],
     ) -> RevocationData:
-        """The first answer that `settles` the status of the chain's last certificate, or none.
+        """Returns the first revocation data that `settles` the last certificate's status.
 
         It tries recent answers from the cache, then the network, then older cached answers.
         """
@@ -103,7 +103,7 @@ class RevocationFetcher:
         for source in sources:
             if (data := self._cached(source, CACHE_KEPT)) and await settles(data):
                 return data
-        self._failures[chain[-1].sha256] = "; ".join(self._failed[one] for one in sources)
+        self._failures[chain[-1].sha256] = "; ".join(self._failed[source] for source in sources)
         return RevocationData()
 
     def _cached(self, source: _Source, max_age: timedelta) -> RevocationData:
@@ -112,7 +112,7 @@ class RevocationFetcher:
 
 
 class _HeldStore:
-    """In the confined process: asks the server's `RevocationProxy`."""
+    """The confined process's revocation store, which calls the server's `RevocationProxy`."""
 
     def sources(self, chain: list[x509.Certificate]) -> list[_Source]:
         (trusted,) = ask(b"chain", *(certificate.dump() for certificate in chain))
@@ -132,7 +132,7 @@ class _HeldStore:
 
 
 class RevocationProxy:
-    """Fetches for the confined process, only from addresses that a trusted authority has signed."""
+    """Fetches revocation data for the confined process, only at trusted certificates' URLs."""
 
     def __init__(self, cache: Path, now: datetime, trust_dir: Path | None) -> None:
         self._store = _Store(cache, now)
@@ -140,7 +140,7 @@ class RevocationProxy:
         self._sources: dict[bytes, _Source] = {}
 
     async def reply(self, question: list[bytes]) -> list[bytes]:
-        """Raises one of PARSE_ERRORS for a question that `_HeldStore` would not ask."""
+        """Answers a request of `_HeldStore`. Raises one of PARSE_ERRORS for any other request."""
         match question:
             case [b"chain", *certificates]:
                 chain = [x509.Certificate.load(der) for der in certificates]
@@ -170,7 +170,7 @@ class RevocationProxy:
 
 
 class _Store:
-    """The network and the cache. It does not parse what it carries."""
+    """Downloads and caches revocation data without parsing it."""
 
     def __init__(self, cache: Path, now: datetime) -> None:
         self._cache, self._now, self._seconds_left = cache, now.timestamp(), TOTAL_SECONDS
@@ -223,15 +223,17 @@ class _Store:
 
 
 def _sources(chain: list[x509.Certificate]) -> Iterator[_Source]:
-    """OCSP comes first, because its answers are small and recent."""
+    """Yields the last certificate's revocation sources, OCSP first as it is small and recent."""
     certificate, issuer = chain[-1], AuthorityWithCert(chain[-2])
     # Responders must understand SHA-1 here (RFC 5019); it only names the issuer.
-    asked = format_ocsp_request(certificate, issuer, certid_hash_algo="sha1", request_nonces=False)
-    found = [_Source(url, asked.dump()) for url in certificate.ocsp_urls]
+    query = format_ocsp_request(certificate, issuer, certid_hash_algo="sha1", request_nonces=False)
+    sources = [_Source(url, query.dump()) for url in certificate.ocsp_urls]
     for point in certificate.crl_distribution_points:
         names = point["distribution_point"].chosen
-        found += [_Source(one.native) for one in names if one.name == "uniform_resource_identifier"]
-    return (one for one in found if one.url.lower().startswith(("http://", "https://")))
+        sources += [
+            _Source(uri.native) for uri in names if uri.name == "uniform_resource_identifier"
+        ]
+    return (source for source in sources if source.url.lower().startswith(("http://", "https://")))
 
 
 async def _download(http: httpx.AsyncClient, url: httpx.URL, request: bytes | None) -> bytes:
@@ -262,9 +264,9 @@ async def _download(http: httpx.AsyncClient, url: httpx.URL, request: bytes | No
 
 
 async def _public_address(host: str) -> str:
-    """Nobody signs a redirect, so it must not lead to another host of a private network."""
-    found = await asyncio.get_running_loop().getaddrinfo(host, None, type=socket.SOCK_STREAM)
-    addresses = [ipaddress.ip_address(one[4][0]) for one in found]
-    if not all(one.is_global for one in addresses):
+    """Resolves a redirect's host and refuses private addresses, as redirects are unsigned."""
+    infos = await asyncio.get_running_loop().getaddrinfo(host, None, type=socket.SOCK_STREAM)
+    addresses = [ipaddress.ip_address(info[4][0]) for info in infos]
+    if not all(address.is_global for address in addresses):
         raise _not_fetched("private")
-    return str(min(addresses, key=lambda one: one.version))
+    return str(min(addresses, key=lambda address: address.version))

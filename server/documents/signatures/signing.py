@@ -63,22 +63,22 @@ async def add_signature(
     turn: int,
     key: SoftwareKey | Pkcs11Token | HeldKey,
 ) -> ValidatedPdf:
-    """As the signer whose `turn` it is, from 0. Raises SignatureFault."""
-    who, field = expected.signers[turn], f"Signature{turn + 1}-{secrets.token_hex(4)}"
-    left, bottom, right, top = map(round, signature_box(pdf[: expected.unsigned_size], who))
-    about = signers.PdfSignatureMetadata(
-        field, "sha256", name=who.name, subfilter=fields.SigSeedSubFilter.PADES
+    """Signs and time-stamps a PDF as the signer at index `turn`. Raises SignatureFault."""
+    person, field = expected.signers[turn], f"Signature{turn + 1}-{secrets.token_hex(4)}"
+    left, bottom, right, top = map(round, signature_box(pdf[: expected.unsigned_size], person))
+    metadata = signers.PdfSignatureMetadata(
+        field, "sha256", name=person.name, subfilter=fields.SigSeedSubFilter.PADES
     )
     if not pdf.endswith(b"\n"):
         pdf += b"\n"  # PDF/A wants what is appended to begin on a line of its own
-    shown = _Appearance(signature_appearance(who.name, expected.now))
-    with open_signer(key, who.name) as signer:
+    appearance = _Appearance(signature_appearance(person.name, expected.now))
+    with open_signer(key, person.name) as signer:
         signed = await signers.PdfSigner(
-            about,
+            metadata,
             signer,
             timestamper=timestamper(stamping, expected.now),
             stamp_style=StaticStampStyle(
-                background=shown, border_width=0, background_layout=WHOLE_BOX
+                background=appearance, border_width=0, background_layout=WHOLE_BOX
             ),
             new_field_spec=fields.SigFieldSpec(field, -1, (left, bottom, right, top)),
         ).async_sign_pdf(
@@ -122,8 +122,8 @@ async def _stamp_file(
         chains.append(await trust.chain(x509.Certificate.load(source.key.certificate), now))
     fault, deadline = SignatureFault("stamp_away"), time.monotonic() + STAMP_SECONDS
     for _ in range(STAMP_ATTEMPTS):
-        paths = [one.path for one in chains]
-        data = (trust.known + trust.carried).about(one for path in paths for one in path)
+        paths = [chain.path for chain in chains]
+        data = (trust.known + trust.carried).about(cert for path in paths for cert in path)
         writer = IncrementalPdfFileWriter(BytesIO(pdf))
         DocumentSecurityStore.supply_dss_in_writer(
             writer, None, paths=paths, crls=data.lists, ocsps=data.responses
@@ -137,7 +137,7 @@ async def _stamp_file(
         except SignatureFault as unfit:
             fault = unfit
         else:
-            if chain.fingerprints in [one.fingerprints for one in chains]:
+            if chain.fingerprints in [known.fingerprints for known in chains]:
                 return bytes(stamped.getvalue())
             chains.append(chain)
         if time.monotonic() > deadline:
@@ -146,14 +146,14 @@ async def _stamp_file(
 
 
 def _require_open(reader: PdfFileReader, people: int) -> None:
-    """Refuses a signature after which the document could never be signed to its end.
+    """Refuses a signature that would prevent the remaining signers from signing.
 
     That is one that forbids all changes before the last signer, or certifies without being first.
     """
     if people == 1 or reader.encrypted:
         return
     signatures, certified = reader.embedded_regular_signatures, read_certification_data(reader)
-    if any(one.docmdp_level is fields.MDPPerm.NO_CHANGES for one in signatures[: people - 1]):
+    if any(sig.docmdp_level is fields.MDPPerm.NO_CHANGES for sig in signatures[: people - 1]):
         raise SignatureFault("locked")
     if certified and signatures and certified.author_sig != signatures[0].sig_object:
         raise SignatureFault("certified_late")

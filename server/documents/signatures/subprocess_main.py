@@ -1,6 +1,6 @@
 """The confined process that reads, validates and signs a PDF.
 
-It reads one task, may ask the `broker` questions, and then writes JSON and the new file.
+It reads one task, may ask the `Broker` questions, and then writes JSON and the new file.
 """
 
 import asyncio
@@ -17,7 +17,7 @@ from server.documents.signatures.messages import SignatureFault
 
 
 def task_of(name: str) -> Any:
-    from server.documents.signatures import (  # most of a second, which reading is spared
+    from server.documents.signatures import (  # slow to import, and not needed for reading
         signing,
         validation,
     )
@@ -31,15 +31,15 @@ def task_of(name: str) -> Any:
 
 def main() -> None:
     logging.disable()
-    answer, pdf = _done(*pickle.loads(receive()))  # written by the server
+    answer, pdf = _run_task(*pickle.loads(receive()))  # written by the server
     sys.stdout.buffer.write(pack([b"", json.dumps(answer).encode(), pdf]))
 
 
-def _done(task: str, given: tuple[Any, ...]) -> tuple[dict[str, Any], bytes]:
+def _run_task(task: str, arguments: tuple[Any, ...]) -> tuple[dict[str, Any], bytes]:
     try:
         if task == "read":
-            return {"pages": visible_text.extract_visible_text(*given)}, b""
-        done = asyncio.run(task_of(task)(*given))
+            return {"pages": visible_text.extract_visible_text(*arguments)}, b""
+        valid = asyncio.run(task_of(task)(*arguments))
     except SignatureFault as fault:
         return {"fault": fault.code, "params": fault.params}, b""
     except ImportError:  # no fault of the file
@@ -47,5 +47,5 @@ def _done(task: str, given: tuple[Any, ...]) -> tuple[dict[str, Any], bytes]:
     except Exception as error:  # parsers raise anything at a file that is not what it says
         code = "failed" if task == "sign" else "unreadable"
         return {"fault": code, "params": {}, "cause": type(error).__name__}, b""
-    signatures = [asdict(one) for one in done.signatures]
-    return {"signatures": signatures, "good_until": done.good_until.isoformat()}, done.pdf
+    signatures = [asdict(signature) for signature in valid.signatures]
+    return {"signatures": signatures, "good_until": valid.good_until.isoformat()}, valid.pdf

@@ -31,17 +31,17 @@ def timestamper(source: TimestampSource, now: datetime) -> TimeStamper:
 
 
 async def stamp_chain(token: cms.ContentInfo, trust: TrustStore, now: datetime) -> Chain:
-    """The chain of the server that issued `token`. Raises SignatureFault if it is unfit."""
+    """Returns the certificate chain of a time stamp's issuer. Raises SignatureFault if unfit."""
     signed = token["content"]
-    found = extract_certificate_info(signed)
-    trust.certificates += found.other_certs
-    name = name_of(found.signer_cert.subject)
+    info = extract_certificate_info(signed)
+    trust.certificates += info.other_certs
+    name = name_of(info.signer_cert.subject)
     try:
         if signed["signer_infos"][0]["digest_algorithm"]["algorithm"].native in WEAK_DIGESTS:
             raise SignatureFault("weak", name=name)
-        if not may_stamp(found.signer_cert):
+        if not may_stamp(info.signer_cert):
             raise SignatureFault("usage", name=name)
-        return await trust.chain(found.signer_cert, now)
+        return await trust.chain(info.signer_cert, now)
     except SignatureFault as fault:
         raise SignatureFault("stamp_unfit", why=fault.sentence) from None
 

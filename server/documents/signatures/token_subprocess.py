@@ -23,9 +23,9 @@ def main() -> None:
             with open_signer(token, name) as signer:
                 assert signer.signing_cert is not None
                 if data is None:
-                    made = signer.signing_cert.dump()
+                    payload = signer.signing_cert.dump()
                 else:
-                    made = asyncio.run(signer.async_sign_raw(data, "sha256"))
+                    payload = asyncio.run(signer.async_sign_raw(data, "sha256"))
         except SignatureFault as fault:
-            answer, made = {"fault": fault.code, "params": fault.params}, b""
-        output.write(pack([b"", json.dumps(answer).encode(), made]))
+            answer, payload = {"fault": fault.code, "params": fault.params}, b""
+        output.write(pack([b"", json.dumps(answer).encode(), payload]))
